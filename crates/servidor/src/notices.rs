@@ -75,6 +75,8 @@ impl Notices {
                 "this disk held more than it does now (an old copy was put back?): it goes on as a new disk, and learns \
                  what it lacks before it counts"
             ),
+            // The servidor ends, and says why.
+            Notice::HistoryDiffers(..) => {}
             Notice::AlreadyFounded(id) => {
                 if self.is_due("already founded") {
                     tracing::info!(

@@ -3,7 +3,8 @@
 use std::sync::{Arc, mpsc};
 
 use papo_core::clock::Now;
-use papo_core::replica::{HardState, Recovery, Replica, RequestLimits, Settings, Timing};
+use papo_core::replica::{HardState, Recovery, Replica, RequestLimits, Settings, Status, Timing};
+use papo_core::voters::ServerId;
 use papo_service::Failure;
 use papo_store::{OpenError, Store, StoreEvent, StoreThreads};
 use papo_transport::Waker;
@@ -70,8 +71,23 @@ pub(crate) fn recover(
     .map_err(Failure::disk)?;
     store.secure_log(&erased).map_err(disk_failure)?;
     let replica = recovery.finish(now());
+    refuse_disk_of_another(&replica.status(now()))?;
     store.views.index(updates, replica.chat().last_applied());
     Ok(Recovered { replica, store, peers })
+}
+
+/// A voter is a name with its disk. Under another name the disk has no vote, so a few swapped disks could silence the chat.
+fn refuse_disk_of_another(status: &Status) -> Result<(), Failure> {
+    let ServerId { name, disk } = &status.me;
+    let Some(owner) = status.voters.iter().find(|voter| voter.id.disk == *disk && voter.id.name != *name)
+    else {
+        return Ok(());
+    };
+    let owner = &owner.id.name;
+    Err(Failure::disk(format!(
+        "this is the disk of {owner}, not of {name}: were disks swapped or copied? Give each servidor its own one back. If {owner} has \
+         its own disk, run `papo disk renew` on this one: it then joins as a new disk"
+    )))
 }
 
 fn disk_failure(error: OpenError) -> Failure {
@@ -91,6 +107,7 @@ mod tests {
 
     use papo_core::clock::{Instant, Lamport, WallTime};
     use papo_core::log::{Bootstrap, ClusterId, DiskWrite, Entry, Index, NameRef, Payload};
+    use papo_core::voters::Voter;
 
     use super::*;
 
@@ -112,12 +129,27 @@ mod tests {
         assert_eq!(last_in_the_database(&after), 1);
     }
 
+    #[test]
+    fn the_disk_of_another_servidor_is_refused() {
+        let temporary = tempfile::tempdir().expect("there is room");
+        let disk = temporary.path().join("disk");
+        leave_a_log_that_is_in_the_wal_only(&disk, &temporary.path().join("copy"));
+        let start = |name| {
+            let now = || Now { instant: Instant::ZERO, wall: WallTime::UNIX_EPOCH };
+            recover(name, &disk, &[], now, mpsc::channel().0, Waker::new(|| ())).map(drop)
+        };
+        let refused = start("servidor-2").expect_err("it belongs to servidor-1");
+        assert!(refused.to_string().contains("this is the disk of servidor-1"), "{refused}");
+        start("servidor-1").expect("it is its own");
+    }
+
     fn leave_a_log_that_is_in_the_wal_only(dir: &Path, copy: &Path) {
         let (events, stored) = mpsc::channel();
         let store = Store::open(dir).expect("it is made");
+        let id = ServerId { name: "servidor-1".to_owned(), disk: store.disk() };
         let bootstrap = Bootstrap {
             cluster: ClusterId(9),
-            voters: Vec::new(),
+            voters: vec![Voter { id, rank: 1 }],
             session_key: vec![7; 32],
             cluster_version: 1,
         };

@@ -58,6 +58,8 @@ pub(crate) struct Server<N> {
     requests: ClientRequests<SocketId>,
     hasher: Hasher,
     notices: Notices,
+    /// Why this servidor must end, if its history differs from the others'.
+    contradiction: Option<Failure>,
     metrics: Metrics,
     probes: Probes,
     unreadable: LogLimiter,
@@ -150,6 +152,7 @@ impl<N: Net> Server<N> {
             requests,
             hasher,
             notices: Notices::default(),
+            contradiction: None,
             metrics,
             probes: Probes::new(boot.health.clone()),
             unreadable: LogLimiter::new(intake::log_unreadable),
@@ -225,6 +228,9 @@ impl<N: Net> Server<N> {
             self.replica.handle(now, Input::Tick);
         }
         self.handle_outputs();
+        if let Some(failure) = self.contradiction.take() {
+            return Err(failure);
+        }
         self.start_jobs();
         self.indexing.turn();
         self.brokers.turn(&mut self.net, &self.replica);
@@ -322,6 +328,14 @@ impl<N: Net> Server<N> {
         }
         self.brokers.announce(&mut self.net, availability, &self.replica);
     }
+}
+
+fn contradiction(coordinator: &str, index: u64) -> Failure {
+    Failure::disk(format!(
+        "the history up to entry {index} differs from that of {coordinator}: were disks restored from copies of different ages? \
+         Restore copies of one moment everywhere. Or keep a copy of this disk, which may have messages that the others lack, and move its \
+         data aside: the servidor then joins with an empty disk and copies the log from the others"
+    ))
 }
 
 fn disk_failed(error: &str, kind: DiskErrorKind) -> Failure {

@@ -280,6 +280,7 @@ impl Coordinator {
             majority_confirmed_at: self.majority_confirmed_at(shared, now.instant).as_nanos(),
             last_acked_heartbeat: 0,
             known_durable: known_durable.collect(),
+            applied: Some((shared.chat.last_applied(), shared.chat.digest())),
         };
         self.next_heartbeat = now.instant + shared.settings.timing.heartbeat;
         // Learners get heartbeats too, since these tell them what they lack.

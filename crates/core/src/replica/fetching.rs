@@ -84,7 +84,13 @@ impl Replica {
         entries: &[Arc<Entry>],
     ) -> RoleChange {
         let shared = &mut self.shared;
-        if epoch != shared.vote.epoch || !shared.log.holds(previous) {
+        if epoch != shared.vote.epoch {
+            return Continue(());
+        }
+        if !shared.log.holds(previous) {
+            if matches!(&self.role, RoleState::Follower(follower) if follower.follows(from)) {
+                shared.notify_if_log_differs(from, previous);
+            }
             return Continue(());
         }
         match &mut self.role {

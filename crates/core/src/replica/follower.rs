@@ -275,6 +275,11 @@ impl Replica {
 
     pub(super) fn on_heartbeat(&mut self, now: Now, from: &ServerId, heartbeat: Heartbeat) {
         if let Some((follower, shared)) = self.follow_coordinator(now, from, heartbeat.epoch) {
+            if shared.notify_if_log_differs(from, heartbeat.last)
+                || shared.notify_if_digest_differs(from, heartbeat.applied)
+            {
+                return;
+            }
             let role_change = follower.take_heartbeat(shared, now, heartbeat);
             self.change_role(now, role_change);
         }

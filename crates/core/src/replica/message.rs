@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::chat::{ChatState, RecordedOutcome, RequestKey};
+use crate::chat::{ChatState, HistoryDigest, RecordedOutcome, RequestKey};
 use crate::clock::{Lamport, WallTime};
 use crate::log::{Entry, Epoch, Index, Name, NameKind, Payload, Position, RequestId, Salt};
 use crate::voters::ServerId;
@@ -196,6 +196,9 @@ pub struct Heartbeat {
     pub last_acked_heartbeat: u64,
     /// How much of the committed log each disk is known to have stored. This exposes a rolled-back disk.
     pub known_durable: Vec<(ServerId, Index)>,
+    /// The last index that the coordinator has applied, and the digest of its history up to there.
+    #[serde(default)]
+    pub applied: Option<(Index, HistoryDigest)>,
 }
 
 /// See [`Message::Ack`].

@@ -49,6 +49,7 @@
 //! | `timekeeping` | asking the coordinator for the time |
 //! | `publishing` | which messages still have to be published through the proxies |
 //! | `disk` | what is durable |
+//! | `divergence` | noticing that restored disks hold different histories |
 //! | `status` | what operators and metrics see |
 //!
 //! # Limitations
@@ -64,6 +65,7 @@ mod candidate;
 mod coordinator;
 mod coordinator_state;
 mod disk;
+mod divergence;
 mod election;
 mod fetching;
 mod follower;

@@ -159,6 +159,9 @@ pub enum Notice {
     /// This disk once stored more of the log than it does now. It continues under a new identity, as a
     /// learner.
     DiskRolledBack,
+    /// The coordinator has other entries up to this index, which is committed here. Possible only if disks were
+    /// restored from copies of different ages. This servidor must stop.
+    HistoryDiffers(ServerId, Index),
     /// This coordinator appended a change of the voters, or of the cluster version.
     ConfigurationChanged(Arc<Entry>),
     /// This servidor was configured to found a cluster, but another one already has a log. It learns that log

@@ -13,8 +13,8 @@ use papo_core::log::{
     Bootstrap, ClusterId, DiskWrite, Entry, Epoch, Index, NameRef, Payload, Position, RequestId, Vote,
 };
 use papo_core::replica::{
-    Batch, HardState, Heartbeat, Input, Message, Output, Recovery, Replica, RequestLimits, Settings, Timing,
-    WriteId,
+    Batch, HardState, Heartbeat, Input, Message, Notice, Output, Recovery, Replica, RequestLimits, Settings,
+    Timing, WriteId,
 };
 use papo_core::voters::{DiskId, ServerId, Voter};
 
@@ -174,6 +174,36 @@ fn a_recorded_outcome_survives_a_restart() {
     assert_eq!((recorded.index, recorded.outcome), (3, Outcome::Done));
 }
 
+/// Disks that were restored from copies of different ages may hold different committed entries. Neither side can see which of them
+/// were acknowledged, so the one that joins must stop instead of acknowledging what it does not have.
+#[test]
+fn a_coordinator_with_another_committed_history_is_not_followed() {
+    let differs = |outputs: &[Output]| {
+        outputs.iter().any(|output| matches!(output, Output::Notice(Notice::HistoryDiffers(..))))
+    };
+    let mut replica = started(Vote::default());
+    let (outputs, _) = given(&mut replica, received("a", heartbeat(5, Position { epoch: 5, index: 9 }, 9)));
+    assert!(!differs(&outputs), "it is only longer");
+    let previous = Position { epoch: 3, index: END.index };
+    let entries = vec![entry(5, 3, Payload::Noop)];
+    let fetched = Message::Fetched { epoch: 5, previous, entries };
+    let (outputs, _) = given(&mut replica, received("a", fetched));
+    assert!(differs(&outputs) && acknowledged(&outputs) == 0, "{outputs:?}");
+
+    let mut replica = started(Vote::default());
+    let (outputs, _) = given(&mut replica, received("a", heartbeat(5, previous, END.index)));
+    assert!(differs(&outputs) && acknowledged(&outputs) == 0, "{outputs:?}");
+
+    // The others have used the same epoch again, so only the digests differ.
+    let own = started(Vote::default()).chat().digest();
+    for digest in [own, Default::default()] {
+        let Message::Heartbeat(plain) = heartbeat(5, END, END.index) else { unreachable!() };
+        let message = Message::Heartbeat(Heartbeat { applied: Some((END.index, digest)), ..plain });
+        let (outputs, _) = given(&mut started(Vote::default()), received("a", message));
+        assert_eq!(differs(&outputs), digest != own, "{outputs:?}");
+    }
+}
+
 /// `b` after a restart, with a log of two entries and this vote on its disk.
 fn started(vote: Vote) -> Replica {
     started_with(vote, &[])
@@ -239,6 +269,7 @@ fn heartbeat(epoch: Epoch, last: Position, commit: Index) -> Message {
         majority_confirmed_at: 0,
         last_acked_heartbeat: 0,
         known_durable: Vec::new(),
+        applied: None,
     })
 }
 

@@ -6,7 +6,7 @@ use papo_core::replica::{FETCH_BYTES, FETCH_ENTRIES, Input, Message, Notice, Out
 use papo_transport::{Net, SocketId};
 use papo_wire::envelope::ToBroker;
 
-use super::Server;
+use super::{Server, contradiction};
 use crate::requests::Outgoing;
 
 impl<N: Net> Server<N> {
@@ -58,6 +58,9 @@ impl<N: Net> Server<N> {
             Output::Notice(notice) => {
                 if notice == Notice::SteppedDown(StepDownReason::NoMajority) {
                     self.proxies.reconnect(&mut self.net);
+                }
+                if let Notice::HistoryDiffers(coordinator, index) = &notice {
+                    self.contradiction = Some(contradiction(&coordinator.name, *index));
                 }
                 self.notices.tell(&notice, &self.metrics);
             }

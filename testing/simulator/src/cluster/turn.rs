@@ -218,6 +218,9 @@ impl Cluster {
                 let me = self.nodes[node].replica.as_ref().expect("it runs").me().clone();
                 self.reference_log.coordinates(*epoch, &me);
             }
+            Notice::HistoryDiffers(..) => {
+                panic!("{node} finds another history, and no disk was restored: {notice:?}")
+            }
             Notice::RivalCoordinator(rival, epoch) => self.reference_log.coordinates(*epoch, &rival.clone()),
             _ => {}
         }

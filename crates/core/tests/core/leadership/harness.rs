@@ -109,6 +109,7 @@ impl Harness {
             majority_confirmed_at: 0,
             last_acked_heartbeat: 0,
             known_durable: Vec::new(),
+            applied: None,
         };
         self.take(received("a", Message::Heartbeat(heartbeat)));
         assert_eq!(self.replica.chat().last_applied(), MESSAGE.index);
@@ -203,6 +204,7 @@ impl Harness {
             majority_confirmed_at: 0,
             last_acked_heartbeat: sent,
             known_durable: Vec::new(),
+            applied: None,
         };
         self.take(received(from, Message::Heartbeat(heartbeat)));
     }

@@ -30,6 +30,7 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
         majority_confirmed_at: sent - 1,
         last_acked_heartbeat: sent - 2,
         known_durable,
+        applied: Some((12, Default::default())),
     };
     vec![
         ("hello", Message::Hello(hello)),

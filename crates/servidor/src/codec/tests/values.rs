@@ -61,6 +61,7 @@ fn heartbeat() -> BoxedStrategy<Message> {
                 majority_confirmed_at,
                 last_acked_heartbeat,
                 known_durable,
+                applied: sent.is_multiple_of(2).then(|| (published, Default::default())),
             })
         })
         .boxed()
