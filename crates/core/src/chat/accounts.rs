@@ -96,6 +96,11 @@ impl Accounts {
         self.0.contains_key(&user)
     }
 
+    /// The entry that last replaced the user's account, if there is one.
+    pub(super) fn valid_from(&self, user: Index) -> Option<Index> {
+        Some(self.0.get(&user)?.valid_from)
+    }
+
     /// The user's password, if there is one.
     pub(super) fn password(&self, user: Index) -> Option<&Password> {
         self.0.get(&user)?.password.as_ref()
@@ -110,6 +115,11 @@ impl Accounts {
     pub(super) fn set_password(&mut self, context: ApplyContext, hash: Option<&PasswordHash>) {
         let hash = hash.map(|hash| hash.as_str().unwrap_or_default().into());
         self.replace(context.author, hash.map(|hash| Password { set: context.index, hash }), context.index);
+    }
+
+    /// Whether the user was banned from the chat. Only an invitation ends that.
+    pub(super) fn is_disabled(&self, user: Index) -> bool {
+        self.password(user).is_some_and(|password| password.hash == Password::unusable().hash)
     }
 
     /// Ends all sessions of the user, and disables the password.

@@ -61,22 +61,22 @@ impl UsedInvitations {
 impl ChatState {
     /// Signs an invitation; `None` before the cluster is founded.
     pub fn sign_invitation(&self, invitation: &Invitation) -> Option<String> {
-        let owner = self.owner_of(invitation.user.as_deref().unwrap_or_default());
-        Some(self.session_key.as_ref()?.sign_invitation(invitation, owner))
+        let version = self.account_version(invitation.user.as_deref().unwrap_or_default());
+        Some(self.session_key.as_ref()?.sign_invitation(invitation, version))
     }
 
-    /// The id of the account that has the name with that key; 0 for none.
-    fn owner_of(&self, key: &str) -> Index {
+    /// The entry that last replaced the account of the name with that key; 0 for no account. So a new owner, a new password and an
+    /// expulsion end all earlier invitations for the name.
+    fn account_version(&self, key: &str) -> Index {
         let name = Name { display: key.to_owned(), key: key.to_owned() };
-        self.users.find(&name).filter(|user| self.accounts.has(*user)).unwrap_or(0)
+        self.users.find(&name).and_then(|user| self.accounts.valid_from(user)).unwrap_or(0)
     }
 
     /// Returns what the invitation allows that user, if it is valid for the name and unused.
     pub fn invitation_grant(&self, invitation: &str, user: &Name, now: WallTime) -> Option<InvitationGrant> {
-        let (Invitation { id, until, is_admin, user: named }, owner) =
+        let (Invitation { id, until, is_admin, user: named }, version) =
             self.session_key.as_ref()?.read_invitation(invitation)?;
-        // An invitation for an earlier owner of the name is not valid for the present one.
-        let is_for = |named: &String| *named == user.key && owner == self.owner_of(named);
+        let is_for = |named: &String| *named == user.key && version == self.account_version(named);
         let is_for_user = named.as_ref().is_none_or(is_for);
         let is_unused = until > now && !self.invitations.0.contains_key(&id);
         (is_for_user && is_unused).then_some(InvitationGrant {

@@ -63,17 +63,17 @@ impl SessionKey {
         hex(&secret.as_bytes()[..16])
     }
 
-    /// Signs an invitation. `owner` is the id of the user who has the name that it is for, 0 for none.
-    pub(super) fn sign_invitation(&self, invitation: &Invitation, owner: Index) -> String {
+    /// Signs an invitation. `version` is the entry that last replaced the account that it is for, 0 for none.
+    pub(super) fn sign_invitation(&self, invitation: &Invitation, version: Index) -> String {
         let Invitation { id, until, is_admin, user } = invitation;
         let role = if *is_admin { "admin" } else { "user" };
         let user = hex(user.as_deref().unwrap_or_default().as_bytes());
-        let signed_part = format!("{INVITATION_PREFIX}.{id:x}.{}.{role}.{user}.{owner}", until.as_nanos());
+        let signed_part = format!("{INVITATION_PREFIX}.{id:x}.{}.{role}.{user}.{version}", until.as_nanos());
         let signature = self.mac("invitation", &signed_part);
         format!("{signed_part}.{signature}")
     }
 
-    /// Reads an invitation that was signed with this key, and the `owner` with which it was signed.
+    /// Reads an invitation that was signed with this key, and the `version` with which it was signed.
     pub(super) fn read_invitation(&self, invitation: &str) -> Option<(Invitation, Index)> {
         let (signed_part, signature) = invitation.trim().rsplit_once('.')?;
         self.verify("invitation", signed_part, signature)?;

@@ -130,12 +130,11 @@ impl Request {
 
     pub(super) fn change_password(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let new = self.new.clone().ok_or(Reason::BadRequest)?;
-        if self.hash().is_some_and(|hash| hash.is_some()) {
-            // The hash exists only because the author was allowed to set the password.
-            return Ok(Step::Order);
-        }
+        // Hashing takes a while. The author must still be allowed to set the password after it.
+        let is_hashed = self.hash().is_some_and(|hash| hash.is_some());
+        let next = if is_hashed { Step::Order } else { Step::Hash(new.clone()) };
         if self.proof(chat, at.now).is_some() {
-            return Ok(Step::Hash(new));
+            return Ok(next);
         }
         let known = self.known_password(chat).ok_or(Reason::InvalidSession)?;
         match at.found(&known) {
@@ -147,7 +146,7 @@ impl Request {
             Some(Some(0)) => Ok(Step::Answer(self.done(chat, at))),
             Some(Some(_)) => {
                 self.authenticated_user = chat.id_of(NameKind::User, &self.author());
-                Ok(Step::Hash(new))
+                Ok(next)
             }
             Some(None) if self.password.is_some() => Err(Reason::WrongPassword),
             Some(None) => Err(Reason::InvalidSession),

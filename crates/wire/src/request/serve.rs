@@ -293,10 +293,12 @@ impl Request {
     fn prove(&mut self, chat: &ChatState, now: WallTime) -> Result<(), Reason> {
         if self.takes_proof(chat) {
             let session = self.proof(chat, now).ok_or(Reason::InvalidSession)?;
-            if let Body::Invitation { is_admin, .. } = self.body {
-                // Only operators make administrators.
+            if let Body::Invitation { is_admin, user } = &self.body {
+                // Only operators make administrators, or let somebody else take the name of one.
                 let is_open = self.access.registration != Registration::Closed;
-                if is_admin || !is_open || !chat.is_admin(&self.author()) {
+                let is_other_admin =
+                    user.as_ref().is_some_and(|user| user.key != self.author().key && chat.is_admin(user));
+                if *is_admin || is_other_admin || !is_open || !chat.is_admin(&self.author()) {
                     return Err(Refusal::Denied.into());
                 }
             }

@@ -170,6 +170,12 @@ fn a_strict_chat_requires_passwords_and_invitations() {
     }
     let code = text(&ana.ask("invitation", &json!({ "session": session }))["invitation"]);
     assert_eq!(refusal(&mut ana, "invitation", json!({ "session": session, "admin": true })), "denied");
+    // She could take the name of another administrator with it. A servidor that has not heard of him yet makes an invalid one.
+    ana.ask("login", &login("caio", &papo(&["invite", "--admin"])));
+    until("everybody knows the other administrator", PATIENCE, || {
+        let answer = ana.ask("invitation", &json!({ "session": session, "for": "caio" }));
+        (answer["reason"] == "denied").then_some(())
+    });
     let of_eva = text(&ana.ask("login", &login("eva", &code))["session"]);
     assert_eq!(refusal(&mut ana, "invitation", json!({ "session": of_eva })), "denied");
 

@@ -36,6 +36,10 @@ impl OperationHandler for SetPassword {
         if context.is_imported && chat.accounts.has(context.author) {
             return Err(Refusal::UserExists);
         }
+        // The session may have ended after it was checked.
+        if chat.accounts.is_disabled(context.author) {
+            return Err(Refusal::Denied);
+        }
         chat.accounts.set_password(context, Some(self.hash.as_ref().ok_or(Refusal::Denied)?));
         chat.replace_topics_of(context.author, context.index);
         Ok(())

@@ -196,8 +196,12 @@ mod invitations {
         let ban_from_chat = |user| Operation::from(Ban { channel: None, user: name(user).into() });
         assert_eq!(chat.apply("ana", None, ban_from_chat("bob")).outcome, refused(Refusal::Denied));
         let session = chat.state.sign_session(&name("bob"), chat.time, 1).expect("bob has a password");
+        let spare = invitation(&chat, 4, Some("bob"), false);
         assert_eq!(chat.apply("eva", None, ban_from_chat("bob")).outcome, DONE);
         assert_eq!(chat.state.verify_session(&session, chat.time), None);
+        // Neither an earlier invitation nor a change of password that was on its way ends the ban.
+        assert_eq!(enter(&mut chat, "bob", &spare), None);
+        assert_eq!(chat.apply("bob", None, password("$nova")).outcome, refused(Refusal::Denied));
         // A ban from the chat is not final.
         let code = invitation(&chat, 3, Some("bob"), false);
         assert_eq!(enter(&mut chat, "bob", &code), Some(DONE));
