@@ -23,6 +23,7 @@ after(async () => {
 
 /** Presses Tab until something has the focus. */
 async function tabTo(page, selector) {
+  await page.waitForSelector(selector);
   for (let n = 0; n < 40; n++) {
     if (await page.evaluate((selector) => document.activeElement.matches(selector), selector)) return;
     await page.keyboard.press('Tab');
@@ -119,7 +120,7 @@ test('who looks elsewhere sees who calls, and where the new messages begin', asy
   await ana.keyboard.press('Enter');
   await ana.waitForSelector('.line');
   await ana.waitForSelector('mark');
-  assert.doesNotMatch(await ana.title(), /^\(/);
+  await ana.waitForFunction(() => !document.title.startsWith('('));
 });
 
 test('what people write is never markup', async () => {
@@ -186,6 +187,7 @@ test('thousands of messages scroll smoothly, and stay in their places', async ()
   for (let isAtBeginning = false; !isAtBeginning; ) {
     const before = await work();
     const { frames, jump, isDone } = await ana.evaluate(scrollUp);
+    assert.ok(!(await ana.isVisible('.intro[data-kind=failed]')), 'a page of the history could not be read');
     assert.ok(jump < 3, `the messages jumped by ${jump} pixels`);
     isAtBeginning = isDone;
     const cost = ((await work()) - before) / frames;

@@ -36,3 +36,25 @@ test('nothing is left when the session ends because another tab has logged out',
   clock.tick(1000);
   assert.equal(shelf.length, 0);
 });
+
+test('a new browser looks for private conversations until it has found them', async () => {
+  const clock = new Clock();
+  const shelf = new Shelf();
+  const load = () => {
+    const gateway = new Gateway();
+    new Client({ user: 'ana', admin: false, connect: gateway.connect, shelf }).connection.start();
+    gateway.accept();
+    gateway.tell({ event: 'progress', positions: 'here' });
+    clock.tick(1000);
+    return gateway;
+  };
+  const searches = (gateway) => gateway.requests.filter(({ service }) => service === 'history');
+  assert.equal(searches(load()).length, 1);
+  // The page was reloaded before the answer.
+  const gateway = load();
+  const [{ request_id }] = searches(gateway);
+  gateway.tell({ event: 'history', request_id, messages: [], more: false });
+  await new Promise(setImmediate);
+  clock.tick(1000);
+  assert.equal(searches(load()).length, 0);
+});

@@ -35,6 +35,10 @@ pub struct GatewaySettings {
     #[arg(long, value_name = "N", default_value_t = 10_000)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub connections: u32,
+    /// Connections per client address, or per /64 network with IPv6; 0 is no limit. Everybody behind a NAT shares one address
+    #[arg(long, value_name = "N", default_value_t = 1000)]
+    #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
+    pub connections_per_address: u32,
     /// Trust the headers X-Forwarded-For and X-Forwarded-Proto. Use this behind a reverse proxy, such as an Ingress
     #[arg(long)]
     pub behind_proxy: bool,

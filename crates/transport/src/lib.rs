@@ -36,4 +36,4 @@ pub use net::{Audience, CLOSE_LINGER, Frames, Kind, Net, Share, SocketId, Socket
 pub use resolver::{Change, Lookup, Resolver, TargetId};
 pub use waker::Waker;
 pub use zeromq::{ZmqContext, ZmqNet};
-pub use zmtp::{is_trusted, is_unlimited};
+pub use zmtp::{Home, Shares, is_trusted, is_unlimited};

@@ -86,7 +86,7 @@ pub struct Share {
     pub connections: usize,
     /// Subscriptions.
     pub topics: usize,
-    /// Bytes that wait in queues because these peers have not read them yet.
+    /// Bytes that wait in queues because these peers have not read them yet, and those of messages that they have not finished.
     pub unread_bytes: usize,
 }
 
@@ -97,7 +97,7 @@ impl Share {
     /// The share of clients. 0 connections mean no limit.
     pub const fn of_clients(connections: usize) -> Self {
         let connections = if connections == 0 { usize::MAX } else { connections };
-        Self { connections, topics: 10 * MOST_TOPICS, unread_bytes: 64 << 20 }
+        Self { connections, topics: 10 * MOST_TOPICS, unread_bytes: 32 << 20 }
     }
 }
 

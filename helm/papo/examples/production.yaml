@@ -1,4 +1,4 @@
-# People rely on it: an image from a registry, five servidores over zones, disks of a class of their own, and somebody who is told.
+# People rely on it: an image from a registry, five servidores over zones, and disks of a class of their own.
 image:
   repository: registry.example.org/chat/papo
   tag: "1.0.0"

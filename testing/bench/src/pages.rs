@@ -44,7 +44,7 @@ pub(crate) struct OpenPages {
 
 pub(crate) fn measure(system: &Cluster, bench: &Bench) -> Result<OpenPages, Failure> {
     let pages = bench.settings.pages;
-    let mut gateway = Gateway::start(system, "gateway-1", &[]);
+    let mut gateway = Gateway::start(system, "gateway-1", &["--connections-per-address=0"]);
     let people: Vec<String> =
         (0..PEOPLE).map(|number| gateway.register(&format!("pessoa{number}"))).collect();
     for cookie in &people {

@@ -100,7 +100,8 @@ impl Dispatcher {
         self.patience.set(now, ticket);
         let request = self.requests.get_mut(key).expect("it was just tried");
         let left = (request.arrived + self.policy.deadline).duration_since(now);
-        let own = self.connections.seen(request.path.connection());
+        let connection = request.path.connection();
+        let own = self.connections.seen(connection);
         // A read-only servidor may never learn what other clients were told.
         request.seen = if self.links.only_reads(link) { own } else { own.max(self.connections.latest()) };
         let dispatch = Dispatch {
@@ -109,7 +110,8 @@ impl Dispatcher {
             counter: key.counter,
             seen: request.seen,
             deadline_ms: u32::try_from(left.as_millis()).unwrap_or(u32::MAX),
-            trusted: self.policy.open || is_trusted(request.path.connection()),
+            // A gateway speaks for many people, each of whom has a session to show.
+            trusted: is_trusted(connection) || (self.policy.open && !is_unlimited(connection)),
         };
         let identity = self.links.identity(link).expect("it was just chosen");
         let mut frames = Vec::with_capacity(3);
@@ -120,6 +122,9 @@ impl Dispatcher {
 
     /// Sends waiting requests, oldest first, while there is room.
     pub(super) fn serve_waiting(&mut self, now: Instant) {
+        if self.is_catching_up(now) {
+            return;
+        }
         // Waiting requests exclude no servidor, so any room is enough for the first of them.
         while self.links.have_room(now)
             && let Some(key) = self.waiting.pop_first()

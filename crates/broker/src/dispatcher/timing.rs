@@ -18,9 +18,18 @@ impl Dispatcher {
         self.last_tick = now;
     }
 
+    /// Whether this process has just paused. What arrived meanwhile is read first, and the next tick does what is due: the answers
+    /// may be among it.
+    pub(super) fn is_catching_up(&self, now: Instant) -> bool {
+        self.last_tick > Instant::ZERO && now.duration_since(self.last_tick) > PAUSE
+    }
+
     /// Answers requests whose deadline has passed. Called before anything is sent: another try would only make the outcome
     /// uncertain.
     pub(super) fn expire(&mut self, now: Now) {
+        if self.is_catching_up(now.instant) {
+            return;
+        }
         while let Some(key) = self.deadlines.pop_due(now.instant) {
             self.give_up_on(now, key);
         }

@@ -568,6 +568,19 @@ fn after_a_pause_of_its_own_the_broker_does_not_consider_servidores_silent() {
 }
 
 #[test]
+fn answers_that_arrived_during_a_pause_of_its_own_are_not_late() {
+    let mut harness = Harness::with(&["um"]);
+    harness.pass(1000);
+    harness.ask("ana", &publish("oi"));
+    let sent = harness.only_sent();
+    harness.stand_still(9000);
+    // This heartbeat came before the answer.
+    harness.heartbeat("um", State::Serving, 1);
+    harness.answer(&sent, 1, b"ok");
+    assert_eq!(harness.only_got().payload, b"ok");
+}
+
+#[test]
 fn after_a_pause_of_its_own_the_broker_soon_notices_silent_servidores() {
     let mut harness = Harness::with(&["um", "dois"]);
     harness.stand_still(900);

@@ -44,7 +44,7 @@ fn a_client_that_abandons_a_request_gets_the_answer_to_its_next_one() {
     let um = FakeServidor::mute(broker.servidores, "um");
     let mut client = Client::connect(Kind::Request, broker.clients);
     client.send(&[&publish("abandoned")]);
-    wait_until("the first is in flight", || um.taken() == 1);
+    wait_until("the first is in flight", || um.taken() >= 1);
     um.answer();
     let other = publish("other");
     assert_eq!(client.ask(&other), other);
@@ -62,7 +62,7 @@ fn a_request_survives_the_death_of_its_servidor() {
     let mut client = Client::connect(Kind::Request, broker.clients);
     let payload = publish("oi");
     client.send(&[&payload]);
-    wait_until("the first has it", || um.taken() == 1);
+    wait_until("the first has it", || um.taken() >= 1);
     drop(um);
     let _dois = FakeServidor::start(broker.servidores, "dois");
     assert_eq!(client.receive(), [payload]);
@@ -119,11 +119,11 @@ fn a_stopping_broker_answers_open_and_late_requests() {
     let mut late = Client::connect(Kind::Request, broker.clients);
     let (payload, another) = (publish("oi"), publish("late"));
     early.send(&[&payload]);
-    wait_until("it is in flight", || um.taken() == 1);
+    wait_until("it is in flight", || um.taken() >= 1);
     broker.service.shutdown.request();
     wait_until("it is not ready", || broker.service.health.ready().is_err());
     late.send(&[&another]);
-    wait_until("that is in flight, too", || um.taken() == 2);
+    wait_until("that is in flight, too", || um.taken() >= 2);
     let _dois = FakeServidor::start(broker.servidores, "dois");
     assert_eq!(early.receive(), [payload]);
     assert_eq!(late.receive(), [another]);
@@ -141,17 +141,17 @@ fn a_stopping_broker_that_stays_busy_refuses_new_requests() {
         clients.push(client);
     };
     ask();
-    wait_until("it is in flight", || um.taken() == 1);
+    wait_until("it is in flight", || um.taken() >= 1);
     broker.service.shutdown.request();
     wait_until("what is new is refused", || {
         ask();
         !broker.service.shows(r#"papo_broker_requests_total{outcome="stopping"} 0"#)
     });
     broker.service.wait_until_stopped();
-    let reasons: Vec<Reason> =
-        clients.iter_mut().map(|client| failure(&client.receive()[0]).reason).collect();
-    assert_eq!(reasons[0], Reason::Unknown, "it was with a servidor when the grace was over");
-    assert!(reasons.contains(&Reason::NotOrdered), "{reasons:?}");
+    let mut reasons = clients.iter_mut().map(|client| failure(&client.receive()[0]).reason);
+    assert_eq!(reasons.next(), Some(Reason::Unknown), "it was with a servidor when the grace was over");
+    // The last request may have come too late for an answer.
+    assert!(reasons.any(|reason| reason == Reason::NotOrdered));
 }
 
 #[test]

@@ -81,6 +81,14 @@ function dayName(date) {
 
 /** The sentence for an operation that is not a message. @param {import('../logic/store.js').Entry} entry */
 function sentence({ service, from, user, subject }) {
-  if (service === 'subject') return t.timeline.subject(from, subject);
-  return service === 'invite' ? t.timeline.invited(from, user) : t.timeline.removed(from, user);
+  switch (service) {
+    case 'subject':
+      return t.timeline.subject(from, subject);
+    case 'invite':
+      return t.timeline.invited(from, user);
+    case 'remove':
+      return t.timeline.removed(from, user);
+    default:
+      return `${from}: ${service}`;
+  }
 }

@@ -25,6 +25,9 @@ export class Client extends EventTarget {
   #saving = false;
   #isOver = false;
   #isLearning = false;
+  #isDiscovering = false;
+  /** Whether the user's private conversations are known. A new browser has to find them once. */
+  #hasDiscovered = false;
   /** The number of missed messages that are new to this page. */
   #missed = 0;
   /** @type {string[]} */
@@ -38,8 +41,8 @@ export class Client extends EventTarget {
     this.user = user;
     this.admin = admin;
     this.drawer = new Drawer(user, shelf);
-    const { positions, conversations } = this.drawer.get('state') ?? {};
-    this.isNewHere = !positions;
+    const { positions, conversations, hasDiscovered = false } = this.drawer.get('state') ?? {};
+    this.#hasDiscovered = hasDiscovered;
     this.store = new Store({ user, saved: conversations });
     this.connection = new Connection({ connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event) });
   }
@@ -59,7 +62,7 @@ export class Client extends EventTarget {
     const { shown } = this.store;
     if (shown && this.store.get(shown).loaded === 'no') this.loadOlder(shown);
     if (event.event === 'caught_up') {
-      if (this.isNewHere) this.#discover();
+      if (!this.#hasDiscovered) this.#discover();
       const missed = this.#missed;
       if (missed) this.notice((t) => t.missed(missed));
       this.#missed = 0;
@@ -82,15 +85,24 @@ export class Client extends EventTarget {
     }
   }
 
-  /** Finds the user's private conversations, which a new browser does not know. */
+  /** Finds the user's private conversations. If that fails or the page is closed meanwhile, it begins again with the next connection. */
   async #discover() {
-    this.isNewHere = false;
-    for (let before, pages = 0; pages < 20; pages++) {
-      const { messages, more } = await this.connection.ask('history', { before, limit: LARGEST_PAGE });
-      this.store.discover(messages);
+    if (this.#isDiscovering) return;
+    this.#isDiscovering = true;
+    try {
+      for (let before, more = true, pages = 0; more && pages < 20; pages++) {
+        const page = await this.connection.ask('history', { before, limit: LARGEST_PAGE });
+        this.store.discover(page.messages);
+        this.changed();
+        more = page.more;
+        before = Math.min(...page.messages.map(({ index }) => index));
+      }
+      this.#hasDiscovered = true;
       this.changed();
-      if (!more) return;
-      before = Math.min(...messages.map(({ index }) => index));
+    } catch (failure) {
+      console.warn('the private conversations were not found', failure);
+    } finally {
+      this.#isDiscovering = false;
     }
   }
 
@@ -132,7 +144,8 @@ export class Client extends EventTarget {
   save() {
     if (this.#isOver) return;
     this.#saving = false;
-    this.drawer.set('state', { positions: this.connection.positions, conversations: this.store.save() });
+    const [positions, conversations] = [this.connection.positions, this.store.save()];
+    this.drawer.set('state', { positions, conversations, hasDiscovered: this.#hasDiscovered });
   }
 
   /**

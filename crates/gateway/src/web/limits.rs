@@ -1,11 +1,14 @@
 //! Limits for each address and for the whole process. Servidores enforce the limits for accounts.
 
-use std::net::{IpAddr, SocketAddr};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::net::SocketAddr;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use axum_server::Handle;
 use papo_service::{Bucket, Buckets, Clock, RateLimit};
+use papo_transport::{Home, Share, Shares};
 use tokio::time::sleep;
+
+use crate::GatewaySettings;
 
 /// The login limit for each address: two per second, with bursts of twenty. All users in a school or an office may
 /// share one address.
@@ -22,20 +25,36 @@ pub(super) struct Limits {
     server: Handle<SocketAddr>,
     /// Each open page has a clone. The server does not count WebSockets.
     pages: Arc<()>,
+    shares: Mutex<Shares>,
     clock: Clock,
-    logins: Mutex<Buckets<IpAddr>>,
+    logins: Mutex<Buckets<Home>>,
+}
+
+/// A connection that counts for its address until this is dropped.
+#[derive(Debug)]
+pub(super) struct Place {
+    home: Home,
+    limits: Arc<Limits>,
+}
+
+/// An open page, which counts until this is dropped.
+#[derive(Debug)]
+pub(super) struct PagePlace {
+    _place: Place,
+    _page: Arc<()>,
 }
 
 impl Limits {
-    /// Allows at most `connections` connections to `server`.
-    pub(super) fn new(connections: u32, server: Handle<SocketAddr>) -> Self {
-        let logins = Mutex::new(Buckets::new(LOGINS));
+    /// Limits the connections to `server`, and those of each address.
+    pub(super) fn new(settings: &GatewaySettings, server: Handle<SocketAddr>) -> Self {
+        let per_address = settings.connections_per_address as usize;
         Self {
-            connections: connections as usize,
+            connections: settings.connections as usize,
             server,
             pages: Arc::default(),
+            shares: Mutex::new(Shares::new(Share::of_clients(per_address))),
             clock: Clock::start(),
-            logins,
+            logins: Mutex::new(Buckets::new(LOGINS)),
         }
     }
 
@@ -44,9 +63,15 @@ impl Limits {
         self.server.connection_count() + Arc::strong_count(&self.pages) - 1 > self.connections
     }
 
-    /// Counts an open page until the result is dropped.
-    pub(super) fn count_page(&self) -> Arc<()> {
-        Arc::clone(&self.pages)
+    /// Counts a connection. Returns `None` if its address has reached its limit.
+    pub(super) fn take_place(self: &Arc<Self>, home: Home) -> Option<Place> {
+        let has_room = lock(&self.shares).connect(home);
+        has_room.then(|| Place { home, limits: Arc::clone(self) })
+    }
+
+    /// Like [`Limits::take_place`], for a page.
+    pub(super) fn take_page_place(self: &Arc<Self>, home: Home) -> Option<PagePlace> {
+        Some(PagePlace { _place: self.take_place(home)?, _page: Arc::clone(&self.pages) })
     }
 
     /// Counts a request of a page, and waits while the page is too fast.
@@ -56,9 +81,18 @@ impl Limits {
         }
     }
 
-    /// Counts a login from `address`. Returns false if there were too many.
-    pub(super) fn admits_login(&self, address: IpAddr) -> bool {
-        let mut logins = self.logins.lock().unwrap_or_else(PoisonError::into_inner);
-        logins.take(self.clock.now().instant, &address)
+    /// Counts a login. Returns false if there were too many from this address.
+    pub(super) fn admits_login(&self, home: Home) -> bool {
+        lock(&self.logins).take(self.clock.now().instant, &home)
     }
+}
+
+impl Drop for Place {
+    fn drop(&mut self) {
+        lock(&self.limits.shares).disconnect(self.home);
+    }
+}
+
+fn lock<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
+    state.lock().unwrap_or_else(PoisonError::into_inner)
 }

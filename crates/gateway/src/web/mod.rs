@@ -1,5 +1,6 @@
 //! The web server: the page's files, sessions, and WebSockets.
 
+mod accept;
 mod cookie;
 mod files;
 mod guard;
@@ -14,12 +15,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
+use axum::extract::DefaultBodyLimit;
 use axum::routing::{any, get};
 use axum_server::Handle;
 use papo_service::{Failure, Shutdown};
 use papo_wire::request::Registration;
 use tokio::sync::watch;
 
+use self::accept::LimitedAcceptor;
 use self::limits::Limits;
 use self::rendering::Rendering;
 use crate::GatewaySettings;
@@ -27,6 +30,8 @@ use crate::people::People;
 
 /// How long a new connection may take to send its first request.
 const FIRST_REQUEST: Duration = Duration::from_secs(10);
+/// The maximum size of a request's body in bytes. Only logins have one.
+const BODY: usize = 16 * 1024;
 /// How long open requests may take after a shutdown was requested.
 const GRACE: Duration = Duration::from_secs(3);
 
@@ -36,8 +41,6 @@ struct Web {
     people: People,
     registration: Registration,
     behind_proxy: bool,
-    /// Whether only browsers on this machine can connect.
-    is_local: bool,
     /// Whether browsers connect directly over TLS.
     has_certificate: bool,
     limits: Arc<Limits>,
@@ -67,20 +70,20 @@ pub(crate) async fn serve(
         people,
         registration: settings.registration(),
         behind_proxy: settings.behind_proxy,
-        is_local: settings.listen.ip().is_loopback() && !settings.behind_proxy,
         has_certificate: settings.certificate.is_some(),
-        limits: Arc::new(Limits::new(settings.connections, handle.clone())),
+        limits: Arc::new(Limits::new(settings, handle.clone())),
         rendering: Rendering::default(),
         stopping,
     };
+    let acceptor = LimitedAcceptor { limits: Arc::clone(&web.limits), behind_proxy: web.behind_proxy };
     let service = router(web).into_make_service_with_connect_info::<SocketAddr>();
     let mut server = axum_server::from_tcp(listener)?.handle(handle).first_request_timeout(FIRST_REQUEST);
     server.http_builder().http1().header_read_timeout(FIRST_REQUEST);
     let certificate = tls::certificate(settings).await?;
     listening();
     match certificate {
-        Some(certificate) => server.acceptor(certificate).serve(service).await?,
-        None => server.serve(service).await?,
+        Some(certificate) => server.acceptor(certificate.acceptor(acceptor)).serve(service).await?,
+        None => server.acceptor(acceptor).serve(service).await?,
     }
     Ok(())
 }
@@ -93,6 +96,7 @@ fn router(web: Web) -> Router {
         )
         .route("/chat", any(socket::open))
         .fallback(files::serve)
+        .layer(DefaultBodyLimit::max(BODY))
         .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check))
         .with_state(web)
 }

@@ -151,14 +151,6 @@ fn welcome(web: &Web, headers: &HeaderMap, jar: CookieJar, proof: &Proof, done: 
     (jar.add(proof.write(web.is_secure(headers))), Json(body)).into_response()
 }
 
-impl Web {
-    /// Whether the browser's connection is encrypted.
-    fn is_secure(&self, headers: &HeaderMap) -> bool {
-        let forwarded = headers.get("x-forwarded-proto").filter(|_| self.behind_proxy);
-        self.has_certificate || forwarded.is_some_and(|protocol| protocol == "https")
-    }
-}
-
 impl IntoResponse for Refused {
     fn into_response(self) -> Response {
         let status = match self.0.reason {

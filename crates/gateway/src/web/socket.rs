@@ -4,13 +4,14 @@
 //! to time, not after every message. So after a reconnection a page may receive messages again, which it recognizes by
 //! their index.
 
+use std::net::SocketAddr;
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::extract::State;
 use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgrade};
-use axum::http::StatusCode;
+use axum::extract::{ConnectInfo, State};
+use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum_extra::extract::CookieJar;
 use papo_client::{Event, RequestId, RequestOutcome, Saved, json};
@@ -22,6 +23,7 @@ use tokio::time::{interval, timeout};
 
 use super::Web;
 use super::cookie::Proof;
+use super::guard;
 use crate::people::Person;
 
 /// How long a page may take to send `resume`.
@@ -64,10 +66,20 @@ impl Resume {
 }
 
 /// Opens a WebSocket for a browser that has a session.
-pub(super) async fn open(State(web): State<Web>, jar: CookieJar, upgrade: WebSocketUpgrade) -> Response {
+pub(super) async fn open(
+    State(web): State<Web>,
+    ConnectInfo(peer): ConnectInfo<SocketAddr>,
+    headers: HeaderMap,
+    jar: CookieJar,
+    upgrade: WebSocketUpgrade,
+) -> Response {
     let Some(proof) = Proof::read(&jar) else { return StatusCode::UNAUTHORIZED.into_response() };
-    let upgrade = upgrade.read_buffer_size(BUFFER).write_buffer_size(0).max_message_size(REQUEST);
-    upgrade.on_upgrade(async move |mut socket| {
+    let Some(place) = web.limits.take_page_place(guard::address(&web, peer, &headers)) else {
+        return (StatusCode::SERVICE_UNAVAILABLE, "too many pages at this address\n").into_response();
+    };
+    let upgrade = upgrade.read_buffer_size(BUFFER).write_buffer_size(0);
+    upgrade.max_frame_size(REQUEST).max_message_size(REQUEST).on_upgrade(async move |mut socket| {
+        let _place = place;
         let end = converse(&mut socket, web, proof).await;
         if let Some((code, reason)) = end {
             let frame = CloseFrame { code, reason: reason.into() };
@@ -90,7 +102,6 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
     if !positions.user.is_empty() && names::key(&positions.user) != names::key(&proof.user) {
         return Some((code::NO_SESSION, "log in again"));
     }
-    let _page = web.limits.count_page();
     let mut person = web.people.join(true);
     let login = RequestId::random();
     person.ask(login.clone(), proof.ask(positions));
@@ -116,6 +127,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                     RequestOutcome::Refused(_) => return Some((code::NO_SESSION, "log in again")),
                     _ => return Some((code::TOO_SLOW, "nobody answers")),
                 },
+                Some(Event::SessionRejected(_)) => return Some((code::NO_SESSION, "log in again")),
                 Some(event) => rendering.text(&event),
                 None => {
                     // Without the latest positions, the page would begin at the same place again.

@@ -23,6 +23,7 @@ use rustix::process::{Resource, getrlimit};
 use tracing::{debug, info, warn};
 
 use super::door::Door;
+use super::frame::Violation;
 use super::mechanism::Side;
 use super::peer::{Outgoing, Peer};
 use super::session::{Sign, ZmtpSession};
@@ -188,9 +189,10 @@ impl Connections {
         if accept {
             self.accept(now);
         }
-        for token in readable {
-            self.read(token);
-        }
+        // Peers that the others left no room come first in the next turn.
+        readable.retain(|token| !self.read(*token));
+        readable.append(&mut self.unread);
+        self.unread = readable;
         self.expire_handshakes(now);
         self.flush();
         !self.arrived.is_empty()
@@ -336,15 +338,19 @@ impl Connections {
         self.handshakes.push_back((now + HANDSHAKE, token));
     }
 
-    fn read(&mut self, token: Token) {
+    /// Reads from a peer until nothing is left or its turn is over. Returns false if the owner is too far behind to begin.
+    fn read(&mut self, token: Token) -> bool {
+        if !self.reads_on() {
+            return false;
+        }
         let mut buffer = [0; 16 * 1024];
         let mut budget = READ_BUDGET;
         loop {
             let reads_on = budget > 0 && self.reads_on();
-            let Some(peer) = self.peers.get_mut(&token).filter(|peer| !peer.paused) else { return };
+            let Some(peer) = self.peers.get_mut(&token).filter(|peer| !peer.paused) else { return true };
             if !reads_on {
                 self.unread.push(token);
-                return;
+                return true;
             }
             match peer.stream.read(&mut buffer) {
                 Ok(0) => self.drop_peer(token, &"closed"),
@@ -352,7 +358,7 @@ impl Connections {
                     budget = budget.saturating_sub(read);
                     self.take(token, &buffer[..read]);
                 }
-                Err(error) if error.kind() == io::ErrorKind::WouldBlock => return,
+                Err(error) if error.kind() == io::ErrorKind::WouldBlock => return true,
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
                 Err(error) => self.drop_peer(token, &error),
             }
@@ -383,7 +389,10 @@ impl Connections {
                 }
             }
         }
-        if let Err(violation) = result {
+        peer.count(&mut self.shares);
+        let has_room = self.shares.has_room(peer.address.into(), peer.session.unfinished_bytes());
+        let violation = result.err().or((!has_room).then_some(Violation("too many unfinished messages")));
+        if let Some(violation) = violation {
             self.garbage += 1;
             self.drop_peer(token, &violation);
         }

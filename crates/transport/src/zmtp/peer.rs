@@ -37,7 +37,7 @@ pub(super) struct Peer {
     queued: usize,
     /// Bytes of the first message in the queue that were already sent.
     sent: usize,
-    /// Unsent bytes, as last counted for its address.
+    /// Bytes held for it, as last counted for its address.
     counted: usize,
     /// Whether the system accepts no more bytes at the moment.
     blocked: bool,
@@ -92,9 +92,9 @@ impl Peer {
         self.queued - self.sent
     }
 
-    /// Updates the unsent bytes that are counted for its address.
+    /// Updates the bytes that are counted for its address: unsent ones, and those of an unfinished message from it.
     pub(super) fn count(&mut self, shares: &mut Shares) {
-        let now = self.held_bytes();
+        let now = self.held_bytes() + self.session.unfinished_bytes();
         shares.waits(self.address.into(), self.counted, now);
         self.counted = now;
     }

@@ -107,6 +107,11 @@ impl ZmtpSession {
         self.stage == Stage::Open
     }
 
+    /// Bytes of a message whose end has not arrived yet.
+    pub(super) fn unfinished_bytes(&self) -> usize {
+        self.input.len() + self.message_length
+    }
+
     pub(super) fn is_plain(&self) -> bool {
         self.mechanism.is_plain()
     }

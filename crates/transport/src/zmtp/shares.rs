@@ -12,11 +12,17 @@ const SMALL: usize = 64 * 1024;
 
 /// A remote address, as the unit that limits apply to. An IPv6 client has a whole network (/64), which counts as one address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Home(IpAddr);
+pub struct Home(IpAddr);
 
 impl From<SocketAddr> for Home {
     fn from(address: SocketAddr) -> Self {
-        Self(match address.ip().to_canonical() {
+        address.ip().into()
+    }
+}
+
+impl From<IpAddr> for Home {
+    fn from(address: IpAddr) -> Self {
+        Self(match address.to_canonical() {
             IpAddr::V6(ip) => Ipv6Addr::from_bits(ip.to_bits() >> 64 << 64).into(),
             ip => ip,
         })
@@ -34,18 +40,19 @@ struct AddressUsage {
 
 /// What each address uses, and the share that it may use.
 #[derive(Debug)]
-pub(super) struct Shares {
+pub struct Shares {
     share: Share,
     taken: HashMap<Home, AddressUsage>,
 }
 
 impl Shares {
-    pub(super) fn new(share: Share) -> Self {
+    /// Lets each address use `share`.
+    pub fn new(share: Share) -> Self {
         Self { share, taken: HashMap::new() }
     }
 
     /// Counts a connection. Returns false if the address has reached its limit. This is logged once, until all its connections have ended.
-    pub(super) fn connect(&mut self, home: Home) -> bool {
+    pub fn connect(&mut self, home: Home) -> bool {
         let taken = self.taken.entry(home).or_default();
         let has_room = taken.connections < self.share.connections;
         taken.connections += usize::from(has_room);
@@ -56,7 +63,8 @@ impl Shares {
         has_room
     }
 
-    pub(super) fn disconnect(&mut self, home: Home) {
+    /// Ends a counted connection.
+    pub fn disconnect(&mut self, home: Home) {
         self.change(home, |taken| {
             taken.connections -= 1;
             taken.is_full &= taken.connections > 0;
@@ -75,12 +83,12 @@ impl Shares {
         self.change(home, |taken| taken.topics -= topics);
     }
 
-    /// Whether a connection from this address may be sent more, if `waiting` bytes wait for it already.
+    /// Whether a connection of this address may hold more, if it holds `waiting` bytes already.
     pub(super) fn has_room(&self, home: Home, waiting: usize) -> bool {
         waiting < SMALL || self.taken.get(&home).is_none_or(|taken| taken.unread < self.share.unread_bytes)
     }
 
-    /// Records that the bytes waiting for one connection changed from `before` to `now`.
+    /// Records that the bytes held for one connection changed from `before` to `now`.
     pub(super) fn waits(&mut self, home: Home, before: usize, now: usize) {
         if before != now {
             self.change(home, |taken| taken.unread = taken.unread + now - before);

@@ -1,3 +1,5 @@
+use std::time::{Duration, Instant};
+
 use papo_transport::{Kind, Net, SendError, SocketOptions};
 
 use crate::support::{dial, eventually, frames, listen, listen_with, meet, new_net, receive, send, turn};
@@ -102,10 +104,15 @@ fn a_paused_peer_is_not_read_for_a_while() {
     let (mut here, mut there) = (new_net(), new_net());
     let (router, address) = listen(&mut here, Kind::Router);
     let [hasty, patient] = [(); 2].map(|()| meet((&mut here, router), &mut there, address));
-    here.pause(router, &hasty.1);
-    send(&mut there, hasty.0, &frames(&["too fast"]));
-    turn(&mut there);
-    send(&mut there, patient.0, &frames(&["in peace"]));
-    assert_eq!(receive(&mut here, router)[1], b"in peace");
-    assert_eq!(receive(&mut here, router)[1], b"too fast");
+    eventually("this test to be faster than the pause", || {
+        let paused = Instant::now();
+        here.pause(router, &hasty.1);
+        send(&mut there, hasty.0, &frames(&["too fast"]));
+        turn(&mut there);
+        send(&mut there, patient.0, &frames(&["in peace"]));
+        let heard = [(); 2].map(|()| receive(&mut here, router).swap_remove(1));
+        let in_order = heard == [b"in peace", b"too fast"];
+        assert!(in_order || paused.elapsed() > Duration::from_millis(200), "{heard:?}");
+        in_order.then_some(())
+    });
 }

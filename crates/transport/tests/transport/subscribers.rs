@@ -93,10 +93,18 @@ fn connect_from(host: u8, address: SocketAddr) -> TcpStream {
 
 /// The greeting and READY of an unencrypted SUB socket.
 fn opening() -> Vec<u8> {
+    opening_of("SUB")
+}
+
+fn opening_of(kind: &str) -> Vec<u8> {
+    let length = u8::try_from(kind.len()).unwrap();
     let mut bytes = vec![0xff, 0, 0, 0, 0, 0, 0, 0, 0, 0x7f, 3, 0];
     bytes.extend(b"NULL");
     bytes.resize(GREETING, 0);
-    bytes.extend(b"\x04\x19\x05READY\x0bSocket-Type\x00\x00\x00\x03SUB");
+    bytes.extend([4, 22 + length]);
+    bytes.extend(b"\x05READY\x0bSocket-Type\x00\x00\x00");
+    bytes.push(length);
+    bytes.extend(kind.as_bytes());
     bytes
 }
 
@@ -196,6 +204,31 @@ fn each_address_has_a_limited_share_of_subscriptions_and_unread_data() {
     let held = proxy.net.audience(proxy.socket).held_bytes;
     assert!(held < UNREAD + 2 * (SIZE + 100), "{held} bytes");
     drop(idle);
+}
+
+#[test]
+fn unfinished_messages_count_for_the_share_of_their_address() {
+    const SIZE: usize = 100_000;
+    let mut net = ZmqNet::new(&ZmqContext::new()).unwrap();
+    let share = Share { unread_bytes: 5 * SIZE, ..Share::ALL };
+    let options = SocketOptions { max_message: 2 * SIZE, share, ..SocketOptions::default() };
+    let socket = net.open(Kind::Router, &options).unwrap();
+    let address = net.bind(socket, (Ipv4Addr::LOCALHOST, 0).into()).unwrap();
+    let mut proxy = Proxy { net, socket, address };
+    // A long frame, without its last bytes.
+    let length = u64::try_from(SIZE + 1).unwrap().to_be_bytes();
+    let bytes = [opening_of("DEALER"), [&[2], length.as_slice()].concat(), vec![0; SIZE]].concat();
+    let deadline = Instant::now() + DEADLINE;
+    let mut holding = Vec::new();
+    while proxy.net.audience(socket).garbage == 0 {
+        let mut stream = connect_from(2, address);
+        // The last one may be closed while it writes.
+        let _ = stream.write_all(&bytes);
+        holding.push(stream);
+        (0..20).for_each(|_| proxy.turn());
+        assert!(Instant::now() < deadline, "all of it is kept");
+    }
+    assert!(holding.len() >= 5, "{} connections", holding.len());
 }
 
 #[test]

@@ -56,6 +56,11 @@ impl Gateway {
         Self { process, port }
     }
 
+    /// Returns the port for browsers.
+    pub fn port(&self) -> u16 {
+        self.port
+    }
+
     /// Returns its process.
     pub fn process(&mut self) -> &mut Process {
         &mut self.process
@@ -93,7 +98,7 @@ impl Gateway {
         stream.set_read_timeout(Some(PATIENCE)).expect("a socket has one");
         let (socket, _) = tungstenite::client(request, stream).expect("it speaks WebSocket");
         socket.get_ref().set_read_timeout(Some(LOOK)).expect("a socket has one");
-        let mut browser = Browser { socket, positions: positions.clone() };
+        let mut browser = Browser { socket, positions: positions.clone(), close_code: None };
         browser.say(&json!({ "service": "resume", "positions": positions }));
         browser
     }
@@ -105,6 +110,7 @@ pub struct Browser {
     socket: WebSocket<TcpStream>,
     /// How far the page has received everything.
     pub positions: Value,
+    close_code: Option<u16>,
 }
 
 impl Browser {
@@ -115,8 +121,12 @@ impl Browser {
 
     /// Returns the next event, or `None` if the connection has ended.
     pub fn read(&mut self) -> Option<Value> {
-        let deadline = Instant::now() + PATIENCE;
+        self.read_until(Instant::now() + PATIENCE)
+    }
+
+    fn read_until(&mut self, deadline: Instant) -> Option<Value> {
         loop {
+            assert!(Instant::now() < deadline, "it does not arrive within {PATIENCE:?}");
             match self.socket.read() {
                 Ok(Message::Text(text)) => {
                     let event: Value = serde_json::from_str(&text).expect("it is JSON");
@@ -125,10 +135,9 @@ impl Browser {
                     }
                     return Some(event);
                 }
+                Ok(Message::Close(frame)) => self.close_code = frame.map(|frame| frame.code.into()),
                 Ok(_) => {}
-                Err(Error::Io(error)) if error.kind() == ErrorKind::WouldBlock => {
-                    assert!(Instant::now() < deadline, "no event arrives");
-                }
+                Err(Error::Io(error)) if error.kind() == ErrorKind::WouldBlock => {}
                 Err(_) => return None,
             }
         }
@@ -136,12 +145,20 @@ impl Browser {
 
     /// Waits for an event with this name, and skips all others.
     pub fn event(&mut self, name: &str) -> Value {
+        let deadline = Instant::now() + PATIENCE;
         loop {
-            let event = self.read().expect("the connection is open");
+            let event = self.read_until(deadline).expect("the connection is open");
             if event["event"] == name {
                 return event;
             }
         }
+    }
+
+    /// Waits until the connection has ended, and returns the gateway's reason if it gave one.
+    pub fn close_code(&mut self) -> Option<u16> {
+        let deadline = Instant::now() + PATIENCE;
+        while self.read_until(deadline).is_some() {}
+        self.close_code
     }
 
     /// Returns the connection itself, for tests that only count what arrives.

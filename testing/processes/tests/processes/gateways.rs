@@ -1,6 +1,9 @@
 //! The promises to people with a browser, no matter which gateway they reach.
 
-use papo_kit::cluster::{Browser, Cluster, Gateway};
+use std::net::TcpStream;
+
+use papo_kit::cluster::{Browser, Cluster, Gateway, PATIENCE};
+use papo_kit::{get, until};
 use serde_json::{Value, json};
 
 /// Reads messages until `last`. It skips messages that arrive twice, because positions are only sent now and then.
@@ -96,7 +99,21 @@ fn users_of_the_page_need_a_password_and_register_explicitly() {
     let mut browser = gateway.open(&ana, &Value::Null);
     browser.event("caught_up");
     assert_eq!(status("DELETE", "/session?all", &cookie), 204);
-    browser.say(&json!({ "service": "history" }));
-    assert_eq!(browser.event("answer")["reason"], "invalid_session");
-    assert_eq!(status("GET", "/session", &cookie), 401);
+    assert_eq!(browser.close_code(), Some(4401));
+    until("every servidor knows it", PATIENCE, || (status("GET", "/session", &cookie) == 401).then_some(()));
+}
+
+#[test]
+fn an_address_with_too_many_connections_is_refused_until_it_closes_some() {
+    let cluster = Cluster::start();
+    let gateway = Gateway::start(&cluster, "gateway-1", &["--connections-per-address=3"]);
+    let page = || get(gateway.port(), "/").filter(|page| page.status == 200);
+    until("it serves the page", PATIENCE, page);
+    let mut idle = Vec::new();
+    while page().is_some() {
+        assert!(idle.len() < 20, "there is no limit");
+        idle.push(TcpStream::connect(("127.0.0.1", gateway.port())).expect("it listens"));
+    }
+    drop(idle);
+    until("it serves the page again", PATIENCE, page);
 }
