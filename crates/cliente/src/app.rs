@@ -117,6 +117,17 @@ fn tell_events(shared: &Arc<Shared>, events: Events) -> Result<(), Failure> {
     Ok(())
 }
 
+/// Ends the process after `limit`, even if a blocked terminal accepts no output.
+fn exit_within(limit: Duration) {
+    let exit = move || {
+        thread::sleep(limit);
+        std::process::exit(Exit::Ok as i32);
+    };
+    if let Err(error) = thread::Builder::new().spawn(exit) {
+        tracing::debug!(%error, "no thread for the time limit");
+    }
+}
+
 fn hear_signals(shared: &Arc<Shared>, guard: Guard, stay: bool) -> Result<(), Failure> {
     let shared = Arc::clone(shared);
     if stay {
@@ -132,8 +143,9 @@ fn hear_signals(shared: &Arc<Shared>, guard: Guard, stay: bool) -> Result<(), Fa
         Signal::HangUp if stay => {}
         Signal::Interrupt | Signal::HangUp | Signal::Terminate => {
             // The input thread may be blocked in the middle of a line, and cannot be interrupted from here.
-            shared.put_away(signal == Signal::Interrupt);
+            exit_within(PUT_AWAY);
             guard.restore();
+            shared.put_away(signal == Signal::Interrupt);
             std::process::exit(Exit::Ok as i32);
         }
     })?;
@@ -174,22 +186,17 @@ impl Shared {
         self.wait_while(limit, |_| true);
     }
 
-    /// Saves the state before the process ends. Ctrl-C also logs out. After other signals, the next run resumes the session.
+    /// Saves the state and prints what waits for the next prompt, before the process ends. Ctrl-C also logs out. After other
+    /// signals, the next run resumes the session.
     fn put_away(&self, leave: bool) {
-        // Another thread may hold the lock while a blocked terminal accepts no output. The process must end anyway.
-        let deadline = Instant::now() + PUT_AWAY;
-        let mut controller = loop {
-            match self.controller.try_lock() {
-                Ok(controller) => break controller,
-                Err(_) if Instant::now() >= deadline => return,
-                Err(_) => thread::sleep(Duration::from_millis(5)),
-            }
-        };
+        let mut controller = self.lock();
         controller.save();
         if leave {
             controller.log_out();
         }
         self.tell(&mut controller);
+        // Those messages count as shown.
+        self.screen.detach();
     }
 
     pub(crate) fn screen(&self) -> &Screen {

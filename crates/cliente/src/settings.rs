@@ -81,6 +81,7 @@ JSON events (--json): each has `event`, and
   users, channels     users; channels: lists of names
   about               channel, subject, owner, private, users (its members)
   history             channel or with, messages (as above), more (older ones exist)
+  invitation          user (null if it is for anybody), invitation
   session_rejected    reason, description: the session is no longer valid
   error               text: a line that could not be executed
 

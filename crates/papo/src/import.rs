@@ -21,8 +21,9 @@ use std::process::ExitCode;
 use std::time::Duration;
 use std::{fmt, thread};
 
-use papo_core::chat::Refusal;
-use papo_core::log::Name;
+use papo_core::chat::operation::Ban;
+use papo_core::chat::{Operation, Refusal};
+use papo_core::log::{Index, Name};
 use papo_service::{Boot, Failure, Settings, print_line};
 use papo_transport::HostPort;
 use papo_wire::reply::{Failure as Refused, Reason, Reply};
@@ -92,7 +93,7 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
     let clients: Result<Vec<Client>, Failure> =
         (0..in_flight).map(|_| Client::new(&boot.context, &broker, timeout)).collect();
     let mut clients = clients?;
-    let known = known_ids(&mut clients[0])?;
+    let known = known_records(&mut clients[0])?;
     let (mut ids, mut fitting) = (Ids::default(), Fitting::default());
     let mut tallies = Vec::new();
     let is_stream = dir.as_os_str() == STREAM;
@@ -127,29 +128,36 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
     }
 }
 
-/// The ids of all records that the chat has: those of earlier imports, and those of records that were written here, since a
+/// What the chat had before the import.
+struct Known {
+    ids: HashSet<Id>,
+    /// The index of its last record.
+    last: Index,
+}
+
+/// Returns the ids of all records that the chat has: those of earlier imports, and those of records that were written here, since a
 /// backup may return to the chat that it is from. The servidores themselves remember request ids for a day only.
-fn known_ids(client: &mut Client) -> Result<HashSet<Id>, Failure> {
-    let mut known = HashSet::new();
-    each_record(client, |record| {
+fn known_records(client: &mut Client) -> Result<Known, Failure> {
+    let mut ids = HashSet::new();
+    let last = each_record(client, |record| {
         match record.request_id.as_deref().and_then(Id::read) {
-            Some(id) => known.insert(id),
+            Some(id) => ids.insert(id),
             // The request ids of logins are secret. The servidores recognize a login by its name, unless the account is deleted.
             None if record.operation.handler().gives_a_session() && record.from != Name::DELETED_USER => {
                 false
             }
-            None => known.insert(Id::at(record.time, record.clock)),
+            None => ids.insert(Id::at(record.time, record.clock)),
         };
         Ok(())
     })?;
-    Ok(known)
+    Ok(Known { ids, last })
 }
 
 /// Imports the records of one file. Fails if the cluster does not answer.
 fn take(
     items: impl Iterator<Item = Item<Import>>,
     clients: &mut [Client],
-    known: &HashSet<Id>,
+    known: &Known,
     ids: &mut Ids,
     tally: &Tally,
 ) -> Result<(), Failure> {
@@ -157,8 +165,17 @@ fn take(
         Ok(import) => {
             let id = ids.next(&import);
             let may_be_from_here = import.clock.get() > 0;
-            if known.contains(&id) || may_be_from_here && known.contains(&Id::at(import.time, import.clock)) {
+            let is_known = |id| known.ids.contains(id);
+            if is_known(&id) || may_be_from_here && is_known(&Id::at(import.time, import.clock)) {
                 tally.count(place, Ok(false));
+                return None;
+            }
+            if let Operation::Ban(Ban { user, channel: None }) = &import.operation {
+                let user = user.display();
+                let why = format!(
+                    "{user} had been expelled, and is not now: an administrator can type /expel {user}"
+                );
+                tally.count(place, Err(why));
                 return None;
             }
             Some(Waiting { place, id, import })
@@ -179,7 +196,7 @@ fn take(
         });
         for (place, reply) in replies {
             match reply {
-                Ok(reply) => tally.count(place, outcome(reply)),
+                Ok(reply) => tally.count(place, outcome(reply, known.last)),
                 Err(failure) => {
                     let why =
                         format!("{place}: {failure}; stopped here: run the same command again to continue");
@@ -191,10 +208,11 @@ fn take(
     Ok(())
 }
 
-/// Returns whether the record was imported now (true) or earlier (false), or why it was refused.
-fn outcome(reply: Reply) -> Result<bool, String> {
+/// Returns whether the record was imported now (true) or earlier (false), or why it was refused. `last` is the index of the last
+/// record before the import.
+fn outcome(reply: Reply, last: Index) -> Result<bool, String> {
     match reply.answer {
-        Ok(_) => Ok(true),
+        Ok(_) => Ok(reply.index > last),
         Err(Refused { reason: Reason::Refused(Refusal::UserExists | Refusal::ChannelExists), .. }) => {
             Ok(false)
         }

@@ -14,7 +14,7 @@ use papo_service::{Boot, Failure, Settings, keys};
 ///
 /// To replace keys without downtime: run this with --rotate, distribute the new files, and restart the programs one
 /// after another, in any order. The old keys are refused after the next --rotate. If a file was stolen, do all of that
-/// three times, since each file also contains the next two keys.
+/// three times, since each file also contains the previous and the next key.
 #[derive(clap::Parser)]
 #[command(name = "papo keys", version)]
 struct KeySettings {

@@ -9,6 +9,7 @@ mod table;
 mod words;
 
 use papo_client::ConversationName;
+use papo_wire::limits::NAME_BYTES;
 use papo_wire::names;
 
 pub(crate) use self::help::help;
@@ -92,6 +93,8 @@ pub(crate) enum Line {
 pub(crate) struct Form {
     command: &'static Command,
     given: Vec<String>,
+    /// All arguments together, if the first one is an unquoted name. It may have more words than one.
+    unquoted: Option<String>,
 }
 
 /// Parses a line. `open` says whether there is a current channel. Lines that are not commands are passed to `otherwise`.
@@ -181,6 +184,8 @@ impl Command {
     }
 
     fn read(&'static self, mut rest: &str) -> Line {
+        let is_quoted = rest.starts_with(['"', '\'']);
+        let unquoted = (self.fields.len() > 1 && !is_quoted).then(|| rest.to_owned());
         let mut given = Vec::new();
         while let Some((_, takes)) = self.fields.get(given.len()).filter(|_| !rest.is_empty()) {
             let is_last = given.len() + 1 == self.fields.len();
@@ -195,7 +200,7 @@ impl Command {
                 "The command {name} takes no more arguments."
             ));
         }
-        Form { command: self, given }.check()
+        Form { command: self, given, unquoted }.check()
     }
 }
 
@@ -245,13 +250,28 @@ impl Form {
 
     /// Returns the action of the command, or an error message.
     pub(crate) fn run(&self, here: &Here<'_>, known: &KnownNames) -> Result<Action, String> {
-        let mut fields = self.given.iter().zip(self.command.fields).map(|(given, (_, takes))| match takes {
+        let given = self.with_long_name(known).unwrap_or_else(|| self.given.clone());
+        let mut fields = given.iter().zip(self.command.fields).map(|(given, (_, takes))| match takes {
             Takes::User => known.users.meant(given, '@'),
             Takes::Channel | Takes::NewChannel => known.channels.meant(given, '#'),
             Takes::Text | Takes::Conversation | Takes::History | Takes::Command => given.clone(),
         });
         let mut field = || fields.next().unwrap_or_default();
         (self.command.run)(here, &field(), &field())
+    }
+
+    /// The arguments, if they begin with a known name of several words: `msg Ana Maria oi` is not for Ana.
+    fn with_long_name(&self, known: &KnownNames) -> Option<Vec<String>> {
+        let text = self.unquoted.as_ref()?;
+        let names = match self.command.fields.first()?.1 {
+            Takes::User => &known.users,
+            _ => &known.channels,
+        };
+        let ends = text.char_indices().filter(|(at, c)| *at <= NAME_BYTES && is_blank(*c)).map(|(at, _)| at);
+        ends.collect::<Vec<_>>().into_iter().rev().find_map(|end| {
+            let name = names.find(&text[..end]).filter(|name| name.contains(' '))?;
+            Some(vec![name.to_owned(), text[end..].trim_start_matches(is_blank).to_owned()])
+        })
     }
 }
 

@@ -1,9 +1,9 @@
 //! **The list of all commands.** To add one, add an entry here. `output/text.rs` defines what other users see of it.
 
-use papo_client::Operation;
 use papo_client::operation::{
     Ban, DeleteAccount, DeleteMessage, InviteToChannel, Leave, Logout, SendMessage, SendToChannel, SetSubject,
 };
+use papo_client::{ConversationName, Operation};
 
 use super::history::{ReadHistory, history, place};
 use super::{Command, ConversationArgument, Here, NONE, Takes};
@@ -310,8 +310,13 @@ fn delete_last(me: &str, page: ReadHistory) -> Result<Action, String> {
             say!("Nas últimas mensagens não há nenhuma sua.", "None of the last messages is yours.")
         })?
         .index;
+    // The servidor knows where the message is. The place is given for what the user is shown.
+    let (channel, dst) = match page.of {
+        ConversationName::Channel(channel) => (Some(channel.as_str().into()), None),
+        ConversationName::User(user) => (None, Some(user.as_str().into())),
+    };
     Ok(Action::Do(
-        DeleteMessage { target, channel: None, dst: None }.into(),
+        DeleteMessage { target, channel, dst }.into(),
         Both("a mensagem não foi apagada", "the message was not deleted"),
     ))
 }

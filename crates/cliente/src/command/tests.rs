@@ -51,6 +51,21 @@ fn a_complete_command_fits_on_one_line() {
 }
 
 #[test]
+fn a_known_name_of_several_words_needs_no_quotes() {
+    let mut known = KnownNames::default();
+    ["Zé", "Zé da Silva"].into_iter().for_each(|name| known.users.insert(name));
+    for (line, to, text) in [
+        ("msg zé da silva oi, Zé", "Zé da Silva", "oi, Zé"),
+        ("msg Zé da cá", "Zé", "da cá"),
+        ("msg \"Zé\" da Silva veio?", "Zé", "da Silva veio?"),
+    ] {
+        let Line::Command(form) = parse(line, false, &TALK) else { panic!("it is complete") };
+        let Ok(Action::Do(operation, _)) = form.run(&OPEN, &known) else { panic!("it makes sense") };
+        assert_eq!(done(operation), message(to, text));
+    }
+}
+
+#[test]
 fn in_a_channel_plain_text_is_a_message() {
     for text in [
         "bom dia",

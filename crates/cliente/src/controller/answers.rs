@@ -71,11 +71,19 @@ impl<C: Chat> Controller<C> {
         let (own, hint) = match pending {
             Pending::Users { tell: false } | Pending::Channels { tell: false } => return,
             Pending::Do(own, _) => (Some(own.clone()), None),
-            Pending::Create { channel, .. } if reason == Some(Reason::Refused(Refusal::ChannelExists)) => {
-                (None, Some(say!("para entrar nele: /entrar {channel}", "to join it: /join {channel}")))
-            }
+            Pending::Create { channel, .. } if reason == Some(Reason::Refused(Refusal::ChannelExists)) => (
+                None,
+                Some(say!(
+                    "para entrar nele: /entrar {channel}; se for privado, só com um convite de lá",
+                    "to join it: /join {channel}; if it is private, somebody in it must invite you"
+                )),
+            ),
             Pending::Enter { channel, .. } if reason == Some(Reason::Refused(Refusal::NoSuchChannel)) => {
                 (None, Some(say!("para criar: /canal {channel}", "to create it: /channel {channel}")))
+            }
+            // The name may have been meant as a channel's or as a user's.
+            Pending::History(_) if reason == Some(Reason::Refused(Refusal::NoSuchUser)) => {
+                (None, Some(say!("veja os nomes: /canais e /listar", "for the names: /channels and /users")))
             }
             _ => (None, None),
         };
@@ -128,6 +136,15 @@ impl<C: Chat> Controller<C> {
                     me.drop_session();
                 }
                 self.log_out();
+            }
+            // The channel is named in the answer only if the user may still read it.
+            (Pending::Do(own, _), RequestOutcome::Stored(Answer::Done(_, done)))
+                if matches!(own.operation, Operation::Leave(_)) && done.channel.is_none() =>
+            {
+                self.notices.push(Notice::Remark(say!(
+                    "o canal é privado: para voltar, só com um convite de quem está lá",
+                    "the channel is private: to come back, you need an invitation from somebody in it"
+                )));
             }
             (Pending::Do(..), RequestOutcome::Unknown(_)) => drop(self.doubtful.insert(answered.request)),
             (Pending::Create { channel, .. }, RequestOutcome::Stored(_)) => {

@@ -180,7 +180,7 @@ impl Text {
         }
         lines.extend(messages.iter().filter_map(|record| self.record(record, me)));
         let place = place(of);
-        lines.push(self.remark(&say!("até aqui: {place}", "end of {place}")));
+        lines.push(self.remark(&say!("até aqui: {place}", "up to here: {place}")));
         lines.join("\n")
     }
 
@@ -234,6 +234,9 @@ impl Text {
         match record.conversation() {
             Some(ConversationName::Channel(channel)) => {
                 self.remark(&format!("{}: {who} {what}", channel_name(&channel)))
+            }
+            Some(of) if me == Some(record.from.as_str()) => {
+                self.remark(&format!("{}: {who} {what}", place(&of)))
             }
             _ => self.remark(&format!("{who} {what}")),
         }

@@ -1,3 +1,4 @@
+use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, ChildStdin, Command, ExitStatus, Stdio};
 use std::sync::mpsc::{self, Receiver};
@@ -36,6 +37,12 @@ impl Harness {
             .args(["--proxy", &self.fake.proxy_address(0).to_string()])
             .args(arguments);
         command
+    }
+
+    /// Whether a client has noted that it has shown the channel up to that index.
+    pub(crate) fn has_noted(&self, user: &str, channel: &str, index: u64) -> bool {
+        let file = self.home.path().join(format!(".local/state/papo/users/{user}.json"));
+        fs::read_to_string(&file).is_ok_and(|text| text.contains(&format!("\"{channel}\":{index}")))
     }
 
     pub(crate) fn start(&self, arguments: &[&str]) -> Client {

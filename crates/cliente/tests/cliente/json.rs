@@ -6,6 +6,10 @@ fn every_step_of_a_message_is_a_json_object() {
     let mut client = harness.start(&["--user", "ana", "--channel", "geral", "--json"]);
     assert_eq!(client.event("login")["user"], "ana");
     assert_eq!(client.event("entered")["channel"], "geral");
+    until("the subscription takes effect", || {
+        harness.fake.say("bia", "geral", "alguém ouve?");
+        client.event("message")["missed"] == false
+    });
     client.write("bom dia\n");
     let pending = client.event("pending");
     let answer = client.event("answer");

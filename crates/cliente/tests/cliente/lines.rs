@@ -30,7 +30,7 @@ fn an_english_system_gets_english_texts_and_commands() {
         "you are in #geral",
         "good morning ✓",
         "✗ you could not join the channel: There is no such channel. (to create it: /channel nada)",
-        "* end of #geral",
+        "* up to here: #geral",
         "✗ the channel was not created: the name contains a colon",
         "ana has left",
     ] {

@@ -6,7 +6,8 @@ use papo_core::log::NameKind;
 use papo_wire::names;
 use papo_wire::request::{Body, Request};
 
-use crate::harness::Harness;
+use crate::harness::{Harness, until};
+use crate::terminal::start_with_signals;
 
 #[test]
 fn a_login_survives_a_restart_and_only_missed_messages_are_shown() {
@@ -37,17 +38,29 @@ fn a_killed_client_resumes_its_session() {
     harness.fake.say("bia", "geral", "vista");
     client.line_with("vista");
     // The file is written after the line was printed.
-    let file = harness.home.path().join(".local/state/papo/users/ana.json");
-    let index = harness.fake.chat().records()[0].index;
-    crate::harness::until("the note of it", || {
-        fs::read_to_string(&file).is_ok_and(|text| text.contains(&format!("\"geral\":{index}")))
-    });
+    until("the note of it", || harness.has_noted("ana", "geral", harness.fake.chat().records()[0].index));
     client.process.kill().expect("it runs");
     client.wait();
     harness.fake.say("bia", "geral", "perdida");
     let mut client = harness.start(&["--stay"]);
     client.line_with("você entrou como ana");
     client.line_with("perdida");
+}
+
+#[test]
+fn messages_that_wait_for_the_next_prompt_are_printed_before_the_end() {
+    let harness = Harness::new();
+    let mut terminal = start_with_signals(&harness, &["--user", "ana", "--channel", "geral"]);
+    terminal.see("ana@#geral> ");
+    harness.fake.silence_broker(0, true);
+    terminal.type_in("/canais\r");
+    // The line has ended.
+    terminal.see("canais");
+    terminal.see("\n");
+    harness.fake.say("bia", "geral", "no meio");
+    until("the note of it", || harness.has_noted("ana", "geral", harness.fake.chat().records()[0].index));
+    terminal.type_in("\x03");
+    terminal.see("no meio");
 }
 
 #[test]

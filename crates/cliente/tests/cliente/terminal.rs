@@ -11,6 +11,15 @@ fn start(harness: &Harness, arguments: &[&str]) -> Terminal {
     Terminal::start(harness.command(arguments), LIMIT)
 }
 
+/// Makes the terminal the client's own, so that the kernel turns Ctrl-C into a signal while the client is not reading.
+pub(crate) fn start_with_signals(harness: &Harness, arguments: &[&str]) -> Terminal {
+    let client = harness.command(arguments);
+    let mut own = Command::new("setsid");
+    own.arg("--ctty").arg(client.get_program()).args(client.get_args());
+    own.envs(client.get_envs().filter_map(|(key, value)| Some((key, value?))));
+    Terminal::start(own, LIMIT)
+}
+
 #[test]
 fn incoming_messages_are_printed_above_the_input_line() {
     let harness = Harness::new();
@@ -77,15 +86,12 @@ fn pasted_lines_are_one_message_unless_they_are_commands() {
 #[test]
 fn tab_completes_commands_and_names() {
     let harness = Harness::new();
+    harness.fake.chat().add_user("bia");
     let mut terminal = start(&harness, &["--user", "ana"]);
     terminal.see("ana> ");
-    until("the names for completion", || {
-        let chat = harness.fake.chat();
-        let mut requests = chat.requests.iter().map(|request| request.service());
-        // The next prompt proves that the client has handled the answer.
-        requests.any(|service| service == Service::CHANNELS)
-            && requests.any(|service| service == Service::SYNC)
-    });
+    // The client has asked for the names of the channels before, so it knows them once it shows this answer.
+    terminal.type_in("listar\r");
+    terminal.see("bia");
     terminal.type_in("ent\tge\t\r");
     terminal.see("você está em #geral");
 }
@@ -114,16 +120,11 @@ fn with_stay_ctrl_c_and_ctrl_d_return_to_the_login_prompt() {
     terminal.see("ana> ");
 }
 
-/// Ctrl-C works at any time: while waiting for an answer, while the next prompt is drawn, and at the prompt. When the
-/// client is not reading, the kernel turns the key into a signal, which requires that the terminal is the client's own.
+/// Ctrl-C works at any time: while waiting for an answer, while the next prompt is drawn, and at the prompt.
 #[test]
 fn every_ctrl_c_is_handled() {
     let harness = Harness::new();
-    let client = harness.command(&["--stay", "--user", "ana", "--channel", "geral"]);
-    let mut own = Command::new("setsid");
-    own.arg("--ctty").arg(client.get_program()).args(client.get_args());
-    own.envs(client.get_envs().filter_map(|(key, value)| Some((key, value?))));
-    let mut terminal = Terminal::start(own, LIMIT);
+    let mut terminal = start_with_signals(&harness, &["--stay", "--user", "ana", "--channel", "geral"]);
     for _ in 0..200 {
         terminal.see("ana@#geral> ");
         terminal.type_in("oi\r");

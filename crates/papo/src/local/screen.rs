@@ -83,7 +83,7 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration) -> String {
         ("data", shown(system.home)),
         ("logs", format!("{}/*.log", shown(&system.home.join("logs")))),
         ("keys", keys(system)),
-        ("look", format!("papo status{elsewhere}{keys_of}")),
+        ("look", format!("{} status{elsewhere}{keys_of}", this_program())),
         ("stop", "Ctrl-C; the data is kept for the next run".to_owned()),
     ];
     let mut text = format!(
@@ -95,6 +95,11 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration) -> String {
         text.push_str(&format!("  {what:<8} {line}\n"));
     }
     text
+}
+
+/// How this program was called, since it need not be on the path.
+fn this_program() -> String {
+    std::env::args().next().unwrap_or_else(|| "papo".to_owned())
 }
 
 /// Where a browser finds the page.
@@ -153,7 +158,7 @@ mod tests {
             "tcp://127.0.0.1:15557, messages from tcp://127.0.0.1:15556",
             "http://127.0.0.1:15559",
             "/srv/papo/logs/*.log",
-            "papo status --broker 127.0.0.1:15557 --keys /srv/papo/keys/operators.yaml",
+            " status --broker 127.0.0.1:15557 --keys /srv/papo/keys/operators.yaml",
         ] {
             assert!(text.contains(part), "{part} is not in:\n{text}");
         }

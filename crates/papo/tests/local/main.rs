@@ -196,7 +196,7 @@ fn additional_servidores_become_members() {
     for number in 1..=3 {
         let mut asker = PlainClient::with(&three.context(), lowest + 15 + 10 * number);
         until("that servidor knows her", PATIENCE, || {
-            let answer = asker.ask("users", &json!({}), PATIENCE)?;
+            let answer = asker.ask("users", &json!({}), PATIENCE / 10)?;
             (answer.data["users"] == json!(["ana"])).then_some(())
         });
     }
@@ -421,8 +421,12 @@ fn a_test_write_reaches_every_servidor_and_is_invisible() {
     let mut local = Local::new(&home, lowest_port(), &[]);
     local.start();
     let applied = || -> Vec<u64> {
-        let status = papo_says(&["status", "--write", "--json", &local.broker(), &local.keys()]);
-        let status: Value = serde_json::from_str(&status).expect("JSON");
+        // Leadership may be moving to the highest rank.
+        let status = until("a write reaches everybody", PATIENCE, || {
+            let output = papo(&["status", "--write", "--json", &local.broker(), &local.keys()]);
+            output.status.success().then_some(output.stdout)
+        });
+        let status: Value = serde_json::from_slice(&status).expect("JSON");
         let rows = status["servidores"].as_array().expect("a list").iter();
         rows.map(|row| row["applied"].as_u64().expect("an index")).collect()
     };
