@@ -8,6 +8,7 @@ from stack import until
 
 PAUSE_S = 0.005
 """Between two requests of one writer, so that a small machine has time for the services."""
+DELIVERED_WITHIN_MS = 10_000
 
 
 class Load:
@@ -24,11 +25,12 @@ class Load:
         self.longest_wait_s = 0.0
         self.heard = []
         self.stopping = threading.Event()
+        self.all_is_said = threading.Event()
         self.lock = threading.Lock()
         self.broken = []
         self.listener = Listener(zmq_context, "127.0.0.1", proxy_port, [self.channel])
-        self.threads = [self.thread(self.talk, f"escritor-{n}-{run}") for n in range(writers)]
-        self.threads.append(self.thread(self.listen))
+        self.writers = [self.thread(self.talk, f"escritor-{n}-{run}") for n in range(writers)]
+        self.hearer = self.thread(self.listen)
 
     def start(self):
         asker = Asker(self.context, "127.0.0.1", self.broker_port)
@@ -42,7 +44,7 @@ class Load:
 
         until("the subscription has reached the publishers", heard)
         asker.socket.close()
-        for thread in self.threads:
+        for thread in [*self.writers, self.hearer]:
             thread.start()
         return self
 
@@ -53,8 +55,14 @@ class Load:
 
     def finish(self):
         self.stopping.set()
-        for thread in self.threads:
-            thread.join()
+        for writer in self.writers:
+            writer.join()
+        self.all_is_said.set()
+        self.hearer.join()
+
+    def missed(self):
+        """What was acknowledged and not heard."""
+        return self.acknowledged - {heard["message"] for heard in self.heard}
 
     def summary(self):
         return (
@@ -93,15 +101,16 @@ class Load:
                 if data.get("status") == "OK":
                     self.acknowledged.add(text)
                 else:
-                    self.refused.append((text, data.get("message"), data.get("outcome")))
+                    self.refused.append((text, data.get("message"), data.get("reason")))
             time.sleep(PAUSE_S)
         asker.socket.close()
 
     def listen(self):
         while True:
-            heard = self.listener.next(500)
+            is_over = self.all_is_said.is_set()
+            heard = self.listener.next(500) or (is_over and self.missed() and self.listener.next(DELIVERED_WITHIN_MS))
             if heard:
                 self.heard.append(heard[1])
-            elif self.stopping.is_set():
+            elif is_over:
                 self.listener.socket.close()
                 return

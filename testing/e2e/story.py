@@ -160,9 +160,8 @@ def clients_on_the_host(check, scene):
     servidor = scene.servidores.follower()[1].host_port(5570)
     ports = [free["PAPO_HOST_BROKER"], free["PAPO_HOST_PROXY"], free["PAPO_HOST_REFERENCIA"], str(servidor)]
     command = [sys.executable, "testing/interop/python/session.py", "127.0.0.1", *ports]
-    coordinator = scene.servidores.coordinator()[1]
     # The coordinator must change while the plain client listens.
-    election = {"INTEROP_ELECTION": f"docker kill {coordinator.id}", "PAPO_KEYS": scene.stack.keys()}
+    election = {"INTEROP_ELECTION": f"{sys.executable} testing/e2e/kill_coordinator.py", "PAPO_KEYS": scene.stack.keys()}
     session = subprocess.run(command, env=scene.stack.env(more=election), capture_output=True, text=True, timeout=300)
     failures = [line for line in session.stdout.splitlines() if not line.startswith("ok ")]
     check.that("a plain Python client on the host has a whole session", session.returncode == 0, [*failures, session.stderr])
@@ -217,8 +216,7 @@ def containers_die_under_load(check, scene):
     check.that("and none with an error", not load.refused, load.refused)
     indices = [heard["index"] for heard in load.heard]
     check.that("a plain subscriber heard each message at most once, in order", indices == sorted(set(indices)), indices)
-    missed = load.acknowledged - {heard["message"] for heard in load.heard}
-    check.that("and all that was acknowledged", not missed, sorted(missed))
+    check.that("and all that was acknowledged", not load.missed(), sorted(load.missed()))
 
 
 def bring_back(check, scene, name, load):

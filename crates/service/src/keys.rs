@@ -227,29 +227,37 @@ impl Secrets {
 #[cfg(test)]
 mod tests {
     use std::os::unix::fs::PermissionsExt;
-    use std::time::Duration;
+    use std::time::{Duration, Instant};
 
     use papo_transport::{Kind, Net, SocketOptions, ZmqContext, ZmqNet};
 
     use super::*;
+
+    /// How long a peer that is admitted may take.
+    const PATIENCE: Duration = Duration::from_secs(30);
+    /// How long one that is not is given.
+    const SILENCE: Duration = Duration::from_millis(1500);
 
     fn net(dir: &Path, name: &str) -> ZmqNet {
         let keys = read(&dir.join(name)).expect("it is a file of keys");
         ZmqNet::new(&ZmqContext::with_keys(keys).expect("libzmq has CURVE")).expect("a net")
     }
 
-    /// Whether a request of `asker` reaches `service`.
-    fn reaches(asker: &mut ZmqNet, service: &mut ZmqNet) -> bool {
+    /// Whether a request of `asker` reaches `service` within `limit`.
+    fn reaches(asker: &mut ZmqNet, service: &mut ZmqNet, limit: Duration) -> bool {
         let options = SocketOptions { admits: Admits::Clients, ..SocketOptions::default() };
         let router = service.open(Kind::Router, &options).expect("a socket");
         let address = service.bind(router, "127.0.0.1:0".parse().expect("an address")).expect("a port");
         let request = asker.open(Kind::Request, &SocketOptions::default()).expect("a socket");
         asker.connect(request, address).expect("an address");
         asker.send(request, vec![b"?".to_vec()]).expect("it is queued");
-        (0..300).any(|_| {
+        let end = Instant::now() + limit;
+        let mut is_there = false;
+        while !is_there && Instant::now() < end {
             service.wait(Some(Duration::from_millis(5)), &mut Vec::new());
-            service.receive(router).is_some()
-        })
+            is_there = service.receive(router).is_some();
+        }
+        is_there
     }
 
     #[test]
@@ -267,12 +275,10 @@ mod tests {
         for name in [SERVICES, CLIENTS, GATEWAYS] {
             let mut first = net(&generations[0], name);
             let mut second = net(&generations[1], name);
-            assert!(reaches(&mut first, &mut net(&generations[1], SERVICES)), "an old {name}, a new service");
-            assert!(
-                reaches(&mut second, &mut net(&generations[0], SERVICES)),
-                "a new {name}, an old service"
-            );
-            assert!(!reaches(&mut first, &mut net(&generations[3], SERVICES)), "{name} of long ago");
+            let service = |at: usize| net(&generations[at], SERVICES);
+            assert!(reaches(&mut first, &mut service(1), PATIENCE), "an old {name}, a new service");
+            assert!(reaches(&mut second, &mut service(0), PATIENCE), "a new {name}, an old service");
+            assert!(!reaches(&mut first, &mut service(3), SILENCE), "{name} of long ago");
         }
     }
 

@@ -31,7 +31,7 @@ use crate::sqlite::{self, Durability};
 const LIMIT: u32 = 4096;
 
 /// The length of such a WAL in bytes: a header, and a page with its own header in each frame.
-pub(crate) const USUAL_WAL_BYTES: u64 = 32 + LIMIT as u64 * (24 + 4096);
+pub(crate) const USUAL_WAL_BYTES: usize = 32 + LIMIT as usize * (24 + 4096);
 
 /// The minimum time between two attempts to empty the WAL.
 const GATHER: Duration = Duration::from_secs(5);

@@ -1,7 +1,7 @@
 //! Opening connections to SQLite.
 
 use std::fs::File;
-use std::io::{self, Read};
+use std::io::{self, Write};
 use std::path::Path;
 use std::time::Duration;
 
@@ -92,8 +92,11 @@ pub(crate) fn secure(connection: &Connection, path: &Path) -> Result<(), DiskErr
 /// the end of the WAL. If the disk has no room for them, the WAL stays empty.
 fn reserve_wal(path: &Path) -> Result<(), DiskError> {
     let mut wal = File::options().append(true).open(beside(path, "-wal"))?;
-    let zeros = io::copy(&mut io::repeat(0).take(USUAL_WAL_BYTES), &mut wal);
-    match zeros.and_then(|_| wal.sync_all()).map_err(DiskError::from) {
+    // Not `io::repeat`, which takes half a second for this in the unoptimised builds that tests start by the hundred.
+    let block = [0; 8192];
+    let mut starts = (0..USUAL_WAL_BYTES).step_by(block.len());
+    let zeros = starts.try_for_each(|at| wal.write_all(&block[..block.len().min(USUAL_WAL_BYTES - at)]));
+    match zeros.and_then(|()| wal.sync_all()).map_err(DiskError::from) {
         Err(error) if error.is_full() => Ok(wal.set_len(0)?),
         reserved => reserved,
     }

@@ -17,8 +17,8 @@ use crate::throughput::{is_ok, publish};
 /// The number of other clients, and their total messages per second. This is a lively chat with some thousand people.
 const CLIENTS: usize = 16;
 const RATE: f64 = 500.0;
-/// Calm and flooded measurements alternate, so that other work on the machine affects both.
-const ROUNDS: usize = 3;
+/// Calm and flooded measurements alternate, so that other work on the machine affects both. Measurements of fewer seconds have fewer.
+const ROUNDS: u64 = 3;
 /// Long enough for the flooding client to use up its allowance for bursts. Shorter in a measurement of less.
 const WARM_UP: Duration = Duration::from_secs(2);
 
@@ -39,7 +39,8 @@ pub(crate) fn measure(system: &Cluster, bench: &Bench) -> Result<Flood, Failure>
     let broker = local(system.port("broker-1"));
     let (mut calm, mut flooded) = (latencies(), latencies());
     let (mut failed, mut sent) = (0, 0);
-    for _ in 0..ROUNDS {
+    let rounds = bench.settings.duration.as_secs().clamp(1, ROUNDS);
+    for _ in 0..rounds {
         let run = write(bench, broker)?;
         calm += run.latency;
         failed += run.failed;
@@ -56,7 +57,7 @@ pub(crate) fn measure(system: &Cluster, bench: &Bench) -> Result<Flood, Failure>
         sent += poured?;
     }
     let p99_ms = |latency: &hdrhistogram::Histogram<u64>| latency.value_at_quantile(0.99) as f64 / 1e6;
-    let seconds = (warm_up(bench) + bench.settings.duration).as_secs_f64() * ROUNDS as f64;
+    let seconds = (warm_up(bench) + bench.settings.duration).as_secs_f64() * rounds as f64;
     Ok(Flood {
         rate: sent as f64 / seconds,
         calm_p99_ms: p99_ms(&calm),

@@ -80,7 +80,11 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     report.echo = echo::limits(bench)?;
 
     let mut system = system::start(bench)?;
-    measure_system(bench, &mut system, &mut report)?;
+    let measured = measure_system(bench, &mut system, &mut report);
+    if measured.is_err() && !bench.shutdown.is_requested() {
+        eprintln!("the end of the broker's log:\n{}", system.log_tail("broker-1", 25));
+    }
+    measured?;
     drop(system);
     if !bench.settings.only_throughput {
         report.outages = outage::measure(bench)?;

@@ -40,6 +40,9 @@ pub(crate) fn measure(bench: &Bench) -> Result<Vec<Outage>, Failure> {
 
 fn one(cluster: &mut Cluster, bench: &Bench, part: &str) -> Result<Outage, Failure> {
     bench.go_on()?;
+    let load = LoadSettings { plain: 0, duplicate_share: 0.0, ..LoadSettings::default() };
+    let failed = |error: papo_kit::ExaminationError| Failure::failed(error.to_string());
+    let examination = Examination::begin(cluster.reach(), &load, PATIENCE).map_err(failed)?;
     let name = match part {
         "the coordinator" => cluster.coordinator(),
         "a follower" => cluster.follower(),
@@ -47,9 +50,6 @@ fn one(cluster: &mut Cluster, bench: &Bench, part: &str) -> Result<Outage, Failu
         "a broker in use" => "broker-1".to_owned(),
         _ => "proxy-1".to_owned(),
     };
-    let load = LoadSettings { plain: 0, duplicate_share: 0.0, ..LoadSettings::default() };
-    let failed = |error: papo_kit::ExaminationError| Failure::failed(error.to_string());
-    let examination = Examination::begin(cluster.reach(), &load, PATIENCE).map_err(failed)?;
     let killed = examination.timeline.now();
     cluster.process(&name).kill9();
     bench.shutdown.wait_at_most(AFTER.max(bench.settings.duration));

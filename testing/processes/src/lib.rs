@@ -4,11 +4,23 @@ use std::time::Duration;
 
 use papo_kit::audit::Ledger;
 use papo_kit::cluster::{Cluster, PATIENCE};
-use papo_kit::{Expectations, LoadRecord, LoadSettings, Observations, Timeline};
+use papo_kit::{
+    Expectations, LoadRecord, LoadSettings, Observations, PlainClient, PlainReply, Timeline, until,
+};
+use serde_json::Value;
 
 /// The longest pause that tests allow. P7 promises a second, but the machine may run other things. The benchmark measures
 /// exactly. These tests only detect clients that wait for the deadlines of two brokers, 5 s each.
 const LONGEST: Duration = Duration::from_secs(10);
+
+/// A broker answers everything within 5 s, if only with an error. A retry before that could take effect besides the first attempt.
+const ANSWER: Duration = Duration::from_secs(8);
+
+/// Retries a request until it is answered.
+#[track_caller]
+pub fn ask(asker: &mut PlainClient, service: &str, data: &Value) -> PlainReply {
+    until(&format!("`{service}` is answered"), PATIENCE, || asker.ask(service, data, ANSWER))
+}
 
 /// Clients that talk to a cluster, for tests. Operations that fail panic.
 #[derive(Debug)]

@@ -3,6 +3,8 @@
 
 mod chat;
 mod front;
+#[path = "../../../../testing/kit/src/cluster/ports.rs"]
+mod ports;
 
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -33,7 +35,8 @@ impl Fake {
             fake.lock_proxies().push(front);
         }
         for _ in 0..brokers {
-            let front = fake.broker(any);
+            // Nobody else takes this port while the broker is stopped.
+            let front = fake.broker(SocketAddr::from(([127, 0, 0, 1], ports::free_port())));
             fake.brokers.push(front);
         }
         fake

@@ -9,9 +9,9 @@ use std::process::{Command, Stdio};
 use std::sync::Arc;
 
 use papo_core::log::{DiskWrite, Entry, Epoch, Index, Vote};
-use papo_store::{Store, StoreEvent};
+use papo_store::StoreEvent;
 
-use crate::support::{open, sized_entry};
+use crate::support::{open, open_again, sized_entry};
 
 const DIR: &str = "PAPO_STORE_CRASH_DIR";
 /// How many more writes are always submitted than reported.
@@ -110,7 +110,7 @@ fn reported_entries_survive_a_kill_and_none_is_incomplete() {
 /// Lets a process continue after `from` writes, kills it once it has reported `patience` times, and returns the last write reported.
 fn write_until_killed(dir: &Path, from: u64, patience: u64) -> u64 {
     let mut child = Command::new(std::env::current_exe().unwrap())
-        .args(["--exact", "crash::the_process_that_is_killed", "--nocapture"])
+        .args(["--exact", "crash::the_process_that_is_killed", "--ignored", "--nocapture"])
         .env(DIR, dir)
         .env(FROM, from.to_string())
         .stdout(Stdio::piped())
@@ -138,7 +138,7 @@ fn write_until_killed(dir: &Path, from: u64, patience: u64) -> u64 {
 
 /// Returns after how many writes, no fewer than `reported`, the log is in this state.
 fn found(dir: &Path, reported: u64) -> u64 {
-    let store = Store::open(dir).unwrap();
+    let store = open_again(dir).unwrap();
     let mut entries = Vec::new();
     store.reader().unwrap().scan(1, |entry| entries.push(entry)).unwrap();
     let mut expected = State::after(reported);
@@ -156,9 +156,9 @@ fn found(dir: &Path, reported: u64) -> u64 {
 }
 
 #[test]
+#[ignore = "the program that another test starts"]
 fn the_process_that_is_killed() {
-    // This is the program of another test. By itself it does nothing.
-    let (Ok(dir), Ok(from)) = (std::env::var(DIR), std::env::var(FROM)) else { return };
+    let [dir, from] = [DIR, FROM].map(|name| std::env::var(name).expect("that test sets it"));
     let mut state = State::after(from.parse().unwrap());
     let started = open(Path::new(&dir));
     let mut out = std::io::stdout();

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use papo_core::log::{DiskWrite, Entry, Vote};
 use papo_fuzz::cases;
-use papo_store::{DiskErrorKind, OpenError, ReadError, Store, StoreEvent, set_aside};
+use papo_store::{DiskErrorKind, OpenError, ReadError, Store, StoreEvent};
 use proptest::prelude::*;
 use tempfile::TempDir;
 
-use crate::support::{self, Refused, append, copy, entry, open, scan, start};
+use crate::support::{self, Refused, append, copy, entry, open, open_again, scan, set_aside, start};
 
 /// A log as a crash leaves it: partly in the database, partly in the WAL. It is long, because the WAL also has the thousand entries before
 /// a cut, which hide any damage to their copies in the database.
@@ -54,7 +54,7 @@ fn crashed() -> Crashed {
 }
 
 fn content(dir: &Path) -> Result<Content, Refused> {
-    let store = Store::open(dir)?;
+    let store = open_again(dir)?;
     let mut entries = Vec::new();
     store.reader()?.scan(1, |entry| entries.push(entry))?;
     Ok(Content { entries, vote: store.vote().clone(), disk: store.disk(), committed: store.committed() })
@@ -178,7 +178,7 @@ fn a_removed_entry_is_detected() {
         log.execute("DELETE FROM log WHERE idx = ?1", [index]).unwrap();
         drop(log);
         assert!(scan(&crashed.dir).unwrap_err().is_corrupt(), "entry {index}");
-        let store = Store::open(&crashed.dir).unwrap();
+        let store = open_again(&crashed.dir).unwrap();
         let read = store.reader().unwrap().read(index, 1, usize::MAX);
         assert!(matches!(read, Err(ReadError::Corrupt { .. })), "{read:?}");
     }
@@ -236,7 +236,7 @@ fn a_file_that_is_no_log_is_refused_and_unchanged() {
         assert!(error.to_string().contains("papo disk set-aside --data"), "{error}");
         assert_eq!(fs::read(&path).unwrap(), content);
         set_aside(dir.path()).unwrap();
-        assert!(Store::open(dir.path()).unwrap().is_new());
+        assert!(open_again(dir.path()).unwrap().is_new());
     }
 }
 

@@ -179,7 +179,7 @@ fn a_failed_write_stops_the_store_permanently() {
     let mut child = Command::new("sh")
         .args([
             "-c",
-            "trap '' XFSZ; ulimit -f 2000; exec \"$0\" --exact disk::the_process_whose_disk_fails --nocapture",
+            "trap '' XFSZ; ulimit -f 2000; exec \"$0\" --exact disk::the_process_whose_disk_fails --ignored --nocapture",
         ])
         .arg(std::env::current_exe().unwrap())
         .env(DIR, dir.path())
@@ -197,9 +197,9 @@ fn a_failed_write_stops_the_store_permanently() {
 }
 
 #[test]
+#[ignore = "the program that another test starts"]
 fn the_process_whose_disk_fails() {
-    // This is the program of another test. By itself it does nothing.
-    let Ok(dir) = std::env::var(DIR) else { return };
+    let dir = std::env::var(DIR).expect("that test sets it");
     let started = open(Path::new(&dir));
     let mut after = 0;
     loop {

@@ -46,8 +46,7 @@ fn traces(dir: &Path) -> Vec<String> {
         })
         .collect();
     let files = fs::read_dir(dir).unwrap().map(|file| file.unwrap().path());
-    let holds =
-        |file: &[u8]| needles.iter().any(|needle| file.windows(needle.len()).any(|part| part == needle));
+    let holds = |file: &[u8]| needles.iter().any(|needle| memchr::memmem::find(file, needle).is_some());
     // SQLite may remove its own files at any time.
     let held = files.filter(|path| fs::read(path).is_ok_and(|file| holds(&file)));
     held.map(|path| path.file_name().unwrap().to_string_lossy().into_owned()).collect()

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use papo_core::log::{DiskWrite, Epoch, Index, Position, Vote};
 use papo_core::voters::DiskId;
-use papo_store::{OpenError, Store, StoreEvent, disk_usage, set_aside};
+use papo_store::{OpenError, Store, StoreEvent, disk_usage};
 
-use crate::support::{append, ask, entries, entry, open, scan, sized_entry, start};
+use crate::support::{append, ask, entries, entry, open, open_again, scan, set_aside, sized_entry, start};
 
 #[test]
 fn a_new_disk_has_only_an_identity() {
@@ -34,7 +34,7 @@ fn stored_entries_survive_a_restart() {
         started.store(DiskWrite::Vote(vote.clone()));
         disk
     };
-    let store = Store::open(dir.path()).unwrap();
+    let store = open_again(dir.path()).unwrap();
     assert!(!store.is_new());
     assert_eq!(store.disk(), disk);
     assert_eq!(store.vote(), &vote);
@@ -69,18 +69,18 @@ fn an_empty_append_only_truncates() {
     started.store(append(1, 0, 10));
     started.store(append(1, 4, 4));
     drop(started);
-    assert_eq!(Store::open(dir.path()).unwrap().last(), Position { epoch: 1, index: 4 });
+    assert_eq!(open_again(dir.path()).unwrap().last(), Position { epoch: 1, index: 4 });
     let started = open(dir.path());
     started.store(append(2, 0, 0));
     drop(started);
-    assert_eq!(Store::open(dir.path()).unwrap().last(), Position::default());
+    assert_eq!(open_again(dir.path()).unwrap().last(), Position::default());
 }
 
 #[test]
 fn a_new_identity_of_the_disk_is_stored_in_order() {
     let dir = tempfile::tempdir().unwrap();
     open(dir.path()).store(DiskWrite::ReplaceDiskId(DiskId(42)));
-    assert_eq!(Store::open(dir.path()).unwrap().disk(), DiskId(42));
+    assert_eq!(open_again(dir.path()).unwrap().disk(), DiskId(42));
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn peer_addresses_are_stored_even_without_other_writes() {
     let dir = tempfile::tempdir().unwrap();
     let peers = vec![("servidor-3".to_owned(), "10.0.0.3:5570".to_owned())];
     open(dir.path()).running.writer.remember_peers(peers.clone());
-    assert_eq!(Store::open(dir.path()).unwrap().peers(), peers);
+    assert_eq!(open_again(dir.path()).unwrap().peers(), peers);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn everything_submitted_is_stored_when_the_store_is_dropped() {
         started.submit(append(1, index - 1, index));
     }
     drop(started);
-    assert_eq!(Store::open(dir.path()).unwrap().last().index, 500);
+    assert_eq!(open_again(dir.path()).unwrap().last().index, 500);
 }
 
 #[test]
@@ -173,11 +173,11 @@ fn a_second_process_is_refused_until_the_first_ends() {
     assert!(matches!(Store::open(dir.path()), Err(OpenError::AlreadyInUse { .. })));
     let started = start(store);
     assert!(matches!(Store::open(dir.path()), Err(OpenError::AlreadyInUse { .. })));
-    assert!(set_aside(dir.path()).is_err());
+    assert!(papo_store::set_aside(dir.path()).is_err());
     drop(started);
     assert!(matches!(Store::open(dir.path()), Err(OpenError::AlreadyInUse { .. })), "a reader is left");
     drop(log);
-    Store::open(dir.path()).unwrap();
+    open_again(dir.path()).unwrap();
 }
 
 #[test]
@@ -186,10 +186,10 @@ fn a_log_that_was_set_aside_can_be_opened_and_leaves_a_new_disk() {
     let started = open(dir.path());
     started.store(append(1, 0, 10));
     drop(started);
-    let disk = Store::open(dir.path()).unwrap().disk();
+    let disk = open_again(dir.path()).unwrap().disk();
     let aside = set_aside(dir.path()).unwrap();
     assert!(aside.starts_with(dir.path()));
-    let store = Store::open(dir.path()).unwrap();
+    let store = open_again(dir.path()).unwrap();
     assert!(store.is_new());
     assert_ne!(store.disk(), disk);
     assert_eq!(Store::open(&aside).unwrap().last().index, 10);
@@ -222,7 +222,7 @@ fn commits_after_a_start_overwrite_the_wal() {
     }
     assert_eq!(length(), before);
     drop(started);
-    assert_eq!(Store::open(dir.path()).unwrap().last().index, 100);
+    assert_eq!(open_again(dir.path()).unwrap().last().index, 100);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Shared by the tests of the store: distinguishable entries, and events to wait for.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, channel};
 use std::time::{Duration, Instant};
@@ -11,7 +11,7 @@ use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{
     DiskWrite, Entry, Epoch, Index, NameRef, Payload, RequestId, Salt, SaltedPlaintext, Text,
 };
-use papo_store::{OpenError, ReadError, Store, StoreEvent, StoreThreads};
+use papo_store::{OpenError, ReadError, SetAsideError, Store, StoreEvent, StoreThreads};
 
 /// Longer than any successful operation takes.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
@@ -23,8 +23,8 @@ pub(crate) fn entry(epoch: Epoch, index: Index) -> Entry {
 
 pub(crate) fn sized_entry(epoch: Epoch, index: Index, size: usize) -> Entry {
     let message = format!("message {index} of epoch {epoch} ");
-    let message: String = message.chars().cycle().take(size.max(message.len())).collect();
-    let message = kept(epoch, index, &message);
+    let size = size.max(message.len());
+    let message = kept(epoch, index, &message.repeat(size.div_ceil(message.len()))[..size]);
     let publish = SendToChannel { channel: NameRef::ById(1 + index % 5), message };
     said(epoch, index, Operation::from(publish).into())
 }
@@ -82,14 +82,25 @@ pub(crate) fn open(dir: &Path) -> Started {
     start(open_again(dir).expect("the directory can be opened"))
 }
 
-/// Opens a store, and retries while it is locked. When another test starts a program, that program holds all open files, including locks,
-/// until it runs.
+/// Opens a store that was open before.
 pub(crate) fn open_again(dir: &Path) -> Result<Store, OpenError> {
+    while_locked(|| Store::open(dir), |error| matches!(error, OpenError::AlreadyInUse { .. }))
+}
+
+/// Sets aside a log that was open before.
+pub(crate) fn set_aside(dir: &Path) -> Result<PathBuf, SetAsideError> {
+    let is_locked = |error: &_| matches!(error, SetAsideError::Claim(OpenError::AlreadyInUse { .. }));
+    while_locked(|| papo_store::set_aside(dir), is_locked)
+}
+
+/// Retries while a directory is locked. When another test starts a program, that program holds all open files, including locks, until it
+/// runs.
+fn while_locked<T, E>(attempt: impl Fn() -> Result<T, E>, is_locked: impl Fn(&E) -> bool) -> Result<T, E> {
     let end = Instant::now() + PATIENCE;
     loop {
-        match Store::open(dir) {
-            Err(OpenError::AlreadyInUse { .. }) if Instant::now() < end => std::thread::yield_now(),
-            opened => return opened,
+        match attempt() {
+            Err(error) if is_locked(&error) && Instant::now() < end => std::thread::yield_now(),
+            done => return done,
         }
     }
 }

@@ -15,7 +15,7 @@ use papo_store::{
 };
 use proptest::prelude::*;
 
-use crate::support::{append, ask, copy, kept, open, said, start};
+use crate::support::{append, ask, copy, kept, open, open_again, said, start};
 
 /// The numbers of channels and of people. Some are equal, and must not be confused.
 const CHANNELS: [Index; 3] = [1, 2, 300];
@@ -233,7 +233,7 @@ fn a_read_sees_every_operation_submitted_before_it() {
 fn a_replay_can_start_anywhere() {
     let dir = tempfile::tempdir().unwrap();
     store_all(dir.path(), 100);
-    let store = Store::open(dir.path()).unwrap();
+    let store = open_again(dir.path()).unwrap();
     assert_eq!(store.indexed(), 100);
     let views = start(store).running.views;
     views.index(updates(1..=100), 100);
@@ -268,8 +268,8 @@ fn views_of_another_log_are_rebuilt() {
     let other = tempfile::tempdir().unwrap();
     open(other.path()).store(append(1, 0, LAST));
     fs::copy(dir.path().join("views.db"), other.path().join("views.db")).unwrap();
-    assert_eq!(Store::open(other.path()).unwrap().indexed(), 0);
-    assert_eq!(Store::open(dir.path()).unwrap().indexed(), LAST);
+    assert_eq!(open_again(other.path()).unwrap().indexed(), 0);
+    assert_eq!(open_again(dir.path()).unwrap().indexed(), LAST);
 }
 
 #[test]
@@ -277,18 +277,18 @@ fn views_of_a_longer_log_are_rebuilt() {
     let dir = tempfile::tempdir().unwrap();
     store_all(dir.path(), LAST);
     open(dir.path()).store(append(1, LAST - 10, LAST - 10));
-    assert_eq!(Store::open(dir.path()).unwrap().indexed(), 0);
+    assert_eq!(open_again(dir.path()).unwrap().indexed(), 0);
 }
 
 #[test]
 fn applied_entries_count_as_committed() {
     let dir = tempfile::tempdir().unwrap();
     store_all(dir.path(), LAST);
-    assert_eq!(Store::open(dir.path()).unwrap().committed(), LAST);
+    assert_eq!(open_again(dir.path()).unwrap().committed(), LAST);
 }
 
 fn expect_rebuilt(dir: &Path) {
-    let store = Store::open(dir).unwrap();
+    let store = open_again(dir).unwrap();
     assert!(!store.is_new());
     assert_eq!(store.indexed(), 0);
     assert_eq!(store.last().index, LAST);

@@ -21,7 +21,7 @@ pub struct LoadRecord {
     /// Messages that were answered with an error or not at all, although the client retried them for as long as it promises to.
     pub failures: Vec<FailedRequest>,
     /// Problems of the load itself, in one sentence each: a client could not log in, its session was no longer accepted, or it
-    /// had no connection at the end, so that it is unknown what it would have been shown.
+    /// had no connection or too little time at the end, so that it is unknown what it would have been shown.
     pub troubles: Vec<String>,
 }
 

@@ -26,6 +26,8 @@ const PAGE_EVERY: Duration = Duration::from_secs(1);
 const PAGE: usize = 50;
 /// The page size when a whole history is read.
 const LONG_PAGE: usize = 200;
+/// With less time than this, a connected client that was not shown everything may only be slow.
+const ENOUGH: Duration = Duration::from_secs(20);
 /// A client that is behind its schedule catches up by this much at most, and skips the rest.
 const LAG: Duration = Duration::from_secs(1);
 
@@ -63,6 +65,7 @@ enum Phase {
     /// Clients wait until they have been shown everything up to the last acknowledgement.
     Showing {
         until: Duration,
+        patience: Duration,
     },
     Resting,
 }
@@ -143,7 +146,7 @@ impl Workload {
     pub(super) fn deadline(&self) -> Option<Duration> {
         match self.phase {
             Phase::Talking => self.clients.iter().filter(|one| one.is_idle()).map(|one| one.next).min(),
-            Phase::Settling { until, .. } | Phase::Showing { until } => Some(until),
+            Phase::Settling { until, .. } | Phase::Showing { until, .. } => Some(until),
             Phase::Resting => None,
         }
     }
@@ -416,12 +419,12 @@ impl Workload {
         if let Phase::Settling { until, patience } = self.phase
             && (now >= until || self.is_settled())
         {
-            self.phase = Phase::Showing { until: now + patience };
+            self.phase = Phase::Showing { until: now + patience, patience };
         }
-        if let Phase::Showing { until } = self.phase {
+        if let Phase::Showing { until, patience } = self.phase {
             let mut present = self.clients.iter().filter(|client| client.is_present());
             if now >= until || present.all(|client| client.complete >= self.acknowledged) {
-                self.conclude();
+                self.conclude(patience >= ENOUGH);
                 self.phase = Phase::Resting;
             }
         }
@@ -431,14 +434,15 @@ impl Workload {
         self.clients.iter().all(|client| client.open.is_none()) && self.shared.has_repeated_all()
     }
 
-    /// Records that every connected client had enough time to be shown everything.
-    fn conclude(&self) {
+    /// Records which clients must have been shown everything: those that were, and with enough time all that are connected.
+    fn conclude(&self, had_time: bool) {
         for client in &self.clients {
-            if client.is_present() && (client.is_connected || client.complete >= self.acknowledged) {
+            let must_have_all = had_time && client.is_connected || client.complete >= self.acknowledged;
+            if client.is_present() && must_have_all {
                 self.shared.recorder.record(&client.name, Note::CaughtUp { index: self.acknowledged });
             } else if client.is_present() {
                 self.shared.trouble(format!(
-                    "{} had no connection at the end, so it is unknown what it would have been shown",
+                    "{} had no connection or too little time at the end, so it is unknown what it would have been shown",
                     client.name
                 ));
             } else if !matches!(client.stage, Stage::Gone) {

@@ -1,7 +1,7 @@
 //! Shrinks and grows the cluster with the command that operators use.
 
 use std::ffi::OsStr;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use super::{Injection, Undo, proof};
 use crate::cluster::Cluster;
@@ -9,14 +9,19 @@ use crate::network::Node;
 use crate::papo;
 use papo_kit::metric;
 
-/// How long the agreement on a change may take while other faults are active.
+/// How long the agreement on a change may take while other faults are active, and then the dismissed member to notice.
 const PATIENCE: Duration = Duration::from_secs(2);
 
 pub(super) fn dismiss(cluster: &mut Cluster, node: Node) -> Result<Undo, Injection> {
     cluster.dismissed = true;
     let agreed = members(cluster, &["dismiss", &node], PATIENCE);
     Ok(Box::new(move |cluster| {
-        let counts = metric(cluster.http_port(&node), "papo_servidor_member");
+        let counts = || metric(cluster.http_port(&node), "papo_servidor_member");
+        let began = Instant::now();
+        while agreed.is_ok() && counts() != Some(0.0) && began.elapsed() < PATIENCE {
+            std::thread::sleep(Duration::from_millis(20));
+        }
+        let counts = counts();
         // If this is not agreed either, `want_everybody` repeats it after everything is healed.
         let admitted = members(cluster, &["admit", &node], PATIENCE);
         let told = |agreed: &Result<String, String>| match agreed {

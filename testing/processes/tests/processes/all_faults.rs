@@ -55,8 +55,8 @@ fn every_kind_of_fault_in_real_processes_breaks_no_promise() {
         if kinds.is_empty() {
             return;
         }
-        // A run in which no fault is observed proves nothing, and this fault is always observed.
-        kinds.push(FaultKind::Stop);
+        // A run in which no fault is observed proves nothing. This one is always observed, and does not disturb the servidores.
+        kinds.push(FaultKind::KillFront);
     }
     panic!("{RUNS} runs did not see these happen: {kinds:?}\n{again}");
 }

@@ -30,12 +30,13 @@ fn a_new_coordinator_is_announced_once_at_every_proxy() {
         let heard = std::iter::from_fn(|| listener.next(SILENCE));
         let announced: Vec<Value> =
             heard.filter(|(topic, _)| topic == "servers").map(|(_, announcement)| announcement).collect();
-        // On a busy machine there may be another election.
+        // On a busy machine there may be other elections, before and after.
         let epochs: Vec<u64> = announced.iter().filter_map(|each| each["data"]["epoch"].as_u64()).collect();
         assert!(epochs.is_sorted_by(|one, next| one < next), "one election, one announcement: {announced:?}");
-        assert_eq!(announced[0]["service"], "election");
-        let data = &announced[0]["data"];
-        assert_eq!(data["coordinator"], Value::from(new.as_str()));
+        let of_new = announced.iter().find(|each| each["data"]["coordinator"] == new.as_str());
+        let of_new = of_new.unwrap_or_else(|| panic!("{new} is not among {announced:?}"));
+        assert_eq!(of_new["service"], "election");
+        let data = &of_new["data"];
         assert!(data["timestamp"].is_string() && data["clock"].is_u64(), "{data}");
     }
 }

@@ -6,15 +6,10 @@ use std::time::{Duration, Instant};
 
 use papo_kit::cluster::{Cluster, REFERENCIA};
 use papo_kit::{PlainClient, PlainReply, get, send_garbage, until};
-use papo_processes::Load;
+use papo_processes::{Load, ask};
 use serde_json::{Value, json};
 
 const LIMIT: Duration = Duration::from_secs(8);
-
-/// Retries a request until it is answered.
-fn ask(asker: &mut PlainClient, service: &str, data: &Value) -> PlainReply {
-    until(&format!("`{service}` is answered"), LIMIT, || asker.ask(service, data, LIMIT))
-}
 
 fn refused(asker: &mut PlainClient, service: &str, data: &Value) {
     let answer = ask(asker, service, data);

@@ -5,7 +5,7 @@ use std::os::unix::fs::FileExt;
 use std::path::Path;
 use std::time::Duration;
 
-use papo_kit::cluster::{Cluster, Process, ProcessExit, free_port};
+use papo_kit::cluster::{Cluster, Process, ProcessExit, Shape, free_port};
 use papo_kit::{PlainClient, until};
 use papo_wire::reply::Role;
 use serde_json::json;
@@ -78,12 +78,13 @@ fn a_second_servidor_with_the_same_name_is_refused_without_harm() {
 #[test]
 fn a_servidor_with_data_of_another_cluster_is_ignored() {
     let foreign = {
-        let mut other = Cluster::start();
+        // Its last servidor has a name that is free in the second cluster.
+        let mut other = Cluster::start_as(Shape { servidores: 4, ..Shape::default() }, &std::env::temp_dir());
         let mut asker = PlainClient::new(other.port("broker-1"));
         assert!(asker.ask("login", &json!({"user": "estranha"}), LIMIT).is_some_and(|answer| answer.is_ok()));
-        other.process("servidor-1").terminate();
+        other.process("servidor-4").terminate();
         let kept = tempfile::tempdir().expect("a folder can be made");
-        for file in fs::read_dir(other.data("servidor-1")).expect("it has data") {
+        for file in fs::read_dir(other.data("servidor-4")).expect("it has data") {
             let file = file.expect("it can be listed");
             fs::copy(file.path(), kept.path().join(file.file_name())).expect("it can be copied");
         }
@@ -91,7 +92,7 @@ fn a_servidor_with_data_of_another_cluster_is_ignored() {
     };
     let mut cluster = Cluster::start();
     let mut changes = elsewhere();
-    changes.extend([("data", foreign.path().display().to_string()), ("name", "servidor-9".into())]);
+    changes.extend([("data", foreign.path().display().to_string()), ("name", "servidor-4".into())]);
     let mut stranger = changed(&cluster, "servidor-1", &changes);
     stranger.start();
     until("a servidor logs that it belongs to another cluster", LIMIT, || {

@@ -5,15 +5,12 @@ use std::path::Path;
 use std::time::Duration;
 
 use papo_kit::cluster::Cluster;
-use papo_kit::{PlainClient, PlainReply, until};
+use papo_kit::{PlainClient, until};
+use papo_processes::ask;
 use serde_json::{Value, json};
 
 const LIMIT: Duration = Duration::from_secs(8);
 const SECRET: &str = "a senha do cofre e 4711";
-
-fn ask(asker: &mut PlainClient, service: &str, data: &Value) -> PlainReply {
-    until(&format!("`{service}` is answered"), LIMIT, || asker.ask(service, data, LIMIT))
-}
 
 /// Returns the files below `directory` that contain one of these texts.
 fn telling(directory: &Path, words: &[&str]) -> Vec<String> {
@@ -22,7 +19,7 @@ fn telling(directory: &Path, words: &[&str]) -> Vec<String> {
     let tells = |path: &Path| {
         // SQLite may delete one of its files in the meantime.
         let bytes = fs::read(path).unwrap_or_default();
-        words.iter().any(|word| bytes.windows(word.len()).any(|window| window == word.as_bytes()))
+        words.iter().any(|word| memchr::memmem::find(&bytes, word.as_bytes()).is_some())
     };
     let own = files.iter().filter(|path| tells(path)).map(|path| path.display().to_string());
     own.chain(directories.iter().flat_map(|directory| telling(directory, words))).collect()

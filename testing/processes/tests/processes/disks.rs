@@ -1,5 +1,10 @@
-use papo_kit::cluster::Cluster;
+use papo_kit::cluster::{Cluster, PATIENCE};
+use papo_kit::until;
 use papo_processes::Load;
+
+fn disk(cluster: &Cluster, servidor: &str) -> String {
+    until("it answers", PATIENCE, || cluster.status(servidor)).disk
+}
 
 #[test]
 fn a_follower_with_a_lost_disk_recovers_and_becomes_a_member() {
@@ -7,7 +12,7 @@ fn a_follower_with_a_lost_disk_recovers_and_becomes_a_member() {
     let load = Load::start(&cluster);
     load.wait_for_more(150);
     let follower = cluster.follower();
-    let disk = cluster.status(&follower).expect("it answers").disk;
+    let old_disk = disk(&cluster, &follower);
 
     cluster.process(&follower).kill9();
     cluster.wipe_data(&follower);
@@ -15,8 +20,11 @@ fn a_follower_with_a_lost_disk_recovers_and_becomes_a_member() {
     cluster.process(&follower).start();
     cluster.wait_until_whole();
 
-    let new_disk = cluster.status(&follower).expect("it answers").disk;
-    assert_ne!(disk, new_disk, "an empty disk has promised nothing, and must not pass for the old one");
+    assert_ne!(
+        old_disk,
+        disk(&cluster, &follower),
+        "an empty disk has promised nothing, and must not pass for the old one"
+    );
     load.wait_for_more(60);
     let ledger = load.finish();
     cluster.assert_kept(&[ledger]);

@@ -69,7 +69,7 @@ fn a_cluster_grows_to_five_and_shrinks_to_three_without_loss() {
         until(&format!("{left} is not ready any more"), PATIENCE, || {
             (!is_ready(&cluster, left)).then_some(())
         });
-        let status = cluster.status(left).expect("it goes on learning");
+        let status = until("it goes on learning", PATIENCE, || cluster.status(left));
         assert_eq!(status.role, Role::Learner, "{left}");
         assert_eq!(
             cluster.process(left).terminate(),

@@ -19,8 +19,12 @@ fn a_killed_coordinator_loses_nothing_and_a_forgotten_message_is_detected() {
     cluster.process(&coordinator).kill9();
     examination.load.wait_for_more(100, PATIENCE).expect("messages flow again");
     cluster.process(&coordinator).start();
-    papo_kit::until("the cluster is whole", PATIENCE, || examination.watch.seen().is_whole.then_some(()));
+    let watched = papo_kit::until("the cluster is whole", PATIENCE, || {
+        Some(examination.watch.seen()).filter(|watched| watched.is_whole)
+    });
     let mut seen = examination.finish(PATIENCE).expect("everything is read");
+    // While a busy machine reads the histories, a servidor may look lost for a moment.
+    seen.watched = watched;
 
     let fault = CausedFault { at, until: None, proof: Proof::Seen { at, how: "it was killed".to_owned() } };
     let most = Some(PATIENCE);

@@ -36,7 +36,7 @@ fn an_isolated_servidor_refuses_writes_and_recovers_without_loss() {
         ANSWER,
     );
     assert!(answer.is_some_and(|answer| !answer.is_ok()), "a minority stores no writes");
-    let later = cluster.status(&minority).expect("it runs");
+    let later = until("it answers", LIMIT, || cluster.status(&minority));
     assert_eq!(
         (later.commit, later.epoch),
         (alone.commit, alone.epoch),

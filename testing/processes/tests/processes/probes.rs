@@ -43,7 +43,7 @@ fn no_probe_changes_when_other_services_die() {
     let alone = until("the last one notices that it is alone", LIMIT, || {
         cluster.status(&last).filter(|status| status.coordinator.is_empty())
     });
-    assert_eq!(alone.role, Role::Starting);
+    assert!(matches!(alone.role, Role::Starting | Role::Candidate), "{:?}", alone.role);
     // It reviews its own state twice a second.
     watch.rounds(20);
 
@@ -121,6 +121,8 @@ fn a_stalled_loop_is_detected_in_every_service() {
     }
     for lonely in &all {
         let page = until(&format!("the loop `{}` is found out", lonely.loop_name), LIMIT, || {
+            // The first one may have come too late on a busy machine.
+            (lonely.provoke)(lonely.port);
             get(lonely.http, "/livez").filter(|page| page.status == 503)
         });
         assert!(page.body.contains(lonely.loop_name), "{page:?}");

@@ -2,17 +2,11 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::time::Duration;
 
-use papo_kit::cluster::Cluster;
-use papo_kit::{PlainClient, PlainReply, until};
-use serde_json::{Value, json};
-
-const LIMIT: Duration = Duration::from_secs(8);
-
-fn ask(asker: &mut PlainClient, service: &str, data: &Value) -> PlainReply {
-    until(&format!("`{service}` is answered"), LIMIT, || asker.ask(service, data, LIMIT))
-}
+use papo_kit::cluster::{Cluster, PATIENCE, ProcessExit};
+use papo_kit::{PlainClient, until};
+use papo_processes::ask;
+use serde_json::json;
 
 fn say(asker: &mut PlainClient, word: &str, times: usize) -> Vec<String> {
     let texts: Vec<_> = (0..times).map(|number| format!("{word} {number}")).collect();
@@ -71,4 +65,35 @@ fn after_a_restore_clients_get_all_messages_since_the_backup() {
     let texts = missed.data["messages"].as_array().expect("messages").iter().map(|one| &one["message"]);
     assert_eq!(texts.collect::<Vec<_>>(), since.iter().collect::<Vec<_>>(), "{missed:?}");
     assert!(missed.data["restored"].as_u64() < upto.as_u64());
+}
+
+#[test]
+fn disks_of_different_ages_do_not_serve_different_histories_side_by_side() {
+    let mut cluster = Cluster::start();
+    let mut asker = PlainClient::new(cluster.port("broker-1"));
+    assert!(ask(&mut asker, "channel", &json!({"channel": "geral"})).is_ok());
+    while_nothing_runs(&mut cluster, copy);
+    say(&mut asker, "hoje", 10);
+    cluster.assert_alike();
+
+    let servidores = cluster.servidores();
+    for servidor in &servidores {
+        cluster.process(servidor).kill9();
+    }
+    for servidor in &servidores[1..] {
+        let data = cluster.data(servidor);
+        cluster.wipe_data(servidor);
+        copy(&data.with_extension("copy"), &data);
+        cluster.process(servidor).start();
+    }
+    cluster.coordinator();
+    // This broker has seen nothing of the other history.
+    say(&mut PlainClient::new(cluster.port("broker-2")), "depois da volta", 15);
+
+    cluster.process(&servidores[0]).start();
+    let (stopped, exit) = until("one side stops", PATIENCE, || {
+        servidores.iter().find_map(|servidor| Some((servidor, cluster.process(servidor).ended()?)))
+    });
+    assert_eq!(exit, ProcessExit::Exited(74));
+    assert!(cluster.log_tail(stopped, 20).contains("copies of different ages"));
 }

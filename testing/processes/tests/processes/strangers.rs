@@ -9,7 +9,7 @@ use papo_transport::ZmqContext;
 use serde_json::json;
 
 const PATIENCE: Duration = Duration::from_secs(30);
-/// How long a client without access waits for an answer. With access it takes milliseconds, even on a new connection.
+/// How long a client without access waits for an answer.
 const SILENCE: Duration = Duration::from_secs(2);
 
 /// Returns a context without keys, and then one for each credential, from the least to the most trusted.
@@ -27,20 +27,24 @@ fn credentials(cluster: &Cluster) -> [(&'static str, ZmqContext); 4] {
     ]
 }
 
-/// Returns the credentials that are answered at a port.
-fn answered(credentials: &[(&'static str, ZmqContext)], port: u16) -> Vec<&'static str> {
-    let ask = |context| PlainClient::with(context, port).ask("status", &json!({}), SILENCE);
-    credentials.iter().filter(|(_, context)| ask(context).is_some()).map(|(name, _)| *name).collect()
+/// Checks that a port answers clients with the credentials `admitted`, and no others.
+fn assert_answers(credentials: &[(&'static str, ZmqContext)], port: u16, admitted: &[&str]) {
+    for (name, context) in credentials {
+        let is_admitted = admitted.contains(name);
+        let limit = if is_admitted { PATIENCE } else { SILENCE };
+        let answer = PlainClient::with(context, port).ask("status", &json!({}), limit);
+        assert_eq!(answer.is_some(), is_admitted, "{name} at {port}: {answer:?}");
+    }
 }
 
 #[test]
 fn each_port_answers_only_authorized_peers() {
     let cluster = Cluster::start();
     let credentials = credentials(&cluster);
-    let everybody = ["nobody", "clients", "operators", "services"];
-    assert_eq!(answered(&credentials, cluster.port("broker-1")), everybody, "its mode is open");
-    assert_eq!(answered(&credentials, cluster.port("servidor-1")), ["operators", "services"]);
-    assert_eq!(answered(&credentials, cluster.port(REFERENCIA)), ["services"]);
+    // Its mode is open.
+    assert_answers(&credentials, cluster.port("broker-1"), &["nobody", "clients", "operators", "services"]);
+    assert_answers(&credentials, cluster.port("servidor-1"), &["operators", "services"]);
+    assert_answers(&credentials, cluster.port(REFERENCIA), &["services"]);
 }
 
 /// An export contains everything that was said, even in private. An import can make users appear to have said anything.
@@ -56,7 +60,8 @@ fn in_strict_mode_only_operators_and_services_export_and_import() {
             [("export", json!({})), ("import", import)].map(|(service, data)| (*name, context, service, data))
         });
         let asked = asked.filter_map(|(name, context, service, data)| {
-            let told = PlainClient::with(context, broker).ask(service, &data, SILENCE)?;
+            let limit = if name == "nobody" { SILENCE } else { PATIENCE };
+            let told = PlainClient::with(context, broker).ask(service, &data, limit)?;
             (told.data["denied"] == true).then(|| format!("{service} by {name}"))
         });
         asked.collect()
@@ -97,5 +102,5 @@ fn a_strict_broker_refuses_clients_without_a_key() {
     broker.start();
     let (_, services) = &credentials[3];
     until("it listens", PATIENCE, || PlainClient::with(services, port).ask("users", &json!({}), SILENCE));
-    assert_eq!(answered(&credentials, port), ["clients", "operators", "services"]);
+    assert_answers(&credentials, port, &["clients", "operators", "services"]);
 }

@@ -39,6 +39,7 @@ fn a_dead_broker_is_replaced_by_another() {
 fn a_lost_connection_is_reported_and_missed_messages_are_shown_later() {
     let (mut harness, ana) = joined(1);
     harness.event(ana, &Event::Connected);
+    harness.forget_events();
     harness.fake.stop_broker(0);
     harness.fake.silence_proxy(0, true);
     harness.event(ana, &Event::Lost);
@@ -58,6 +59,7 @@ fn a_lost_connection_is_reported_and_missed_messages_are_shown_later() {
 #[test]
 fn requests_made_without_a_broker_are_sent_when_one_returns() {
     let (mut harness, ana) = joined(1);
+    harness.forget_events();
     harness.fake.stop_broker(0);
     let request = harness.publish(ana, "geral", "paciência");
     harness.event(ana, &Event::Lost);

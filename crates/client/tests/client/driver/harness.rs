@@ -94,13 +94,19 @@ impl Harness {
         }
     }
 
+    /// Forgets all events so far, to wait for later ones.
+    pub(crate) fn forget_events(&mut self) {
+        self.backlog.clear();
+        while self.events.next_now().is_ok() {}
+    }
+
     pub(crate) fn has_ended(&self) -> bool {
         self.events.next().is_none()
     }
 }
 
 /// The default timeouts, divided by five.
-pub(crate) fn quick() -> SessionOptions {
+fn quick() -> SessionOptions {
     let timing = Timing {
         retry: Duration::from_millis(200),
         lost: Duration::from_millis(600),

@@ -1,7 +1,7 @@
 use papo_client::operation::{Join, SendMessage};
-use papo_client::{Ask, Event, RequestOutcome};
+use papo_client::{Ask, Event, RequestOutcome, SessionOptions};
 
-use crate::driver::harness::{Harness, quick};
+use crate::driver::harness::Harness;
 
 #[test]
 fn two_users_exchange_messages() {
@@ -24,7 +24,8 @@ fn two_users_exchange_messages() {
 fn a_thousand_sessions_share_one_thread() {
     let mut harness = Harness::new(2);
     harness.fake.chat().add_channel("geral");
-    let sessions: Vec<_> = (0..1000).map(|_| harness.handle.open(quick())).collect();
+    // With quick retries, so many sessions could keep a busy machine busy.
+    let sessions: Vec<_> = (0..1000).map(|_| harness.handle.open(SessionOptions::default())).collect();
     for (number, session) in sessions.iter().enumerate() {
         harness.handle.ask(*session, Ask::login(&format!("bot {number}")));
     }

@@ -5,7 +5,7 @@ use papo_client::operation::OperationReply;
 use papo_client::{Answer, Answered, Ask, Event, Reason, Refusal, RequestId, RequestOutcome, Saved};
 use papo_wire::reply::Failure;
 
-use super::{Action, Workload};
+use super::{Action, ENOUGH, Workload};
 use crate::Timeline;
 use crate::audit::{Event as Note, Ledger, Recorder};
 use crate::load::LoadSettings;
@@ -113,7 +113,7 @@ impl Harness {
     }
 }
 
-const PATIENCE: Duration = Duration::from_secs(5);
+const PATIENCE: Duration = ENOUGH;
 
 #[test]
 fn each_user_waits_for_an_answer_before_the_next_message() {
@@ -212,6 +212,17 @@ fn disconnected_users_are_not_counted_as_up_to_date_at_the_end() {
     let names: Vec<&str> = harness.workload.clients().iter().map(|client| client.name.as_str()).collect();
     assert_eq!(caught_up, names[..2], "the second had the time that was promised");
     assert!(harness.shared.take_troubles()[0].contains(names[2]));
+}
+
+#[test]
+fn connected_users_with_little_time_are_not_counted_as_up_to_date_at_the_end() {
+    let mut harness = Harness::open();
+    harness.workload.rest(harness.now, PATIENCE / 2);
+    harness.workload.elapsed(harness.now);
+    harness.workload.elapsed(harness.now + PATIENCE / 2);
+    assert!(harness.workload.is_resting());
+    assert!(!harness.ledger().entries().iter().any(|entry| matches!(entry.event, Note::CaughtUp { .. })));
+    assert!(harness.shared.take_troubles()[0].contains("too little time"));
 }
 
 #[test]
