@@ -164,11 +164,7 @@ fn members(boot: Boot<Members>) -> Result<(), Failure> {
             }
             work.change(names.into_iter().map(Change::Dismiss), wait)?
         }
-        Action::Set { names } => {
-            let desired =
-                now.servidores.into_iter().filter(|servidor| servidor.desired).map(|servidor| servidor.name);
-            work.change(difference(&desired.collect::<Vec<_>>(), &names), wait)?
-        }
+        Action::Set { names } => set(&mut work, now, &names, wait)?,
         Action::Replace { old, new } => {
             admit_successor(&mut work, &now, &old, &new)?;
             work.change([Change::Dismiss(old)], wait)?
@@ -211,6 +207,29 @@ pub(crate) fn of_papo_local() -> Vec<HostPort> {
 fn listening(addresses: impl Iterator<Item = SocketAddr>) -> Vec<HostPort> {
     let listens = |at: &SocketAddr| TcpStream::connect_timeout(at, Duration::from_millis(200)).is_ok();
     addresses.filter(listens).map(HostPort::from).collect()
+}
+
+/// Makes `names` the desired members.
+///
+/// `seen` may come from a servidor that has missed a change, and then show nothing to do. So one write comes first, if possible one
+/// that changes nothing. The list after it has all earlier changes.
+fn set(work: &mut Work, seen: Membership, names: &[String], wait: Wait) -> Result<Membership, Failure> {
+    let seen = desired(seen);
+    match names.iter().find(|name| seen.contains(name)) {
+        Some(stays) => work.agree_silently(&Change::Admit(stays.clone()))?,
+        None => difference(&seen, names).iter().take(1).try_for_each(|first| work.agree(first))?,
+    }
+    let now = work.wait_until("a servidor knows the latest members", |_| true)?;
+    work.change(difference(&desired(now), names), wait)
+}
+
+fn desired(membership: Membership) -> Vec<String> {
+    membership
+        .servidores
+        .into_iter()
+        .filter(|servidor| servidor.desired)
+        .map(|servidor| servidor.name)
+        .collect()
 }
 
 /// The changes that turn the desired members into `names`. It admits first while there is room, so that the list is never empty.

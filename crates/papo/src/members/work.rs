@@ -108,8 +108,13 @@ impl Work {
         self.wait(wait)
     }
 
-    /// Agrees on a change: asks one servidor after the other, with one request id.
+    /// Agrees on a change, and prints that.
     pub(crate) fn agree(&mut self, change: &Change) -> Result<(), Failure> {
+        self.agree_silently(change).inspect(|()| tell(change))
+    }
+
+    /// Agrees on a change: asks one servidor after the other, with one request id.
+    pub(super) fn agree_silently(&mut self, change: &Change) -> Result<(), Failure> {
         let request_id = format!("members-{:016x}", fastrand::u64(..));
         let request = AdminRequest::Change { request_id, change: change.clone() };
         let mut why = self.silence.clone();
@@ -120,7 +125,6 @@ impl Work {
                     Some(AdminReply::Agreed(index)) => {
                         self.prefer(at);
                         self.agreed = self.agreed.max(index);
-                        tell(change);
                         return Ok(());
                     }
                     Some(AdminReply::Refused(reason)) if reason.is_worth_a_retry() => {

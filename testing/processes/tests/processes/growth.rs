@@ -113,6 +113,22 @@ fn a_permanently_lost_servidor_can_be_replaced_or_forgotten() {
 }
 
 #[test]
+fn setting_the_members_undoes_a_change_that_the_first_servidor_has_missed() {
+    let cluster = Cluster::start();
+    let all = cluster.servidores();
+    cluster.cut(&all[0], &all[1..]);
+    until("it notices that it is alone", PATIENCE, || {
+        cluster.status(&all[0]).filter(|status| status.coordinator.is_empty())
+    });
+    papo_members(&cluster, &all[1], &["admit", "servidor-9"]).expect("it is agreed");
+
+    let first = format!("--from=127.0.0.1:{}", cluster.port(&all[0]));
+    papo_members(&cluster, &all[1], &["set", &all.join(","), &first]).expect("it is agreed");
+    let report = papo_members(&cluster, &all[1], &["show"]).expect("it answers");
+    assert!(states(&report).iter().all(|(name, _)| all.contains(name)), "{report}");
+}
+
+#[test]
 fn the_members_cannot_be_changed_through_a_broker() {
     let cluster = Cluster::start();
     let port = cluster.port("broker-1");
