@@ -8,8 +8,6 @@ import { enter, go, join, LANGUAGES, launch, open, PHONE, request, require, say,
 const { SCREENSHOTS } = process.env;
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 const CHANNEL = 'Equipe de campo';
-/** Screens show sixty frames a second. */
-const FRAME = 1000 / 60;
 
 let browser, address, ana, caio;
 before(async () => {
@@ -171,47 +169,50 @@ test('on a phone, one sees the list or a conversation', async () => {
   await caio.waitForSelector('papo-sidebar');
 });
 
-test('thousands of messages scroll smoothly, and stay in their places', async () => {
-  const channel = 'Conversa comprida';
+test('thousands of messages scroll smoothly, and stay in their places', { timeout: 300_000 }, async (context) => {
+  const [channel, count] = ['Conversa comprida', 3000];
   const text = (n) => `${n} ${'e mais uma linha\n'.repeat(n % 4)}${'palavra '.repeat((n * 7) % 40)}`;
   await request(ana, [{ service: 'channel', channel }]);
-  await request(ana, Array.from({ length: 3000 }, (_, n) => ({ service: 'publish', channel, message: text(n) })));
+  await request(ana, Array.from({ length: count }, (_, n) => ({ service: 'publish', channel, message: text(n) })));
   await join(ana, channel);
   await ana.waitForSelector('article');
   const newest = (await texts(ana)).at(-1);
 
-  // How long the page's thread works for each frame. Other programs on this machine do not count.
   const debug = await ana.context().newCDPSession(ana);
   await debug.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const work = async () => (await debug.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
-  for (let isAtBeginning = false; !isAtBeginning; ) {
-    const before = await work();
-    const { frames, jump, isDone } = await ana.evaluate(scrollUp);
-    assert.ok(!(await ana.isVisible('.intro[data-kind=failed]')), 'a page of the history could not be read');
-    assert.ok(jump < 3, `the messages jumped by ${jump} pixels`);
-    isAtBeginning = isDone;
-    const cost = ((await work()) - before) / frames;
-    assert.ok(cost < FRAME, `a frame takes ${cost} ms`);
-  }
-  assert.ok((await ana.$$('article')).length <= 240);
+  const { frames, jump, drawn, most, intro } = await ana.evaluate(scrollToBeginning);
+  const { metrics } = await debug.send('Performance.getMetrics');
+  const { TaskDuration, LayoutCount } = Object.fromEntries(metrics.map(({ name, value }) => [name, value]));
+  // The time depends on the machine, so it is only printed. The amount of work does not.
+  context.diagnostic(`${((TaskDuration * 1000) / frames).toFixed(1)} ms a frame, ${drawn} rows drawn, ${LayoutCount} layouts`);
+  assert.equal(intro, 'begin', 'a page of the history could not be read');
+  assert.ok(jump < 3, `the messages jumped by ${jump} pixels`);
+  assert.ok(most <= 240, `${most} messages had elements at once`);
+  assert.ok(Math.abs(drawn - count) < count / 10, `${drawn} rows were drawn for ${count} messages`);
+  assert.ok(LayoutCount < count / 3, `${LayoutCount} layouts for ${count} messages`);
   await ana.keyboard.press('Escape');
   await ana.waitForFunction((text) => [...document.querySelectorAll('article .text')].at(-1)?.textContent === text, newest);
 });
 
-/** Scrolls up by half a screen in each frame. Tells by how much what stays on the screen was off its place. */
-async function scrollUp() {
+/** Scrolls up by half a screen in each frame. Returns how far a message was off its place, and how much was drawn. */
+async function scrollToBeginning() {
   const log = document.querySelector('.log');
+  const intro = document.querySelector('.intro').dataset;
   const end = (row) => row.getBoundingClientRect().bottom;
-  const isDone = () => log.scrollTop === 0 && document.querySelector('.intro').dataset.kind === 'begin';
-  let [frames, jump] = [0, 0];
-  for (; frames < 50 && !isDone(); frames++) {
-    const row = [...document.querySelectorAll('article')].find((row) => end(row) > 100);
+  const isDone = () => intro.kind === 'failed' || (log.scrollTop === 0 && intro.kind === 'begin');
+  let [frames, jump, drawn, most] = [0, 0, 0, 0];
+  const countRows = (changes) => changes.forEach(({ addedNodes }) => (drawn += addedNodes.length));
+  new MutationObserver(countRows).observe(log.querySelector('.rows'), { childList: true });
+  for (; !isDone(); frames++) {
+    const rows = [...log.querySelectorAll('article')];
+    const row = rows.find((row) => end(row) > 100);
     const expected = end(row) + Math.min(400, log.scrollTop);
     log.scrollTop -= 400;
     await new Promise(requestAnimationFrame);
     jump = Math.max(jump, Math.abs(end(row) - expected));
+    most = Math.max(most, rows.length);
   }
-  return { frames, jump, isDone: isDone() };
+  return { frames, jump, drawn, most, intro: intro.kind };
 }
 
 test('an administrator removes somebody from the chat', async () => {
