@@ -190,6 +190,12 @@ test('thousands of messages scroll smoothly, and stay in their places', { timeou
   assert.ok(most <= 240, `${most} messages had elements at once`);
   assert.ok(Math.abs(drawn - count) < count / 10, `${drawn} rows were drawn for ${count} messages`);
   assert.ok(LayoutCount < count / 3, `${LayoutCount} layouts for ${count} messages`);
+
+  // On the way down, rows are removed at the top. The others are not touched, or they would lose the focus and be read aloud again.
+  const [first, last] = [await ana.$('article'), (await ana.$$('article')).at(-1)];
+  await last.focus();
+  await ana.waitForFunction((first) => !first.isConnected, first);
+  assert.ok(await last.evaluate((last) => last === document.activeElement), 'the message lost the focus');
   await ana.keyboard.press('Escape');
   await ana.waitForFunction((text) => [...document.querySelectorAll('article .text')].at(-1)?.textContent === text, newest);
 });

@@ -31,6 +31,9 @@ const isShown = (child) => child !== null && child !== undefined && child !== fa
 export function reconcile(parent, items, { key, create, isSame }) {
   /** @type {Map<string, {element: HTMLElement, item: Item}>} */
   const before = drawn.get(parent) ?? new Map();
+  // These go first. Otherwise all elements after them would be moved, and lose the focus and the selection.
+  const keys = new Set(items.map(key));
+  for (const [name, { element }] of before) if (!keys.has(name)) element.remove();
   const now = new Map();
   let next = parent.firstElementChild;
   for (const item of items) {
@@ -41,7 +44,6 @@ export function reconcile(parent, items, { key, create, isSame }) {
     if (element === next) next = next.nextElementSibling;
     else parent.insertBefore(element, next);
   }
-  for (const [name, { element }] of before) if (!now.has(name)) element.remove();
   drawn.set(parent, now);
 }
 
