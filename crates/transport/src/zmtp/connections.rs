@@ -10,7 +10,7 @@
 //!
 //! One remote address may only use a [share](crate::Share) of all that.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::{HashMap, HashSet, VecDeque};
 use std::io::{self, Read};
 use std::net::SocketAddr;
 use std::os::fd::{AsRawFd, RawFd};
@@ -189,6 +189,9 @@ impl Connections {
         if accept {
             self.accept(now);
         }
+        // Polling also reports peers that are waiting already. Sending often must not earn more turns.
+        let mut waiting = HashSet::with_capacity(readable.len());
+        readable.retain(|token| waiting.insert(*token));
         // Peers that the others left no room come first in the next turn.
         readable.retain(|token| !self.read(*token));
         readable.append(&mut self.unread);
@@ -430,4 +433,27 @@ fn length(frames: &Frames) -> usize {
 fn is_transient(error: &io::Error) -> bool {
     use io::ErrorKind::{ConnectionAborted, ConnectionReset, Interrupted};
     matches!(error.kind(), ConnectionAborted | ConnectionReset | Interrupted)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write;
+
+    use super::*;
+
+    #[test]
+    fn a_peer_waits_for_one_turn_however_often_it_sends() {
+        let mut connections = Connections::new(Side::Router, SocketOptions::default()).unwrap();
+        let address = connections.bind(([127, 0, 0, 1], 0).into(), Door::open()).unwrap();
+        let mut peer = std::net::TcpStream::connect(address).unwrap();
+        peer.set_nodelay(true).unwrap();
+        // The owner is behind, so nothing is read.
+        connections.arrived_bytes = MOST_BYTES_AHEAD;
+        let mut sent = 0;
+        while sent < 100 || connections.unread.is_empty() {
+            sent += peer.write(&[0]).unwrap();
+            connections.drive();
+        }
+        assert_eq!(connections.unread.len(), 1);
+    }
 }
