@@ -172,7 +172,8 @@ fn options(settings: &LoadSettings) -> SessionOptions {
     let usual = Timing { retry: settings.retry, deadline: settings.deadline, ..Timing::default() };
     let timing = if settings.clients <= FEW {
         // Sooner than for people, because a load waits at its end until every client knows that it has missed nothing.
-        Timing { quiet: Duration::from_secs(1), ..usual }
+        // It must be less than the second between two tips, since each tip ends the quiet.
+        Timing { quiet: Duration::from_millis(750), ..usual }
     } else {
         // Checks also fetch again what was delivered in between, so many sessions must check less often.
         Timing { quiet: Duration::from_secs(6), busy: Duration::from_secs(60), ..usual }
