@@ -190,7 +190,7 @@ fn start<S: Settings>(
         http: listener.as_ref().map(TcpListener::local_addr).transpose()?,
     };
     if life == Life::Service {
-        boot.attend(listener)?;
+        attend(boot.shown(), listener)?;
         match boot.http {
             Some(address) => tracing::info!(%version, http = %address, "{name} starts"),
             None => tracing::info!(%version, "{name} starts"),
@@ -210,37 +210,38 @@ fn listen(address: SocketAddr) -> Result<TcpListener, Failure> {
 impl<S> Boot<S> {
     /// Makes SIGTERM and SIGINT request [`Boot::shutdown`] instead of killing the process. Services need not call this.
     pub fn stop_on_signals(&self) -> Result<(), Failure> {
-        self.attend(None)
+        attend(self.shown(), None)
     }
 
-    /// Starts the thread that handles signals and HTTP requests. It sleeps otherwise, and ends with the process.
-    fn attend(&self, listener: Option<TcpListener>) -> Result<(), Failure> {
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        // Register the signals here, so that none is lost before the thread runs.
-        let signals = {
-            let _inside = runtime.enter();
-            StopSignals::listen()?
-        };
-        let shown = Shown {
-            health: self.health.clone(),
-            metrics: self.metrics.clone(),
-            shutdown: self.shutdown.clone(),
-        };
-        let shutdown = self.shutdown.clone();
-        thread::Builder::new().name("attendant".to_owned()).spawn(move || {
-            runtime.block_on(async move {
-                if let Some(listener) = listener {
-                    tokio::spawn(async move {
-                        if let Err(error) = http::serve(listener, shown).await {
-                            tracing::error!("health and metrics are no longer served: {error}");
-                        }
-                    });
-                }
-                signals.forward(shutdown).await;
-            });
-        })?;
-        Ok(())
+    fn shown(&self) -> Shown {
+        Shown { health: self.health.clone(), metrics: self.metrics.clone(), shutdown: self.shutdown.clone() }
     }
+}
+
+/// Starts the thread that handles signals and HTTP requests. It sleeps otherwise, and ends with the process.
+///
+/// This is not a method of the generic [`Boot`], or each program would compile the HTTP server again.
+fn attend(shown: Shown, listener: Option<TcpListener>) -> Result<(), Failure> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    // Register the signals here, so that none is lost before the thread runs.
+    let signals = {
+        let _inside = runtime.enter();
+        StopSignals::listen()?
+    };
+    let shutdown = shown.shutdown.clone();
+    thread::Builder::new().name("attendant".to_owned()).spawn(move || {
+        runtime.block_on(async move {
+            if let Some(listener) = listener {
+                tokio::spawn(async move {
+                    if let Err(error) = http::serve(listener, shown).await {
+                        tracing::error!("health and metrics are no longer served: {error}");
+                    }
+                });
+            }
+            signals.forward(shutdown).await;
+        });
+    })?;
+    Ok(())
 }
 
 /// Ends the process when any thread panics: a panic is a bug, and nothing can be trusted after it.
