@@ -20,8 +20,8 @@ use crate::system::CHANNEL;
 const PEOPLE: usize = 10;
 /// The number of pages that are opened at the same time.
 const AT_A_TIME: usize = 32;
-/// The number of messages that are sent to all pages.
-const MESSAGES: u32 = 20;
+/// The number of messages that are sent to all pages, for each second of `--duration`.
+const MESSAGES: f64 = 4.0;
 /// The pause between two messages.
 const PAUSE: Duration = Duration::from_millis(500);
 /// How long the last message may take.
@@ -66,10 +66,11 @@ pub(crate) fn measure(system: &Cluster, bench: &Bench) -> Result<OpenPages, Fail
     let (mut sent, mut latency, mut arrived) = (HashMap::new(), latencies(), 0);
     let (mut events, mut buffer) = (Events::with_capacity(1024), vec![0; 64 * 1024]);
     let (mut next, mut number) = (Instant::now(), 0);
-    let all = u64::from(MESSAGES) * pages as u64;
+    let messages = (MESSAGES * bench.settings.duration.as_secs_f64()).ceil() as u32;
+    let all = u64::from(messages) * pages as u64;
     while arrived < all && next + PATIENCE > Instant::now() {
         bench.go_on()?;
-        if number < MESSAGES && Instant::now() >= next {
+        if number < messages && Instant::now() >= next {
             sent.insert(number, Instant::now());
             author.say(&json!({ "service": "publish", "channel": CHANNEL, "message": mark(number) }));
             (number, next) = (number + 1, next + PAUSE);

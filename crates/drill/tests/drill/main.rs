@@ -2,4 +2,5 @@
 
 mod program;
 mod report;
+mod rollout;
 mod undo;

@@ -128,21 +128,22 @@ fn flipped_bits_in_critical_pages_never_change_the_entries_read() {
     let crashed = crashed();
     let expected = content(&crashed.dir).unwrap();
     // The header of the database and of its first page, and the headers of the WAL and of its first frame.
-    for (file, length) in [("log.db", 120), ("log.db-wal", 56), ("log.mark", 12)] {
-        for bit in 0..length * 8 {
-            // One bit of each byte, in turn: all bits would take minutes.
-            if bit % 8 != bit / 8 % 8 {
-                continue;
-            }
-            let copied = tempfile::tempdir().unwrap();
-            copy(&crashed.dir, copied.path());
-            let path = copied.path().join(file);
-            let mut bytes = fs::read(&path).unwrap();
-            bytes[bit / 8] ^= 1 << (bit % 8);
-            fs::write(&path, bytes).unwrap();
-            check(copied.path(), &expected);
+    let parts = [("log.db", 0..60), ("log.db", 60..120), ("log.db-wal", 0..56), ("log.mark", 0..12)];
+    let flip = |file: &str, at: usize| {
+        let copied = tempfile::tempdir().unwrap();
+        copy(&crashed.dir, copied.path());
+        let path = copied.path().join(file);
+        let mut bytes = fs::read(&path).unwrap();
+        // One bit of each byte, in turn: all bits would take minutes.
+        bytes[at] ^= 1 << (at % 8);
+        fs::write(&path, bytes).unwrap();
+        check(copied.path(), &expected);
+    };
+    std::thread::scope(|scope| {
+        for (file, places) in parts {
+            scope.spawn(move || places.for_each(|at| flip(file, at)));
         }
-    }
+    });
 }
 
 #[test]
