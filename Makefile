@@ -36,6 +36,7 @@ test: setup ## Everything that needs no container or cluster
 .PHONY: lint
 lint: setup ## What a change must pass besides the tests
 	cargo fmt --all --check
+	scripts/lint-scripts
 	cargo clippy --workspace --all-targets -- -D warnings
 	RUSTDOCFLAGS="-D warnings" cargo doc --workspace --no-deps --quiet
 	testing/mutants/run --check
