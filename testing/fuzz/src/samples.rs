@@ -1,14 +1,14 @@
-//! One log entry of each kind. They never change, because the samples of stored and sent formats are made from them.
+//! One log entry of each kind, by cluster version. Those of earlier versions never change: the samples of formats are made from them.
 
 use std::sync::Arc;
 
 use papo_core::chat::operation::Field;
-use papo_core::chat::{ChatState, NameResolver, Operation};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameRef, Payload, RequestId, Salt};
 use papo_core::replica::WriteRequest;
 use papo_core::voters::{DiskId, ServerId, Voter};
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// The time of all samples.
 pub const TIME: WallTime = WallTime::from_nanos(1_762_204_447_123_456_789);
@@ -23,15 +23,33 @@ pub fn name(display: &str) -> Name {
     Name { display: display.to_owned(), key: display.to_lowercase() }
 }
 
-/// Returns the operation `service`, with these names and this text.
+/// Returns the operation `service` as it was introduced, with these names and this text.
 ///
 /// # Panics
-/// If there is no such operation, or one of its fields is missing in the list here. Add it then.
+/// If there is no such operation, or one of its fields is missing in this file. Add it then.
 pub fn operation(service: &str, channel: &str, user: &str, text: &str) -> Operation {
-    let fields = json!({
-        "channel": channel, "dst": user, "user": user, "message": text, "subject": text, "target": 1,
-        "hash": "$argon2id$v=19$m=19456,t=2,p=1$c2Fs$aGFzaA",
-    });
+    operation_at(Operation::introduced_in(service), service, channel, user, text)
+}
+
+/// Returns the operations that a cluster version introduced or gave new fields.
+pub fn operations_added_in(version: u32, channel: &str, user: &str, text: &str) -> Vec<Operation> {
+    let services =
+        Operation::WIRE_NAMES.iter().filter(|service| Operation::introduced_in(service) <= version);
+    let operations = services.map(|service| operation_at(version, service, channel, user, text));
+    operations.filter(|operation| operation.handler().since_version() == version).collect()
+}
+
+fn operation_at(version: u32, service: &str, channel: &str, user: &str, text: &str) -> Operation {
+    // The fields that each cluster version added. New ones go into the last map.
+    let added: [Value; CLUSTER_VERSION as usize] = [
+        json!({
+            "channel": channel, "dst": user, "user": user, "message": text, "subject": text, "target": 1,
+            "hash": "$argon2id$v=19$m=19456,t=2,p=1$c2Fs$aGFzaA",
+        }),
+        json!({}),
+    ];
+    let fields: Value =
+        added[..version as usize].iter().filter_map(Value::as_object).flat_map(Clone::clone).collect();
     let read = Operation::read(service, fields).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut operation = read.unwrap_or_else(|| panic!("there is no operation {service}"));
     for part in operation.fields_mut() {
@@ -43,7 +61,7 @@ pub fn operation(service: &str, channel: &str, user: &str, text: &str) -> Operat
 }
 
 /// Returns the payloads that only the system itself writes.
-fn system() -> Vec<Payload> {
+fn system(version: u32) -> Vec<Payload> {
     let voters = vec![
         Voter { id: id("servidor-1", 1), rank: 1 },
         Voter { id: id("servidor-2", 2), rank: 2 },
@@ -60,21 +78,19 @@ fn system() -> Vec<Payload> {
         Payload::AddVoter(Voter { id: id("servidor-2", 20), rank: 2 }),
         Payload::RemoveVoter { voter: id("servidor-2", 2), replaced_by: Some(DiskId(20)) },
         Payload::RemoveVoter { voter: id("servidor-3", 3), replaced_by: None },
-        Payload::RaiseClusterVersion(1),
+        Payload::RaiseClusterVersion(version),
     ]
 }
 
 /// Returns every possible request: from operators, from users, and for users imported from another system.
-pub fn write_requests() -> Vec<WriteRequest> {
+pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let operator = |payload| (None, RequestId::Operator("pedido-1".to_owned()), payload);
     let operators = [
         operator(Payload::AddDesiredMember { name: "servidor-4".to_owned() }),
         operator(Payload::RemoveDesiredMember { name: "servidor-1".to_owned() }),
     ];
-    let operations = || {
-        let services = Operation::WIRE_NAMES.iter();
-        services.map(|service| operation(service, "Geral", "Ana", "olá, mundo\n☕"))
-    };
+    let operations =
+        || (1..=version).flat_map(|version| operations_added_in(version, "Geral", "Ana", "olá, mundo\n☕"));
     let people = (7..).zip(operations()).map(|(counter, operation)| {
         (Some(name("Ana")), RequestId::Broker { incarnation: u64::MAX, counter }, operation.into())
     });
@@ -103,12 +119,13 @@ pub fn write_requests() -> Vec<WriteRequest> {
     all.into_iter().chain(last).zip(1..).map(write_request).collect()
 }
 
-/// Returns a log with every payload and every operation. Imported texts are erased already.
-pub fn entries() -> Vec<Arc<Entry>> {
+/// Returns a log with every payload and every operation of a cluster version. Imported texts are erased already.
+pub fn entries(version: u32) -> Vec<Arc<Entry>> {
     let (chat, mut names) = (ChatState::new(), NameResolver::default());
-    let system = system().into_iter().map(|payload| (None, None, payload));
-    let asked =
-        write_requests().into_iter().map(|asked| (asked.author, Some(asked.request_id), asked.payload));
+    let system = system(version).into_iter().map(|payload| (None, None, payload));
+    let asked = write_requests(version)
+        .into_iter()
+        .map(|asked| (asked.author, Some(asked.request_id), asked.payload));
     let entry = |(index, (author, request_id, payload)): (Index, (Option<Name>, _, _))| {
         let salt = Salt(u128::from(index).to_le_bytes());
         let (author, payload) = names.resolve(&chat, index, author.as_ref(), payload, salt);
@@ -137,10 +154,25 @@ mod tests {
 
     use super::*;
 
+    /// An operation that claimed an earlier version would be sent to builds that cannot read it.
+    #[test]
+    fn every_operation_needs_the_version_that_introduced_it() {
+        for service in Operation::WIRE_NAMES {
+            let since = operation(service, "geral", "ana", "oi").handler().since_version();
+            assert_eq!(since, Operation::introduced_in(service), "{service}");
+        }
+        let first: Vec<_> =
+            operations_added_in(1, "geral", "ana", "oi").iter().map(Operation::wire_name).collect();
+        assert_eq!(
+            first.join(" "),
+            "login password logout channel publish message join leave delete subject invite remove forget"
+        );
+    }
+
     #[test]
     fn every_operation_takes_effect_in_the_sample_log() {
         let mut chat = ChatState::new();
-        let mut done = entries();
+        let mut done = entries(CLUSTER_VERSION);
         done.retain(|entry| chat.apply(entry).outcome == Outcome::Done);
         for service in Operation::WIRE_NAMES {
             let is_it =

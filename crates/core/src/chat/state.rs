@@ -18,7 +18,7 @@ use crate::clock::{Lamport, WallTime};
 use crate::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, NameRef, Payload, RequestId};
 
 /// The newest cluster version that this build supports. It cannot apply a log that needs a newer one.
-pub const CLUSTER_VERSION: u32 = 1;
+pub const CLUSTER_VERSION: u32 = 2;
 
 /// The state of the chat after some number of entries.
 ///

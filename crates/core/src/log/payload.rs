@@ -102,6 +102,15 @@ impl Payload {
         self.operation().map_or(0, |operation| operation.handler().since_version())
     }
 
+    /// The cluster version that it puts in force, if it sets one.
+    pub fn sets_version(&self) -> Option<u32> {
+        match self {
+            Self::Bootstrap(bootstrap) => Some(bootstrap.cluster_version),
+            Self::RaiseClusterVersion(version) => Some(*version),
+            _ => None,
+        }
+    }
+
     /// The approximate size in memory and on the wire, in bytes.
     pub(crate) fn approximate_size(&self) -> usize {
         256 + self.operation().and_then(Operation::text).map_or(0, Text::len)

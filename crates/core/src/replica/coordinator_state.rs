@@ -38,8 +38,6 @@ pub(super) struct Coordinator {
     pub(super) transfer_attempts: BTreeSet<ServerId>,
     /// A new voter must have stored everything up to here.
     pub(super) commit_at_last_membership_check: Index,
-    /// The index of the last entry that raised the cluster version.
-    pub(super) version_upgrade_index: Index,
     /// The voters that have to leave, and since when this is known.
     pub(super) leaving: BTreeMap<ServerId, Instant>,
     /// When to try the next leadership transfer, if this servidor itself has to leave.
@@ -83,7 +81,6 @@ impl Coordinator {
             transfer: None,
             transfer_attempts: BTreeSet::new(),
             commit_at_last_membership_check: last.index + 1,
-            version_upgrade_index: 0,
             leaving: BTreeMap::new(),
             next_transfer: now.instant,
         }

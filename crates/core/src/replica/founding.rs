@@ -80,6 +80,7 @@ pub struct Recovery {
     log: LogWindow,
     voter_history: VoterHistory,
     chat: ChatState,
+    supported_version: u32,
 }
 
 impl Recovery {
@@ -91,7 +92,14 @@ impl Recovery {
             log: LogWindow::default(),
             voter_history: VoterHistory::default(),
             chat: ChatState::new(),
+            supported_version: CLUSTER_VERSION,
         }
+    }
+
+    /// Makes the replica greet, found and upgrade like an older build. Simulations mix releases with it.
+    #[must_use]
+    pub fn supporting_at_most(self, version: u32) -> Self {
+        Self { supported_version: version.min(CLUSTER_VERSION), ..self }
     }
 
     /// Adds the next entry of the log. If it is known to be committed, applies it and returns the result.
@@ -105,7 +113,7 @@ impl Recovery {
 
     /// Returns the replica as a follower, with the recovered log and chat state.
     pub fn finish(self, now: Now) -> Replica {
-        let Self { settings, hard_state, log, voter_history, chat } = self;
+        let Self { settings, hard_state, log, voter_history, chat, supported_version } = self;
         let mut rng = fastrand::Rng::with_seed(settings.seed);
         let me = ServerId { name: settings.name.clone(), disk: hard_state.disk };
         // If the disk lost its newest entries, `hard_state.committed` may exceed the log.
@@ -130,6 +138,7 @@ impl Recovery {
                 must_send_bootstrap: false,
             },
             settings,
+            supported_version,
             me,
             rng,
             log,
@@ -180,7 +189,7 @@ impl Replica {
             rank: self.shared.rank,
             last: self.shared.log.last(),
             epoch: self.shared.vote.epoch,
-            cluster_version: CLUSTER_VERSION,
+            cluster_version: self.shared.supported_version,
             incarnation: self.shared.founding.incarnation,
             wall: now.wall,
         }
@@ -331,7 +340,7 @@ impl SharedState {
     /// each of them was heard recently and has an empty disk.
     fn ready_founders(&self, now: Instant) -> Option<(Vec<Voter>, u32)> {
         let limit = self.settings.timing.hello;
-        let mut cluster_version = CLUSTER_VERSION;
+        let mut cluster_version = self.supported_version;
         let mut find = |name: &ServerName| {
             if *name == self.me.name {
                 return Some(Voter { id: self.me.clone(), rank: self.rank });

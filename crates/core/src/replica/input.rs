@@ -41,6 +41,9 @@ pub enum Input {
     },
     /// Referencia gave this servidor a rank.
     Rank(u64),
+    /// An operator asks to raise the cluster version. The coordinator does so at once if all servidores
+    /// support a newer one. Otherwise nothing happens, now or later: the operator may yet roll back.
+    FinishUpgrade,
     /// The process is about to stop: transfer leadership, then accept no new requests.
     Stop,
     /// Time has passed. Due at [`Replica::deadline`](super::Replica::deadline) at the latest.

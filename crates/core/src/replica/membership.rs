@@ -20,7 +20,6 @@
 
 use super::coordinator_state::Coordinator;
 use super::{Notice, Peer, SharedState};
-use crate::chat::CLUSTER_VERSION;
 use crate::clock::{Instant, Now};
 use crate::log::{Index, Payload};
 use crate::voters::{MAX_MEMBERS, ServerId, Voter};
@@ -32,23 +31,34 @@ const MAX_VOTER_LAG: Index = 256;
 impl Coordinator {
     /// Appends the next change of the voters, if one is due and none is in progress.
     pub(super) fn reconcile_voters(&mut self, shared: &mut SharedState, now: Now) {
-        let last_change = shared.voter_history.last_change_index();
-        let is_committed = self.noop_is_committed(shared) && last_change <= shared.commit;
-        if !self.accepts_writes() || !is_committed || shared.membership_is_pending() {
+        if !self.may_reconfigure(shared) {
             return;
         }
         self.note_leaving(shared, now.instant);
         if let Some(change) = self.next_voter_change(shared, now.instant) {
             let entry = self.append_internal(shared, now, change);
             shared.notice(Notice::ConfigurationChanged(entry));
-        } else if let Some(cluster_version) = self.version_to_raise(shared, now.instant) {
-            let entry = self.append_internal(shared, now, Payload::RaiseClusterVersion(cluster_version));
-            self.version_upgrade_index = entry.index;
-            shared.notice(Notice::ConfigurationChanged(entry));
         } else {
             self.transfer_if_leaving(shared, now);
         }
         self.commit_at_last_membership_check = shared.commit;
+    }
+
+    /// Raises the cluster version, if that is possible now.
+    pub(super) fn finish_upgrade(&self, shared: &mut SharedState, now: Now) {
+        if self.may_reconfigure(shared)
+            && let Some(version) = self.version_to_raise(shared, now.instant)
+        {
+            let entry = self.append_internal(shared, now, Payload::RaiseClusterVersion(version));
+            shared.notice(Notice::ConfigurationChanged(entry));
+        }
+    }
+
+    /// Whether the epoch has begun, and no change of the voters or of the version is in progress.
+    fn may_reconfigure(&self, shared: &SharedState) -> bool {
+        let last_change = shared.voter_history.last_change_index();
+        let is_committed = self.noop_is_committed(shared) && last_change <= shared.commit;
+        self.accepts_writes() && is_committed && !shared.membership_is_pending()
     }
 
     /// Records when each voter became undesired. Only voters that answered after that time count as alive.
@@ -148,8 +158,7 @@ impl Coordinator {
     /// Returns a disk of the servidor `name` that does not vote, is alive, has caught up, and belongs to a
     /// process that can apply the log.
     fn promotable_learner(&self, shared: &SharedState, now: Instant, name: &str) -> Option<ServerId> {
-        let is_upgrading = shared.commit < self.version_upgrade_index;
-        let version = if is_upgrading { CLUSTER_VERSION } else { shared.chat.cluster_version() };
+        let version = shared.chat.cluster_version();
         let limit = shared.settings.timing.election_timeout * 2;
         let is_recent =
             |peer: &Peer| peer.hello.as_ref().is_some_and(|hello| hello.cluster_version >= version);
@@ -177,9 +186,8 @@ impl Coordinator {
         let others = shared.voters().iter().filter(|voter| voter.id != shared.me);
         let voters: Option<Vec<u32>> = others.map(|voter| supported(&voter.id)).collect();
         let learners = shared.peers.keys().filter_map(supported);
-        let known_to_all = voters?.into_iter().chain(learners).fold(CLUSTER_VERSION, u32::min);
-        (known_to_all > shared.chat.cluster_version() && shared.commit >= self.version_upgrade_index)
-            .then_some(known_to_all)
+        let known_to_all = voters?.into_iter().chain(learners).fold(shared.supported_version, u32::min);
+        (known_to_all > shared.chat.cluster_version()).then_some(known_to_all)
     }
 }
 

@@ -143,6 +143,8 @@ type RoleChange = ControlFlow<RoleState>;
 #[derive(Debug)]
 struct SharedState {
     settings: Settings,
+    /// The newest cluster version that this build can apply.
+    supported_version: u32,
     me: ServerId,
     rank: u64,
     rng: fastrand::Rng,
@@ -222,6 +224,11 @@ impl Replica {
             Input::DiskFull(is_full) => self.shared.disk.set_full(is_full),
             Input::LogRead { read, entries } => self.shared.on_log_read(read, entries),
             Input::Rank(rank) => self.shared.on_rank(rank),
+            Input::FinishUpgrade => {
+                if let RoleState::Coordinator(coordinator) = &self.role {
+                    coordinator.finish_upgrade(&mut self.shared, now);
+                }
+            }
             Input::Stop => self.stop(now),
             Input::Tick => self.tick(now),
         }

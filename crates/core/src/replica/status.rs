@@ -89,6 +89,8 @@ pub struct PeerStatus {
     pub alive: bool,
     /// The last index that it is known to have.
     pub index: Index,
+    /// The newest cluster version that its build supports; 0 before its first greeting.
+    pub supported_version: u32,
 }
 
 impl Replica {
@@ -137,6 +139,7 @@ impl Replica {
         let peer = |(id, peer): (&ServerId, &super::Peer)| PeerStatus {
             id: id.clone(),
             alive: peer.heard_within(now.instant, alive_within),
+            supported_version: peer.hello.as_ref().map_or(0, |hello| hello.cluster_version),
             index: match &self.role {
                 RoleState::Coordinator(coordinator) => {
                     coordinator.progress(id).map_or(0, |progress| progress.match_index)

@@ -193,7 +193,7 @@ fn a_coordinator_accepts_no_writes_during_a_leadership_transfer() {
 }
 
 #[test]
-fn the_cluster_version_is_raised_once_every_voter_supports_it() {
+fn the_cluster_version_is_raised_on_request_once_every_voter_supports_it() {
     let mut harness = Harness::started_under(CLUSTER_VERSION - 1);
     harness.take_over();
     harness.acknowledge(MESSAGE.index + 1);
@@ -209,6 +209,7 @@ fn the_cluster_version_is_raised_once_every_voter_supports_it() {
     for _ in 0..100 {
         harness.greet("a", CLUSTER_VERSION - 1);
         harness.greet("b", CLUSTER_VERSION);
+        harness.take(Input::FinishUpgrade);
         harness.pass();
     }
     assert_eq!(raised(&harness), None);
@@ -217,6 +218,8 @@ fn the_cluster_version_is_raised_once_every_voter_supports_it() {
         harness.greet("b", CLUSTER_VERSION);
         harness.pass();
     }
+    assert_eq!(raised(&harness), None, "the operator may still roll back");
+    harness.take(Input::FinishUpgrade);
     assert_eq!(raised(&harness), Some(Payload::RaiseClusterVersion(CLUSTER_VERSION)));
 }
 
@@ -241,9 +244,12 @@ fn a_new_coordinator_changes_no_voters_before_its_first_entry_is_committed() {
     for _ in 0..100 {
         harness.greet("a", CLUSTER_VERSION);
         harness.greet("b", CLUSTER_VERSION);
+        harness.take(Input::FinishUpgrade);
         harness.pass();
     }
     assert_eq!(harness.status().last, noop, "{:?}", harness.written());
+    harness.keep_up(1);
+    harness.take(Input::FinishUpgrade);
     harness.keep_up(100);
     assert_eq!(harness.status().cluster_version, CLUSTER_VERSION);
 }

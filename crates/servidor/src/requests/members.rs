@@ -138,7 +138,7 @@ mod tests {
     }
 
     fn peer(name: &str, disk: u64, alive: bool, index: u64) -> PeerStatus {
-        PeerStatus { id: id(name, disk), alive, index }
+        PeerStatus { id: id(name, disk), alive, index, supported_version: 1 }
     }
 
     fn servidores(voters: &[(&str, u64)], desired: &[&str], peers: Vec<PeerStatus>) -> Vec<MemberStatus> {

@@ -1,12 +1,13 @@
 //! This release reads the logs of earlier releases, and they can read its log.
 //!
-//! `golden/log-N.sql` is a whole `log.db` of version N of the tables, with one entry of every kind. `docs/formats.md` explains what to do
+//! `golden/log-N.sql` is a whole `log.db` of cluster version N, with one entry of every kind. `docs/formats.md` explains what to do
 //! when this test fails.
 
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use papo_core::chat::CLUSTER_VERSION;
 use papo_core::log::{DiskWrite, Vote};
 use papo_core::voters::DiskId;
 use papo_fuzz::samples;
@@ -16,8 +17,6 @@ use rusqlite::types::ValueRef;
 
 use crate::support::open;
 
-/// The version of the tables that this release writes.
-const VERSION: u32 = 1;
 const DISK: DiskId = DiskId(0xd15c);
 /// The index up to which the samples are known to be committed.
 const COMMITTED: u64 = 12;
@@ -37,10 +36,10 @@ fn golden(version: u32) -> PathBuf {
 }
 
 /// Writes the samples as this release does.
-fn write(dir: &Path) {
+fn write(dir: &Path, version: u32) {
     let started = open(dir);
     started.store(DiskWrite::ReplaceDiskId(DISK));
-    let entries = samples::entries();
+    let entries = samples::entries(version);
     let (first, rest) = entries.split_at(5);
     started.store(DiskWrite::Append { after: 0, entries: first.to_vec(), committed: 0 });
     started.store(DiskWrite::Append { after: 5, entries: rest.to_vec(), committed: COMMITTED });
@@ -91,14 +90,18 @@ fn literal(value: ValueRef<'_>) -> String {
 
 #[test]
 fn the_log_is_written_as_in_earlier_releases() {
+    (1..=CLUSTER_VERSION).for_each(compare_with_sample);
+}
+
+/// Until an upgrade is finished, this release must write exactly what the earlier one wrote.
+fn compare_with_sample(version: u32) {
     let dir = tempfile::tempdir().expect("a directory");
-    write(dir.path());
+    write(dir.path(), version);
     let today = dump(&dir.path().join("log.db"));
-    if std::env::var("PAPO_GOLDEN").as_deref() == Ok("write") {
-        fs::create_dir_all(golden(VERSION).parent().expect("it is in a directory")).expect("it can be made");
-        fs::write(golden(VERSION), &today).expect("it can be written");
+    if version == CLUSTER_VERSION && std::env::var("PAPO_GOLDEN").as_deref() == Ok("write") {
+        fs::write(golden(version), &today).expect("it can be written");
     }
-    let sample = fs::read_to_string(golden(VERSION)).expect("the sample is checked in");
+    let sample = fs::read_to_string(golden(version)).expect("the sample is checked in");
     for (today, sample) in today.lines().zip(sample.lines()) {
         assert_eq!(today, sample, "see docs/formats.md");
     }
@@ -108,7 +111,7 @@ fn the_log_is_written_as_in_earlier_releases() {
 
 #[test]
 fn logs_of_all_earlier_versions_are_read() {
-    for version in 1..=VERSION {
+    for version in 1..=CLUSTER_VERSION {
         let dir = tempfile::tempdir().expect("a directory");
         let connection = Connection::open(dir.path().join("log.db")).expect("it can be made");
         connection.pragma_update_and_check(None, "journal_mode", "wal", |_| Ok(())).expect("it can");
@@ -124,7 +127,7 @@ fn logs_of_all_earlier_versions_are_read() {
         assert_eq!(store.peers(), peers());
         let mut entries = Vec::new();
         store.reader().expect("it can be read").scan(1, |entry| entries.push(entry)).expect("all of it can");
-        let expected: Vec<_> = samples::entries().into_iter().map(|entry| (*entry).clone()).collect();
+        let expected: Vec<_> = samples::entries(version).into_iter().map(|entry| (*entry).clone()).collect();
         assert_eq!(entries, expected, "version {version}");
     }
 }

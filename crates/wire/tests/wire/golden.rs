@@ -4,10 +4,10 @@ use std::path::Path;
 
 use papo_core::chat::operation::OperationReply;
 use papo_core::chat::{
-    ChannelInfo, ChatState, ConversationName, ConversationTopic, Delivery, Operation, Record,
+    CLUSTER_VERSION, ChannelInfo, ChatState, ConversationName, ConversationTopic, Delivery, Operation, Record,
 };
 use papo_core::clock::{Lamport, WallTime};
-use papo_fuzz::samples::{name, operation};
+use papo_fuzz::samples::{name, operations_added_in};
 use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor};
 use papo_wire::publication::{Announcement, Publication, Tip};
 use papo_wire::reply::{
@@ -42,10 +42,15 @@ fn text(text: &str) -> String {
     text.to_owned()
 }
 
-/// Every operation, by its name.
-fn operations() -> impl Iterator<Item = (&'static str, Operation)> {
-    let services = Operation::WIRE_NAMES.iter();
-    services.map(|service| (*service, operation(service, "geral", "bia", "olá\n☕")))
+/// The operations that a cluster version added, each with the name of its samples.
+fn added_in(version: u32) -> impl Iterator<Item = (String, Operation)> {
+    let suffix = if version == 1 { String::new() } else { format!("-v{version}") };
+    let added = operations_added_in(version, "geral", "bia", "olá\n☕");
+    added.into_iter().map(move |operation| (format!("{}{suffix}", operation.wire_name()), operation))
+}
+
+fn operations() -> impl Iterator<Item = (String, Operation)> {
+    (1..=CLUSTER_VERSION).flat_map(added_in)
 }
 
 fn asked() -> Vec<(String, Request)> {
@@ -66,7 +71,7 @@ fn asked() -> Vec<(String, Request)> {
         ("export", Body::Export { after: 0, limit: 200 }),
     ];
     let import = |operation| Body::Import { operation, time: TIME, clock: CLOCK };
-    let writes = operations().map(|(service, operation)| (text(service), Body::Write(taken(operation))));
+    let writes = operations().map(|(service, operation)| (service, Body::Write(taken(operation))));
     let elsewhere = operations().filter(|(_, operation)| operation.handler().target_entry().is_none());
     let imports = elsewhere.map(|(service, operation)| (format!("import-{service}"), import(operation)));
     let request = |(label, body): (String, Body)| {
@@ -121,8 +126,8 @@ fn status() -> Status {
     }
 }
 
-/// One record of each operation.
-fn records() -> Vec<Record> {
+/// One record of each operation that a cluster version added.
+fn records(version: u32) -> Vec<Record> {
     let record = |(index, (_, operation)): (u64, (_, Operation))| Record {
         index,
         time: TIME,
@@ -131,14 +136,14 @@ fn records() -> Vec<Record> {
         operation: told(operation),
         request_id: (index % 2 == 0).then(|| text("pedido-1")),
     };
-    (70_000..).zip(operations()).map(record).collect()
+    (70_000..).zip(added_in(version)).map(record).collect()
 }
 
 fn answered() -> Vec<(String, Reply)> {
     let chat = ChatState::new();
     let done = operations().map(|(service, operation)| {
         let done = operation.handler().answer(&chat, &name("Ana"));
-        (text(service), Answer::Done((&operation).into(), done))
+        (service, Answer::Done((&operation).into(), done))
     });
     let session = OperationReply {
         user: Some(text("Ana")),
@@ -148,7 +153,7 @@ fn answered() -> Vec<(String, Reply)> {
     let login = Service::parse("login").expect("people log in");
     let messages = || {
         let message = |record: Record| Message { previous: record.request_id.as_ref().map(|_| 3), record };
-        records().into_iter().map(message).collect()
+        records(1).into_iter().map(message).collect()
     };
     let answers = [
         ("login-with-session", Answer::Done(login, session)),
@@ -178,7 +183,8 @@ fn answered() -> Vec<(String, Reply)> {
         ),
         ("status", Answer::Status(Box::new(status()))),
         ("invitation", Answer::Invitation(text("convite.1").into())),
-        ("export", Answer::Export(ExportPage { entries: records(), more: true, upto: 6 })),
+        ("export", Answer::Export(ExportPage { entries: records(1), more: true, upto: 6 })),
+        ("export-v2", Answer::Export(ExportPage { entries: records(2), more: true, upto: 6 })),
     ];
     let reply = |answer| Reply { time: TIME, clock: CLOCK, index: 70_000, answer };
     let failures = reasons()
@@ -197,13 +203,15 @@ fn private(of: ConversationName) -> ConversationTopic {
 }
 
 fn published() -> Vec<(String, Publication)> {
-    let happened = records().into_iter().filter_map(|record| {
-        let label = text(record.operation.wire_name());
-        let topic = ConversationTopic::public(record.conversation()?);
-        let copy = Some((private(ConversationName::User(text("Ana"))), 2));
-        let all = Publication::all_of(Delivery { record, topic, previous: 3, copy });
-        Some([label.clone(), format!("{label}-copy")].into_iter().zip(all.into_iter().map(|(one, _)| one)))
-    });
+    let happened =
+        operations().zip((1..=CLUSTER_VERSION).flat_map(records)).filter_map(|((label, _), record)| {
+            let topic = ConversationTopic::public(record.conversation()?);
+            let copy = Some((private(ConversationName::User(text("Ana"))), 2));
+            let all = Publication::all_of(Delivery { record, topic, previous: 3, copy });
+            Some(
+                [label.clone(), format!("{label}-copy")].into_iter().zip(all.into_iter().map(|(one, _)| one)),
+            )
+        });
     let tip = |of| Publication::Tip(Tip { of, index: 70_000, time: TIME, clock: CLOCK });
     let coordinator = Announcement { coordinator: text("servidor-1"), epoch: 4, time: TIME, clock: CLOCK };
     let others = [

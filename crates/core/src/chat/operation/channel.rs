@@ -16,6 +16,10 @@ pub struct CreateChannel {
 }
 
 impl OperationHandler for CreateChannel {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         if self.private { Requester::Authenticated } else { Requester::Anybody }
     }

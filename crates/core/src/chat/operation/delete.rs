@@ -20,6 +20,10 @@ pub struct DeleteMessage {
 }
 
 impl OperationHandler for DeleteMessage {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

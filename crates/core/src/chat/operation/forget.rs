@@ -22,6 +22,10 @@ impl DeleteAccount {
 }
 
 impl OperationHandler for DeleteAccount {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

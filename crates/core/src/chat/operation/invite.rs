@@ -14,6 +14,10 @@ pub struct InviteToChannel {
 }
 
 impl OperationHandler for InviteToChannel {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

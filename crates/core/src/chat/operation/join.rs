@@ -13,6 +13,10 @@ pub struct Join {
 }
 
 impl OperationHandler for Join {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

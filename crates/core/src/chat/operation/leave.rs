@@ -13,6 +13,10 @@ pub struct Leave {
 }
 
 impl OperationHandler for Leave {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

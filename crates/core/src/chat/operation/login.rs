@@ -19,6 +19,10 @@ pub struct Login {
 }
 
 impl OperationHandler for Login {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Named
     }

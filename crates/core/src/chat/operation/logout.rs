@@ -15,6 +15,10 @@ pub struct Logout {
 }
 
 impl OperationHandler for Logout {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

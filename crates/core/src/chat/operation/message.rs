@@ -14,6 +14,10 @@ pub struct SendMessage {
 }
 
 impl OperationHandler for SendMessage {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Named
     }

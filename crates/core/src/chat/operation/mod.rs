@@ -17,7 +17,7 @@ use super::invitations::InvitationGrant;
 use super::outcome::Refusal;
 use super::record::Record;
 use super::sessions::SessionClaims;
-use super::state::ChatState;
+use super::state::{CLUSTER_VERSION, ChatState};
 use super::tips::ConversationId;
 use super::topic::ConversationTopic;
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Text};
@@ -38,6 +38,12 @@ operations! {
     "forget" forget::DeleteAccount,
 }
 pub(super) use subject::Subject;
+
+/// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
+const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [&[
+    "login", "password", "logout", "channel", "publish", "message", "join", "leave", "delete", "subject",
+    "invite", "remove", "forget",
+]];
 
 /// Handles one kind of operation.
 pub trait OperationHandler {
@@ -107,10 +113,9 @@ pub trait OperationHandler {
         OperationReply::default()
     }
 
-    /// The cluster version that introduced it.
-    fn since_version(&self) -> u32 {
-        1
-    }
+    /// The cluster version that introduced it, or the newest of the fields that this value uses. It is not
+    /// appended before the cluster has that version, because older builds could not read it.
+    fn since_version(&self) -> u32;
 }
 
 /// Who may request an operation.
@@ -245,6 +250,12 @@ impl OperationReply {
 }
 
 impl Operation {
+    /// The cluster version that introduced the operation with this name.
+    pub fn introduced_in(wire_name: &str) -> u32 {
+        let earlier = (1..).zip(EARLIER_OPERATIONS).find(|(_, names)| names.contains(&wire_name));
+        earlier.map_or(CLUSTER_VERSION, |(version, _)| version)
+    }
+
     /// The text of the message, if this is one.
     pub fn text(&self) -> Option<&Text> {
         self.handler().text()

@@ -14,6 +14,10 @@ pub struct SetPassword {
 }
 
 impl OperationHandler for SetPassword {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

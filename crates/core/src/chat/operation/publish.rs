@@ -14,6 +14,10 @@ pub struct SendToChannel {
 }
 
 impl OperationHandler for SendToChannel {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Named
     }

@@ -18,6 +18,10 @@ pub struct Ban {
 }
 
 impl OperationHandler for Ban {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

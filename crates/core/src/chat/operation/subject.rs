@@ -35,6 +35,10 @@ pub struct SetSubject {
 }
 
 impl OperationHandler for SetSubject {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
     fn requester(&self) -> Requester {
         Requester::Authenticated
     }

@@ -34,7 +34,7 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
     };
     vec![
         ("hello", Message::Hello(hello)),
-        ("found", Message::BootstrapEntry(entries().swap_remove(0))),
+        ("found", Message::BootstrapEntry(entries(1).swap_remove(0))),
         ("pre-vote", Message::PreVote { round }),
         ("pre-vote-reply", Message::PreVoteReply { round, granted: true, highest_epoch_seen: 4 }),
         ("election", Message::Election { round, rank: 3, last }),
@@ -44,17 +44,19 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
         ("refused", Message::EpochRejected { epoch: 4 }),
         (
             "batch",
-            Message::Batch(Batch { epoch, previous: Position::default(), entries: entries(), commit: 12 }),
+            Message::Batch(Batch { epoch, previous: Position::default(), entries: entries(1), commit: 12 }),
         ),
         ("heartbeat", Message::Heartbeat(heartbeat)),
         ("ack", Message::Ack(Ack { epoch, match_index: 13, heartbeat_sent_at: sent })),
         ("fetch", Message::Fetch { epoch, after: 12 }),
-        ("fetched", Message::Fetched { epoch, previous: Position::default(), entries: entries() }),
-        ("submit", Message::Submit(Submission { sequence: 2, writes: write_requests() })),
+        ("fetched", Message::Fetched { epoch, previous: Position::default(), entries: entries(1) }),
+        ("submit", Message::Submit(Submission { sequence: 2, writes: write_requests(1) })),
         ("ask-clock", Message::TimeRequest { sent }),
         ("clock", Message::TimeReply { sent, time: TIME, replied_at: sent + 1 }),
         ("request-transfer", Message::RequestTransfer),
         ("transfer-leadership", Message::TransferLeadership { epoch }),
         ("outdated", Message::DiskRolledBack { known_durable: 13 }),
+        ("fetched-v2", Message::Fetched { epoch, previous: Position::default(), entries: entries(2) }),
+        ("submit-v2", Message::Submit(Submission { sequence: 2, writes: write_requests(2) })),
     ]
 }
