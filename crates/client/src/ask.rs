@@ -64,6 +64,8 @@ pub enum Ask {
     },
     /// Get the status of the cluster and of the servidor that answers.
     Status,
+    /// Get what the cluster supports. [`Reason::UnknownService`] means cluster version 1.
+    Features,
 }
 
 impl<O: Into<Operation>> From<O> for Ask {
@@ -90,6 +92,7 @@ impl Ask {
             Self::History { .. } | Self::Inbox { .. } => Service::HISTORY,
             Self::Invitation { .. } => Service::INVITATION,
             Self::Status => Service::STATUS,
+            Self::Features => Service::FEATURES,
         }
     }
 
@@ -147,6 +150,7 @@ impl Ask {
                 Body::Invitation { user, is_admin: false }
             }
             Self::Status => Body::Status,
+            Self::Features => Body::Features,
         };
         if !logged_in && needs_user(&body) {
             return Err(log_in_first(service));

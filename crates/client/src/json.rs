@@ -64,6 +64,7 @@ pub fn ask(text: &str) -> Result<(RequestId, Ask), BadAsk> {
         Some(Service::USERS) => Ask::Users,
         Some(Service::CHANNELS) => Ask::Channels,
         Some(Service::STATUS) => Ask::Status,
+        Some(Service::FEATURES) => Ask::Features,
         Some(Service::ABOUT) => Ask::About { channel: About::deserialize(&object)?.channel },
         Some(Service::INVITATION) => Ask::Invitation { user: Invitation::deserialize(&object)?.user },
         Some(Service::HISTORY) => History::deserialize(&object)?.ask(),
@@ -124,6 +125,7 @@ fn answer(answered: &Answered) -> Value {
         Answer::Users(users) => json!({ "users": users }),
         Answer::Channels(channels) => json!({ "channels": channels }),
         Answer::About(about) => json!(about),
+        Answer::Features(features) => json!(features),
         Answer::Status(status) => json!({ "status": status }),
         Answer::Invitation(invitation) => json!({ "invitation": invitation.reveal() }),
         Answer::History(page) => {

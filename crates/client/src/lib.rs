@@ -46,7 +46,7 @@ pub use ask::Ask;
 pub use client::{Client, Events, Handle, SessionId, StartError};
 pub use event::{Answered, Event, RequestId, RequestOutcome, Shown};
 pub use papo_core::chat::{ChannelInfo, ConversationName, Operation, Record, Refusal, operation};
-pub use papo_wire::reply::{Answer, Failure, HistoryPage, Reason};
+pub use papo_wire::reply::{Answer, Failure, Features, HistoryPage, Reason};
 pub use papo_wire::request::PageRange;
 pub use papo_wire::{Secret, Service};
 pub use saved::Saved;

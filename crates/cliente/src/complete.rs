@@ -2,14 +2,14 @@
 
 use papo_wire::names;
 
-use crate::command::{COMMANDS, Command, OLDER, Takes, command, is_blank, quoted, split_word};
+use crate::command::{Command, OLDER, Takes, command, is_blank, offered, quoted, split_word};
 use crate::known::KnownNames;
 
 /// Returns where the word to complete begins, and its candidates. `open` says whether a channel is open, in which
 /// messages are not completed.
 pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Vec<String>) {
     if !line.contains(is_blank) {
-        return (0, commands(line, open));
+        return (0, commands(line, known, open));
     }
     let (word, begun) = split_word(line);
     let start = line.len() - begun.len();
@@ -20,7 +20,7 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
         Some(Takes::Channel) => fitting(begun, channels),
         Some(Takes::Conversation) => fitting(begun, channels.chain(users)),
         Some(Takes::History) => return history(line, start, channels.chain(users)),
-        Some(Takes::Command) => fitting(begun, COMMANDS.iter().map(Command::name)),
+        Some(Takes::Command) => fitting(begun, offered(&known.features).map(Command::name)),
         Some(Takes::NewChannel | Takes::Text) | None => Vec::new(),
     };
     (start, fits)
@@ -46,10 +46,10 @@ fn history<'a>(line: &str, start: usize, names: impl Iterator<Item = &'a str>) -
 }
 
 /// The commands that begin with `line`. In a channel they get a slash.
-fn commands(line: &str, open: bool) -> Vec<String> {
+fn commands(line: &str, known: &KnownNames, open: bool) -> Vec<String> {
     let begun = line.trim_start_matches('/').to_lowercase();
     let slash = if open || line.starts_with('/') { "/" } else { "" };
-    let mut fits: Vec<_> = COMMANDS.iter().map(Command::name).collect();
+    let mut fits: Vec<_> = offered(&known.features).map(Command::name).collect();
     fits.sort_unstable();
     fits.into_iter().filter(|word| word.starts_with(&begun)).map(|word| format!("{slash}{word} ")).collect()
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use papo_client::Features;
 use papo_wire::names;
 
 /// Names in their registered spelling, which can be looked up in any spelling.
@@ -10,11 +11,12 @@ pub(crate) struct Names {
     by_key: BTreeMap<String, String>,
 }
 
-/// The known users and channels.
+/// The known users, channels and services.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownNames {
     pub(crate) users: Names,
     pub(crate) channels: Names,
+    pub(crate) features: Features,
 }
 
 impl Names {

@@ -15,6 +15,7 @@ mod members;
 #[cfg(feature = "all")]
 mod others;
 mod status;
+mod upgrade;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -25,10 +26,11 @@ use papo_service::Exit;
 /// A subcommand: its name, its description, and its `main`, which receives the remaining arguments.
 type Program = (&'static str, &'static str, fn(Vec<OsString>) -> ExitCode);
 
-const PROGRAMS: [Program; 11] = [
+const PROGRAMS: [Program; 12] = [
     ("local", "Run the whole system here, and the client in this terminal", local::run),
     ("status", "Show the servidores, the coordinator, and how far each is", status::run),
     ("members", "Show the members; admit, dismiss and replace servidores", members::run),
+    ("upgrade", "Show whether an upgrade is finished, and finish it", upgrade::run),
     ("invite", "Create an invitation: for a new user, an administrator, or a lost password", invite::run),
     ("export", "Write the users, channels and messages to files", export::run),
     ("import", "Import such files, or those of the old system, into a cluster", import::run),

@@ -67,6 +67,11 @@ struct Overview {
     coordinator: String,
     coordinator_since: String,
     epoch: u64,
+    /// The cluster version in force; 0 if unknown.
+    cluster_version: u32,
+    /// The highest cluster version that a servidor supports, and the release of that servidor.
+    supported_version: u32,
+    release: String,
     /// Whether there is a coordinator and every servidor answered.
     healthy: bool,
     servidores: Vec<Row>,
@@ -238,6 +243,9 @@ impl StatusSearch {
         names.extend(self.peers().map(|peer| peer.name.clone()));
         names.sort_unstable_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
         names.dedup();
+        let cluster_version = self.answered.values().map(|status| status.cluster_version).max().unwrap_or(0);
+        let builds = self.answered.values().map(|status| (status.supported_version, status.release.clone()));
+        let (supported_version, release) = builds.max().unwrap_or_default();
         let mut answered = self.answered;
         let servidores: Vec<Row> = names
             .into_iter()
@@ -249,7 +257,17 @@ impl StatusSearch {
         let coordinates =
             |row: &Row| row.status.as_ref().is_some_and(|status| status.role == Role::Coordinator);
         let healthy = servidores.iter().any(coordinates) && servidores.iter().all(|row| row.answered);
-        Overview { coordinator, coordinator_since, epoch, healthy, servidores, problems: self.problems }
+        Overview {
+            coordinator,
+            coordinator_since,
+            epoch,
+            cluster_version,
+            supported_version,
+            release,
+            healthy,
+            servidores,
+            problems: self.problems,
+        }
     }
 }
 
@@ -259,8 +277,15 @@ impl Overview {
     }
 }
 
-fn ask_one(context: &ZmqContext, at: &[HostPort], timeout: Duration) -> Result<Status, Failure> {
+pub(crate) fn ask_one(context: &ZmqContext, at: &[HostPort], timeout: Duration) -> Result<Status, Failure> {
     match Client::new(context, at, timeout)?.ask(&Request::new(Body::Status))? {
+        // Release 0.1.0 does not report these keys.
+        Answer::Status(status) if status.supported_version == 0 => Ok(Status {
+            cluster_version: 1,
+            supported_version: 1,
+            release: status.version.clone(),
+            ..*status
+        }),
         Answer::Status(status) => Ok(*status),
         _ => Err(Failure::failed("unexpected answer")),
     }

@@ -1,7 +1,7 @@
 //! The format of messages between servidores: two frames, `[header, message]`, both in MessagePack.
 //!
-//! The first byte of the header is the version of the protocol. Each servidor announces its version in its greeting. A later
-//! release speaks the lower version to an older one, so that two releases can run side by side; there is one version so far.
+//! The first byte of the header is the version of the protocol. It stays 1: released builds drop everything else, greetings
+//! included. So existing messages never change, and a new kind is sent only once the cluster version allows it.
 //! Unreadable messages are counted and dropped: everything important is sent again or arrives by another path.
 
 use std::io::ErrorKind;

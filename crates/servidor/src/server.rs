@@ -339,6 +339,11 @@ fn contradiction(coordinator: &str, index: u64) -> Failure {
 }
 
 fn disk_failed(error: &str, kind: DiskErrorKind) -> Failure {
+    if kind == DiskErrorKind::NewerCluster {
+        return Failure::disk(format!(
+            "{error}. Keep the disk, and run the release that the other servidores run"
+        ));
+    }
     Failure::disk(format!(
         "{error} ({kind:?}). Acknowledged messages are not lost: the other servidores have them. Repair the disk, or move its \
          data aside: the servidor then joins with an empty disk and copies the log from the others"

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::io;
 
+use papo_core::chat::CLUSTER_VERSION;
 use rusqlite::{ErrorCode, ffi};
 
 use crate::error::DiskErrorKind;
@@ -16,6 +17,8 @@ pub(crate) enum DiskError {
     Io(io::Error),
     /// One of our checks found it.
     Damaged(String),
+    /// An entry needs this cluster version, which this build does not support.
+    NewerCluster(u32),
 }
 
 /// What can be done about a [`DiskError`].
@@ -36,6 +39,7 @@ impl DiskError {
         match self {
             Self::Sqlite(error) => sqlite_severity(error),
             Self::Io(error) => io_severity(error),
+            Self::NewerCluster(_) => Severity::Fatal(DiskErrorKind::NewerCluster),
             Self::Damaged(_) => Severity::Fatal(DiskErrorKind::Corrupt),
         }
     }
@@ -91,6 +95,10 @@ impl fmt::Display for DiskError {
         match self {
             Self::Sqlite(error) => error.fmt(f),
             Self::Io(error) => error.fmt(f),
+            Self::NewerCluster(version) => write!(
+                f,
+                "the cluster has version {version}, and this program supports versions up to {CLUSTER_VERSION}"
+            ),
             Self::Damaged(detail) => f.write_str(detail),
         }
     }

@@ -16,8 +16,8 @@ pub enum OpenError {
     },
     /// A later version wrote it. Run that version.
     #[error(
-        "{} has schema version {found}, and this program knows versions up to {known}: run the version that wrote it, \
-         or a later one; nothing was changed",
+        "{} has schema version {found}, and this program knows versions up to {known}: a newer release of Papo wrote it, and \
+         that upgrade was finished. Run that release, or a later one; nothing was changed",
         path.display()
     )]
     NewerSchema {
@@ -72,7 +72,7 @@ impl OpenError {
         match error.severity() {
             Severity::Full => Self::Full { path },
             Severity::Fatal(DiskErrorKind::ReadOnly) => Self::NotWritable { path, detail },
-            Severity::Fatal(DiskErrorKind::Io) => Self::Io { path, detail },
+            Severity::Fatal(DiskErrorKind::Io | DiskErrorKind::NewerCluster) => Self::Io { path, detail },
             Severity::Fatal(DiskErrorKind::Corrupt) => Self::Corrupt { path, detail },
         }
     }
@@ -95,6 +95,8 @@ pub enum DiskErrorKind {
     Io,
     /// What was read is not what was written.
     Corrupt,
+    /// The disk is well, but the cluster has a version that this build does not support.
+    NewerCluster,
 }
 
 /// Why a read was not answered.

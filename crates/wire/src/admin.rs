@@ -24,6 +24,9 @@ use crate::value::FieldError;
 pub enum AdminRequest {
     /// List the voters and the desired members, and how far each one's log reaches.
     Members,
+    /// Raise the cluster version, if this servidor coordinates and all servidores support a newer one. The reply is that of
+    /// [`AdminRequest::Members`]: repeat the request until it shows the new version.
+    FinishUpgrade,
     /// Make a change.
     Change {
         /// The id of the request, the same for every retry.
@@ -158,6 +161,9 @@ pub struct MemberStatus {
     pub index: u64,
     /// Its address, as `host:port`; empty if unknown.
     pub address: String,
+    /// The newest cluster version that its build supports; 0 if unknown.
+    #[serde(skip_serializing_if = "codec::is_default")]
+    pub supported_version: u32,
 }
 
 impl Membership {
@@ -223,6 +229,7 @@ impl AdminRequest {
     pub const fn service(&self) -> &'static str {
         match self {
             Self::Members => "members",
+            Self::FinishUpgrade => "finish-upgrade",
             Self::Change { change, .. } => change.service(),
         }
     }
@@ -230,7 +237,7 @@ impl AdminRequest {
     /// Encodes the request.
     pub fn encode(&self, now: WallTime, clock: Lamport) -> Vec<u8> {
         match self {
-            Self::Members => codec::write(self.service(), &Nothing {}, now, clock),
+            Self::Members | Self::FinishUpgrade => codec::write(self.service(), &Nothing {}, now, clock),
             Self::Change { request_id, change } => {
                 let asked = ChangeFields { request_id: request_id.clone(), name: change.value().to_owned() };
                 codec::write(self.service(), &asked, now, clock)
@@ -253,6 +260,7 @@ impl AdminRequest {
         };
         let request = match opened.service {
             "members" => Self::Members,
+            "finish-upgrade" => Self::FinishUpgrade,
             "admit" => change(Change::Admit)?,
             "dismiss" => change(Change::Dismiss)?,
             "session-key" => change(Change::SessionKey)?,
@@ -343,7 +351,7 @@ impl AdminReply {
             return Ok(Self::Refused(answered.reason.as_deref().map_or(Reason::Other, Reason::parse)));
         }
         match opened.service {
-            "members" => Ok(Self::Members(opened.read()?)),
+            "members" | "finish-upgrade" => Ok(Self::Members(opened.read()?)),
             "admit" | "dismiss" | "session-key" => {
                 let index = answered.index.ok_or_else(|| FieldError::Missing("index".to_owned()))?;
                 Ok(Self::Agreed(index))

@@ -190,3 +190,8 @@ pub(crate) mod time {
         Ok(<&str>::deserialize(deserializer).ok().and_then(timestamp::parse))
     }
 }
+
+/// Whether a key can be left out, since a missing one reads as this value.
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}

@@ -19,6 +19,8 @@ impl Service {
     pub const SYNC: Self = Self("sync");
     /// Reports the status of the servidor and its cluster.
     pub const STATUS: Self = Self("status");
+    /// Lists what the cluster supports.
+    pub const FEATURES: Self = Self("features");
     /// Reads the records of the whole log, in order.
     pub const EXPORT: Self = Self("export");
     /// Imports one record of another system.
@@ -26,7 +28,7 @@ impl Service {
     /// Creates an invitation.
     pub const INVITATION: Self = Self("invitation");
 
-    const READS: [Self; 8] = [
+    const READS: [Self; 9] = [
         Self::USERS,
         Self::CHANNELS,
         Self::ABOUT,
@@ -35,6 +37,7 @@ impl Service {
         Self::STATUS,
         Self::EXPORT,
         Self::INVITATION,
+        Self::FEATURES,
     ];
 
     /// Returns all services.
@@ -51,6 +54,23 @@ impl Service {
     /// Returns the service with that name, if there is one.
     pub fn parse(name: &str) -> Option<Self> {
         Self::all().find(|service| service.0 == name)
+    }
+
+    /// The cluster version from which on every servidor offers it.
+    pub fn since_version(self) -> u32 {
+        match self {
+            Self::USERS
+            | Self::CHANNELS
+            | Self::ABOUT
+            | Self::HISTORY
+            | Self::SYNC
+            | Self::STATUS
+            | Self::EXPORT
+            | Self::IMPORT
+            | Self::INVITATION => 1,
+            Self::FEATURES => 2,
+            Self(operation) => Operation::introduced_in(operation),
+        }
     }
 
     /// Whether a servidor may have to check or hash a password, which takes long on purpose.

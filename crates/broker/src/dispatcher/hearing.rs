@@ -2,9 +2,10 @@
 
 use papo_core::clock::{Instant, Now};
 use papo_wire::envelope::{Ordered, ServidorHeartbeat, Ticket, ToServidor};
+use papo_wire::reply::Reply;
 
 use super::counters::{Dropped, Retry};
-use super::links::LinkId;
+use super::links::{LinkId, Room};
 use super::refusal;
 use super::requests::{Key, TryState};
 use super::{Action, Dispatcher};
@@ -27,6 +28,9 @@ impl Dispatcher {
 
     pub(super) fn answer(&mut self, now: Now, identity: &[u8], ticket: Ticket, index: u64, payload: Vec<u8>) {
         let Some(key) = self.tried_at(identity, ticket) else { return self.counters.drop(Dropped::Late) };
+        if Reply::is_unknown_service(&payload) && self.ask_another(now.instant, key, ticket) {
+            return self.serve_waiting(now.instant);
+        }
         let request = self.requests.get(key).expect("it was found by its ticket");
         // This servidor can only speak for itself.
         if request.may_be_ordered_elsewhere(ticket) && refusal::turns_away(&payload) {
@@ -47,6 +51,28 @@ impl Dispatcher {
         self.actions.push_back(Action::Answer { frames: request.path.answer(payload), waited });
         self.expire(now);
         self.serve_waiting(now.instant);
+    }
+
+    /// During an upgrade, another servidor may know a service that this one does not. Returns false if none is left to ask.
+    fn ask_another(&mut self, now: Instant, key: Key, ticket: Ticket) -> bool {
+        let request = self.requests.get_mut(key).expect("it was found by its ticket");
+        // The request of a try that was given up has moved on, and may be waiting in a queue.
+        let Some(before) = request.refuse(ticket, false).filter(|before| before.state == TryState::Open)
+        else {
+            return false;
+        };
+        self.links.unload(before.link);
+        if request.is_out() {
+            return true;
+        }
+        let excluded = |link| request.excludes(link);
+        let next = self.links.choose(now, Room::Any, excluded);
+        let Some(link) = next.or_else(|| self.links.reader(now, excluded).filter(|_| !request.writes)) else {
+            return false;
+        };
+        self.counters.retry(Retry::Elsewhere);
+        self.send(now, key, link);
+        true
     }
 
     pub(super) fn elsewhere(&mut self, now: Now, identity: &[u8], ticket: Ticket, ordered: Ordered) {

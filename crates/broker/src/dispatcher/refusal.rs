@@ -69,7 +69,10 @@ pub(crate) fn may_hash(payload: &[u8]) -> bool {
 
 /// Returns whether this answer means that *this* servidor did not record the request, and that another try may succeed.
 pub(crate) fn turns_away(answer: &[u8]) -> bool {
-    matches!(reason_of(answer), Some(Reason::RateLimited | Reason::NotOrdered | Reason::Ahead))
+    matches!(
+        reason_of(answer),
+        Some(Reason::RateLimited | Reason::NotOrdered | Reason::Ahead | Reason::UpgradeUnfinished)
+    )
 }
 
 /// Returns whether this answer means that a majority has less than the client has seen.

@@ -10,7 +10,7 @@ use papo_service::RateLimit;
 use papo_wire::Service;
 use papo_wire::envelope::{Ordered, State};
 use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::Request;
+use papo_wire::request::{Body, Request};
 
 use crate::harness::{Harness, Sent, publish, users};
 
@@ -338,7 +338,7 @@ fn a_write_certainly_failed_only_if_every_servidor_refused_it() {
 
 #[test]
 fn a_refusal_says_nothing_about_other_servidores_that_may_have_forwarded_the_write() {
-    for reason in [Reason::RateLimited, Reason::NotOrdered, Reason::Ahead] {
+    for reason in [Reason::RateLimited, Reason::NotOrdered, Reason::Ahead, Reason::UpgradeUnfinished] {
         let mut harness = Harness::with(&["um", "dois"]);
         harness.ask("ana", &publish("oi"));
         let first = harness.only_sent();
@@ -351,6 +351,23 @@ fn a_refusal_says_nothing_about_other_servidores_that_may_have_forwarded_the_wri
         harness.mute(other);
         harness.pass(4600);
         assert_eq!(harness.only_got().failure().reason, Reason::Unknown, "{reason:?} of {other}");
+    }
+}
+
+#[test]
+fn a_service_is_unknown_only_if_no_servidor_knows_it() {
+    let answer = Err(Failure::new(None, Reason::UnknownService));
+    let unknown = Reply { time: WallTime::UNIX_EPOCH, clock: Lamport::default(), index: 0, answer }.encode();
+    for last in [b"known".as_slice(), &unknown] {
+        let mut harness = Harness::with(&["um", "dois", "tres"]);
+        harness.ask("ana", &Request::new(Body::Features).encode());
+        for (servidor, answer) in [("um", unknown.as_slice()), ("dois", &unknown), ("tres", last)] {
+            let sent = harness.only_sent();
+            assert_eq!(sent.to, servidor);
+            harness.answer(&sent, 0, answer);
+        }
+        assert_eq!(harness.only_got().payload, last);
+        assert_eq!(harness.sent(), []);
     }
 }
 

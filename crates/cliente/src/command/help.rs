@@ -1,22 +1,25 @@
 //! The text of the command `ajuda`.
 
-use super::{COMMANDS, Command, command};
+use papo_client::Features;
+
+use super::{COMMANDS, Command, command, offered};
 use crate::language::say;
 
-/// The help of one command, or of all commands.
-pub(crate) fn help(about: &str) -> String {
-    command(about, false).map_or_else(all, |command| format!("{}: {}", usage(command), command.help.said()))
+/// The help of one command, or of all that the cluster supports.
+pub(crate) fn help(about: &str, features: &Features) -> String {
+    command(about, false)
+        .map_or_else(|| all(features), |command| format!("{}: {}", usage(command), command.help.said()))
 }
 
 fn usage(command: &Command) -> String {
     format!("/{} {}", command.name(), command.usage.said()).trim_end().to_owned()
 }
 
-fn all() -> String {
+fn all(features: &Features) -> String {
     let width = COMMANDS.iter().map(|command| usage(command).chars().count()).max().unwrap_or(0);
     let mut text =
         say!("Comandos (o que faltar é perguntado):\n", "Commands (missing arguments are asked for):\n");
-    for command in COMMANDS {
+    for command in offered(features) {
         text.push_str(&format!("  {:width$}  {}\n", usage(command), command.help.said()));
     }
     text + &say!(
@@ -35,6 +38,7 @@ mod tests {
 
     #[test]
     fn every_command_has_help() {
+        let help = |about| help(about, &Features::at(papo_core::chat::CLUSTER_VERSION));
         for command in COMMANDS {
             let usage = usage(command);
             assert!(help(command.words[0]).starts_with(&usage), "{usage} has no help");

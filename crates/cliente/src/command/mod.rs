@@ -8,7 +8,7 @@ mod history;
 mod table;
 mod words;
 
-use papo_client::ConversationName;
+use papo_client::{ConversationName, Features};
 use papo_wire::limits::NAME_BYTES;
 use papo_wire::names;
 
@@ -29,6 +29,8 @@ const UNSAID: [&str; 4] = ["msg", "publicar", "publish", "sair-do-canal"];
 pub(crate) struct Command {
     /// Its names: the Portuguese one, the English one if it differs, and others. All of them always work.
     words: &'static [&'static str],
+    /// The service that it needs.
+    service: Option<&'static str>,
     /// Its arguments, as shown in the help.
     usage: Both,
     /// What it does, as shown in the help.
@@ -151,6 +153,12 @@ fn is_quoted_command(line: &str) -> bool {
     let before = &line[..line.len() - bare.len()];
     let slash = if words::plain(before).ends_with('/') { "/" } else { "" };
     !before.is_empty() && command(&format!("{slash}{}", split_word(bare).0), true).is_some()
+}
+
+/// The commands that the cluster supports. The others can still be typed, so that they are never sent as messages: the
+/// servidor refuses them, and says why.
+pub(crate) fn offered(features: &Features) -> impl Iterator<Item = &'static Command> {
+    COMMANDS.iter().filter(|command| command.service.is_none_or(|service| features.offers(service)))
 }
 
 /// Finds the command with this name. In a channel most commands need a `/`.

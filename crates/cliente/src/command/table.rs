@@ -47,6 +47,7 @@ pub(crate) enum Action {
 /// Handles names typed at the login prompt.
 pub(crate) const LOGIN: Command = Command {
     words: &["login"],
+    service: Some("login"),
     usage: Both("USUÁRIO", "USER"),
     help: Both("entra no chat com esse nome", "logs in with this name"),
     fields: &[(Both("Usuário", "User"), Takes::User)],
@@ -56,6 +57,7 @@ pub(crate) const LOGIN: Command = Command {
 /// Handles lines that are not commands.
 pub(crate) const TALK: Command = Command {
     words: &["dizer", "say"],
+    service: Some("publish"),
     usage: Both("MENSAGEM", "MESSAGE"),
     help: Both("diz no canal atual o que pareceria um comando", "sends a message that looks like a command"),
     fields: &[(Both("Mensagem", "Message"), Takes::Text)],
@@ -67,6 +69,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     LOGIN,
     Command {
         words: &["senha", "password"],
+        service: Some("password"),
         usage: NONE,
         help: Both(
             "define a sua senha: com ela você entra de qualquer lugar",
@@ -77,6 +80,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["encerrar", "logout-everywhere"],
+        service: Some("logout"),
         usage: NONE,
         help: Both("encerra as suas sessões em todos os aparelhos", "ends your sessions on all devices"),
         fields: &[],
@@ -89,6 +93,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["apagar-conta", "delete-account"],
+        service: Some("forget"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "apaga a sua conta para sempre; o que você disse fica, sem nome",
@@ -110,6 +115,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["convite", "invitation"],
+        service: Some("invitation"),
         usage: Both("[USUÁRIO]", "[USER]"),
         help: Both(
             "para quem administra: convida alguém, ou deixa escolher outra senha",
@@ -120,6 +126,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["expulsar", "expel"],
+        service: Some("remove"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "para quem administra: tira alguém do chat",
@@ -135,6 +142,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["listar", "users", "usuarios", "usuários"],
+        service: Some("users"),
         usage: NONE,
         help: Both("mostra os usuários", "shows the users"),
         fields: &[],
@@ -142,6 +150,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["canais", "channels"],
+        service: Some("channels"),
         usage: NONE,
         help: Both(
             "mostra os canais; ✓ marca os que você segue",
@@ -152,6 +161,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["quem", "who"],
+        service: Some("about"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both("mostra quem está num canal, e o assunto", "shows who is in a channel, and its subject"),
         fields: &[(NONE, Takes::Channel)],
@@ -159,6 +169,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["canal", "channel"],
+        service: Some("channel"),
         usage: Both("CANAL", "CHANNEL"),
         help: Both("cria um canal e entra nele", "creates a channel and enters it"),
         fields: &[(Both("Canal", "Channel"), Takes::NewChannel)],
@@ -166,6 +177,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["privado", "private"],
+        service: Some("channel"),
         usage: Both("CANAL", "CHANNEL"),
         help: Both(
             "cria um canal só para quem você convidar, e entra nele",
@@ -176,6 +188,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["convidar", "invite"],
+        service: Some("invite"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "traz alguém para o canal atual, se ele for seu",
@@ -189,6 +202,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["tirar", "remove"],
+        service: Some("remove"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "tira alguém do canal atual, se ele for seu",
@@ -202,6 +216,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["entrar", "join"],
+        service: Some("join"),
         usage: Both("CANAL", "CHANNEL"),
         help: Both(
             "entra num canal, e o que você escrever vai para lá",
@@ -212,6 +227,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["sair-do-canal", "leave"],
+        service: Some("leave"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both("deixa de seguir um canal, ou o atual", "stops following a channel, or the current one"),
         fields: &[(NONE, Takes::Channel)],
@@ -226,6 +242,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     TALK,
     Command {
         words: &["publicar", "publish"],
+        service: Some("publish"),
         usage: Both("CANAL MENSAGEM", "CHANNEL MESSAGE"),
         help: Both("publica em qualquer canal", "publishes in any channel"),
         fields: &[(Both("Canal", "Channel"), Takes::Channel), (Both("Mensagem", "Message"), Takes::Text)],
@@ -233,6 +250,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["msg"],
+        service: Some("message"),
         usage: Both("USUÁRIO MENSAGEM", "USER MESSAGE"),
         help: Both("manda uma mensagem privada", "sends a private message"),
         fields: &[(Both("Para", "To"), Takes::User), (Both("Mensagem", "Message"), Takes::Text)],
@@ -245,6 +263,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["assunto", "subject"],
+        service: Some("subject"),
         usage: Both("[TEXTO]", "[TEXT]"),
         help: Both(
             "mostra ou muda o assunto do canal atual; com -, tira o assunto",
@@ -264,6 +283,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["apagar", "delete"],
+        service: Some("delete"),
         usage: Both("[CANAL|USUÁRIO]", "[CHANNEL|USER]"),
         help: Both(
             "apaga a sua última mensagem daqui, ou de lá; outra vez, a anterior",
@@ -276,6 +296,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["historico", "history", "histórico"],
+        service: Some("history"),
         usage: Both("[CANAL|USUÁRIO] [mais] [N]", "[CHANNEL|USER] [more] [N]"),
         help: Both(
             "mostra as últimas N mensagens; com mais, as anteriores",
@@ -286,6 +307,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["ajuda", "help", "?"],
+        service: None,
         usage: Both("[COMANDO]", "[COMMAND]"),
         help: Both("mostra isto", "shows this"),
         fields: &[(NONE, Takes::Command)],
@@ -293,6 +315,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["sair", "quit", "exit"],
+        service: None,
         usage: NONE,
         help: Both("sai do chat", "leaves the chat"),
         fields: &[],

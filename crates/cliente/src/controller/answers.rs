@@ -69,7 +69,7 @@ impl<C: Chat> Controller<C> {
     fn tell(&mut self, pending: &Pending, answered: &Answered) {
         let reason = answered.outcome.failure().map(|failure| failure.reason);
         let (own, hint) = match pending {
-            Pending::Users { tell: false } | Pending::Channels { tell: false } => return,
+            Pending::Users { tell: false } | Pending::Channels { tell: false } | Pending::Features => return,
             Pending::Do(own, _) => (Some(own.clone()), None),
             Pending::Create { channel, .. } if reason == Some(Reason::Refused(Refusal::ChannelExists)) => (
                 None,
@@ -167,6 +167,9 @@ impl<C: Chat> Controller<C> {
                     let followed = following.map(str::to_owned).collect();
                     self.notices.push(Notice::Channels { all, followed });
                 }
+            }
+            (Pending::Features, RequestOutcome::Stored(Answer::Features(features))) => {
+                self.known.features = features
             }
             (Pending::About(_), RequestOutcome::Stored(Answer::About(about))) => {
                 self.notices.push(Notice::About(about));

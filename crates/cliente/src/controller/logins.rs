@@ -213,6 +213,7 @@ impl<C: Chat> Controller<C> {
         self.known.users.insert(&user);
         self.notices.push(Notice::LoggedIn { user });
         // These names are needed for completion.
+        self.ask_for_features();
         self.ask(Pending::Users { tell: false });
         self.ask(Pending::Channels { tell: false });
         match self.options.channel.take() {

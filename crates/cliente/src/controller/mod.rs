@@ -27,8 +27,8 @@ pub(crate) use self::logins::is_invitation;
 pub(crate) use self::notice::Notice;
 use self::pending::{HistoryQuery, Pending, is_speech};
 use crate::command::{
-    Action, ConversationArgument, Form, Here, LOG_IN_FIRST, LOGIN, Line, ReadHistory, TALK, help, parse,
-    pasted,
+    Action, COMMANDS, ConversationArgument, Form, Here, LOG_IN_FIRST, LOGIN, Line, ReadHistory, TALK, help,
+    offered, parse, pasted,
 };
 use crate::known::KnownNames;
 use crate::language::{Both, say};
@@ -185,7 +185,10 @@ impl<C: Chat> Controller<C> {
     /// Whether a request of the user is unanswered, or missed messages are still being fetched.
     pub(crate) fn is_waiting(&self) -> bool {
         let is_wanted = |pending: &Pending| {
-            !matches!(pending, Pending::Users { tell: false } | Pending::Channels { tell: false })
+            !matches!(
+                pending,
+                Pending::Users { tell: false } | Pending::Channels { tell: false } | Pending::Features
+            )
         };
         self.me.as_ref().is_some_and(|me| me.catching_up) || self.pending.values().any(is_wanted)
     }
@@ -262,8 +265,17 @@ impl<C: Chat> Controller<C> {
         if let Some(hint) = command.hint() {
             self.notices.push(Notice::Remark(hint));
         }
+        self.ask_for_features();
         let action = self.action(command);
         self.carry_out(action)
+    }
+
+    /// Asks what the cluster supports, as long as a command is not offered: an upgrade may be finished at any time.
+    fn ask_for_features(&mut self) {
+        let is_asked = || self.pending.values().any(|pending| matches!(pending, Pending::Features));
+        if offered(&self.known.features).count() < COMMANDS.len() && !is_asked() {
+            self.ask(Pending::Features);
+        }
     }
 
     fn action(&self, command: &Form) -> Result<Action, String> {
@@ -295,7 +307,7 @@ impl<C: Chat> Controller<C> {
                 Err(mistake) => self.mistake(mistake),
             },
             Ok(Action::Show(page)) => self.show(page),
-            Ok(Action::Help(about)) => self.notices.push(Notice::Remark(help(&about))),
+            Ok(Action::Help(about)) => self.notices.push(Notice::Remark(help(&about, &self.known.features))),
             Ok(Action::Quit) => return Flow::Quit,
             Err(mistake) => self.mistake(mistake),
         }

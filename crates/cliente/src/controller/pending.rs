@@ -33,6 +33,7 @@ pub(super) enum Pending {
     Channels {
         tell: bool,
     },
+    Features,
     About(String),
     History(HistoryQuery),
     SetPassword(Secret),
@@ -88,6 +89,7 @@ impl Pending {
             Self::Enter { channel, .. } => Join { channel: channel.as_str().into() }.into(),
             Self::Users { .. } => Ask::Users,
             Self::Channels { .. } => Ask::Channels,
+            Self::Features => Ask::Features,
             Self::About(channel) => Ask::About { channel: channel.clone() },
             Self::History(reading) => reading.ask(),
             Self::SetPassword(new) => Ask::SetPassword(new.clone()),
@@ -103,9 +105,11 @@ impl Pending {
             Self::Enter { .. } => Both("não deu para entrar no canal", "you could not join the channel"),
             Self::SetPassword(_) => Both("a senha não mudou", "the password did not change"),
             Self::Invite(_) => Both("não há convite", "there is no invitation"),
-            Self::Users { .. } | Self::Channels { .. } | Self::About(_) | Self::History(_) => {
-                Both("não deu", "that did not work")
-            }
+            Self::Users { .. }
+            | Self::Channels { .. }
+            | Self::Features
+            | Self::About(_)
+            | Self::History(_) => Both("não deu", "that did not work"),
         }
     }
 

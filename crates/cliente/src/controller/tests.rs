@@ -553,3 +553,22 @@ fn a_new_user_is_asked_for_a_password_or_an_invitation() {
     harness.controller.register(user(), "um bom segredo".to_owned().into(), Some(invitation()));
     assert_eq!(proofs(&harness), (Some("um bom segredo".to_owned()), Some(invitation().reveal().to_owned())));
 }
+
+#[test]
+fn a_command_is_offered_once_the_cluster_supports_its_service() {
+    let offers = |harness: &mut Harness| {
+        harness.enter("/ajuda");
+        let Some(Notice::Remark(help)) = harness.controller.notices().pop() else { panic!("no help") };
+        let (_, completed) = crate::complete::complete("/assu", harness.controller.known(), true);
+        (help.contains("/assunto"), completed.len())
+    };
+    let mut harness = Harness::logged_in();
+    harness.controller.known.features.services.retain(|service| service != "subject");
+    assert_eq!(offers(&mut harness), (false, 0));
+    assert_eq!(harness.last().1, Ask::Features);
+    harness.refuse(Reason::UnknownService);
+    assert!(!harness.controller.has_failed(), "an old servidor is no mistake of the user");
+    assert_eq!(offers(&mut harness), (false, 0));
+    harness.answer(Answer::Features(papo_client::Features::at(papo_core::chat::CLUSTER_VERSION)));
+    assert_eq!(offers(&mut harness), (true, 1));
+}

@@ -120,6 +120,35 @@ pub enum Message {
     },
 }
 
+impl Message {
+    /// The cluster version that introduced this kind of message. It is not sent before the cluster has that
+    /// version, because older builds could not read it.
+    pub(super) const fn since_version(&self) -> u32 {
+        match self {
+            Self::Hello(_)
+            | Self::BootstrapEntry(_)
+            | Self::PreVote { .. }
+            | Self::PreVoteReply { .. }
+            | Self::Election { .. }
+            | Self::ElectionOk { .. }
+            | Self::RequestVote { .. }
+            | Self::VoteGranted(_)
+            | Self::EpochRejected { .. }
+            | Self::Batch(_)
+            | Self::Heartbeat(_)
+            | Self::Ack(_)
+            | Self::Fetch { .. }
+            | Self::Fetched { .. }
+            | Self::Submit(_)
+            | Self::TimeRequest { .. }
+            | Self::TimeReply { .. }
+            | Self::RequestTransfer
+            | Self::TransferLeadership { .. }
+            | Self::DiskRolledBack { .. } => 1,
+        }
+    }
+}
+
 /// See [`Message::Submit`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Submission {

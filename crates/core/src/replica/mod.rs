@@ -242,7 +242,11 @@ impl Replica {
         if self.shared.outputs.is_empty() {
             self.flush(now);
         }
-        self.shared.outputs.pop_front()
+        let version = self.shared.chat.cluster_version().max(1);
+        std::iter::from_fn(|| self.shared.outputs.pop_front()).find(|output| match output {
+            Output::Send { message, .. } | Output::Broadcast(message) => message.since_version() <= version,
+            _ => true,
+        })
     }
 
     /// The latest time for the next [`Input::Tick`], if nothing else happens.

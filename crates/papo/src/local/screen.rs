@@ -94,6 +94,12 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration) -> String {
     for (what, line) in lines {
         text.push_str(&format!("  {what:<8} {line}\n"));
     }
+    let from =
+        if elsewhere.is_empty() { String::new() } else { format!(" --from {}", system.ports.servidor(1)) };
+    let finish = format!("{} upgrade finish{from}{keys_of}", this_program());
+    if let Some(notice) = crate::upgrade::notice(status.cluster_version, status.supported_version, &finish) {
+        text.push_str(&format!("\n{notice}\n"));
+    }
     text
 }
 

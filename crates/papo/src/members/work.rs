@@ -46,7 +46,7 @@ impl Work {
     }
 
     /// Returns the members as the coordinator sees them, or as another servidor does if the coordinator does not answer.
-    pub(super) fn look(&mut self) -> Result<Membership, Failure> {
+    pub(crate) fn look(&mut self) -> Result<Membership, Failure> {
         loop {
             if let Some(membership) = self.look_once() {
                 return Ok(membership);
@@ -95,6 +95,13 @@ impl Work {
                 tracing::warn!("{at}: {error}");
                 None
             }
+        }
+    }
+
+    /// Asks the servidor that answered the last [`Work::look`] to finish the upgrade. A later look shows whether it did.
+    pub(crate) fn ask_to_finish_upgrade(&self) {
+        if let Some(at) = self.addresses.first() {
+            self.ask(*at, &AdminRequest::FinishUpgrade, LOOK);
         }
     }
 
@@ -186,7 +193,7 @@ impl Work {
     }
 
     /// Waits a moment, or fails if no time is left.
-    fn pause(&self, why: &str) -> Result<(), Failure> {
+    pub(crate) fn pause(&self, why: &str) -> Result<(), Failure> {
         if Instant::now() + BETWEEN >= self.deadline {
             return Err(Failure::failed(format!("not within {:?}: {why}", self.timeout)));
         }

@@ -6,6 +6,7 @@ use papo_service::columns;
 use papo_wire::reply::Status;
 
 use super::{Overview, Row};
+use crate::upgrade;
 
 const HEADINGS: [&str; 9] = ["NAME", "RANK", "ROLE", "EPOCH", "APPLIED", "BEHIND", "CLOCK", "DISK", "UP"];
 
@@ -17,6 +18,11 @@ pub(super) fn render(overview: &Overview, now: SystemTime) -> String {
     let mut lines = vec![HEADINGS.map(str::to_owned)];
     lines.extend(overview.servidores.iter().map(|row| cells(row, furthest.unwrap_or(0))));
     text.push_str(&columns(lines));
+    if let Some(notice) =
+        upgrade::notice(overview.cluster_version, overview.supported_version, upgrade::FINISH)
+    {
+        text.push_str(&format!("\n{notice}\n"));
+    }
     for problem in &overview.problems {
         text.push_str(&format!("\n! {problem}"));
     }

@@ -131,3 +131,23 @@ fn servidores_missing_for_the_founding_are_listed() {
     let trouble = found(vec![alone]).overview().trouble();
     assert_eq!(trouble.as_deref(), Some("no answer from servidor-2, servidor-3"));
 }
+
+#[test]
+fn only_an_unfinished_upgrade_is_mentioned() {
+    for (versions, is_unfinished) in [
+        ([(1, 1), (1, 1)], false),
+        ([(1, 2), (1, 1)], true),
+        ([(1, 2), (2, 2)], false),
+        ([(0, 2), (0, 2)], false),
+    ] {
+        let statuses = ["servidor-1", "servidor-2"].into_iter().zip(versions).map(
+            |(name, (cluster_version, supported_version))| Status {
+                cluster_version,
+                supported_version,
+                ..status(name, Role::Follower, 9, 9, &[])
+            },
+        );
+        let text = table::render(&found(statuses.collect()).overview(), SystemTime::UNIX_EPOCH);
+        assert_eq!(text.contains("papo upgrade finish"), is_unfinished, "{versions:?}: {text}");
+    }
+}

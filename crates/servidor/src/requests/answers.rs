@@ -1,6 +1,6 @@
 //! Builds the answers that clients get: pages of history, exports, and the status of this servidor.
 
-use papo_core::chat::{ChatState, Record};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, Record};
 use papo_core::clock::Now;
 use papo_core::log::{Entry, Index};
 use papo_core::replica::Replica;
@@ -126,6 +126,9 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About) -> Status {
         disk_free_bytes: free,
         uptime_ms: u64::try_from(now.instant.duration_since(about.started).as_millis()).unwrap_or(u64::MAX),
         version: env!("CARGO_PKG_VERSION").to_owned(),
+        cluster_version: status.cluster_version,
+        supported_version: CLUSTER_VERSION,
+        release: env!("CARGO_PKG_VERSION").to_owned(),
     }
 }
 

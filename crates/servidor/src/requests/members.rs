@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use papo_core::chat::CLUSTER_VERSION;
 use papo_core::clock::Now;
 use papo_core::log::RequestId;
 use papo_core::replica::{self, ClientRequest, Input, PeerStatus, Replica, Status, WriteRequest};
@@ -31,8 +32,12 @@ impl<B> ClientRequests<B> {
         request: AdminRequest,
     ) -> Option<Outgoing<B>> {
         let service = request.service();
+        if request == AdminRequest::FinishUpgrade {
+            tracing::info!("an operator asks to finish the upgrade");
+            replica.handle(now, Input::FinishUpgrade);
+        }
         let (request_id, change) = match request {
-            AdminRequest::Members => {
+            AdminRequest::Members | AdminRequest::FinishUpgrade => {
                 let membership = membership(&replica.status(now), &self.about);
                 let reply = AdminReply::Members(Box::new(membership));
                 return Some(self.told_about_members(
@@ -106,6 +111,7 @@ fn servidor(name: &str, status: &Status, about: &About) -> MemberStatus {
     if name == status.me.name {
         servidor.alive = voter.is_none_or(|voter| voter.id == status.me);
         servidor.index = status.last;
+        servidor.supported_version = CLUSTER_VERSION;
         servidor.address.clone_from(&about.own);
         if voter.is_none() {
             servidor.disk = status.me.disk.to_string();
@@ -121,6 +127,7 @@ fn servidor(name: &str, status: &Status, about: &About) -> MemberStatus {
     {
         servidor.alive = peer.alive;
         servidor.index = peer.index;
+        servidor.supported_version = peer.supported_version;
         servidor.disk = peer.id.disk.to_string();
     }
     servidor

@@ -5,6 +5,7 @@ mod reader;
 mod row;
 mod schema;
 pub(crate) mod values;
+pub(crate) mod version;
 pub(crate) mod words;
 
 pub(crate) use open::{OpenLog, open};

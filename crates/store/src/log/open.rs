@@ -7,9 +7,10 @@
 use std::fs;
 use std::path::Path;
 
+use papo_core::chat::CLUSTER_VERSION;
 use papo_core::log::{Position, Vote};
 use papo_core::voters::DiskId;
-use rusqlite::Connection;
+use rusqlite::{Connection, OptionalExtension};
 
 use super::reader::last;
 use super::row::Stamp;
@@ -106,25 +107,36 @@ fn inspect(dir: &DataDir, migrations: &[Migration]) -> Result<u32, OpenError> {
     let explain = |error| OpenError::new(&path, &error);
     let connection = sqlite::open_read_only(&path).map_err(explain)?;
     let version = version(&connection).map_err(explain)?;
-    let known = schema::latest(migrations);
+    let known = CLUSTER_VERSION;
     if version > known {
         return Err(OpenError::NewerSchema { path, found: version, known });
     }
     check_structure(&connection).map_err(explain)?;
-    let found = look(&connection).map_err(explain)?;
+    let migrated = meta::get(&connection, &values::MIGRATED).map_err(explain)?.unwrap_or(1);
+    let batch = if migrated < schema::latest(migrations) {
+        batch_before_migration(&connection).map_err(explain)?
+    } else {
+        look(&connection).map_err(explain)?.stamp.batch
+    };
     match Mark::read(&dir.mark()).map_err(|error| OpenError::new(&dir.mark(), &error))? {
-        Some(durable) if durable > found.stamp.batch => Err(explain(DiskError::damaged(format!(
-            "it ends with batch {}, but batch {durable} was stored: its end, or its WAL, was lost",
-            found.stamp.batch
+        Some(durable) if durable > batch => Err(explain(DiskError::damaged(format!(
+            "it ends with batch {batch}, but batch {durable} was stored: its end, or its WAL, was lost"
         )))),
-        Some(_) => Ok(version),
+        Some(_) => Ok(migrated),
         None => {
-            if found.stamp.batch > 0 {
+            if batch > 0 {
                 tracing::warn!(path = %dir.mark().display(), "missing: this start cannot detect whether the log has lost its end");
             }
-            Ok(version)
+            Ok(migrated)
         }
     }
+}
+
+/// The number of the last batch. Whole rows cannot be read yet, since they may lack today's columns.
+fn batch_before_migration(connection: &Connection) -> Result<u64, DiskError> {
+    let by_entry =
+        connection.query_row("SELECT batch FROM log ORDER BY idx DESC LIMIT 1", [], |row| row.get(0));
+    Ok(meta::require(connection, &values::STAMP)?.batch.max(by_entry.optional()?.unwrap_or(0)))
 }
 
 fn version(connection: &Connection) -> Result<u32, DiskError> {
@@ -209,13 +221,41 @@ mod tests {
     }
 
     #[test]
+    fn a_column_is_added_before_it_is_selected() {
+        let temporary = tempfile::tempdir().expect("there is room");
+        let dir = claim(temporary.path());
+        first_version(&dir);
+        // As if `committed` were new in this release.
+        let older = open(&dir).expect("it opens");
+        older.connection.execute_batch("ALTER TABLE log DROP COLUMN committed").expect("it is there");
+        drop(older);
+        let add: Migration = |connection| {
+            Ok(connection.execute_batch("ALTER TABLE log ADD committed INTEGER NOT NULL DEFAULT 0")?)
+        };
+        let opened = open_with(&dir, &[MIGRATIONS, &[add]].concat()).expect("it is migrated");
+        assert_eq!(opened.found.last.index, 10);
+    }
+
+    #[test]
+    fn a_migration_alone_does_not_prevent_a_rollback() {
+        let temporary = tempfile::tempdir().expect("there is room");
+        let dir = claim(temporary.path());
+        first_version(&dir);
+        for migrations in [&later(), MIGRATIONS, &later()] {
+            assert_eq!(open_with(&dir, migrations).expect("it opens").found.last.index, 10);
+        }
+    }
+
+    #[test]
     fn a_log_of_a_later_version_is_refused_and_unchanged() {
         let temporary = tempfile::tempdir().expect("there is room");
         let dir = claim(temporary.path());
-        drop(open_with(&dir, &later()).expect("it is made"));
+        let opened = open_with(&dir, &later()).expect("it is made");
+        meta::put(&opened.connection, &values::SCHEMA, &(CLUSTER_VERSION + 1)).expect("the disk is well");
+        drop(opened);
         let before = fs::read(dir.log()).expect("it is there");
         let error = open(&dir).expect_err("it is from the future");
-        let known = schema::latest(MIGRATIONS);
+        let known = CLUSTER_VERSION;
         assert!(
             matches!(error, OpenError::NewerSchema { found, known: knows, .. } if found == known + 1 && knows == known),
             "{error}"

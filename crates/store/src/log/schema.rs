@@ -4,7 +4,7 @@ use papo_core::log::Vote;
 use rusqlite::Connection;
 
 use super::row::Stamp;
-use super::values;
+use super::{values, version};
 use crate::disk_error::DiskError;
 use crate::meta;
 
@@ -16,6 +16,9 @@ pub(crate) type Migration = fn(&Connection) -> Result<(), DiskError>;
 
 /// All migrations so far: the one at position `n` leads from version `n` to `n + 1`, and version 0 is an empty file. A released migration
 /// is never changed; a further one changes its results.
+///
+/// They run at the start, while the upgrade can still be rolled back. So they only add what the release before can ignore: a table, or a
+/// column with a default.
 pub(crate) const MIGRATIONS: &[Migration] = &[found];
 
 /// The version that `migrations` lead to.
@@ -33,7 +36,9 @@ pub(crate) fn migrate(
     for step in migrations.iter().skip(from as usize) {
         step(&transaction)?;
     }
-    meta::put(&transaction, &values::SCHEMA, &latest(migrations))?;
+    if latest(migrations) > 1 {
+        meta::put(&transaction, &values::MIGRATED, &latest(migrations))?;
+    }
     transaction.commit()?;
     Ok(())
 }
@@ -54,6 +59,7 @@ fn found(connection: &Connection) -> Result<(), DiskError> {
          ) STRICT;",
     )?;
     connection.pragma_update(None, "application_id", APPLICATION)?;
+    meta::put(connection, &values::SCHEMA, &version::FIRST)?;
     values::put_vote(connection, &Vote::default())?;
     meta::put(connection, &values::STAMP, &Stamp::default())
 }

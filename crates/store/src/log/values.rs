@@ -1,6 +1,6 @@
 //! The values in `log.db` besides the log.
 
-use papo_core::log::{Epoch, Vote};
+use papo_core::log::{Epoch, Index, Vote};
 use papo_core::voters::{DiskId, ServerName};
 use rusqlite::Connection;
 
@@ -8,8 +8,12 @@ use super::row::Stamp;
 use crate::disk_error::DiskError;
 use crate::meta::{self, Key};
 
-/// The version of the tables. Its place must never change: older programs look there to see that they are too old.
+/// The cluster version that the log needs. Its place must never change: older programs look there to see that they are too old.
 pub(crate) const SCHEMA: Key<u32> = Key::new("schema");
+/// The index of each entry that raised [`SCHEMA`], and the value before it.
+pub(crate) const RAISED: Key<Vec<(Index, u32)>> = Key::new("raised");
+/// How many migrations have run; missing if only the first has.
+pub(crate) const MIGRATED: Key<u32> = Key::new("migrated");
 /// The identity of the disk.
 pub(crate) const DISK: Key<DiskId> = Key::new("disk");
 /// The highest epoch in which this servidor voted, and the candidate that received the vote.

@@ -4,7 +4,7 @@ use papo_core::log::{DiskWrite, Entry, Index};
 use rusqlite::{Connection, Transaction, TransactionBehavior, params};
 
 use crate::disk_error::DiskError;
-use crate::log::{Encoded, Encoder, Stamp, values, words};
+use crate::log::{Encoded, Encoder, Stamp, values, version, words};
 use crate::meta;
 
 /// The end of the log, as of the last durable transaction.
@@ -67,6 +67,7 @@ impl Batch<'_> {
         );
         if after < self.last {
             words::truncate(&self.transaction, after)?;
+            version::truncate(&self.transaction, after)?;
             self.last = after;
             self.ends_with_own_entry = false;
         }
@@ -75,6 +76,7 @@ impl Batch<'_> {
 
     fn append(&mut self, entry: &Entry) -> Result<(), DiskError> {
         assert_eq!(entry.index, self.last + 1, "the entries of an append follow one another");
+        version::raise_for(&self.transaction, entry)?;
         let Encoded { body, crc, words } = self.encoder.encode(entry, self.stamp);
         self.transaction
             .prepare_cached(

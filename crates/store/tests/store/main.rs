@@ -7,4 +7,5 @@ mod erase;
 mod golden;
 mod log;
 mod support;
+mod versions;
 mod views;

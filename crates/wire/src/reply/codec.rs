@@ -6,7 +6,7 @@ use papo_core::log::Index;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use super::{Answer, ExportPage, Failure, HistoryPage, Message, Reason, Reply, Status, SyncPage};
+use super::{Answer, ExportPage, Failure, Features, HistoryPage, Message, Reason, Reply, Status, SyncPage};
 use crate::codec::{self, BadMessage, Opened};
 use crate::limits::Limits;
 use crate::record::{self, Flat};
@@ -76,6 +76,11 @@ enum Body<'a> {
         #[serde(flatten)]
         fields: &'a Status,
     },
+    Features {
+        status: &'a str,
+        #[serde(flatten)]
+        fields: &'a Features,
+    },
     Failure(Refused<'a>),
 }
 
@@ -109,6 +114,15 @@ impl Reply {
         };
         let service = self.service().map_or(ERRO, Service::as_str);
         codec::write(service, &Data { body, index: self.index }, self.time, self.clock)
+    }
+
+    /// Whether a servidor's reply says that it does not know the service. Replies that name a service are not decoded, so a
+    /// broker can check them all.
+    pub fn is_unknown_service(payload: &[u8]) -> bool {
+        payload.starts_with(b"\x82\xa7service\xa4erro")
+            && Self::decode(payload).is_ok_and(|reply| {
+                reply.answer.is_err_and(|failure| failure.reason == Reason::UnknownService)
+            })
     }
 
     /// Decodes a reply. Missing keys that a client can do without read as zero or empty.
@@ -163,6 +177,7 @@ impl<'a> Body<'a> {
                 let entries = entries.iter().map(|record| Flat::new(record, None)).collect();
                 Self::Export { status: OK, entries, more: *more, upto: *upto }
             }
+            Answer::Features(features) => Self::Features { status: OK, fields: features },
             Answer::Status(status) => Self::Status { status: OK, fields: status },
         }
     }
@@ -282,6 +297,7 @@ fn answer(service: Service, opened: &Opened<'_>) -> Result<Answer, BadReply> {
             Answer::Export(ExportPage { entries, more: page.more, upto: page.upto()? })
         }
         Service::INVITATION => Answer::Invitation(opened.read::<Invitation>()?.invitation),
+        Service::FEATURES => Answer::Features(opened.read()?),
         Service::STATUS => Answer::Status(Box::new(opened.read()?)),
         operation => Answer::Done(operation, opened.read()?),
     })

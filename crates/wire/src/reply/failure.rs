@@ -43,6 +43,8 @@ pub enum Reason {
     BadRequest,
     /// There is no such service.
     UnknownService,
+    /// It needs a newer cluster version: an operator must finish the upgrade first.
+    UpgradeUnfinished,
     /// Slow down.
     RateLimited,
     /// The client has seen a higher index than the log contains.
@@ -105,7 +107,7 @@ impl From<Refusal> for Reason {
 
 impl Reason {
     /// All reasons except [`Reason::Refused`].
-    const OTHERS: [Self; 14] = [
+    const OTHERS: [Self; 15] = [
         Self::IdReused,
         Self::InvalidSession,
         Self::WrongPassword,
@@ -113,6 +115,7 @@ impl Reason {
         Self::InvitationRequired,
         Self::BadRequest,
         Self::UnknownService,
+        Self::UpgradeUnfinished,
         Self::RateLimited,
         Self::Ahead,
         Self::NotOrdered,
@@ -138,6 +141,7 @@ impl Reason {
             Self::InvitationRequired => "invitation_required",
             Self::BadRequest => "bad_request",
             Self::UnknownService => "unknown_service",
+            Self::UpgradeUnfinished => "upgrade_unfinished",
             Self::RateLimited => "rate_limited",
             Self::Ahead => "ahead",
             Self::NotOrdered => "not_ordered",
@@ -184,6 +188,9 @@ impl Reason {
             }
             Self::BadRequest => "Pedido inválido.",
             Self::UnknownService => "Serviço não encontrado",
+            Self::UpgradeUnfinished => {
+                "Isso só funciona depois que quem opera o chat concluir a atualização: papo upgrade finish"
+            }
             Self::RateLimited => "Pedidos demais. Espere um pouco.",
             Self::Ahead => "O valor de seen está além do que existe.",
             Self::NotOrdered => "O sistema está sem maioria agora. Nada foi gravado; tente de novo.",
@@ -207,6 +214,9 @@ impl Reason {
             }
             Self::BadRequest => "The request is not valid.",
             Self::UnknownService => "There is no such service.",
+            Self::UpgradeUnfinished => {
+                "This works only after an operator has finished the upgrade: papo upgrade finish"
+            }
             Self::RateLimited => "Too many requests. Wait a moment.",
             Self::Ahead => "The value of seen is beyond the end of the log.",
             Self::NotOrdered => {

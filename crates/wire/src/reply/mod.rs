@@ -5,11 +5,13 @@
 
 mod codec;
 mod failure;
+mod features;
 mod page;
 mod status;
 
 pub use codec::BadReply;
 pub use failure::{Failure, Reason};
+pub use features::Features;
 pub use page::{ExportPage, HistoryPage, Message, SyncPage, fitting, size_bound};
 pub use status::{MemberStatus, PeerStatus, Role, Status};
 
@@ -50,6 +52,8 @@ pub enum Answer {
     Sync(SyncPage),
     /// The status of the cluster.
     Status(Box<Status>),
+    /// What the cluster supports.
+    Features(Features),
     /// Records of the log.
     Export(ExportPage),
     /// An invitation.
@@ -76,6 +80,7 @@ impl Answer {
             Self::About(_) => Service::ABOUT,
             Self::History(_) => Service::HISTORY,
             Self::Sync(_) => Service::SYNC,
+            Self::Features(_) => Service::FEATURES,
             Self::Status(_) => Service::STATUS,
             Self::Export(_) => Service::EXPORT,
             Self::Invitation(_) => Service::INVITATION,

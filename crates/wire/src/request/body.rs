@@ -48,6 +48,8 @@ pub enum Body {
     },
     /// Report the status of the cluster.
     Status,
+    /// List what the cluster supports.
+    Features,
     /// Create an invitation.
     Invitation {
         /// The only name that the invitation is valid for. It may belong to an existing user.
@@ -140,6 +142,7 @@ impl Body {
             Self::About { .. } => Service::ABOUT,
             Self::History { .. } => Service::HISTORY,
             Self::Sync { .. } => Service::SYNC,
+            Self::Features => Service::FEATURES,
             Self::Status => Service::STATUS,
             Self::Export { .. } => Service::EXPORT,
             Self::Invitation { .. } => Service::INVITATION,

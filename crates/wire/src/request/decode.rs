@@ -128,6 +128,7 @@ fn body(service: Service, opened: &Opened<'_>) -> Result<Body, Flaw> {
             let About { channel } = opened.read()?;
             Body::About { channel: check::refers(NameKind::Channel, channel)? }
         }
+        Service::FEATURES => Body::Features,
         Service::STATUS => Body::Status,
         Service::INVITATION => {
             let Invitation { guest, admin } = opened.read()?;

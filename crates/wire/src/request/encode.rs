@@ -92,7 +92,7 @@ impl Request {
             ..Data::default()
         };
         match &self.body {
-            Body::Users | Body::Channels | Body::Status => data,
+            Body::Users | Body::Channels | Body::Status | Body::Features => data,
             Body::About { channel } => Data { channel: Some(&channel.display), ..data },
             Body::Write(operation) => {
                 let author = author.map(|author| Author::of(operation, author));

@@ -12,7 +12,7 @@ use papo_core::replica::{Answer as Verdict, ClientRequest, WriteRequest};
 
 use super::{Body, Conversation, PageRange, Registration, Request, Sender};
 use crate::Secret;
-use crate::reply::{Answer, Reason};
+use crate::reply::{Answer, Features, Reason};
 
 /// What a decision depends on, besides the state of the chat.
 #[derive(Clone, Copy, Debug)]
@@ -111,7 +111,10 @@ impl Request {
         let target = self.handler().and_then(OperationHandler::target_entry);
         // A session may be newer than the applied state. Then the request is checked again once that state is applied.
         let is_settled = target.is_none() && self.is_open(chat, now);
-        match self.write_request(fallback, salt).filter(|_| is_settled) {
+        // The client may also have seen the end of an upgrade that is not applied here yet.
+        let is_supported =
+            |write: &WriteRequest| write.payload.required_version() <= chat.cluster_version().max(1);
+        match self.write_request(fallback, salt).filter(|write| is_settled && is_supported(write)) {
             Some(write) => ClientRequest::Write(Box::new(write)),
             None => {
                 let valid_from = self.session.as_deref().and_then(|session| chat.session_valid_from(session));
@@ -205,6 +208,7 @@ impl Request {
                 Step::Since { timelines, topics: SyncTopics { channels, inbox }, since, at, limit }
             }
             &Body::Export { after, limit } => Step::Records { after, limit },
+            Body::Features => Step::Answer(Answer::Features(Features::at(chat.cluster_version()))),
             Body::Status => Step::Status,
         })
     }
@@ -232,7 +236,9 @@ impl Request {
             Verdict::IdReused => Reason::IdReused,
             Verdict::Overloaded => Reason::RateLimited,
             Verdict::Unknown => Reason::Unknown,
-            Verdict::UnsupportedByCluster => Reason::NotOrdered,
+            // The bootstrap entry is not applied yet.
+            Verdict::UnsupportedByCluster if chat.cluster_version() == 0 => Reason::NotOrdered,
+            Verdict::UnsupportedByCluster => Reason::UpgradeUnfinished,
             Verdict::TimedOut if self.service().is_write() => Reason::NotOrdered,
             Verdict::BeyondLog { .. } => Reason::Ahead,
             Verdict::TimedOut | Verdict::NotServing | Verdict::Readable => Reason::Unavailable,
@@ -272,7 +278,7 @@ impl Request {
     pub fn takes_proof(&self, chat: &ChatState) -> bool {
         let is_trusted = self.access.sender != Sender::Client;
         match &self.body {
-            Body::Status => false,
+            Body::Status | Body::Features => false,
             Body::Invitation { .. } => self.access.sender != Sender::Operator,
             _ if !is_trusted => true,
             Body::History { conversation: Conversation::Channel(channel), .. } => {

@@ -11,8 +11,8 @@ use papo_fuzz::samples::{name, operations_added_in};
 use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor};
 use papo_wire::publication::{Announcement, Publication, Tip};
 use papo_wire::reply::{
-    Answer, ExportPage, Failure, HistoryPage, MemberStatus, Message, PeerStatus, Reply, Role, Status,
-    SyncPage,
+    Answer, ExportPage, Failure, Features, HistoryPage, MemberStatus, Message, PeerStatus, Reply, Role,
+    Status, SyncPage,
 };
 use papo_wire::request::{Body, Conversation, PageRange, Request};
 use papo_wire::stamp::Stamp;
@@ -67,6 +67,7 @@ fn asked() -> Vec<(String, Request)> {
         ("history-between", history(geral(), PageRange::Between { after: 1, before: 9 }, 200)),
         ("sync", Body::Sync { since: 12, at: Some(TIME), limit: 200 }),
         ("status", Body::Status),
+        ("features", Body::Features),
         ("invitation", Body::Invitation { user: Some(name("bia")), is_admin: true }),
         ("export", Body::Export { after: 0, limit: 200 }),
     ];
@@ -182,6 +183,16 @@ fn answered() -> Vec<(String, Reply)> {
             }),
         ),
         ("status", Answer::Status(Box::new(status()))),
+        (
+            "status-v2",
+            Answer::Status(Box::new(Status {
+                cluster_version: 1,
+                supported_version: 2,
+                release: text("0.2.0"),
+                ..status()
+            })),
+        ),
+        ("features", Answer::Features(Features { supported_version: 2, ..Features::at(1) })),
         ("invitation", Answer::Invitation(text("convite.1").into())),
         ("export", Answer::Export(ExportPage { entries: records(1), more: true, upto: 6 })),
         ("export-v2", Answer::Export(ExportPage { entries: records(2), more: true, upto: 6 })),
@@ -382,6 +393,7 @@ fn questions_about_members_are_encoded_as_in_earlier_releases() {
     let change = |change| admin::AdminRequest::Change { request_id: text("pedido-1"), change };
     let asked = [
         (text("members"), admin::AdminRequest::Members),
+        (text("finish-upgrade"), admin::AdminRequest::FinishUpgrade),
         (text("admit"), change(admin::Change::Admit(text("servidor-4")))),
         (text("dismiss"), change(admin::Change::Dismiss(text("servidor-4")))),
         (text("session-key"), change(admin::Change::SessionKey(text("1f2e")))),
@@ -405,6 +417,7 @@ fn answers_about_members_are_encoded_as_in_earlier_releases() {
         disk: text("000000000000d15c"),
         index: 70_000,
         address: text("servidor-4:5570"),
+        supported_version: 0,
     };
     let membership = admin::Membership {
         name: text("servidor-1"),

@@ -82,6 +82,7 @@ fn answer() -> impl Strategy<Value = Answer> {
         done(),
         vec(name(), 0..40).prop_map(Answer::Users),
         vec(name(), 0..40).prop_map(Answer::Channels),
+        (0..4u32).prop_map(|version| Answer::Features(papo_wire::reply::Features::at(version))),
         (name(), option::of(message()), option::of(name()), any::<bool>(), vec(name(), 0..40)).prop_map(
             |(channel, subject, owner, private, users)| {
                 Answer::About(Box::new(ChannelInfo { channel, subject, owner, private, users }))
@@ -211,6 +212,7 @@ pub(crate) fn admin_request() -> impl Strategy<Value = admin::AdminRequest> {
     let change = prop_oneof![name().prop_map(admin::Change::Admit), name().prop_map(admin::Change::Dismiss)];
     prop_oneof![
         1 => Just(admin::AdminRequest::Members),
+        1 => Just(admin::AdminRequest::FinishUpgrade),
         3 => ("[!-~]{1,64}", change).prop_map(|(request_id, change)| admin::AdminRequest::Change { request_id, change }),
     ]
 }
@@ -228,6 +230,7 @@ fn membership() -> impl Strategy<Value = admin::Membership> {
             disk,
             index,
             address,
+            supported_version: u32::from(alive),
         });
     (name(), role, name(), any::<[u64; 4]>(), vec(servidor, 0..8)).prop_map(
         |(name, role, coordinator, [epoch, cluster_version, commit, applied], servidores)| {

@@ -120,6 +120,7 @@ fn body() -> impl Strategy<Value = Body> {
         1 => (any::<u64>(), option::of(time()), limit.clone())
             .prop_map(|(since, at, limit)| Body::Sync { since, at, limit }),
         1 => Just(Body::Status),
+        1 => Just(Body::Features),
         1 => (any::<u64>(), limit).prop_map(|(after, limit)| Body::Export { after, limit }),
     ]
 }

@@ -51,6 +51,20 @@ impl Cluster {
         self.service_starts(node);
     }
 
+    /// Kills the process if it runs, and starts a build that supports this cluster version.
+    pub fn install(&mut self, node: usize, supported_version: u32) {
+        if self.nodes[node].replica.is_some() {
+            self.crash(node);
+        }
+        self.nodes[node].supported_version = supported_version;
+        self.start(node);
+    }
+
+    /// An operator asks every servidor once to finish the upgrade.
+    pub fn finish_upgrade(&mut self) {
+        (0..self.nodes.len()).for_each(|node| self.deliver(node, Incoming::Input(Input::FinishUpgrade)));
+    }
+
     /// SIGKILL. Writes that were not synced may be lost too.
     pub fn crash(&mut self, node: usize) {
         self.note(node, "crashes");

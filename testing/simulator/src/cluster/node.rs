@@ -1,8 +1,8 @@
 //! One simulated servidor: its process, its disk, its clocks.
 
-use papo_core::chat::ViewUpdate;
+use papo_core::chat::{CLUSTER_VERSION, ViewUpdate};
 use papo_core::clock::Now;
-use papo_core::log::Index;
+use papo_core::log::{Entry, Index};
 use papo_core::replica::{
     Availability, ClientRequest, Input, Recovery, Replica, RequestLimits, RequestToken, Settings, Timing,
 };
@@ -54,6 +54,8 @@ pub struct Node {
     pub genesis: Vec<ServerName>,
     /// The rank that referencia assigned, if it is known.
     pub rank: Option<u64>,
+    /// The newest cluster version that the installed build supports. Change it only while the process is down.
+    pub supported_version: u32,
     /// The core's timeouts.
     pub timing: Timing,
     /// The disk.
@@ -113,6 +115,7 @@ impl Node {
             name: name(number),
             genesis: Vec::new(),
             rank: None,
+            supported_version: CLUSTER_VERSION,
             timing: Timing::default(),
             disk: Disk::empty(disk),
             clocks: Clocks::default(),
@@ -159,7 +162,9 @@ impl Node {
             timing: self.timing.clone(),
             limits: RequestLimits { writes: self.limit, reads: self.limit },
         };
-        let mut recovery = Recovery::new(settings, self.disk.content.hard_state());
+        self.disk.content.log.iter().for_each(|entry| self.check_readable(entry));
+        let mut recovery = Recovery::new(settings, self.disk.content.hard_state())
+            .supporting_at_most(self.supported_version);
         // The real views are on the disk as well, and a starting servidor adds what they lack in the same way.
         let replayed = self.disk.content.log.iter().filter_map(|entry| recovery.replay(entry.clone()));
         self.views = replayed.filter_map(|applied| applied.view_update).collect();
@@ -170,6 +175,12 @@ impl Node {
         self.replica = Some(recovery.finish(self.clocks.read(now)));
         self.availability = Availability::Unavailable;
         self.inbox.extend(self.rank.map(|rank| Incoming::Input(Input::Rank(rank))));
+    }
+
+    /// No build may meet an entry of a later version, on its disk or from a coordinator.
+    pub(super) fn check_readable(&self, entry: &Entry) {
+        let needed = entry.payload.sets_version().unwrap_or_else(|| entry.payload.required_version());
+        assert!(needed <= self.supported_version, "the build of {} cannot read {entry:?}", self.name);
     }
 
     /// Kills the process. Writes that were not synced may be lost.

@@ -157,6 +157,9 @@ impl Cluster {
                 if let DiskWrite::ReplaceDiskId(_) = &write {
                     self.keep_lost_disk(node);
                 }
+                if let DiskWrite::Append { entries, .. } = &write {
+                    entries.iter().for_each(|entry| self.nodes[node].check_readable(entry));
+                }
                 self.notice_cut(node, &write);
                 self.check_change(node, &write);
                 self.nodes[node].disk.push(id, write);

@@ -13,3 +13,4 @@ mod growth;
 mod names;
 mod sessions;
 mod stopping;
+mod upgrades;

@@ -1,0 +1,237 @@
+//! `papo upgrade`: shows whether an upgrade is finished, and finishes it.
+
+use std::ffi::OsString;
+use std::io::{stderr, stdout};
+use std::process::ExitCode;
+use std::time::{Duration, Instant};
+
+use papo_core::chat::CLUSTER_VERSION;
+use papo_service::{Boot, Failure, Settings, columns, print_line};
+use papo_transport::{HostPort, ZmqContext};
+use papo_wire::admin::{MemberStatus, Membership};
+use serde::Serialize;
+
+use crate::members::{Work, nearby};
+use crate::status;
+
+/// The command that finishes an upgrade.
+pub(crate) const FINISH: &str = "papo upgrade finish";
+/// Timeout for the status of one servidor.
+const STATUS_TIMEOUT: Duration = Duration::from_secs(1);
+/// How long to wait for the last servidores to apply the new version. It is in force without them.
+const APPLY_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// Shows the release of each servidor and whether an upgrade is finished; and finishes it
+///
+/// Until an upgrade is finished, the earlier release can run on the same disks again, and new features are off.
+/// It asks a servidor (port 5570, or 5580 and so on with `papo local`), never a broker.
+///
+/// Exit codes: 0 shown or finished, 1 failed, 64 usage, 78 configuration.
+#[derive(clap::Parser)]
+#[command(name = "papo upgrade", version)]
+struct Upgrade {
+    #[command(subcommand)]
+    action: Option<Action>,
+    /// Servidores to ask, in turn [default: those on this machine that listen on 5570, or on the ports of `papo local`]
+    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',', global = true)]
+    from: Vec<HostPort>,
+    /// Print JSON instead of a table
+    #[arg(long, global = true)]
+    json: bool,
+    /// Timeout for the whole command [default: 5s to show, 60s to finish]
+    #[arg(long, value_name = "TIME", value_parser = papo_service::duration, global = true)]
+    timeout: Option<Duration>,
+}
+
+#[derive(clap::Subcommand)]
+enum Action {
+    /// Turn on the new features. After this there is no rollback
+    ///
+    /// It waits until every servidor runs the new release. If the upgrade is finished already, it changes nothing.
+    Finish,
+}
+
+impl Settings for Upgrade {}
+
+/// The state of an upgrade.
+#[derive(Debug, Serialize)]
+struct Report {
+    /// The cluster version in force; 0 before the founding.
+    cluster_version: u32,
+    /// The highest one that a servidor supports.
+    supported_version: u32,
+    finished: bool,
+    servidores: Vec<Servidor>,
+}
+
+/// A servidor that votes or runs. What is unknown is 0 or empty.
+#[derive(Debug, Serialize)]
+struct Servidor {
+    name: String,
+    alive: bool,
+    release: String,
+    cluster_version: u32,
+    supported_version: u32,
+}
+
+/// Explains an unfinished upgrade, if there is one. `finish` is the command to suggest.
+pub(crate) fn notice(in_force: u32, supported: u32, finish: &str) -> Option<String> {
+    (1..supported).contains(&in_force).then(|| {
+        format!(
+            "The upgrade is not finished: the cluster has version {in_force}, and the features of version {supported} are off.\n\
+             To finish it for good, once every servidor runs the new release: {finish}\n\
+             To roll back, start the earlier release on the same disks (docs/upgrading.md)."
+        )
+    })
+}
+
+pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, upgrade)
+}
+
+fn upgrade(boot: Boot<Upgrade>) -> Result<(), Failure> {
+    let Upgrade { action, from, json, timeout } = boot.settings;
+    let timeout = timeout.unwrap_or(Duration::from_secs(if action.is_some() { 60 } else { 5 }));
+    let mut work = Work::new(boot.context.clone(), &if from.is_empty() { nearby() } else { from }, timeout)?;
+    let report = match action {
+        Some(Action::Finish) => finish(&boot.context, &mut work)?,
+        None => Report::collect(&boot.context, &work.look()?),
+    };
+    print_line(stdout(), if json { serde_json::to_string_pretty(&report)? } else { report.render() });
+    Ok(())
+}
+
+fn finish(context: &ZmqContext, work: &mut Work) -> Result<Report, Failure> {
+    let mut printed = String::new();
+    let mut in_force_since = None;
+    loop {
+        let report = Report::collect(context, &work.look()?);
+        // A rollout may start this program before it has replaced the first servidor.
+        let target = report.supported_version.max(CLUSTER_VERSION);
+        if report.cluster_version >= target {
+            let is_applied =
+                !report.servidores.iter().any(|servidor| (1..target).contains(&servidor.cluster_version));
+            let waited = in_force_since.get_or_insert_with(Instant::now).elapsed();
+            if is_applied || waited >= APPLY_TIMEOUT || work.pause("a servidor is behind").is_err() {
+                return Ok(report);
+            }
+        } else if let Some(obstacles) = report.obstacles(target) {
+            if obstacles != printed {
+                print_line(stderr(), format_args!("waiting: {obstacles}"));
+            }
+            work.pause(&format!("the upgrade is not finished: {obstacles}"))?;
+            printed = obstacles;
+        } else {
+            work.ask_to_finish_upgrade();
+            work.pause(
+                "no coordinator has confirmed the new version. `papo upgrade` shows whether it is in force",
+            )?;
+        }
+    }
+}
+
+impl Servidor {
+    /// Asks the servidor itself, since a coordinator of release 0.1.0 reports no versions of others.
+    fn ask(context: &ZmqContext, member: &MemberStatus) -> Self {
+        let address = member.address.parse::<HostPort>().ok().filter(|_| member.alive);
+        let status = address.and_then(|address| status::ask_one(context, &[address], STATUS_TIMEOUT).ok());
+        let status = status.filter(|status| status.disk == member.disk);
+        let supported_version =
+            status.as_ref().map_or(member.supported_version, |status| status.supported_version);
+        let (release, cluster_version) =
+            status.map(|status| (status.release, status.cluster_version)).unwrap_or_default();
+        Self { name: member.name.clone(), alive: member.alive, release, cluster_version, supported_version }
+    }
+}
+
+impl Report {
+    fn collect(context: &ZmqContext, membership: &Membership) -> Self {
+        let members = membership.servidores.iter().filter(|member| member.is_voter || member.alive);
+        let servidores = members.map(|member| Servidor::ask(context, member)).collect();
+        Self::new(u32::try_from(membership.cluster_version).unwrap_or(u32::MAX), servidores)
+    }
+
+    fn new(reported: u32, servidores: Vec<Servidor>) -> Self {
+        let cluster_version =
+            servidores.iter().map(|servidor| servidor.cluster_version).fold(reported, u32::max);
+        let supported_version =
+            servidores.iter().map(|servidor| servidor.supported_version).fold(cluster_version, u32::max);
+        Self {
+            cluster_version,
+            supported_version,
+            finished: cluster_version == supported_version,
+            servidores,
+        }
+    }
+
+    /// Names the servidores that keep the cluster from reaching that version, if any do.
+    fn obstacles(&self, target: u32) -> Option<String> {
+        let obstacle = |Servidor { name, alive, supported_version, .. }: &Servidor| {
+            if *alive {
+                (*supported_version < target).then(|| format!("{name} runs an earlier release"))
+            } else {
+                Some(format!("{name} is down (if it is lost for good: `papo members forget {name}`)"))
+            }
+        };
+        let obstacles: Vec<_> = self.servidores.iter().filter_map(obstacle).collect();
+        (!obstacles.is_empty()).then(|| obstacles.join("; "))
+    }
+
+    fn render(&self) -> String {
+        let mut lines = vec![["NAME", "ALIVE", "RELEASE", "SUPPORTS"].map(str::to_owned)];
+        lines.extend(self.servidores.iter().map(
+            |Servidor { name, alive, release, supported_version, .. }| {
+                [
+                    name.clone(),
+                    if *alive { "yes" } else { "no" }.to_owned(),
+                    if release.is_empty() { "-" } else { release }.to_owned(),
+                    if *supported_version == 0 {
+                        "-".to_owned()
+                    } else {
+                        format!("version {supported_version}")
+                    },
+                ]
+            },
+        ));
+        let summary = notice(self.cluster_version, self.supported_version, FINISH).unwrap_or_else(|| match self.cluster_version {
+            0 => "The cluster is not founded yet.".to_owned(),
+            version => format!("The cluster has version {version}, the newest that its servidores support. Nothing is left to finish."),
+        });
+        format!("{}\n{summary}", columns(lines))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn servidor(name: &str, alive: bool, supported_version: u32) -> Servidor {
+        Servidor {
+            name: name.to_owned(),
+            alive,
+            release: String::new(),
+            cluster_version: 1,
+            supported_version,
+        }
+    }
+
+    #[test]
+    fn old_and_stopped_servidores_are_named_as_obstacles() {
+        let report =
+            Report::new(1, vec![servidor("a", true, 2), servidor("b", true, 1), servidor("c", false, 2)]);
+        let obstacles = report.obstacles(2).expect("there are two");
+        assert!(obstacles.starts_with("b runs an earlier release; c is down"), "{obstacles}");
+        assert_eq!(Report::new(1, vec![servidor("a", true, 2)]).obstacles(2), None);
+    }
+
+    #[test]
+    fn no_rollback_is_offered_once_any_servidor_has_applied_the_new_version() {
+        for (cluster_version, finished) in [(1, false), (2, true)] {
+            let report = Report::new(
+                1,
+                vec![servidor("a", true, 2), Servidor { cluster_version, ..servidor("b", true, 2) }],
+            );
+            assert_eq!((report.finished, report.render().contains("roll back")), (finished, !finished));
+        }
+    }
+}
