@@ -78,7 +78,7 @@ mod tests {
     #[test]
     fn changed_missing_and_additional_samples_are_detected() {
         let file = std::env::temp_dir().join(format!("papo-golden-{}.txt", std::process::id()));
-        std::fs::write(&file, "one 00ff\ntwo \n").expect("it can be written");
+        fs::write(&file, "one 00ff\ntwo \n").expect("it can be written");
         let differs = |pairs: &[(&str, &[u8])]| {
             let encoded: Vec<_> =
                 pairs.iter().map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec())).collect();
@@ -88,6 +88,6 @@ mod tests {
         assert!(differs(&[("one", b"\x00\xfe"), ("two", b"")]));
         assert!(differs(&[("one", b"\x00\xff")]));
         assert!(differs(&[("one", b"\x00\xff"), ("two", b""), ("three", b"")]));
-        std::fs::remove_file(file).expect("it is there");
+        fs::remove_file(file).expect("it is there");
     }
 }
