@@ -93,6 +93,9 @@ impl StateDir {
             .mode(0o600)
             .open(path.with_extension("lock"))?;
         let lock = flock(&lock, FlockOperation::NonBlockingLockExclusive).is_ok().then_some(lock);
+        if lock.is_some() {
+            papo_legacy::terminal::adopt(&path, user, replace)?;
+        }
         let state = match fs::read(&path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => UserState::default(),
             Err(error) => return Err(error),
@@ -112,7 +115,10 @@ impl StateDir {
 impl UserState {
     /// Adds a session as the latest one, and removes the old one of the same cluster.
     pub(crate) fn note(&mut self, saved: Saved) {
-        self.saved.retain(|old| old.cluster != saved.cluster);
+        // Release 3e71388 saved no cluster.
+        self.saved.retain(|old| {
+            old.cluster != saved.cluster && !(old.cluster.is_empty() && old.token == saved.token)
+        });
         self.saved.insert(0, saved);
         self.saved.truncate(CLUSTERS);
     }

@@ -37,7 +37,9 @@ pub fn main() -> ExitCode {
     let mut arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
     let wanted = if arguments.is_empty() { OsString::new() } else { arguments.remove(0) };
     let wanted = wanted.to_string_lossy();
-    if let Some(command) = COMMANDS.iter().find(|command| command.name == wanted) {
+    if let Some(command) =
+        COMMANDS.iter().find(|command| command.name == papo_legacy::flags::drill_command(&wanted))
+    {
         return (command.run)(arguments);
     }
     if matches!(&*wanted, "--version" | "-V") {

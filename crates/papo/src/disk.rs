@@ -46,7 +46,10 @@ impl Settings for Disk {}
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Disk>| match boot.settings.action {
         Action::SetAside(Data { data }) => set_aside(&data),
-        Action::Renew(Data { data }) => renew(&data),
+        Action::Renew(Data { data }) => {
+            papo_legacy::disk::convert(&data, boot.context.previous_secret().as_deref())?;
+            renew(&data)
+        }
     })
 }
 

@@ -149,6 +149,8 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
         web: settings.web.unwrap_or_else(|| ports.web()),
     };
     system.check(!settings.no_client)?;
+    let disks: Vec<_> = (1..=found).map(|number| home.path().join(system::servidor_name(number))).collect();
+    papo_legacy::disk::convert_all(home.path(), &disks)?;
 
     let screen = Screen::new(!settings.no_client);
     let mut supervisor = Supervisor::start(&home, system.services(), settings.grace)?;

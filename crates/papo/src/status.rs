@@ -109,7 +109,7 @@ fn show(boot: Boot<StatusSettings>) -> Result<(), Failure> {
     }
     if settings.json {
         // As a value first: a servidor's own report repeats its name, and JSON should have it once.
-        println!("{:#}", serde_json::to_value(&overview)?);
+        println!("{:#}", papo_legacy::output::status_json(serde_json::to_value(&overview)?));
     } else {
         print!("{}", table::render(&overview, SystemTime::now()));
     }

@@ -37,6 +37,9 @@ pub struct ProxySettings {
     #[arg(long, value_name = "N", default_value_t = 10_000)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub subscriber_queue: u32,
+    /// The flags of release 3e71388.
+    #[command(flatten)]
+    pub old: papo_legacy::flags::OldProxyFlags,
 }
 
 impl Settings for ProxySettings {

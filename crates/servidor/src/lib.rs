@@ -56,6 +56,8 @@ pub fn main() -> ExitCode {
 fn serve(boot: Boot<Servidor>) -> Result<(), Failure> {
     let place = InstanceLock::find(&boot.settings)?;
     let advertise = advertised(&boot.settings)?;
+    boot.settings.old.warn();
+    papo_legacy::disk::convert(&place.data, boot.context.previous_secret().as_deref())?;
     let net = ZmqNet::new(&boot.context)?;
     let mut server = Server::start(net, &boot, &place.name, &place.data, &advertise)?;
     boot.health.set_started();

@@ -157,6 +157,8 @@ impl Metrics {
         for &why in StepDownReason::VARIANTS {
             drop(this.resignations.get_or_create(&[("reason", why.into())]));
         }
+        let renamed = [&this.elections_won, &this.leadership_transfers, &this.bad_messages, &this.unsent];
+        papo_legacy::output::servidor_metrics(metrics, &this.desired, renamed);
         this.shows_role(Role::Starting);
         this
     }

@@ -175,6 +175,7 @@ impl<B> ClientRequests<B> {
         let sender = if dispatch.trusted { Sender::Trusted } else { Sender::Client };
         let registration = if request.register { self.registration } else { Registration::Closed };
         request.access = Access { sender, registration };
+        papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
         self.clock = self.clock.receive(request.clock);
         let seen = request.seen.max(dispatch.seen);
         let fallback = RequestId::Broker { incarnation: dispatch.incarnation, counter: dispatch.counter };

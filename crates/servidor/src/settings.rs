@@ -84,6 +84,8 @@ pub(crate) struct Servidor {
     /// For drills: while this file exists, drop all messages from and to the servidores that it names, one per line
     #[arg(long, value_name = "FILE")]
     pub(crate) drill_cut: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) old: papo_legacy::flags::OldServidorFlags,
 }
 
 fn registration() -> impl TypedValueParser<Value = Registration> {

@@ -115,6 +115,11 @@ impl Keys {
         }
     }
 
+    /// Returns the first of a service's other keys.
+    pub(crate) fn previous(&self) -> Option<&SecretKey> {
+        self.listening.as_ref()?.secrets.get(1)
+    }
+
     /// Returns who may connect to a listening address, or `None` if this process may not listen.
     pub(crate) fn door(&self, admits: Admits) -> Option<Door> {
         let Listening { secrets, operators, clients, gateways } = self.listening.as_ref()?;

@@ -21,6 +21,7 @@ pub mod admin;
 pub mod check;
 mod codec;
 pub mod envelope;
+pub mod legacy;
 pub mod limits;
 mod msgpack;
 pub mod names;

@@ -78,8 +78,9 @@ impl Session {
         saved: Saved,
         index: Index,
     ) {
-        // Indexes of another cluster mean nothing in this one.
-        let same = saved.user == user.display && cluster == saved.cluster;
+        // Indexes of another cluster mean nothing in this one. Release 3e71388 saved no cluster, but only its own returns its token.
+        let is_old = saved.cluster.is_empty() && !token.is_empty() && token == saved.token;
+        let same = saved.user == user.display && (cluster == saved.cluster || is_old);
         let complete = if self.options.from_now { index } else { 0 };
         let saved = if same { saved } else { Saved { token: saved.token, complete, ..Saved::default() } };
         let stream = Stream::resume(&user.display, &saved);

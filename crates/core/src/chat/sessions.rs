@@ -38,7 +38,7 @@ impl SessionClaims {
 /// A session is `v1.<user>.<valid_from>.<until>.<id>.<keyed BLAKE3 of all before it, in hexadecimal>`. Any
 /// servidor can check it with the log alone, and creating one writes nothing.
 #[derive(Clone, PartialEq, Eq)]
-pub(super) struct SessionKey(Vec<u8>);
+pub(super) struct SessionKey(pub(super) Vec<u8>);
 
 impl SessionKey {
     pub(super) fn new(key: &[u8]) -> Self {

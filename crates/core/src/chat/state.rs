@@ -229,6 +229,18 @@ impl ChatState {
         Some(self.session_key.as_ref()?.sign(&session))
     }
 
+    /// Signs the session that the entry `login` gave a user without a password, if `is_proven` accepts another
+    /// proof of it. That function gets the session key and the user's name. The session may have ended since.
+    pub fn sign_session_if(
+        &self,
+        user: Index,
+        login: Index,
+        is_proven: impl FnOnce(&[u8], &Name) -> bool,
+    ) -> Option<String> {
+        let key = self.session_key.as_ref().filter(|key| is_proven(&key.0, &self.users.name(user)))?;
+        Some(key.sign(&SessionClaims { user, valid_from: login, until: WallTime::NEVER, id: 0 }))
+    }
+
     /// The entry that must be applied to decide whether that session is valid; `None` if it was not signed
     /// here.
     pub fn session_valid_from(&self, session: &str) -> Option<Index> {

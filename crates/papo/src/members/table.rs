@@ -13,6 +13,8 @@ pub(super) struct Report<'a> {
     epoch: u64,
     /// The cluster version.
     cluster_version: u64,
+    /// The same, as release 3e71388 counted it.
+    rules: u64,
     commit: u64,
     /// The number of members, and how many of them every write needs.
     members: usize,
@@ -28,6 +30,8 @@ pub(super) struct Report<'a> {
 struct Row<'a> {
     #[serde(flatten)]
     servidor: &'a MemberStatus,
+    #[serde(flatten)]
+    old: papo_wire::legacy::OldMember,
     state: &'static str,
     behind: u64,
 }
@@ -37,6 +41,7 @@ impl<'a> Report<'a> {
         let members = membership.servidores.iter().filter(|servidor| servidor.is_voter).count();
         let row = |servidor: &'a MemberStatus| Row {
             servidor,
+            old: servidor.into(),
             state: state(servidor, &membership.coordinator),
             behind: membership.commit.saturating_sub(servidor.index),
         };
@@ -44,6 +49,7 @@ impl<'a> Report<'a> {
             coordinator: &membership.coordinator,
             epoch: membership.epoch,
             cluster_version: membership.cluster_version,
+            rules: papo_wire::legacy::rules(membership),
             commit: membership.commit,
             members,
             majority: members / 2 + 1,
@@ -102,7 +108,7 @@ fn headline(report: &Report<'_>) -> String {
 }
 
 fn cells(row: &Row<'_>) -> [String; HEADINGS.len()] {
-    let Row { servidor, state, behind } = row;
+    let Row { servidor, state, behind, .. } = row;
     let known =
         |number: u64| if servidor.alive || servidor.index > 0 { number.to_string() } else { "-".to_owned() };
     [

@@ -2,6 +2,7 @@
 //!
 //! Needs every service's binary beside this test: `cargo build --workspace --bins`.
 
+mod legacy;
 mod terminal;
 
 use std::fs;

@@ -149,6 +149,7 @@ impl<B> ClientRequests<B> {
             // Without a trusted time, nobody knows whether a session has expired, so it proves nothing.
             request.session = None;
         }
+        let exchanged = papo_legacy::sessions::exchange(replica.chat(), request);
         let answer = match request.step(replica.chat(), &moment) {
             Ok(Step::Order) => return self.order(now, replica, token),
             Ok(Step::LookUp(index)) => return self.queue_up(now, replica, token, Read::About(index)),
@@ -173,7 +174,7 @@ impl<B> ClientRequests<B> {
                 return self.queue_up(now, replica, token, Read::Records(RecordsQuery { after, limit }));
             }
             Ok(Step::Status) => Ok(Answer::Status(Box::new(answers::status(now, replica, &self.about)))),
-            Ok(Step::Answer(answer)) => Ok(answer),
+            Ok(Step::Answer(answer)) => Ok(exchanged.restore(answer)),
             Err(reason) => Err(reason),
         };
         self.answer(now, replica, token, answer)

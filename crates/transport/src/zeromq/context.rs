@@ -32,6 +32,12 @@ impl ZmqContext {
         Ok(Self { context: zmq::Context::new(), keys: Some(Arc::new(keys)) })
     }
 
+    /// Returns the previous key of the services, if this is one: a secret that they share, and that the next rotation discards.
+    #[must_use]
+    pub fn previous_secret(&self) -> Option<String> {
+        Some(self.keys.as_ref()?.previous()?.reveal())
+    }
+
     /// Whether there are keys.
     #[must_use]
     pub fn has_keys(&self) -> bool {

@@ -8,6 +8,7 @@ use thiserror::Error;
 
 use super::{Answer, ExportPage, Failure, Features, HistoryPage, Message, Reason, Reply, Status, SyncPage};
 use crate::codec::{self, BadMessage, Opened};
+use crate::legacy::WithKind;
 use crate::limits::Limits;
 use crate::record::{self, Flat};
 use crate::value::{FieldError, Value};
@@ -67,7 +68,7 @@ enum Body<'a> {
     },
     Export {
         status: &'a str,
-        entries: Vec<Flat<'a>>,
+        entries: Vec<WithKind<'a>>,
         more: bool,
         upto: Index,
     },
@@ -75,6 +76,8 @@ enum Body<'a> {
         status: &'a str,
         #[serde(flatten)]
         fields: &'a Status,
+        /// The name of `desired` in release 3e71388.
+        wanted: &'a [String],
     },
     Features {
         status: &'a str,
@@ -174,11 +177,11 @@ impl<'a> Body<'a> {
             }
             Answer::Invitation(invitation) => Self::Invitation { status: OK, invitation },
             Answer::Export(ExportPage { entries, more, upto }) => {
-                let entries = entries.iter().map(|record| Flat::new(record, None)).collect();
+                let entries = entries.iter().map(WithKind::new).collect();
                 Self::Export { status: OK, entries, more: *more, upto: *upto }
             }
             Answer::Features(features) => Self::Features { status: OK, fields: features },
-            Answer::Status(status) => Self::Status { status: OK, fields: status },
+            Answer::Status(status) => Self::Status { status: OK, fields: status, wanted: &status.desired },
         }
     }
 }

@@ -209,13 +209,9 @@ fn page_limit(limit: Option<u64>) -> usize {
 
 /// Reads an imported record: its author and its operation.
 fn import(opened: &Opened<'_>) -> Result<(Option<Name>, Body), Flaw> {
-    #[derive(Deserialize)]
-    struct Record<'a> {
-        service: &'a str,
-    }
     let record = opened.data()?.get("record").ok_or_else(|| missing("record"))?;
     let fields = &record.map().map_err(|_| FieldError::Type("record".to_owned()))?;
-    let Record { service } = fields.read()?;
+    let service = crate::legacy::service_of(fields)?;
     let operation = read_operation(service, fields, Origin::Elsewhere)?;
     if operation.handler().target_entry().is_some() {
         // It refers to an entry of another log.

@@ -1,0 +1,66 @@
+//! Why a disk was not converted, and what to do about it.
+
+use std::io;
+use std::path::Path;
+
+use papo_core::log::Index;
+use papo_service::{Exit, Failure};
+use papo_store::OpenError;
+use rusqlite::ErrorCode;
+
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum Cause {
+    #[error("that needs --keys, with the same services.yaml for all servidores (`papo keys` creates it)")]
+    NoSecret,
+    #[error("it is in use by another servidor: stop that first")]
+    InUse,
+    #[error(
+        "it is damaged: {0}. If the other disks are healthy, run `papo disk set-aside` on this one and start again: it then \
+         copies the log from the others"
+    )]
+    Damaged(String),
+    #[error("the disk is full: it needs free space of twice the size of log.db")]
+    Full,
+    #[error("entry {0} would lose its effect. This is a bug: keep running the old release")]
+    Untranslatable(Index),
+    #[error("it cannot be read or written: {0}")]
+    Io(String),
+}
+
+impl Cause {
+    pub(super) fn failure(self, dir: &Path) -> Failure {
+        let exit = if matches!(self, Self::NoSecret) { Exit::Config } else { Exit::Disk };
+        let dir = dir.display();
+        Failure::new(
+            exit,
+            format!(
+                "{dir} is a disk of release 3e71388, and was not converted: {self}. Its data is unchanged"
+            ),
+        )
+    }
+}
+
+impl From<io::Error> for Cause {
+    fn from(error: io::Error) -> Self {
+        if error.kind() == io::ErrorKind::StorageFull { Self::Full } else { Self::Io(error.to_string()) }
+    }
+}
+
+impl From<OpenError> for Cause {
+    fn from(error: OpenError) -> Self {
+        if matches!(error, OpenError::Full { .. }) { Self::Full } else { Self::Io(error.to_string()) }
+    }
+}
+
+impl From<rusqlite::Error> for Cause {
+    fn from(error: rusqlite::Error) -> Self {
+        match error.sqlite_error_code() {
+            Some(ErrorCode::DiskFull) => Self::Full,
+            // The SQL is fixed, so a missing column or a value of another type is damage too.
+            None | Some(ErrorCode::DatabaseCorrupt | ErrorCode::NotADatabase | ErrorCode::Unknown) => {
+                Self::Damaged(error.to_string())
+            }
+            Some(_) => Self::Io(error.to_string()),
+        }
+    }
+}

@@ -1,0 +1,69 @@
+use std::fs;
+use std::sync::LazyLock;
+
+use papo_core::chat::ChatState;
+use papo_core::log::{Entry, Payload};
+use papo_fuzz::{corrupted, corruptions};
+use papo_wire::names;
+use papo_wire::request::{Body, Request};
+use proptest::prelude::*;
+use serde_json::json;
+
+use super::{applied, converted, copy_of, frozen};
+use crate::{sessions, terminal};
+
+static LOG: LazyLock<Vec<Entry>> = LazyLock::new(|| converted("servidor-2"));
+
+fn token(user: &str) -> String {
+    super::json(&frozen("tokens.json"))[user].as_str().unwrap().to_owned()
+}
+
+/// Returns whom a token proves, in a request that names `user`.
+fn proven(chat: &ChatState, user: &str, token: &str) -> Option<String> {
+    let (author, session) = (names::refer(user).ok(), Some(token.to_owned()));
+    let mut request = Request { author, session, ..Request::new(Body::Users) };
+    sessions::exchange(chat, &mut request);
+    Some(chat.owner(&chat.verify_session(&request.session?, chat.time())?).display)
+}
+
+#[test]
+fn a_token_proves_its_owner_alone_until_all_sessions_are_ended() {
+    let mut chat = applied(&LOG);
+    for user in ["bruno", "Işık", "carla"] {
+        assert_eq!(proven(&chat, user, &token(user)).as_deref(), Some(user));
+        assert_eq!(proven(&chat, "Zé", &token(user)), None);
+    }
+    assert_eq!(proven(&chat, "", &token("bruno")).as_deref(), Some("bruno"));
+    chat.apply(&Entry { index: 32, payload: Payload::SessionKey(vec![1; 32]), ..LOG[1].clone() });
+    assert_eq!(proven(&chat, "bruno", &token("bruno")), None);
+}
+
+#[test]
+fn an_old_state_file_is_adopted_once_and_replaces_no_newer_session() {
+    let dir = copy_of("terminal/users");
+    let (old, new) = (dir.path().join("Z%c3%a9.json"), dir.path().join("z%c3%a9.json"));
+    let adopted = |user, state: &str| {
+        fs::write(&new, state).unwrap();
+        terminal::adopt(&new, user, |path, bytes| fs::write(path, bytes)).unwrap();
+        super::json(&new)
+    };
+    assert_eq!(adopted("Ze", "{}"), json!({}));
+    assert_eq!(
+        adopted("ZÉ", r#"{"saved": ["newer"]}"#),
+        json!({"saved": ["newer", super::json(&old)["saved"][0]]})
+    );
+    assert_eq!(adopted("ZÉ", "{}"), json!({}));
+}
+
+proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
+    #[test]
+    fn a_token_with_another_signature_proves_nothing(corruptions in corruptions()) {
+        let genuine = token("bruno");
+        let changed = corrupted(genuine.as_bytes(), token("carla").as_bytes(), &corruptions);
+        let changed = String::from_utf8_lossy(&changed);
+        let has_signature = changed.to_lowercase().ends_with(genuine.rsplit('.').next().unwrap());
+        prop_assert!(proven(&applied(&LOG), "bruno", &changed).is_none() || has_signature);
+    }
+}
