@@ -1,0 +1,43 @@
+//! What clients learn while an upgrade is unfinished.
+
+use papo_core::chat::{CLUSTER_VERSION, ChatState, Operation};
+use papo_core::replica;
+use papo_fuzz::samples::{TIME, entries, operation};
+use papo_wire::reply::{Answer, Reason};
+use papo_wire::request::{Body, Moment, Request, Sender, Step};
+
+const MOMENT: Moment = Moment { now: TIME, random: 0, checked: None };
+
+fn chat(version: u32) -> ChatState {
+    let mut chat = ChatState::new();
+    for entry in entries(version) {
+        chat.apply(&entry);
+    }
+    chat
+}
+
+#[test]
+fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
+    for version in 1..=CLUSTER_VERSION {
+        let mut request = Request::new(Body::Features);
+        request.access.sender = Sender::Client;
+        let step = request.step(&chat(version), &MOMENT);
+        let Ok(Step::Answer(Answer::Features(features))) = step else { panic!("{step:?}") };
+        assert_eq!((features.cluster_version, features.supported_version), (version, CLUSTER_VERSION));
+        for service in Operation::WIRE_NAMES {
+            let needed = operation(service, "geral", "bia", "oi").handler().since_version();
+            assert_eq!(features.offers(service), needed <= version, "{service} in version {version}");
+        }
+    }
+}
+
+#[test]
+fn a_write_that_needs_a_newer_version_is_not_retried_unless_the_servidor_is_starting() {
+    let request = Request::new(Body::Write(operation("publish", "geral", "bia", "oi")));
+    let reason = |chat| {
+        request.told(&chat, &MOMENT, replica::Answer::UnsupportedByCluster).expect_err("it is refused")
+    };
+    assert_eq!(reason(chat(1)), Reason::UpgradeUnfinished);
+    assert!(!Reason::UpgradeUnfinished.is_worth_a_retry());
+    assert!(reason(ChatState::new()).is_worth_a_retry());
+}
