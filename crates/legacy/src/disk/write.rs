@@ -9,8 +9,8 @@ use papo_store::{Store, StoreEvent};
 use super::translate::Translator;
 use super::{Cause, OldLog};
 
-/// The entries of one transaction. This bounds the memory.
-const BATCH: usize = 2048;
+/// The entries of one transaction. This bounds the memory. The small logs of tests need several too.
+const BATCH: usize = if cfg!(test) { 8 } else { 2048 };
 
 /// Returns the number of entries, once all are durable.
 pub(super) fn write(old: &OldLog, dir: &Path, secret: &str) -> Result<Index, Cause> {
