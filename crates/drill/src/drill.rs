@@ -202,7 +202,7 @@ impl Drill<'_> {
         let before: Value = connection.client.request(request).await?;
         let before = before.pointer(field).cloned().unwrap_or_default();
         let undo = Undo::Set { object: object.to_owned(), field: field.to_owned(), value: before };
-        let change = async { Ok(journal::set(&connection, object, field, &value).await?) };
+        let change = async { Ok(journal::set(&connection, object, field, &value).await.map(drop)?) };
         let name = object.rsplit('/').next().unwrap_or(object);
         self.change(format!("set {field} of {name} to {value}"), undo, change).await
     }

@@ -18,6 +18,8 @@ use crate::connection::Connection;
 use crate::stop::Stop;
 
 const NAME: &str = "papo-drill-journal";
+/// The name under which the API server records the fields that a drill has changed.
+const MANAGER: &str = "papo-drill";
 const KEY: &str = "journal.json";
 const PATIENCE: Duration = Duration::from_secs(120);
 const BETWEEN_TRIES: Duration = Duration::from_secs(1);
@@ -134,7 +136,7 @@ impl Journal {
         let text = serde_json::to_string_pretty(&self.left).expect("a journal is plain JSON");
         let metadata = ObjectMeta { name: Some(NAME.to_owned()), ..ObjectMeta::default() };
         let map = ConfigMap { metadata, data: Some([(KEY.to_owned(), text)].into()), ..ConfigMap::default() };
-        maps.patch(NAME, &PatchParams::apply("papo-drill").force(), &Patch::Apply(map)).await?;
+        maps.patch(NAME, &PatchParams::apply(MANAGER).force(), &Patch::Apply(map)).await?;
         Ok(())
     }
 }
@@ -142,7 +144,7 @@ impl Journal {
 impl Undo {
     async fn run(&self, connection: &Connection, node_on: Option<&str>) -> Result<(), Stop> {
         match self {
-            Self::Set { object, field, value } => found(set(connection, object, field, value).await),
+            Self::Set { object, field, value } => found(restore(connection, object, field, value).await),
             Self::Delete { object } => {
                 let request = Request::delete(object).body(Vec::new()).expect("it is a path");
                 found(connection.client.request::<Value>(request).await.map(drop))
@@ -153,17 +155,35 @@ impl Undo {
     }
 }
 
-/// Sets a field of any object. Null removes it.
+/// Sets a field of any object, and returns the object. Null removes the field.
 pub(crate) async fn set(
     connection: &Connection,
     object: &str,
     field: &str,
     value: &Value,
-) -> kube::Result<()> {
-    let patch = json!([{"op": "add", "path": field, "value": value}]);
-    let request = Request::patch(object).header("content-type", "application/json-patch+json");
-    let request = request.body(patch.to_string().into_bytes()).expect("it is a path");
-    connection.client.request::<Value>(request).await.map(drop)
+) -> kube::Result<Value> {
+    patch(connection, object, &json!([{"op": "add", "path": field, "value": value}])).await
+}
+
+/// Sets a field to its old value, and gives up its ownership: Helm 4 refuses to change a field that another manager owns.
+async fn restore(connection: &Connection, object: &str, field: &str, value: &Value) -> kube::Result<()> {
+    let restored = set(connection, object, field, value).await?;
+    let mut owners = restored["metadata"]["managedFields"].as_array().into_iter().flatten();
+    let Some(ours) = owners.position(|owner| owner["manager"] == MANAGER) else { return Ok(()) };
+    let ours = format!("/metadata/managedFields/{ours}");
+    // The list may have changed meanwhile. Then the test fails, and the step is repeated.
+    let steps = json!([
+        {"op": "test", "path": format!("{ours}/manager"), "value": MANAGER},
+        {"op": "remove", "path": ours},
+    ]);
+    patch(connection, object, &steps).await.map(drop)
+}
+
+async fn patch(connection: &Connection, object: &str, steps: &Value) -> kube::Result<Value> {
+    let request = Request::patch(format!("{object}?fieldManager={MANAGER}"));
+    let request = request.header("content-type", "application/json-patch+json");
+    let request = request.body(steps.to_string().into_bytes()).expect("it is a path");
+    connection.client.request(request).await
 }
 
 /// Ignores a missing object: its changes are gone with it.
