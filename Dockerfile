@@ -43,7 +43,7 @@ RUN apt-get update \
 
 # A number, so that Kubernetes can see that it is not root. A new named volume takes over the owner of the directory that it is
 # mounted on: that is why these are here, and belong to this user.
-RUN install --directory --owner=10001 --group=10001 --mode=0750 /data /keys /clients /gateways
+RUN install --directory --owner=10001 --group=10001 --mode=0750 /data /keys /clients /gateways /backups
 USER 10001:10001
 
 COPY --from=build /programs/ /usr/local/bin/

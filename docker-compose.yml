@@ -6,6 +6,7 @@
 #   docker compose up -d --scale cliente_automatico=5 --scale broker=2
 #   docker compose logs -f servidor referencia
 #   docker compose exec broker papo status
+#   docker compose --profile backup up -d         # with a backup every day
 #   docker compose down -v                        # -v: and forget everything that was said
 #
 # docker-compose.host.yml publishes the ports of the wire protocol, for clients that run on the host.
@@ -181,7 +182,31 @@ services:
       <<: *small
       replicas: 0
 
+  # Makes a verified backup every day, and is unhealthy while the last good one is old. It runs only with the profile `backup`.
+  backup:
+    <<: *service
+    profiles: [backup]
+    command: [papo, backup, /backups, "--keep=${PAPO_BACKUP_KEEP:-7}", "--every=${PAPO_BACKUP_EVERY:-24h}"]
+    environment:
+      PAPO_BROKER: broker:5557
+      PAPO_KEYS: /keys/operators.yaml
+      PAPO_LOG_FORMAT: ${PAPO_LOG_FORMAT:-human}
+    # PAPO_BACKUP_DIR may name a folder of the host that belongs to user 10001. `down -v` leaves that alone.
+    volumes: ["keys:/keys:ro", "${PAPO_BACKUP_DIR:-backups}:/backups"]
+    healthcheck:
+      test: [CMD, papo, backup, /backups, "--check-age=${PAPO_BACKUP_MAX_AGE:-26h}"]
+      interval: 1m
+      timeout: 1m
+      retries: 2
+      start_period: 5m
+    depends_on: *after-services
+    stop_grace_period: 5s
+    deploy:
+      resources:
+        limits: { cpus: "1", memory: 1G, pids: 64 }
+
 volumes:
+  backups:
   keys:
   client-keys:
   gateway-keys:

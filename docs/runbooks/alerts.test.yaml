@@ -180,3 +180,23 @@ tests:
       - {eval_time: 12m, alertname: PapoBrokerOverloaded, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-broker-a-b"}, exp_annotations: {summary: "%FULLNAME%-broker-a-b turns clients away", description: "It refuses 2.0 requests a second because there are too many.", runbook_url: "%RUNBOOKS%/PapoBrokerOverloaded.md"}}]}
       - {eval_time: 4m, alertname: PapoNoReferencia, exp_alerts: []}
       - {eval_time: 6m, alertname: PapoNoReferencia, exp_alerts: [{exp_labels: {severity: warning, namespace: "%NAMESPACE%"}, exp_annotations: {summary: "There is no referencia", description: "The chat goes on without it. A servidor that is new gets no rank until it is back.", runbook_url: "%RUNBOOKS%/PapoNoReferencia.md"}}]}
+  - interval: 5m
+    name: a backup succeeds in the third hour, and the next in the thirty-first
+    input_series:
+      - {series: 'kube_cronjob_created{namespace="%NAMESPACE%",cronjob="%FULLNAME%-backup"}', values: '0x400'}
+      - {series: 'kube_cronjob_status_last_successful_time{namespace="%NAMESPACE%",cronjob="%FULLNAME%-backup"}', values: '_x36 10800x335 111600x30'}
+    alert_rule_test:
+      - {eval_time: 28h, alertname: PapoBackupOld, exp_alerts: []}
+      - {eval_time: 30h, alertname: PapoBackupOld, exp_alerts: &backup-old [{exp_labels: {severity: warning}, exp_annotations: {summary: "There is no recent backup", description: "The last verified backup is too old, there has never been one, or kube-state-metrics does not report on the CronJob.", runbook_url: "%RUNBOOKS%/PapoBackupOld.md"}}]}
+      - {eval_time: 32h, alertname: PapoBackupOld, exp_alerts: []}
+  - interval: 5m
+    name: backups are switched on in the second hour, and none ever succeeds
+    input_series:
+      - {series: 'kube_cronjob_created{namespace="%NAMESPACE%",cronjob="%FULLNAME%-backup"}', values: '_x24 7200x400'}
+    alert_rule_test:
+      - {eval_time: 27h, alertname: PapoBackupOld, exp_alerts: []}
+      - {eval_time: 29h, alertname: PapoBackupOld, exp_alerts: *backup-old}
+  - interval: 5m
+    name: nobody reports on backups
+    alert_rule_test:
+      - {eval_time: 27h, alertname: PapoBackupOld, exp_alerts: *backup-old}

@@ -549,6 +549,67 @@ members:
   # -- Where its container has them
   extraVolumeMounts: []
 
+# Going to a new release: docs/kubernetes.md. Helm remembers both switches, so set them back to false afterwards.
+upgrade:
+  # -- Finish the upgrade, as `papo upgrade finish` does: new features start to work, and there is no rollback to the old release any more. The Job's pod takes the values of `members`
+  finish: false
+  # -- Seconds that finishing waits until every servidor runs the new release
+  timeoutSeconds: 240
+  # -- Upgrade even if that takes the majority away, because a servidor is down
+  force: false
+
+# Backups on a schedule. Each is verified before it counts. How to fetch and restore one: docs/how-to.md
+backup:
+  # -- Make the CronJob, a volume claim that stays when the release goes, and an idle pod through which you reach the files
+  enabled: false
+  # -- When, in the format of cron
+  schedule: "0 3 * * *"
+  # -- The time zone of the schedule, as Europe/Lisbon
+  timeZone: Etc/UTC
+  # -- How many are kept. Older ones are deleted after a new one was verified
+  keep: 7
+  # -- The alert PapoBackupOld fires when the last good one is older (it needs metrics.prometheusRule and kube-state-metrics)
+  maxAgeHours: 26
+  # -- Seconds that a backup may take, with its retries
+  timeoutSeconds: 3600
+  persistence:
+    # -- Size of the claim. It must hold one backup more than `keep`
+    size: 10Gi
+    # -- Storage class; empty takes the cluster's default. Best one that does not fail together with the servidores' disks
+    storageClass: ""
+    # -- Use this claim of yours instead
+    existingClaim: ""
+  # -- What its containers need, and may take
+  resources:
+    requests: { cpu: 10m, memory: 32Mi }
+    limits: { memory: 1Gi }
+  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  image: {}
+  # -- More arguments for its program
+  extraArgs: []
+  # -- Labels for its pods
+  podLabels: {}
+  # -- Annotations for its pods
+  podAnnotations: {}
+  # -- Where its pods may run
+  nodeSelector: {}
+  # -- Affinity of its pods; goes before the chart's own
+  affinity: {}
+  # -- Tolerations of its pods
+  tolerations: []
+  # -- Spread of its pods, besides the chart's own
+  topologySpreadConstraints: []
+  # -- Priority class of its pods
+  priorityClassName: ""
+  # -- Environment of its container
+  extraEnv: []
+  # -- Environment of its container from ConfigMaps and Secrets
+  extraEnvFrom: []
+  # -- Volumes of its pods
+  extraVolumes: []
+  # -- Where its container has them
+  extraVolumeMounts: []
+
 # The keys by which services, operators and clients are known. A Job makes them when the release is installed.
 keys:
   # -- `strict`: nobody without a key is served. `open`: ports 5557 and 5556 also take clients without keys, in the clear

@@ -69,6 +69,11 @@ spec:
               app.kubernetes.io/name: papo
               app.kubernetes.io/instance: papo
               app.kubernetes.io/component: servidor
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: papo
+              app.kubernetes.io/instance: papo
+              app.kubernetes.io/component: backup
       ports:
         - { protocol: TCP, port: 5557 }
     - from:
@@ -565,6 +570,38 @@ spec:
         - { protocol: TCP, port: 6443 }
         - { protocol: TCP, port: 8443 }
         - { protocol: TCP, port: 16443 }
+---
+# Source: papo/templates/network-policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: papo-backup
+  labels:
+    app.kubernetes.io/component: backup
+    app.kubernetes.io/instance: papo
+    app.kubernetes.io/name: papo
+    app.kubernetes.io/part-of: papo
+    app.kubernetes.io/version: dev
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: papo
+      app.kubernetes.io/instance: papo
+      app.kubernetes.io/component: backup
+  policyTypes: [Ingress, Egress]
+  egress:
+    - to:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: papo
+              app.kubernetes.io/instance: papo
+              app.kubernetes.io/component: broker
+      ports:
+        - { protocol: TCP, port: 5557 }
+    # DNS.
+    - ports:
+        - { protocol: UDP, port: 53 }
+        - { protocol: TCP, port: 53 }
 ---
 # Source: papo/templates/disruption-budgets.yaml
 apiVersion: policy/v1
@@ -1973,6 +2010,7 @@ metadata:
     app.kubernetes.io/version: dev
   annotations:
     papo/data: claims of 2Gi
+    papo/pod-checksum: a667b4691a6692ba2f2336b7dad8c3137498f578dc1f306c012172017aa861b0
 spec:
   replicas: 3
   serviceName: papo-servidor

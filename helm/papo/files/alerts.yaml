@@ -170,3 +170,20 @@ groups:
           summary: "{{ $labels.pod }} gave up leadership because of its disk"
           description: Its disk was full, or did not finish a write in time.
           runbook_url: "%RUNBOOKS%/PapoDiskStuck.md"
+
+  # Only with backup.enabled. The chart puts backup.maxAgeHours in place of the 26. The metrics are those of kube-state-metrics.
+  - name: papo.backup
+    rules:
+      - alert: PapoBackupOld
+        expr: |-
+          time() - (
+            max(kube_cronjob_status_last_successful_time{namespace="%NAMESPACE%",cronjob="%FULLNAME%-backup"})
+              or max(kube_cronjob_created{namespace="%NAMESPACE%",cronjob="%FULLNAME%-backup"})
+              or vector(0)
+          ) > 26 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: There is no recent backup
+          description: The last verified backup is too old, there has never been one, or kube-state-metrics does not report on the CronJob.
+          runbook_url: "%RUNBOOKS%/PapoBackupOld.md"

@@ -76,7 +76,7 @@ lifecycle: { preStop: { sleep: { seconds: {{ . }} } } }
 {{- /* Variables that wire the services together are the chart's; a second one of the same name would win, silently. */ -}}
 {{- define "papo.checkEnvironment" -}}
 {{- $ours := list "PAPO_NAME" "PAPO_DATA" "PAPO_ADVERTISE" "PAPO_GENESIS" "PAPO_PEERS" "PAPO_REFERENCIA" "PAPO_GRACE" "PAPO_LISTEN" "PAPO_HTTP" "PAPO_BROKER" "PAPO_PROXY" "PAPO_SERVIDOR" "PAPO_STATE" "PAPO_DRILL_CUT" "PAPO_CONFIG" "PAPO_KEYS" "PAPO_MODE" "PAPO_BEHIND_PROXY" "PAPO_CERTIFICATE" "PAPO_CERTIFICATE_KEY" -}}
-{{- range $key := list "all" "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "clienteAutomatico" "members" "repair" "keys" "drill" -}}
+{{- range $key := list "all" "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "clienteAutomatico" "members" "repair" "keys" "drill" "backup" -}}
 {{- range (index $.Values $key).extraEnv -}}
 {{- if has .name $ours -}}
 {{- fail (printf "%s.extraEnv sets %s, which the chart computes." $key .name) -}}

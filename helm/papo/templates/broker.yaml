@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- define "papo.broker.own" -}}
 program: broker
 credential: services

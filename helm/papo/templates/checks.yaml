@@ -1,1 +1,2 @@
+{{- include "papo.defaults" . -}}
 {{- include "papo.checks" . -}}

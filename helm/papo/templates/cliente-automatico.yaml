@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- define "papo.clienteAutomatico.own" -}}
 program: cliente_automatico
 credential: clients

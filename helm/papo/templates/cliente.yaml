@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- define "papo.cliente.own" -}}
 program: cliente
 credential: clients

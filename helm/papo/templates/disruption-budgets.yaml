@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- /* What may be taken away on purpose, as when a node is drained: of servidores no more than a minority. */ -}}
 {{- range $component := list "broker" "proxy" "gateway" }}
 {{- $values := index $.Values $component }}

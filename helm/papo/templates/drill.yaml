@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- if .Values.drill.enabled }}
 {{- $name := include "papo.name" (dict "root" . "component" "drill") }}
 {{- $drill := dict "root" . "component" "drill" "values" .Values.drill }}

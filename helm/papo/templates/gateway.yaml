@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- /* Whether browsers reach it by way of something that speaks TLS for it. */ -}}
 {{- define "papo.gateway.isBehindProxy" -}}
 {{- if or .Values.gateway.ingress.enabled .Values.gateway.httpRoute.enabled }}yes{{ end -}}

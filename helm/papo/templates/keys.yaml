@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- /*
 Makes the keys, once: pods wait for the Secret. Whoever applies the chart again finds it there. It is not part of the release, and stays
 when that goes, as the claims of the servidores do.

@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- /*
 The voters are in the log of the chat itself, and pods must not go while they vote: a Job tells the servidores before anything is
 changed. Before an upgrade it is there only where it is needed: where the numbers differ, or where the last upgrade failed, which may

@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- /* For the Prometheus operator. */ -}}
 {{- with .Values.metrics.podMonitor }}
 {{- if .enabled }}
@@ -54,7 +55,12 @@ spec:
     {{- /* Plain replacement: what alerts say has braces of its own, which are for Prometheus. */}}
     {{- $rules := $.Files.Get "files/alerts.yaml" | replace "%NAMESPACE%" $.Release.Namespace }}
     {{- $rules = $rules | replace "%FULLNAME%" (include "papo.fullname" $) | replace "%RUNBOOKS%" (.runbooks | trimSuffix "/") }}
-    {{- toYaml (fromYaml $rules).groups | nindent 4 }}
+    {{- $rules = $rules | replace "> 26 * 3600" (printf "> %d * 3600" (int $.Values.backup.maxAgeHours)) }}
+    {{- range (fromYaml $rules).groups }}
+    {{- if or (ne .name "papo.backup") $.Values.backup.enabled }}
+    {{- toYaml (list .) | nindent 4 }}
+    {{- end }}
+    {{- end }}
 {{- end }}
 {{- end }}
 {{- with .Values.metrics.dashboard }}

@@ -1,16 +1,17 @@
+{{- include "papo.defaults" . -}}
 {{- /*
 Nothing passes but what the chat needs. Rules say who is let in where; for each there is the other half, which lets that one
 out. Probes come from the node itself, which no policy keeps out.
 
   to          port        from
   gateway     8080        everybody, or networkPolicy.browsers
-  broker      5557        clients (cliente, cliente-automatico, gateway, drill, test, networkPolicy.clients), and servidor for `papo status`
+  broker      5557        clients (cliente, cliente-automatico, gateway, drill, test, networkPolicy.clients), backup, and servidor for `papo status`
   broker      5558        servidor
   proxy       5555        servidor
   proxy       5556        clients
   referencia  5560        servidor
   servidor    5570, 5571  servidor
-  servidor    5570        drill, test: they read each one by itself; members: it says who is to count
+  servidor    5570        drill, test: they read each one by itself; members: it says who is to count, and finishes upgrades
   any         9100        networkPolicy.metrics
   API server              drill, repair, keys
 
@@ -34,7 +35,7 @@ That it is so in a cluster, tests.stranger.enabled has `helm test` try, from out
 {{- if .Values.networkPolicy.enabled }}
 {{- $clients := list "cliente" "cliente-automatico" "gateway" "drill" "test" }}
 {{- $edges := list
-  (dict "to" "broker" "ports" (list 5557) "from" (append $clients "servidor") "others" .Values.networkPolicy.clients)
+  (dict "to" "broker" "ports" (list 5557) "from" (concat $clients (list "servidor" "backup")) "others" .Values.networkPolicy.clients)
   (dict "to" "broker" "ports" (list 5558) "from" (list "servidor"))
   (dict "to" "proxy" "ports" (list 5555) "from" (list "servidor"))
   (dict "to" "proxy" "ports" (list 5556) "from" $clients "others" .Values.networkPolicy.clients)
@@ -42,7 +43,7 @@ That it is so in a cluster, tests.stranger.enabled has `helm test` try, from out
   (dict "to" "servidor" "ports" (list 5570 5571) "from" (list "servidor"))
   (dict "to" "servidor" "ports" (list 5570) "from" (list "drill" "test" "members"))
 }}
-{{- $resolving := list "servidor" "cliente" "cliente-automatico" "gateway" "drill" "test" "members" }}
+{{- $resolving := list "servidor" "cliente" "cliente-automatico" "gateway" "drill" "test" "members" "backup" }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -61,7 +62,7 @@ spec:
       ports:
         - { protocol: TCP, port: 9100 }
   {{- end }}
-{{- range $component := list "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "cliente-automatico" "drill" "test" "members" "repair" "keys" }}
+{{- range $component := list "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "cliente-automatico" "drill" "test" "members" "repair" "keys" "backup" }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- define "papo.proxy.own" -}}
 program: proxy
 credential: services

@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- define "papo.referencia.own" -}}
 program: referencia
 credential: services

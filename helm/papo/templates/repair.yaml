@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- /*
 Where no majority of the servidores is up, Kubernetes waits for ever for the first that it has replaced: corrected values would reach one
 pod only. This deletes the others that are stuck. A hook could not: Helm runs those before or after the roll-out, and a rollback by hand or

@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- if .Values.serviceAccount.create }}
 # Nothing of the chat talks to the API server: this account has no rights, and no pod gets its token.
 apiVersion: v1

@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- define "papo.servidor.own" -}}
 {{- $fullname := include "papo.fullname" . -}}
 program: servidor
@@ -79,10 +80,13 @@ spread:
 {{- end -}}
 
 {{- $servidor := dict "root" . "component" "servidor" "values" .Values.servidor -}}
+{{- $pod := include "papo.pod" (set $servidor "own" (include "papo.servidor.own" . | fromYaml)) -}}
+{{- $checksum := fromYaml $pod | toJson | sha256sum -}}
+{{- include "papo.checkUpgrade" (dict "root" . "checksum" $checksum "image" (include "papo.image" $servidor)) -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  {{- include "papo.metadata" (dict "root" . "component" "servidor" "annotations" (dict "papo/data" (include "papo.data" .))) | nindent 2 }}
+  {{- include "papo.metadata" (dict "root" . "component" "servidor" "annotations" (dict "papo/data" (include "papo.data" .) "papo/pod-checksum" $checksum)) | nindent 2 }}
 spec:
   replicas: {{ .Values.servidor.replicas }}
   serviceName: {{ include "papo.name" $servidor }}
@@ -94,7 +98,7 @@ spec:
     matchLabels:
       {{- include "papo.selectorLabels" $servidor | nindent 6 }}
   template:
-    {{- include "papo.pod" (set $servidor "own" (include "papo.servidor.own" . | fromYaml)) | nindent 4 }}
+    {{- $pod | nindent 4 }}
   {{- with .Values.servidor.persistence }}
   {{- if .enabled }}
   # What was said stays when the release goes, and what a servidor holds when there are to be fewer; see docs/kubernetes.md.

@@ -72,7 +72,8 @@ class Whole(unittest.TestCase):
             with self.subTest(f"{o['kind']}/{o['metadata']['name']}"):
                 if o["metadata"]["name"] != "papo-test-stranger":
                     self.assertEqual(labels(o)["app.kubernetes.io/name"], "papo")
-                    self.assertEqual(labels(o)["app.kubernetes.io/instance"], "papo")
+                    holds_backups = (o["kind"], o["metadata"]["name"]) == ("PersistentVolumeClaim", "papo-backup")
+                    self.assertEqual(labels(o).get("app.kubernetes.io/instance"), None if holds_backups else "papo")
                     self.assertEqual(labels(o)["app.kubernetes.io/part-of"], "papo")
 
     def test_names_follow_the_release(self):
@@ -265,13 +266,13 @@ class Extras(unittest.TestCase):
     def test_every_component_takes_them(self):
         for component in COMPONENTS:
             with self.subTest(component):
-                objects = render("drill.enabled=true", {f"{key(component)}.{k}": v for k, v in self.GIVEN.items()})
+                objects = render("drill.enabled=true", "backup.enabled=true", {f"{key(component)}.{k}": v for k, v in self.GIVEN.items()})
                 self.check(objects.pod(component))
                 others = [c for c in COMPONENTS if c != component]
                 self.assertTrue(all("x" not in labels(objects.pod(other)) for other in others))
 
     def test_all_components_take_them_at_once(self):
-        objects = render("drill.enabled=true", {f"all.{k}": v for k, v in self.GIVEN.items()})
+        objects = render("drill.enabled=true", "backup.enabled=true", {f"all.{k}": v for k, v in self.GIVEN.items()})
         for component in COMPONENTS:
             with self.subTest(component):
                 self.check(objects.pod(component))
@@ -290,7 +291,7 @@ class Extras(unittest.TestCase):
         self.assertEqual(set(affinity), {"nodeAffinity", "podAntiAffinity"})
 
     def test_images_are_those_for_all_or_ones_own(self):
-        objects = render("drill.enabled=true", "image.repository=r", "image.tag=t", "servidor.image.tag=new", {"image.pullSecrets": [{"name": "s"}]})
+        objects = render("drill.enabled=true", "backup.enabled=true", "image.repository=r", "image.tag=t", "servidor.image.tag=new", {"image.pullSecrets": [{"name": "s"}]})
         for component in COMPONENTS:
             pod = objects.pod(component)
             self.assertEqual(container(pod)["image"], "r:new" if component == "servidor" else "r:t")
@@ -369,7 +370,7 @@ class Switches(unittest.TestCase):
 
     def test_alerts_are_about_this_release_and_have_runbooks(self):
         settings = "metrics.prometheusRule.enabled=true", "metrics.prometheusRule.runbooks=https://example.org/runbooks"
-        rule = render(*settings, release="chat", namespace="elsewhere").one("PrometheusRule", "chat-papo")
+        rule = render(*settings, "backup.enabled=true", release="chat", namespace="elsewhere").one("PrometheusRule", "chat-papo")
         alerts = [alert for group in rule["spec"]["groups"] for alert in group["rules"]]
         self.assertTrue(alerts)
         for alert in alerts:

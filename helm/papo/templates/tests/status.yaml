@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- /* Has a majority store something through a broker, and sees that every servidor has it. Nothing of that shows in the chat. */ -}}
 {{- define "papo.status.own" -}}
 program: papo

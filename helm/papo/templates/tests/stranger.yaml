@@ -1,3 +1,4 @@
+{{- include "papo.defaults" . -}}
 {{- /*
 Whether the policies are enforced. A pod that is not ours tries every port, and must be refused; that the same ports answer our own
 pods, the story tells. And a pod of this release that no rule lets out tries to get out.

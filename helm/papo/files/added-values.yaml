@@ -1,0 +1,73 @@
+# The blocks of values.yaml that some earlier release lacks, for templates/_defaults.tpl. A test keeps both files equal.
+gateway:
+  replicas: 2
+  host: ""
+  tlsSecret: ""
+  issuer: {}
+  ingress:
+    enabled: false
+    className: ""
+    annotations: {}
+  httpRoute:
+    enabled: false
+    parentRefs: []
+  preStopSeconds: 3
+  terminationGracePeriodSeconds: null
+  service:
+    type: ClusterIP
+    nodePort: null
+    annotations: {}
+  settings: {}
+  existingConfigMap: ""
+  existingSecret: ""
+  resources:
+    requests: { cpu: 50m, memory: 32Mi }
+    limits: { memory: 128Mi }
+  podDisruptionBudget:
+    maxUnavailable: 1
+  <<: &pod
+    image: {}
+    extraArgs: []
+    podLabels: {}
+    podAnnotations: {}
+    nodeSelector: {}
+    affinity: {}
+    tolerations: []
+    topologySpreadConstraints: []
+    priorityClassName: ""
+    extraEnv: []
+    extraEnvFrom: []
+    extraVolumes: []
+    extraVolumeMounts: []
+keys:
+  mode: strict
+  existingSecret: ""
+  resources:
+    requests: { cpu: 10m, memory: 16Mi }
+    limits: { memory: 64Mi }
+  <<: *pod
+repair:
+  enabled: true
+  resources:
+    requests: { cpu: 10m, memory: 16Mi }
+    limits: { memory: 32Mi }
+  <<: *pod
+backup:
+  enabled: false
+  schedule: "0 3 * * *"
+  timeZone: Etc/UTC
+  keep: 7
+  maxAgeHours: 26
+  timeoutSeconds: 3600
+  persistence:
+    size: 10Gi
+    storageClass: ""
+    existingClaim: ""
+  resources:
+    requests: { cpu: 10m, memory: 32Mi }
+    limits: { memory: 1Gi }
+  <<: *pod
+upgrade:
+  finish: false
+  timeoutSeconds: 240
+  force: false
