@@ -26,7 +26,7 @@ class Stack:
 
     def __init__(self):
         self.project = f"papo-e2e-{secrets.token_hex(3)}"
-        self.image = "papo-e2e"
+        self.image = os.environ.get("E2E_IMAGE", "papo-e2e")
         self.key_file = None
         self.environment = {
             **os.environ,

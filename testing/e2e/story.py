@@ -4,7 +4,7 @@ One line a check; exit code 1 if any failed. Everything is removed at the end, e
 """
 
 import json
-import secrets
+import os
 import signal
 import subprocess
 import sys
@@ -16,7 +16,8 @@ sys.path.insert(0, str(ROOT / "testing" / "interop" / "python"))
 
 import zmq  # noqa: E402
 
-from checks import Checks  # noqa: E402
+from backups import back_up_and_restore  # noqa: E402
+from checks import SHORT, Checks  # noqa: E402
 from load import Load  # noqa: E402
 from plain import Asker, NoAnswer  # noqa: E402
 from servidores import Servidores  # noqa: E402
@@ -28,6 +29,8 @@ PROGRAMS = ["broker", "cliente", "cliente_automatico", "drill", "gateway", "papo
 BUILD_TOOLS = ["cargo", "rustc", "cc", "gcc", "make", "ld", "pkg-config"]
 IMAGE_LIMIT_MB = 130
 BUILD_PATIENCE_S = 3600
+BUILDS = "E2E_IMAGE" not in os.environ
+
 
 class Scene:
     """What the parts of the story share."""
@@ -51,7 +54,7 @@ class Scene:
 
     def start_load(self):
         broker, proxy = self.stack.containers("broker")[0], self.stack.containers("proxy")[0]
-        load = Load(self.zmq, broker.host_port(5557), proxy.host_port(5556), secrets.token_hex(3))
+        load = Load(self.zmq, broker.host_port(5557), proxy.host_port(5556), f"carga{len(self.loads)}")
         self.loads.append(load)
         return load.start()
 
@@ -73,7 +76,7 @@ def the_image(check, scene):
 
 
 def everything_comes_up(check, scene):
-    scene.stack.compose("up", "--build", "-d", timeout=BUILD_PATIENCE_S)
+    scene.stack.compose("up", "--build" if BUILDS else "--no-build", "-d", timeout=BUILD_PATIENCE_S)
     scene.stack.wait_until_healthy()
     count = {}
     for container in scene.stack.containers():
@@ -238,6 +241,19 @@ def nothing_is_lost(check, scene):
     histories_hold(check, scene)
 
 
+def another_image(check, scene):
+    image = "papo-e2e:next"
+    scene.stack.docker("tag", scene.stack.image, image)
+    scene.stack.environment["PAPO_IMAGE"] = image
+    scene.stack.compose("up", "-d")
+    scene.servidores.wait_until_whole()
+    images = {container.details["Config"]["Image"] for container in scene.stack.containers("servidor")}
+    check.that("docker compose up -d with another image replaces the servidores", images == {image}, images)
+    state = json.loads(scene.stack.compose("exec", "-T", "broker", "papo", "upgrade", "finish", "--json"))
+    check.that("papo upgrade finish reaches them", state["finished"], state)
+    histories_hold(check, scene)
+
+
 def everything_is_there_after_a_restart(check, scene):
     scene.stack.compose("down")
     check.that("docker compose down leaves no container", not scene.stack.containers())
@@ -265,7 +281,7 @@ def histories_hold(check, scene):
 
 
 def nothing_stays(check, scene):
-    scene.stack.compose("down", "-v", "--remove-orphans")
+    scene.stack.compose("--profile=backup", "down", "-v", "--remove-orphans")
     label = f"--filter=label=com.docker.compose.project={scene.stack.project}"
     left = [scene.stack.docker(kind, "ls", "--quiet", label).split() for kind in ("container", "volume", "network")]
     check.that("docker compose down -v: no container, volume or network stays", left == [[], [], []], left)
@@ -297,22 +313,26 @@ def main():
     check, scene = Checks(), Scene()
     try:
         check.part("up", everything_comes_up, scene)
-        check.part("image", the_image, scene)
+        if BUILDS:
+            check.part("image", the_image, scene)
         check.part("rights", nobody_is_root, scene)
         check.part("logs", logs_are_followed, scene)
         check.part("people", people_talk, scene)
-        check.part("clients on the host", clients_on_the_host, scene)
+        if not SHORT:
+            check.part("clients on the host", clients_on_the_host, scene)
         check.part("scale", more_of_them, scene)
         check.part("deaths", containers_die_under_load, scene)
         check.part("histories", nothing_is_lost, scene)
-        check.part("restart", everything_is_there_after_a_restart, scene)
+        check.part("upgrade", another_image, scene)
+        if not SHORT:
+            check.part("restart", everything_is_there_after_a_restart, scene)
+        check.part("backup", back_up_and_restore, scene)
     finally:
         if check.failed:
             show_logs(scene)
         scene.close()
         check.part("down", nothing_stays, scene)
-    print(f"e2e: {check.passed} passed, {check.failed} failed")
-    sys.exit(1 if check.failed else 0)
+    check.exit("e2e on Compose")
 
 
 def show_logs(scene):

@@ -5,7 +5,7 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 {{- define "papo.checkUpgrade" -}}
 {{- $root := .root -}}
 {{- $live := lookup "apps/v1" "StatefulSet" $root.Release.Namespace (include "papo.name" (dict "root" $root "component" "servidor")) -}}
-{{- if and (dig "spec" "replicas" 0 $live) (not $root.Values.upgrade.force) -}}
+{{- if and (dig "spec" "replicas" 0 $live) (include "papo.hasKeys" $live) (not $root.Values.upgrade.force) -}}
 {{- $sameValues := eq .checksum (dig "metadata" "annotations" "papo/pod-checksum" "" $live) -}}
 {{- $sameImage := eq .image (first $live.spec.template.spec.containers).image -}}
 {{- if not (and $sameValues $sameImage) -}}
@@ -34,9 +34,6 @@ Takes a dict of root and the live StatefulSet.
 {{- end -}}
 {{- end -}}
 {{- $spare := sub (div (sub $count 1) 2) (len $down) -}}
-{{- if and (ge $spare 0) (not (include "papo.hasKeys" .live)) -}}
-{{- fail "the servidores that run are of release 3e71388, and cannot talk to newer ones: stop them first, as \"From 3e71388\" in docs/upgrading.md says." -}}
-{{- end -}}
 {{- if and $down (eq $spare 0) (not (has (last $names) $down)) (not $stuck) -}}
 {{- $who := printf "%s %s" (join " and " $down) (ternary "is" "are" (eq (len $down) 1)) -}}
 {{- fail (printf "%s not ready, and this upgrade would restart %s: the chat would lose its majority. Repair that first (docs/runbooks/PapoNoServidorToSpare.md), or accept a pause with --set upgrade.force=true." $who (last $names)) -}}
@@ -52,7 +49,7 @@ Takes a dict of root and the live StatefulSet.
 {{- end -}}
 {{- end -}}
 
-{{- /* Whether the pods of a StatefulSet get keys. Only those of release 3e71388 do not. */ -}}
+{{- /* Whether the pods of a StatefulSet get keys. Only those of release 3e71388 do not, and their upgrade always pauses the chat. */ -}}
 {{- define "papo.hasKeys" -}}
 {{- range .spec.template.spec.volumes -}}
 {{- if eq .name "keys" }}yes{{ end -}}

@@ -10,10 +10,9 @@ from kubernetes.cluster import PATIENCE_S
 class Bots:
     """One pod with many users, which may talk to brokers and proxies as any of the chart's own bots may."""
 
-    def __init__(self, release, image, name, rate, users, seconds):
+    def __init__(self, release, image, name, rate, users):
         self.release = release
         self.name = name
-        self.seconds = seconds
         labels = {
             "app.kubernetes.io/name": "papo",
             "app.kubernetes.io/instance": release.name,
@@ -24,7 +23,8 @@ class Bots:
             "cliente_automatico",
             f"--rate={rate}",
             f"--users={users}",
-            f"--duration={seconds}s",
+            # They are stopped long before. Only with a duration do they print a summary.
+            "--duration=1h",
             "--broker=papo-broker:5557",
             "--proxy=papo-proxy:5556",
             "--json",
@@ -60,8 +60,9 @@ class Bots:
         return self.release.kubectl("get", "pod", self.name, "--output=jsonpath={.status.phase}")
 
     def summary(self):
-        """Waits for their end, and returns what they found."""
-        until("the bots are done", lambda: self.phase() in ("Succeeded", "Failed"), self.phase, self.seconds + PATIENCE_S)
+        """Stops them, and returns what they found."""
+        self.release.kubectl("exec", self.name, "--", "sh", "-c", "kill 1", check=False)
+        until("the bots are done", lambda: self.phase() in ("Succeeded", "Failed"), self.phase, PATIENCE_S)
         printed = self.release.kubectl("logs", self.name)
         self.release.kubectl("delete", "pod", self.name)
         # Lines of the log are JSON as well, each on one line, and come in between.

@@ -77,6 +77,13 @@ def restarts(pod):
     return sum(status["restartCount"] for status in pod["status"].get("containerStatuses", []))
 
 
+def provide_image(image, source, prebuilt):
+    """Builds an image from a folder, unless a prebuilt one is named, and brings it to every node."""
+    command = ("tag", prebuilt, image) if prebuilt else ("build", "--quiet", "--tag", image, source)
+    Release().run("docker", *command, timeout=3600)
+    load_image(image)
+
+
 def load_image(image):
     """Brings an image from the Docker engine to every node, by the command that was named for that."""
     command = [*shlex.split(os.environ["E2E_LOAD"]), image]

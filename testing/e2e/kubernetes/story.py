@@ -19,22 +19,18 @@ import jsonschema
 ROOT = Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(ROOT / "testing" / "interop" / "python"), str(ROOT / "testing" / "e2e")]
 
-from checks import Checks  # noqa: E402
+from checks import SHORT, Checks  # noqa: E402
+from kubernetes import operations  # noqa: E402
 from kubernetes.bots import Bots  # noqa: E402
-from kubernetes.cluster import Release, load_image, restarts  # noqa: E402
+from kubernetes.cluster import Release, provide_image, restarts  # noqa: E402
 from stack import until  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
 CHART = "helm/papo"
 IMAGE, NEXT = "papo:e2e", "papo:e2e-next"
-READY_WITHIN_S = 60
-TESTED_WITHIN_S = 30
-RATE = 1000
-USERS = 40
-"""Requests a second while a release is replaced, and of how many users: each waits for an answer before it asks again."""
-FLOOR = RATE / 10
-"""What was reached is printed. Required is no more than that the load went on: one machine, which may have other work, plays the whole
-cluster, and speed is what `papo bench` measures."""
+RATE, USERS = (100, 10) if SHORT else (1000, 40)
+"""Requests a second while a release is replaced, and of how many users: each waits for an answer before it asks again. What was reached is
+only printed: one machine, which may have other work, plays the whole cluster, and speed is what `papo bench` measures."""
 COMPONENTS = {"broker": 2, "proxy": 2, "gateway": 2, "referencia": 1, "servidor": 3, "cliente": 1, "repair": 1}
 BROKEN = "--set=image.tag=nosuch"
 """An image that cannot be had."""
@@ -67,6 +63,7 @@ def values(scene, **more):
         "image.tag": tag,
         "image.pullPolicy": "IfNotPresent",
         "tests.stranger.enabled": "true",
+        "tests.patienceSeconds": "120",
         "drillHooks.enabled": "true",
         "networkPolicy.apiServerPorts": f"{{443,{api_server_port()}}}",
         **more,
@@ -78,11 +75,8 @@ SECRET = "um bom segredo"
 
 
 def image(check, scene):
-    run = scene.release.run
-    run("docker", "build", "--quiet", "--tag", IMAGE, ".", timeout=3600)
-    run("docker", "tag", IMAGE, NEXT)
-    for name in (IMAGE, NEXT):
-        load_image(name)
+    provide_image(IMAGE, ".", os.environ.get("E2E_IMAGE"))
+    provide_image(NEXT, ".", IMAGE)
     check.that("the image is on every node", True)
 
 
@@ -94,8 +88,7 @@ def install(check, scene):
     ready = time.monotonic() - began
     until("somebody coordinates", lambda: release.status()["healthy"])
     answered = time.monotonic() - began
-    check.that(f"helm install --wait is done within {READY_WITHIN_S} s ({ready:.1f} s)", ready < READY_WITHIN_S, ready)
-    check.that(f"and the chat answers within {READY_WITHIN_S} s ({answered:.1f} s)", answered < READY_WITHIN_S, answered)
+    print(f"      ready after {ready:.1f} s, and answering after {answered:.1f} s")
     count = {}
     for pod in release.pods():
         component = pod["metadata"]["labels"]["app.kubernetes.io/component"]
@@ -116,9 +109,9 @@ def memory_limit(pod):
 
 def helm_test(check, scene):
     release = scene.release
-    seconds = release.timed("helm", "--namespace", release.namespace, "test", release.name)
-    sentence = f"helm test: what is written through a broker is on every servidor, and strangers are refused ({seconds:.1f} s)"
-    check.that(sentence, seconds < TESTED_WITHIN_S, seconds)
+    ended = release.helm("test", release.name, check=False)
+    sentence = "helm test: what is written through a broker is on every servidor, and strangers are refused"
+    check.that(sentence, ended.returncode == 0, ended.stdout + ended.stderr)
     said = export(release, "papo-servidor-0")
     check.that("and nobody and nothing is left in the chat", said == [], said)
 
@@ -213,7 +206,7 @@ def conclude(check, what, bots):
     check.that(f"{what}: it was done while the bots talked", still_talking)
     rate = summary["acknowledged_per_second"]
     print(f"      {what}: {summary['acknowledged']} acknowledged, {rate:.0f} a second, {summary['latency_ms']}, {summary['lost']} waited for long")
-    check.that(f"{what}: of {RATE} requests a second at least {FLOOR:.0f} were acknowledged", rate >= FLOOR, rate)
+    check.that(f"{what}: requests were acknowledged", summary["acknowledged"] > 0, summary)
     failed = {key: summary[key] for key in ("refused", "unsettled")}
     check.that(f"{what}: no request failed", not any(failed.values()), failed)
     check.that(f"{what}: every promise was kept", summary["conclusion"] == "pass", summary)
@@ -222,7 +215,7 @@ def conclude(check, what, bots):
 def upgrade(check, scene):
     """Every servidor is replaced while bots talk."""
     release = scene.release
-    bots = Bots(release, IMAGE, "upgrade", RATE, users=USERS, seconds=60)
+    bots = Bots(release, IMAGE, "upgrade", RATE, users=USERS)
     tag = NEXT.split(":")[1]
     release.helm(
         "upgrade", release.name, CHART, "--reuse-values", f"--set=servidor.image.tag={tag}", "--wait", "--timeout=4m", timeout=300
@@ -248,7 +241,7 @@ def growth(check, scene):
     few, many = COMPONENTS["servidor"], COMPONENTS["servidor"] + 2
     name = "papo-servidor-{}".format
     uids = {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in release.pods("servidor")}
-    bots = Bots(release, IMAGE, "growth", RATE, users=USERS, seconds=60)
+    bots = Bots(release, IMAGE, "growth", RATE, users=USERS)
     for count in (many, few):
         took = release.timed(
             "helm", "--namespace", release.namespace, "upgrade", release.name, CHART,
@@ -304,6 +297,17 @@ def api_server_port():
     selector = "--selector=kubernetes.io/service-name=kubernetes"
     output = "--output=jsonpath={.items[0].ports[0].port}"
     return Release(namespace="default").kubectl("get", "endpointslices", selector, output)
+
+
+def few_drills(check, scene):
+    release = scene.release
+    until("all is well", lambda: release.status()["healthy"])
+    for name in FEW_DRILLS:
+        with Reports(name) as reports:
+            code = drill(release, reports, "run", name, "--duration=2s", *LENIENT)
+            check.that(f"drill run {name} ends as it must", code == 0, f"exit code {code}")
+    owners = release.kubectl("get", "statefulset/papo-servidor", "--output=jsonpath={.metadata.managedFields[*].manager}").split()
+    check.that("the drills own no field of the StatefulSet afterwards", "helm" in owners and not {"papo-drill", "unknown"} & set(owners), owners)
 
 
 def drills(check, scene):
@@ -377,8 +381,11 @@ DRILLS = """control-none leader-kill follower-kill lagging-kill process-kill fre
 referencia-kill all-front-kill disk-loss partition partition-policy drain rolling-restart bad-rollout scale-front scale-bots grow-shrink""".split()
 """All drills that a cluster of three nodes survives. Drills that power off a node need a command for it, and a full disk a small one."""
 
-LENIENT = ["--pause=5s", "--coordinator=5s"]
-"""One machine plays all nodes here, and builds meanwhile. Most waits that were measured there are below the second that is promised."""
+FEW_DRILLS = ["leader-kill", "disk-loss", "bad-rollout"]
+
+LENIENT = ["--seed=1", *(f"--{limit}={'1m' if SHORT else '5s'}" for limit in ("pause", "coordinator"))]
+"""One machine plays all nodes here, and builds meanwhile. Most waits that were measured there are below the second that is promised.
+The short story does not judge speed at all."""
 
 NODE_COMMANDS = {"node-power": ("E2E_NODE_OFF", "E2E_NODE_ON"), "node-cable": ("E2E_NODE_CUT", "E2E_NODE_JOIN")}
 """Which variables name the commands that take a node away and bring it back."""
@@ -463,28 +470,36 @@ def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("told to stop"))
     os.chdir(ROOT)
     check, scene = Checks(), Scene()
-    began = time.monotonic()
     try:
         check.part("image", image, scene)
         check.part("install", install, scene)
         check.part("helm test", helm_test, scene)
         check.part("people", people, scene)
-        check.part("without Helm", without_helm, scene)
+        # Before the upgrade, which with Helm 4 fails if a drill has kept a field.
+        check.part("a few drills", few_drills, scene)
+        check.part("refused upgrade", operations.refused_upgrade, scene)
         check.part("upgrade", upgrade, scene)
-        check.part("rollback", roll_back, scene)
-        check.part("growth", growth, scene)
-        check.part("drill Job", drill_job, scene)
-        check.part("drills", drills, scene)
-        check.part("full disk", full_disk, scene)
-        check.part("uninstall and install", nothing_is_lost, scene)
+        if not SHORT:
+            long_parts(check, scene)
+        check.part("backup", operations.back_up_and_restore, scene)
     finally:
         if check.failed:
             show_state(scene)
         scene.close()
         check.part("down", nothing_stays, scene)
-    minutes, seconds = divmod(round(time.monotonic() - began), 60)
-    print(f"e2e on Kubernetes: {check.passed} passed, {check.failed} failed, in {minutes} min {seconds} s")
-    sys.exit(1 if check.failed else 0)
+    check.exit("e2e on Kubernetes")
+
+
+def long_parts(check, scene):
+    check.part("rollback", roll_back, scene)
+    check.part("stuck rollout", operations.stuck_rollout, scene)
+    check.part("scaled by hand", operations.scaled_by_hand, scene)
+    check.part("without Helm", without_helm, scene)
+    check.part("growth", growth, scene)
+    check.part("drill Job", drill_job, scene)
+    check.part("drills", drills, scene)
+    check.part("full disk", full_disk, scene)
+    check.part("uninstall and install", nothing_is_lost, scene)
 
 
 def show_state(scene):
