@@ -26,7 +26,7 @@ class Alerts(unittest.TestCase):
             self.assertIn("rules found", self.promtool("check", "rules", file))
 
     def test_each_fires_when_it_should_and_is_silent_otherwise(self):
-        self.promtool("test", "rules", ROOT / "docs" / "runbooks" / "alerts.test.yaml")
+        self.promtool("test", "rules", *(ROOT / "docs" / "runbooks").glob("*.test.yaml"))
 
 
 if __name__ == "__main__":

@@ -1,0 +1,109 @@
+"""Which upgrades the chart refuses, and that it renders with the values of earlier releases."""
+
+import json
+import pathlib
+import secrets
+import shutil
+import tempfile
+import unittest
+
+from chart import CHART, KNOWS_KINDS, Refused, container, manifests, parse, render, rendered, run
+from test_server import cluster_answers
+
+(VALUES,) = parse((CHART / "values.yaml").read_text())
+(ADDED,) = parse((CHART / "files" / "added-values.yaml").read_text())
+FIRST_BLOCKS = """image log commonLabels commonAnnotations serviceAccount podSecurityContext containerSecurityContext all broker proxy
+referencia servidor cliente clienteAutomatico networkPolicy metrics members tests drillHooks drill""".split()
+"""The blocks of values.yaml in release 3e71388."""
+
+
+class OldValues(unittest.TestCase):
+    def test_every_block_since_the_first_release_has_its_defaults_in_the_file(self):
+        self.assertEqual(ADDED, {name: block for name, block in VALUES.items() if name not in FIRST_BLOCKS})
+
+    def test_without_these_blocks_the_same_is_rendered(self):
+        """As with --reuse-values, which puts the old chart's values in place of ours."""
+        with tempfile.TemporaryDirectory() as directory:
+            chart = shutil.copytree(CHART, pathlib.Path(directory, "papo"))
+            (chart / "values.yaml").write_text(json.dumps({name: VALUES[name] for name in FIRST_BLOCKS}))
+            for setting in ("image.tag=new", "backup.enabled=true,backup.persistence.size=1Gi,upgrade.finish=true,repair.enabled=false"):
+                ended = run("helm", "template", "papo", chart, "--namespace=papo", "--kube-version=1.34", *KNOWS_KINDS, "--set", setting)
+                self.assertEqual(ended.stdout, manifests(setting), ended.stderr)
+
+    def test_a_default_can_still_be_removed(self):
+        self.assertNotIn("limits", container(render("gateway.resources.limits=null").pod("gateway"))["resources"])
+
+    def test_a_setting_of_the_first_release_reaches_the_proxy(self):
+        settings = render("proxy.settings.subscriptions=open").one("ConfigMap", "papo-proxy")["data"]["settings.yaml"]
+        self.assertIn("subscriptions: open", settings)
+
+    def test_finishing_and_backups_restart_nothing(self):
+        before, after = rendered().pods(), render("upgrade.finish=true", "backup.enabled=true").pods()
+        self.assertEqual({name: after[name] for name in before}, before)
+
+
+@unittest.skipUnless(cluster_answers(), "no cluster answers")
+class Majority(unittest.TestCase):
+    """The pods are never scheduled, and their readiness is set by hand."""
+
+    def kubectl(self, *arguments, stdin=None):
+        ended = run("kubectl", "--namespace", self.namespace, *arguments, stdin=stdin)
+        self.assertEqual(ended.returncode, 0, ended.stderr)
+        return ended.stdout
+
+    def install(self, count):
+        self.namespace, self.count = f"papo-chart-{secrets.token_hex(3)}", count
+        self.kubectl("create", "namespace", self.namespace)
+        self.addCleanup(run, "kubectl", "delete", "namespace", self.namespace, "--wait=false")
+        self.settings = f"servidor.replicas={count},servidor.persistence.enabled=false,servidor.nodeSelector.no=where"
+        objects = render(self.settings, namespace=self.namespace)
+        items = [objects.one("ServiceAccount", "papo"), objects.one("ConfigMap", "papo-servidor-genesis"), *objects.of("StatefulSet")]
+        items[-1]["spec"]["updateStrategy"] = {"type": "OnDelete"}
+        self.kubectl("create", "--filename=-", stdin=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+        self.wait_for("replicas", count)
+
+    def wait_for(self, field, value):
+        self.kubectl("wait", "statefulset/papo-servidor", f"--for=jsonpath={{.status.{field}}}={value}", "--timeout=100s")
+
+    def set_down(self, *down):
+        for number in range(self.count):
+            patch = {"status": {"conditions": [{"type": "Ready", "status": str(number not in down)}]}}
+            self.kubectl("patch", f"pod/papo-servidor-{number}", "--subresource=status", "--patch", json.dumps(patch))
+
+    def refuses(self, *settings):
+        try:
+            manifests(self.settings, *settings, namespace=self.namespace, more=["--dry-run=server"])
+        except Refused as refusal:
+            self.assertIn("the chat would lose its majority", str(refusal))
+            return True
+        return False
+
+    def test_only_an_upgrade_that_takes_the_majority_away_is_refused(self):
+        for count, refused, allowed in ((1, [], [(), (0,)]), (3, [(0,), (1,)], [(), (2,), (0, 1)]), (5, [(0, 3)], [(0,), (0, 4), (0, 1, 2)])):
+            self.install(count)
+            for down in refused + allowed:
+                with self.subTest(count=count, down=down):
+                    self.set_down(*down)
+                    self.assertEqual(self.refuses("image.tag=new"), down in refused)
+
+    def test_what_is_forced_or_restarts_no_servidor_passes(self):
+        self.install(3)
+        self.set_down(0)
+        self.assertTrue(self.refuses("servidor.settings.registration=invite"))
+        self.assertFalse(self.refuses("image.tag=new", "upgrade.force=true"))
+        self.assertFalse(self.refuses("broker.image.tag=new"))
+
+    def test_a_rollout_that_is_stuck_halfway_can_be_repaired(self):
+        self.install(3)
+        self.kubectl("set", "image", "statefulset/papo-servidor", "servidor=papo:bad")
+        self.wait_for("observedGeneration", 2)
+        self.kubectl("delete", "pod", "papo-servidor-1", "papo-servidor-2")
+        self.wait_for("updatedReplicas", 2)
+        self.set_down(1)
+        self.assertFalse(self.refuses("image.tag=good"))
+        self.set_down(0)
+        self.assertTrue(self.refuses("image.tag=good"), "the rollout has not touched this one")
+
+
+if __name__ == "__main__":
+    unittest.main()
