@@ -10,7 +10,7 @@ THREADS = $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
 .PHONY: help
 help: ## Tell what there is
-	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 16
+	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 21
 
 .PHONY: run
 run: build ## Run the whole chat here, and open the client (ARGS="--servidores 5")
@@ -49,6 +49,10 @@ sbom: ## List what the image consists of, for CycloneDX (IMAGE=papo:dev)
 .PHONY: e2e
 e2e: ## The page in a browser, and the chat on Compose and on Kubernetes, while things are broken (ARGS="web compose"; see testing/e2e/run)
 	testing/e2e/run $(ARGS)
+
+.PHONY: upgrade-test
+upgrade-test: setup ## Upgrade the previous release under load, roll back, upgrade and finish (ARGS=processes or helm)
+	scripts/upgrade-test $(ARGS)
 
 .PHONY: bench
 bench: build ## Measure how fast it is on this machine

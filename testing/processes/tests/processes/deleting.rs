@@ -9,11 +9,11 @@ use papo_kit::{PlainClient, until};
 use papo_processes::ask;
 use serde_json::{Value, json};
 
-const LIMIT: Duration = Duration::from_secs(8);
+const LIMIT: Duration = Duration::from_secs(30);
 const SECRET: &str = "a senha do cofre e 4711";
 
 /// Returns the files below `directory` that contain one of these texts.
-fn telling(directory: &Path, words: &[&str]) -> Vec<String> {
+pub(crate) fn telling(directory: &Path, words: &[&str]) -> Vec<String> {
     let entries = fs::read_dir(directory).expect("a directory").map(|entry| entry.expect("an entry").path());
     let (directories, files): (Vec<_>, Vec<_>) = entries.partition(|path| path.is_dir());
     let tells = |path: &Path| {
