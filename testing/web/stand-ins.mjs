@@ -59,6 +59,9 @@ export class Clock {
   #timers = new Map();
   constructor() {
     Date.now = () => this.now;
+    // The pauses between reconnections are random. A fixed seed makes them the same in every run.
+    let seed = 1;
+    Math.random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
     globalThis.setTimeout = (action, pause) => {
       const timer = {};
       this.#timers.set(timer, { action, due: this.now + pause });

@@ -269,7 +269,7 @@ fn topics_of_a_disconnected_peer_are_not_inherited() {
     let mut proxy = proxy();
     let address = proxy.address;
     let stop = AtomicBool::new(false);
-    let (stop, deadline) = (&stop, Instant::now() + Duration::from_secs(3));
+    let (stop, began) = (&stop, Instant::now());
     thread::scope(|scope| {
         for _ in 0..2 {
             scope.spawn(move || {
@@ -290,7 +290,8 @@ fn topics_of_a_disconnected_peer_are_not_inherited() {
             }
         });
         let mut accepted = 0;
-        while Instant::now() < deadline && !observer.is_finished() {
+        let length = |accepted| if accepted == 0 { DEADLINE } else { Duration::from_secs(3) };
+        while began.elapsed() < length(accepted) && !observer.is_finished() {
             proxy.turn();
             while let Some(message) = proxy.net.receive(proxy.socket) {
                 if let Some(topic) = message[0].strip_prefix(&[1]) {

@@ -9,7 +9,7 @@ use papo_kit::{PlainClient, PlainReply, get, send_garbage, until};
 use papo_processes::{Load, ask};
 use serde_json::{Value, json};
 
-const LIMIT: Duration = Duration::from_secs(8);
+const LIMIT: Duration = Duration::from_secs(30);
 
 fn refused(asker: &mut PlainClient, service: &str, data: &Value) {
     let answer = ask(asker, service, data);

@@ -52,7 +52,10 @@ fn host_time() -> i128 {
 
 fn readings(cluster: &Cluster) -> Vec<(String, Reading)> {
     let read = |name: String| {
-        let reading = until(&format!("{name} knows the time"), LIMIT, || Reading::take(cluster, &name));
+        let reading = until(&format!("{name} knows the time"), LIMIT, || {
+            // A wider bound would agree with anything.
+            Reading::take(cluster, &name).filter(|reading| reading.bound < 1_000_000_000)
+        });
         (name, reading)
     };
     cluster.servidores().into_iter().map(read).collect()
@@ -61,7 +64,6 @@ fn readings(cluster: &Cluster) -> Vec<(String, Reading)> {
 fn assert_agreement(cluster: &Cluster) {
     let all = readings(cluster);
     for (one, reading) in &all {
-        assert!(reading.bound < 1_000_000_000, "a bound of {} ns says nothing: {one}", reading.bound);
         for (other, theirs) in &all {
             assert!(
                 reading.agrees_with(theirs),

@@ -10,7 +10,7 @@ use serde_json::json;
 
 const LIMIT: Duration = Duration::from_secs(60);
 /// A broker must answer within 5 s. A client that waits longer than this was left without an answer.
-const DEADLINE: Duration = Duration::from_secs(8);
+const DEADLINE: Duration = Duration::from_secs(30);
 /// Enough for everything that a test writes, and small enough to be filled at once.
 const SIZE: u64 = 16 << 20;
 

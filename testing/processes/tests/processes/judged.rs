@@ -61,7 +61,9 @@ fn servidores_that_forget_what_they_acknowledged_fail() {
     cluster.start_all();
     cluster.wait_until_whole();
     // The clients would wait for the lost messages forever.
-    let seen = examination.finish(std::time::Duration::from_secs(4)).expect("everything is read");
+    let mut seen = examination.finish(std::time::Duration::from_secs(4)).expect("the load ends");
+    // A slow machine needs longer than that for the histories.
+    seen.read = cluster.read_back();
     let evidence = seen.judge("a-test", None, &Expectations::default()).evidence;
     assert_eq!(evidence.verdict, Verdict::Fail, "{:#?}", evidence.because);
     assert!(evidence.messages.lost > 0, "{:?}", evidence.messages);

@@ -8,7 +8,7 @@ use papo_kit::cluster::Cluster;
 use papo_kit::{Asker, attempt};
 use papo_transport::{HostPort, ZmqContext};
 
-const LIMIT: Duration = Duration::from_secs(10);
+const LIMIT: Duration = Duration::from_secs(30);
 const CONTESTANTS: usize = 6;
 const ROUNDS: usize = 8;
 

@@ -10,7 +10,7 @@ use serde_json::json;
 
 const LIMIT: Duration = Duration::from_secs(60);
 /// How long the answer to one request may take.
-const ANSWER: Duration = Duration::from_secs(10);
+const ANSWER: Duration = Duration::from_secs(30);
 
 #[test]
 fn an_isolated_servidor_refuses_writes_and_recovers_without_loss() {

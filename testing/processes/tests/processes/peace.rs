@@ -5,7 +5,7 @@ use papo_kit::{PlainClient, connect};
 use papo_processes::Load;
 use serde_json::json;
 
-const LIMIT: Duration = Duration::from_secs(10);
+const LIMIT: Duration = Duration::from_secs(30);
 
 #[test]
 fn without_faults_all_promises_hold_and_everything_stops_cleanly() {

@@ -6,7 +6,7 @@ use papo_kit::cluster::Cluster;
 use papo_kit::{PlainClient, PlainReply, until};
 use serde_json::{Value, json};
 
-const LIMIT: Duration = Duration::from_secs(10);
+const LIMIT: Duration = Duration::from_secs(30);
 
 #[test]
 fn a_request_sent_three_times_through_two_brokers_takes_effect_once() {

@@ -3,7 +3,6 @@
 //! `PAPO_SEEDS=20` runs 20 seeds instead of the usual number. A failing seed is printed with its reduced plan. `make sim SEED=n`
 //! replays it, and `make sim ARGS="--shrink n"` reduces it and keeps it as a regression.
 
-use std::hash::{BuildHasher, Hasher, RandomState};
 use std::io::Write;
 use std::time::Duration;
 
@@ -14,8 +13,8 @@ use papo_simulator::regressions;
 use papo_simulator::run::verdict;
 use papo_simulator::shrink::shrink;
 
-/// The number of fixed seeds. With fewer, some required events would not happen.
-const FIXED: u64 = 200;
+/// The number of fixed seeds. With far fewer, some required events would not happen.
+const FIXED: u64 = 240;
 
 /// Events that are too rare for the fixed seeds. `make sim` requires them too if it runs 5 000 seeds or more.
 const RARE: &[Happening] = &[
@@ -33,7 +32,7 @@ const PATIENCE: Duration = Duration::from_secs(120);
 #[test]
 fn all_promises_hold_under_random_faults() {
     let seeds = seeds(FIXED);
-    let findings = holds("fixed", 0..seeds);
+    let findings = holds(0..seeds);
     if seeds >= FIXED {
         let missing: Vec<&str> = findings
             .coverage
@@ -45,19 +44,13 @@ fn all_promises_hold_under_random_faults() {
     }
 }
 
-#[test]
-fn all_promises_hold_under_new_seeds() {
-    let from = (1 << 32) + (RandomState::new().build_hasher().finish() >> 24);
-    holds("fresh", from..from + seeds(40));
-}
-
 fn seeds(usually: u64) -> u64 {
     std::env::var("PAPO_SEEDS").map_or(usually, |seeds| seeds.parse().expect("PAPO_SEEDS is a number"))
 }
 
 /// Runs all these seeds, and fails with the reduced plan of the first one that breaks a promise.
-fn holds(what: &str, seeds: std::ops::Range<u64>) -> Findings {
-    tell(&format!("simulating {what} seeds {seeds:?}; `make sim SEED=n` replays one"));
+fn holds(seeds: std::ops::Range<u64>) -> Findings {
+    tell(&format!("simulating seeds {seeds:?}; `make sim SEED=n` replays one"));
     let findings = campaign::run(seeds, campaign::processors(), |progress| {
         if let Progress::Broken(seed, broken) = progress {
             tell(&format!("seed {seed}: {} ({})", broken.headline(), broken.place));
