@@ -25,8 +25,6 @@ from stack import until  # noqa: E402
 PREVIOUS = "2ec15c8"
 OLD, NEW = "papo:e2e-previous", story.IMAGE
 CHANNEL = "cozinha"
-ROUNDS = 20
-"""The most that people say during one step, because the page keeps elements for only so many messages."""
 
 
 class Scene(story.Scene):
@@ -36,6 +34,7 @@ class Scene(story.Scene):
         self.bots = None
         self.ana = None
         self.said = []
+        self.wrong_views = []
 
     def talk(self):
         """The terminal and the page each say something, and see what the other said."""
@@ -45,15 +44,18 @@ class Scene(story.Scene):
         until(f"the page shows {question}", lambda: question in self.page.shown, lambda: self.page.shown[-3:])
         self.page.say(answer)
         self.ana.expect(f"bia: {answer}", within_s=120)
+        until(f"the page shows {answer}", lambda: answer in self.page.shown, lambda: self.page.shown[-3:])
+        # The page keeps elements only for the newest messages, so it is compared after each round.
+        shown = self.page.shown
+        if shown != self.said[-len(shown) :]:
+            self.wrong_views.append(shown)
 
     def helm(self, *arguments):
         """Runs Helm while people talk, and returns what it printed."""
         with ThreadPoolExecutor() as pool:
             helm = pool.submit(self.release.helm, *arguments, "--wait", "--timeout=5m", timeout=400)
-            for _ in range(ROUNDS):
+            while not wait([helm], timeout=2).done:
                 self.talk()
-                if wait([helm], timeout=3).done:
-                    break
         return helm.result()
 
     def papo(self, *arguments):
@@ -117,8 +119,7 @@ def finish(check, scene):
 
 def nothing_is_lost(check, scene):
     said = scene.said
-    until("the page shows its last message", lambda: said[-1] in scene.page.shown)
-    check.that(f"the page shows all {len(said)} messages once, in order", scene.page.shown == said, scene.page.shown)
+    check.that(f"the page has shown all {len(said)} messages once, in order", not scene.wrong_views, scene.wrong_views)
     counts = {answer: scene.ana.shown.count(f"bia: {answer}") for answer in said[1::2]}
     check.that("the terminal has shown each answer once", set(counts.values()) == {1}, counts)
     story.conclude(check, "the bots", scene.bots)
