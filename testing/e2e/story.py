@@ -318,6 +318,8 @@ def main():
         check.part("rights", nobody_is_root, scene)
         check.part("logs", logs_are_followed, scene)
         check.part("people", people_talk, scene)
+        # Before any load, so that the size of the backup does not depend on the machine.
+        check.part("backup", back_up_and_restore, scene)
         if not SHORT:
             check.part("clients on the host", clients_on_the_host, scene)
         check.part("scale", more_of_them, scene)
@@ -326,7 +328,6 @@ def main():
         check.part("upgrade", another_image, scene)
         if not SHORT:
             check.part("restart", everything_is_there_after_a_restart, scene)
-        check.part("backup", back_up_and_restore, scene)
     finally:
         if check.failed:
             show_logs(scene)

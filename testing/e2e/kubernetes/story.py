@@ -475,13 +475,14 @@ def main():
         check.part("install", install, scene)
         check.part("helm test", helm_test, scene)
         check.part("people", people, scene)
+        # Before any load, so that the size of the backup does not depend on the machine.
+        check.part("backup", operations.back_up_and_restore, scene)
         # Before the upgrade, which with Helm 4 fails if a drill has kept a field.
         check.part("a few drills", few_drills, scene)
         check.part("refused upgrade", operations.refused_upgrade, scene)
         check.part("upgrade", upgrade, scene)
         if not SHORT:
             long_parts(check, scene)
-        check.part("backup", operations.back_up_and_restore, scene)
     finally:
         if check.failed:
             show_state(scene)
