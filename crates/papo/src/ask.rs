@@ -19,6 +19,9 @@ const SILENCE: Duration = Duration::from_secs(6);
 /// The pause before the retry of a request that failed temporarily.
 const PAUSE: Duration = Duration::from_millis(200);
 
+const KEY_REQUIRED: &str = "an operator's key is needed, because the chat or the backup has passwords or private channels, \
+    or the mode is strict. Add --keys with operators.yaml (`papo local` keeps it in papo-data/keys)";
+
 /// Resolves the hosts to addresses, without duplicates.
 pub(crate) fn resolve(targets: &[HostPort]) -> Result<Vec<SocketAddr>, Failure> {
     let mut addresses = Vec::new();
@@ -74,13 +77,16 @@ impl Client {
         self.reply(request)?.answer.map_err(|refused| self.failed(&refused))
     }
 
-    /// Sends a request and returns the reply, which may be a refusal.
+    /// Sends a request and returns the reply, which may be a refusal. A missing key is an error, so that an import stops there.
     pub(crate) fn reply(&mut self, request: &Request) -> Result<Reply, Failure> {
         let payload = request.encode();
         let deadline = Instant::now() + self.limit;
         while let Some(left) = deadline.checked_duration_since(Instant::now()) {
             let Some(answer) = self.exchange(payload.clone(), left.min(SILENCE))? else { continue };
             let reply = Reply::decode(&answer).map_err(|error| self.failed(&error))?;
+            if reply.answer.as_ref().is_err_and(|refused| refused.is_key_required()) {
+                return Err(self.failed(&KEY_REQUIRED));
+            }
             let may_change = reply.answer.as_ref().is_err_and(|refused| refused.reason.is_worth_a_retry());
             if !may_change || Instant::now() + PAUSE >= deadline {
                 return Ok(reply);

@@ -17,14 +17,14 @@ mod salts;
 
 use std::collections::HashMap;
 
-use papo_core::chat::{Outcome, Refusal};
+use papo_core::chat::Outcome;
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{RequestId, Salt};
 use papo_core::replica::{self, Answer as Verdict, Input, Replica, RequestToken};
 use papo_service::{Buckets, LogLimiter, LogLine, RateLimit};
 use papo_transport::Frames;
 use papo_wire::Service;
-use papo_wire::envelope::{Dispatch, Ordered, ToBroker};
+use papo_wire::envelope::{Dispatch, Ordered, ToBroker, Trust};
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
 use papo_wire::request::{Access, Checked, Moment, Registration, Request, Sender};
 
@@ -167,14 +167,16 @@ impl<B> ClientRequests<B> {
             Ok(request) => request,
             Err(bad) => return Some(self.refuse(now, replica, origin, &bad)),
         };
-        if request.body.needs_trust() && !dispatch.trusted {
-            let text = "Só com as chaves de operador (--keys).";
-            let failure = Failure::explained(request.service(), Refusal::Denied.into(), text);
-            return Some(self.reply(now, replica, origin, Err(failure), None));
-        }
-        let sender = if dispatch.trusted { Sender::Trusted } else { Sender::Client };
+        let sender = match dispatch.trust {
+            Trust::None => Sender::Client,
+            Trust::OpenMode => Sender::OpenClient,
+            Trust::Key => Sender::Trusted,
+        };
         let registration = if request.register { self.registration } else { Registration::Closed };
         request.access = Access { sender, registration };
+        if request.lacks_key(replica.chat()) {
+            return Some(self.ask_for_key(now, replica, origin, &request));
+        }
         papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
         self.clock = self.clock.receive(request.clock);
         let seen = request.seen.max(dispatch.seen);
@@ -235,6 +237,16 @@ impl<B> ClientRequests<B> {
             request.told(replica.chat(), &moment, verdict).map_err(|reason| Failure::new(service, reason));
         audit::tell(&request, &answer);
         Some(self.reply(now, replica, origin, answer, index))
+    }
+
+    fn ask_for_key(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        origin: Origin<B>,
+        request: &Request,
+    ) -> Outgoing<B> {
+        self.reply(now, replica, origin, Err(Failure::key_required(request.service())), None)
     }
 
     fn moment(&mut self, now: Now, replica: &Replica, checked: Option<Checked>) -> Moment {

@@ -2,7 +2,7 @@
 
 use papo_core::clock::{Instant, Now};
 use papo_transport::{is_trusted, is_unlimited};
-use papo_wire::envelope::{Dispatch, ToServidor};
+use papo_wire::envelope::{Dispatch, ToServidor, Trust};
 use tracing::debug;
 
 use super::links::{LinkId, Room};
@@ -110,8 +110,14 @@ impl Dispatcher {
             counter: key.counter,
             seen: request.seen,
             deadline_ms: u32::try_from(left.as_millis()).unwrap_or(u32::MAX),
-            // A gateway speaks for many people, each of whom has a session to show.
-            trusted: is_trusted(connection) || (self.policy.open && !is_unlimited(connection)),
+            trust: if is_trusted(connection) {
+                Trust::Key
+            } else if self.policy.open && !is_unlimited(connection) {
+                Trust::OpenMode
+            } else {
+                // Also a gateway: it speaks for many people, each of whom has a session to show.
+                Trust::None
+            },
         };
         let identity = self.links.identity(link).expect("it was just chosen");
         let mut frames = Vec::with_capacity(3);

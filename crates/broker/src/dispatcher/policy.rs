@@ -22,7 +22,7 @@ pub struct Policy {
     pub most_payload: usize,
     /// The rate limit of one connection; `None` is no limit.
     pub rate: Option<RateLimit>,
-    /// Whether every client is trusted like an operator.
+    /// Whether every client may speak under names without a password.
     pub open: bool,
 }
 

@@ -145,6 +145,11 @@ impl PrivateTopics {
 }
 
 impl ChatState {
+    /// Whether the chat has ever had a password or a private channel. Each gets a secret topic, and none is ever removed.
+    pub fn has_had_private_data(&self) -> bool {
+        !self.private_topics.topic_set_at.is_empty()
+    }
+
     /// The current topic of that conversation.
     pub fn topic(&self, of: ConversationId) -> ConversationTopic {
         self.topic_set_at(of, self.private_topics.topic_set_at.get(&of).copied())

@@ -141,6 +141,10 @@ impl<B> ClientRequests<B> {
         let checked = self.pending.get(&token)?.checked;
         let moment = self.moment(now, replica, checked);
         let request = &mut self.pending.get_mut(&token)?.request;
+        if request.lacks_key(replica.chat()) {
+            let Pending { origin, request, .. } = self.pending.remove(&token)?;
+            return Some(self.ask_for_key(now, replica, origin, &request));
+        }
         if replica.trusted_time(now).is_none() {
             if request.takes_proof(replica.chat()) {
                 let Pending { origin, request, took_effect, .. } = self.pending.remove(&token)?;
@@ -289,6 +293,10 @@ impl<B> ClientRequests<B> {
             return self.authorize(now, replica, done.token, records);
         }
         let pending = self.pending.remove(&done.token)?;
+        // The first password may have been set while the disk was read.
+        if pending.request.lacks_key(replica.chat()) {
+            return Some(self.ask_for_key(now, replica, pending.origin, &pending.request));
+        }
         let service = pending.request.service();
         let (answer, index) = match done.found {
             Ok(Found::Page { page, asked }) => (answers::history(replica.chat(), &page, asked), page.applied),

@@ -15,7 +15,7 @@ mod to_servidor;
 
 pub use header::BadEnvelope;
 pub use to_broker::{Ordered, ServidorHeartbeat, State, ToBroker};
-pub use to_servidor::{Dispatch, ToServidor};
+pub use to_servidor::{Dispatch, ToServidor, Trust};
 
 /// A broker's number for one attempt to get an answer to a request. It is unique while the broker runs.
 pub type Ticket = u64;

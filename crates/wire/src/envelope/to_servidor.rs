@@ -36,8 +36,21 @@ pub struct Dispatch {
     pub seen: u64,
     /// The time left to answer, in milliseconds.
     pub deadline_ms: u32,
-    /// Whether the sender is trusted: it is a service or an operator, or the system is open to everyone.
-    pub trusted: bool,
+    /// Why the sender is trusted, if it is.
+    pub trust: Trust,
+}
+
+/// Why a broker trusts the sender of a request.
+///
+/// Release 2ec15c8 does not tell the two reasons apart: its brokers send 1 for both, and its servidores trust everything but 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Trust {
+    /// It is not trusted.
+    None = 0,
+    /// It has the key of an operator or a service.
+    Key = 1,
+    /// The broker is in mode `open`.
+    OpenMode = 2,
 }
 
 impl ToServidor {
@@ -89,7 +102,7 @@ impl Dispatch {
         header.extend(self.counter.to_le_bytes());
         header.extend(self.seen.to_le_bytes());
         header.extend(self.deadline_ms.to_le_bytes());
-        header.push(self.trusted.into());
+        header.push(self.trust as u8);
         header
     }
 
@@ -100,7 +113,11 @@ impl Dispatch {
             counter: header.u64()?,
             seen: header.u64()?,
             deadline_ms: header.u32()?,
-            trusted: header.u8()? != 0,
+            trust: match header.u8()? {
+                0 => Trust::None,
+                1 => Trust::Key,
+                _ => Trust::OpenMode,
+            },
         })
     }
 }

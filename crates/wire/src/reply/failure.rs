@@ -61,7 +61,20 @@ pub enum Reason {
     Other,
 }
 
+/// Clients know this refusal as `denied`, so only its description tells it from others.
+const KEY_REQUIRED: &str = "Só com as chaves de operador (--keys).";
+
 impl Failure {
+    /// The refusal of an export or import that needs an operator's key.
+    pub fn key_required(service: Service) -> Self {
+        Self::explained(service, Refusal::Denied.into(), KEY_REQUIRED)
+    }
+
+    /// Whether this is [`Failure::key_required`].
+    pub fn is_key_required(&self) -> bool {
+        self.reason == Refusal::Denied.into() && self.description == KEY_REQUIRED
+    }
+
     /// Creates a failure with the description of its reason.
     pub fn new(service: impl Into<Option<Service>>, reason: Reason) -> Self {
         Self::explained(service, reason, reason.description())

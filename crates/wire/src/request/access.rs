@@ -1,4 +1,8 @@
+use papo_core::chat::operation::Field;
+use papo_core::chat::{ChatState, Operation};
 use strum::{EnumString, IntoStaticStr, VariantNames};
+
+use super::{Body, Request};
 
 /// How far a servidor trusts the sender of a request, and who may register. Clients do not set it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -14,7 +18,9 @@ pub struct Access {
 pub enum Sender {
     /// A client that can only log in until it has a session.
     Client,
-    /// A client of an open system, where names need no password; or a service.
+    /// A client of an open system, where names need no password.
+    OpenClient,
+    /// An operator or a service, connected to a broker.
     #[default]
     Trusted,
     /// Someone with an operator's key, connected directly to the servidor.
@@ -32,4 +38,27 @@ pub enum Registration {
     Invite,
     /// People with an invitation from an operator.
     Closed,
+}
+
+impl Request {
+    /// Whether this is an export or import that needs an operator's key, and the sender has none.
+    pub fn lacks_key(&self, chat: &ChatState) -> bool {
+        self.body.needs_trust()
+            && match self.access.sender {
+                Sender::Client => true,
+                Sender::OpenClient => chat.has_had_private_data() || self.body.imports_private_data(),
+                Sender::Trusted | Sender::Operator => false,
+            }
+    }
+}
+
+impl Body {
+    /// Whether it imports a password, a role or a private channel. That needs an operator's key even in an empty chat.
+    pub fn imports_private_data(&self) -> bool {
+        let Self::Import { operation, .. } = self else { return false };
+        let is_private =
+            |field: &Field<'_>| matches!(field, Field::Hash(Some(_)) | Field::InvitationGrant(Some(_)));
+        matches!(operation, Operation::CreateChannel(channel) if channel.private)
+            || operation.clone().fields_mut().iter().any(is_private)
+    }
 }

@@ -127,7 +127,7 @@ impl Body {
         }
     }
 
-    /// Whether only operators and services may send this. An export contains everything, and an import speaks in the name of others.
+    /// Whether this may need an operator's key. An export contains everything, and an import speaks in the name of others.
     pub fn needs_trust(&self) -> bool {
         matches!(self, Self::Import { .. } | Self::Export { .. })
     }

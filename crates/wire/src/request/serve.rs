@@ -130,6 +130,8 @@ impl Request {
             // Only the log decides whether the name is free.
             Body::Write(Operation::Login(_)) => self.takes_free_name(),
             Body::Write(Operation::SetPassword(_)) => false,
+            // A servidor that lags behind may not know of the first password yet.
+            Body::Import { .. } if self.access.sender == Sender::OpenClient => false,
             _ => now.map_or(!self.takes_proof(chat), |now| self.prove(chat, now).is_ok()),
         }
     }

@@ -1,7 +1,9 @@
 //! The bytes of messages between services. Other releases must read them in the same way.
 
 use papo_core::clock::{Lamport, WallTime};
-use papo_wire::envelope::{BadEnvelope, Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor};
+use papo_wire::envelope::{
+    BadEnvelope, Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor, Trust,
+};
 use papo_wire::limits::NAME_BYTES;
 use papo_wire::{peer, referencia};
 
@@ -19,7 +21,7 @@ fn frames(frames: &[&[u8]]) -> Vec<Vec<u8>> {
 #[test]
 fn the_encoding_of_broker_envelopes_is_stable() {
     let dispatch =
-        Dispatch { ticket: 1, incarnation: 2, counter: 3, seen: 4, deadline_ms: 5000, trusted: true };
+        Dispatch { ticket: 1, incarnation: 2, counter: 3, seen: 4, deadline_ms: 5000, trust: Trust::Key };
     let envelope = ToServidor::Dispatch { dispatch, payload: b"payload".to_vec() };
     assert_eq!(envelope.encode(), frames(&[DISPATCH, b"payload"]));
     assert_eq!(ToServidor::Welcome { incarnation: 7 }.encode(), frames(&[WELCOME]));

@@ -8,7 +8,7 @@ use papo_core::chat::{
 };
 use papo_core::clock::{Lamport, WallTime};
 use papo_fuzz::samples::{name, operations_added_in};
-use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor};
+use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor, Trust};
 use papo_wire::publication::{Announcement, Publication, Tip};
 use papo_wire::reply::{
     Answer, ExportPage, Failure, Features, HistoryPage, MemberStatus, Message, PeerStatus, Reply, Role,
@@ -299,8 +299,14 @@ fn publications_are_encoded_as_in_earlier_releases() {
 
 #[test]
 fn envelopes_and_stamps_are_encoded_as_in_earlier_releases() {
-    let dispatch =
-        Dispatch { ticket: 1, incarnation: u64::MAX, counter: 3, seen: 4, deadline_ms: 5_000, trusted: true };
+    let dispatch = Dispatch {
+        ticket: 1,
+        incarnation: u64::MAX,
+        counter: 3,
+        seen: 4,
+        deadline_ms: 5_000,
+        trust: Trust::Key,
+    };
     let down = [
         (text("dispatch"), ToServidor::Dispatch { dispatch, payload: b"payload".to_vec() }),
         (text("welcome"), ToServidor::Welcome { incarnation: 7 }),

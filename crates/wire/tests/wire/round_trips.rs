@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use papo_core::chat::operation::OperationReply;
 use papo_core::chat::{ChannelInfo, ConversationTopic, Delivery, Operation};
 use papo_wire::Service;
-use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor};
+use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor, Trust};
 use papo_wire::publication::{Announcement, Publication, Tip};
 use papo_wire::reply::{
     Answer, ExportPage, Failure, HistoryPage, MemberStatus, Message, PeerStatus, Reply, Role, Status,
@@ -157,7 +157,7 @@ pub(crate) fn to_servidor() -> impl Strategy<Value = ToServidor> {
                     counter,
                     seen,
                     deadline_ms,
-                    trusted: seen % 2 == 0
+                    trust: [Trust::None, Trust::Key, Trust::OpenMode][(seen % 3) as usize]
                 },
                 payload,
             }

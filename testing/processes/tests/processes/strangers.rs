@@ -1,9 +1,11 @@
 //! Which credentials each port accepts. Every port of the real programs is tried with each credential, and with none.
 
+use std::fs::File;
 use std::time::Duration;
 
-use papo_kit::cluster::{Cluster, Process, REFERENCIA, free_port};
+use papo_kit::cluster::{Cluster, Process, REFERENCIA, beside, free_port, mortal};
 use papo_kit::{PlainClient, until};
+use papo_processes::ask;
 use papo_service::keys;
 use papo_transport::ZmqContext;
 use serde_json::json;
@@ -103,4 +105,63 @@ fn a_strict_broker_refuses_clients_without_a_key() {
     let (_, services) = &credentials[3];
     until("it listens", PATIENCE, || PlainClient::with(services, port).ask("users", &json!({}), SILENCE));
     assert_answers(&credentials, port, &["clients", "operators", "services"]);
+}
+
+/// Checks that only operators and services can export and import.
+#[track_caller]
+fn assert_key_is_needed(cluster: &Cluster) {
+    for (name, context) in credentials(cluster) {
+        let mut client = PlainClient::with(&context, cluster.port("broker-1"));
+        let import = json!({ "record": { "service": "channel", "channel": name }, "request_id": name });
+        for (service, data) in [("export", json!({})), ("import", import)] {
+            let told = ask(&mut client, service, &data);
+            let has_key = matches!(name, "operators" | "services");
+            assert_eq!((told.is_ok(), told.data["denied"] == true), (has_key, !has_key), "{name}: {told:?}");
+        }
+    }
+}
+
+#[test]
+fn a_password_closes_export_and_import_for_good() {
+    let cluster = Cluster::start();
+    let mut ana = PlainClient::new(cluster.port("broker-1"));
+    assert!(ask(&mut ana, "export", &json!({})).is_ok());
+    let login = ask(&mut ana, "login", &json!({ "user": "ana", "password": "um bom segredo" }));
+    assert_key_is_needed(&cluster);
+    assert!(ask(&mut ana, "forget", &json!({ "by": "ana", "session": login.data["session"] })).is_ok());
+    assert_key_is_needed(&cluster);
+}
+
+#[test]
+fn a_private_channel_closes_export_and_import() {
+    let cluster = Cluster::start();
+    let mut ana = PlainClient::new(cluster.port("broker-1"));
+    let login = ask(&mut ana, "login", &json!({ "user": "ana" }));
+    assert!(ask(&mut ana, "export", &json!({})).is_ok());
+    let channel =
+        json!({ "user": "ana", "session": login.data["session"], "channel": "sala", "private": true });
+    assert!(ask(&mut ana, "channel", &channel).is_ok());
+    assert_key_is_needed(&cluster);
+}
+
+#[test]
+fn a_backup_with_passwords_is_not_imported_without_a_key() {
+    let cluster = Cluster::start();
+    let broker = cluster.port("broker-1");
+    let backup = File::open(concat!(env!("CARGO_MANIFEST_DIR"), "/../releases/2ec15c8/backup.jsonl"));
+    let mut import = mortal(&beside("papo"));
+    import.args(["import", "-", &format!("--broker=127.0.0.1:{broker}")]).current_dir(cluster.folder());
+    let output = import.stdin(backup.expect("it is kept")).output().expect("it runs");
+    let told = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(1), "{told}");
+    assert!(told.contains("passwords") && told.matches("--keys").count() == 1, "{told}");
+
+    let mut stranger = PlainClient::new(broker);
+    let record = json!({ "service": "channel", "user": "eva", "channel": "sala", "private": true });
+    assert_eq!(
+        ask(&mut stranger, "import", &json!({ "record": record, "request_id": "1" })).data["denied"],
+        true
+    );
+    assert!(ask(&mut stranger, "export", &json!({})).is_ok(), "nothing private was imported");
+    assert!(!ask(&mut stranger, "invitation", &json!({ "admin": true })).is_ok());
 }

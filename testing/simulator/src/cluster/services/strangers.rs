@@ -6,7 +6,7 @@ use papo_core::chat::Record;
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{ErasableData, Name};
 use papo_transport::Frames;
-use papo_wire::envelope::{Dispatch, ToServidor};
+use papo_wire::envelope::{Dispatch, ToServidor, Trust};
 use papo_wire::limits::PAGE_ITEMS;
 use papo_wire::reply::{Answer, Reply};
 use papo_wire::request::{Body, Conversation, PageRange, Request};
@@ -59,7 +59,8 @@ impl Cluster {
         let broker = self.rng.usize(..2);
         let life = self.services_mut().brokers[broker].life;
         let (ticket, counter) = (u64::MAX, u64::MAX);
-        let dispatch = Dispatch { ticket, incarnation: 0, counter, seen: 0, deadline_ms: 1, trusted: false };
+        let dispatch =
+            Dispatch { ticket, incarnation: 0, counter, seen: 0, deadline_ms: 1, trust: Trust::None };
         let payload = Request::new(Body::Export { after: 0, limit: 1 }).encode();
         let mut frames = Frames::new();
         ToServidor::Dispatch { dispatch, payload }.append_to(&mut frames);
