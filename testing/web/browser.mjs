@@ -229,6 +229,49 @@ test('an administrator removes somebody from the chat', async () => {
   await caio.waitForSelector('papo-login');
 });
 
+test('a page reloads into another version with its draft and its outbox, even if a file is missing at first', async () => {
+  const page = await enter(browser, address, 'Nina');
+  let isHeld = true;
+  await page.routeWebSocket('**/chat', (socket) => {
+    const gateway = socket.connectToServer();
+    socket.onMessage((text) => (isHeld && text.includes('na fila')) || gateway.send(text));
+  });
+  await page.clock.install();
+  await page.reload();
+  await go(page, '#/p/Nina');
+  await say(page, 'na fila');
+  await page.fill('textarea', 'um rascunho');
+  const version = await page.evaluate(async () => (await fetch('/version')).text());
+  assert.equal(await page.getAttribute('meta[name=papo-version]', 'content'), version);
+
+  await page.route('**/version', (route) => route.fulfill({ body: 'another' }));
+  await page.route('**/logic/store.js', (route) => route.fulfill({ status: 404 }), { times: 1 });
+  page.once('load', () => (isHeld = false));
+  for (const deadline = Date.now() + 60_000; isHeld;) {
+    assert.ok(Date.now() < deadline, 'the page does not reload');
+    // This fails if the page is reloading.
+    await page.clock.fastForward(5000).catch(() => {});
+  }
+  await settled(page, 'na fila');
+  assert.deepEqual([await texts(page), await page.inputValue('textarea')], [['na fila'], 'um rascunho']);
+  await page.context().close();
+});
+
+test('administrators are told of an upgrade until it is finished', async () => {
+  const page = await enter(browser, `${address}/#convite=${chat.inviteAdmin()}`, 'Olga');
+  let isFinished = false;
+  await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => {
+    socket.send(isFinished ? text : text.replace(/"cluster_version":\d+/, '"cluster_version":1'));
+  }));
+  await go(page, '#/servidores');
+  await page.reload();
+  await page.waitForSelector('.upgrade:has-text("papo upgrade finish")');
+  await inspect(page, 'upgrade');
+  isFinished = true;
+  await page.waitForSelector('.upgrade', { state: 'hidden' });
+  await page.context().close();
+});
+
 /** Fails if axe finds anything, in light or dark, or if the page is wider than the screen. */
 async function inspect(page, name) {
   // The debugger may run what the content security policy forbids.

@@ -80,6 +80,11 @@ pub enum Event {
     /// A message, or another operation that the user sees. Each record arrives once. Records of one conversation arrive
     /// in log order, with none missing.
     Message(Shown),
+    /// The chat was restored from a backup. What was shown after an index may be gone. What the chat has there now follows.
+    Restored {
+        /// The history is unchanged up to this index.
+        upto: Index,
+    },
     /// A request has ended.
     Answered(Answered),
     /// Everything up to an index has been shown, after a login, an [`Event::Lost`] or a gap.

@@ -98,6 +98,7 @@ pub fn event(event: &Event) -> Value {
         Event::Following { channel, .. } => json!({ "event": "joined", "channel": channel }),
         Event::Unfollowed { channel, .. } => json!({ "event": "left", "channel": channel }),
         Event::CaughtUp { upto, missed } => json!({ "event": "caught_up", "index": upto, "missed": missed }),
+        Event::Restored { upto } => json!({ "event": "restored", "index": upto }),
         Event::Message(shown) => message(shown),
         Event::Answered(answered) => answer(answered),
         Event::Progress(saved) => {

@@ -33,4 +33,8 @@ pub struct Saved {
     pub mailbox: Index,
     /// Private messages from the user were shown up to this index.
     pub sent: Index,
+    /// The index and time of the last record beyond `complete` in each channel; under the empty name, that of the private messages.
+    /// If the chat no longer has one of them, it was restored from a backup.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub delivered: BTreeMap<String, (Index, WallTime)>,
 }

@@ -273,6 +273,7 @@ impl Assistant for Shared {
 fn urgency(notice: &Notice) -> Urgency {
     match notice {
         Notice::SessionRejected(_)
+        | Notice::Restored(_)
         | Notice::Unfollowed(_)
         | Notice::CaughtUp { .. }
         | Notice::Message { .. } => Urgency::InTurn,

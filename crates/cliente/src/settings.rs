@@ -73,6 +73,7 @@ JSON events (--json): each has `event`, and
                       request_id if it is known
   happened            another operation in a channel or in private: like message,
                       with service and its fields instead of text
+  restored            index: a backup was put back; what was shown after index may be gone
   caught_up           index, missed: all up to index was shown, missed of it late
   pending             request_id, service, channel or to, text: sent, not answered
   answer              request_id, service, index, outcome (stored, refused, unknown

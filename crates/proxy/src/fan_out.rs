@@ -1,13 +1,17 @@
 //! Decides which publications are forwarded: each message of the log once, in the log's order.
 //!
-//! The filter only remembers the highest index, so it costs nothing and never grows. The price is that a message is dropped if
+//! The filter only remembers the last message, so it costs little and never grows. The price is that a message is dropped if
 //! it arrives after a later one from another servidor. Our clients notice this by `previous`, and fetch the message.
 //!
-//! Not done: the highest index is never lowered. Restart the proxies if the disks of the servidores are wiped and a new log
-//! starts at 1. Publishers are trusted: anybody with the services' keys may publish.
+//! Times in a log never decrease. So an old index with a newer time is of another history: older disks were put back, or a new log
+//! has begun. The filter continues from there.
+//!
+//! Publishers are trusted: anybody with the services' keys may publish.
 
+use papo_core::clock::WallTime;
 use papo_core::log::{Epoch, Index};
 use papo_transport::Frames;
+use papo_wire::publication::Publication;
 use papo_wire::stamp::{BadStamp, Stamp};
 use papo_wire::topic::Topic;
 use strum::{IntoStaticStr, VariantArray};
@@ -21,8 +25,8 @@ const ABSURD: u64 = 1 << 40;
 /// The filter: the highest index and epoch forwarded so far.
 #[derive(Clone, Debug, Default)]
 pub struct FanOut {
-    index: Index,
-    epoch: Epoch,
+    index: Mark,
+    epoch: Mark,
 }
 
 /// A publication to forward.
@@ -82,18 +86,20 @@ impl FanOut {
     /// # Errors
     /// The reason, if it is not forwarded.
     pub fn take(&mut self, mut frames: Frames) -> Result<Forward, Dropped> {
-        let [topic, _, stamp] = &frames[..] else { return Err(Dropped::Frames) };
-        let topic = Topic::parse(topic).ok_or(Dropped::Topic)?;
+        let [name, payload, stamp] = &frames[..] else { return Err(Dropped::Frames) };
+        let topic = Topic::parse(name).ok_or(Dropped::Topic)?;
         let stamp = Stamp::decode(stamp).map_err(|_: BadStamp| Dropped::Stamp)?;
         let kind = match stamp {
             Stamp::Unordered => Kind::Tip,
             Stamp::Index(index) => {
-                raise(&mut self.index, index)?;
+                self.index.advance(index, name, payload)?;
                 Kind::Message
             }
-            Stamp::Epoch(epoch) if epoch == self.epoch => return Err(Dropped::Repeated),
             Stamp::Epoch(epoch) => {
-                raise(&mut self.epoch, epoch)?;
+                let is_same = epoch == self.epoch();
+                self.epoch
+                    .advance(epoch, name, payload)
+                    .map_err(|why| if is_same { Dropped::Repeated } else { why })?;
                 Kind::Announcement
             }
         };
@@ -104,33 +110,63 @@ impl FanOut {
 
     /// Returns the index that was forwarded last, 0 for none.
     pub fn index(&self) -> Index {
-        self.index
+        self.index.number
     }
 
     /// Returns whether any message or announcement has arrived, which shows that the coordinator is connected.
     pub fn has_been_found(&self) -> bool {
-        self.index > 0 || self.epoch > 0
+        self.index() > 0 || self.epoch() > 0
     }
 
     /// Returns the epoch that was announced last, 0 for none.
     pub fn epoch(&self) -> Epoch {
-        self.epoch
+        self.epoch.number
     }
 }
 
-fn raise(mark: &mut u64, to: u64) -> Result<(), Dropped> {
-    if to <= *mark {
-        return Err(Dropped::Stale);
+/// The last message or announcement that was forwarded.
+#[derive(Clone, Debug, Default)]
+struct Mark {
+    /// Its index or epoch.
+    number: u64,
+    /// Kept encoded, because its time is needed only when a number repeats.
+    topic: Vec<u8>,
+    payload: Vec<u8>,
+}
+
+impl Mark {
+    fn advance(&mut self, to: u64, topic: &[u8], payload: &[u8]) -> Result<(), Dropped> {
+        if to <= self.number {
+            let times = time_of(topic, payload).zip(time_of(&self.topic, &self.payload));
+            if times.is_none_or(|(new, last)| new <= last) {
+                return Err(Dropped::Stale);
+            }
+        } else if to - self.number > ABSURD {
+            return Err(Dropped::Absurd);
+        }
+        self.number = to;
+        topic.clone_into(&mut self.topic);
+        payload.clone_into(&mut self.payload);
+        Ok(())
     }
-    if to - *mark > ABSURD {
-        return Err(Dropped::Absurd);
+}
+
+/// When a message was written, or a coordinator began.
+fn time_of(topic: &[u8], payload: &[u8]) -> Option<WallTime> {
+    match Publication::decode(topic, payload).ok()? {
+        Publication::Happened { record, .. } => Some(record.time),
+        // An operation of a later release.
+        Publication::Tip(tip) => Some(tip.time),
+        Publication::Coordinator(announcement) => announcement.since,
     }
-    *mark = to;
-    Ok(())
 }
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
+    use papo_core::clock::Lamport;
+    use papo_wire::publication::Announcement;
     use proptest::collection::vec;
     use proptest::prelude::*;
 
@@ -168,6 +204,19 @@ mod tests {
         assert_eq!(taken(&mut fan_out, Stamp::Epoch(3)), Err(Dropped::Repeated));
         assert_eq!(taken(&mut fan_out, Stamp::Epoch(2)), Err(Dropped::Stale));
         assert_eq!(taken(&mut fan_out, Stamp::Index(1)), Ok(Kind::Message), "indices are counted apart");
+    }
+
+    #[test]
+    fn an_old_number_is_forwarded_only_with_a_newer_time() {
+        let mut fan_out = FanOut::new();
+        let outcomes = [(5, 50), (5, 50), (4, 40), (5, 60), (3, 70), (3, 70)].map(|(epoch, second)| {
+            let time = WallTime::UNIX_EPOCH.plus(Duration::from_secs(second));
+            let (coordinator, clock) = ("servidor-1".to_owned(), Lamport::default());
+            let announcement = Announcement { coordinator, epoch, since: Some(time), time, clock };
+            let (topic, payload) = Publication::Coordinator(announcement).encode();
+            fan_out.take(vec![topic, payload, Stamp::Epoch(epoch).encode()]).is_ok()
+        });
+        assert_eq!(outcomes, [true, false, false, true, true, false]);
     }
 
     #[test]

@@ -37,6 +37,8 @@ pub(crate) struct Proxies {
     opens: Instant,
     /// Publications held back until then; `None` afterwards.
     kept: Option<Vec<Frames>>,
+    /// The epoch that was announced last, and when that was first done.
+    announced: Option<(Epoch, WallTime)>,
 }
 
 impl Proxies {
@@ -55,6 +57,7 @@ impl Proxies {
             links: FanOut::new(socket),
             opens: Instant::now() + UNKNOWN,
             kept: Some(Vec::new()),
+            announced: None,
         })
     }
 
@@ -127,7 +130,10 @@ impl Proxies {
         time: WallTime,
         clock: Lamport,
     ) {
-        let announcement = Announcement { coordinator: coordinator.to_owned(), epoch, time, clock };
+        let since = self.announced.filter(|(last, _)| *last == epoch).map_or(time, |(_, since)| since);
+        self.announced = Some((epoch, since));
+        let announcement =
+            Announcement { coordinator: coordinator.to_owned(), epoch, since: Some(since), time, clock };
         self.send(net, &Publication::Coordinator(announcement), Stamp::Epoch(epoch));
     }
 

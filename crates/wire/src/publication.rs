@@ -54,6 +54,8 @@ pub struct Announcement {
     pub coordinator: String,
     /// Its epoch; 0 in the old system, which has none.
     pub epoch: Epoch,
+    /// When it first announced this epoch. Epochs are used again after older disks are put back; times are not.
+    pub since: Option<WallTime>,
     /// Its time.
     pub time: WallTime,
     /// Its Lamport clock.
@@ -99,6 +101,8 @@ struct AnnouncementKeys {
     coordinator: String,
     #[serde(default)]
     epoch: u64,
+    #[serde(default, with = "codec::time", skip_serializing_if = "Option::is_none")]
+    since: Option<WallTime>,
 }
 
 impl Publication {
@@ -140,8 +144,9 @@ impl Publication {
                 let (tip, stamps) = (TipKeys { index: *index }, Stamps::new(*time, *clock));
                 codec::to_vec(&Stamped { tip, stamps })
             }
-            Self::Coordinator(Announcement { coordinator, epoch, time, clock }) => {
-                let keys = AnnouncementKeys { coordinator: coordinator.clone(), epoch: *epoch };
+            Self::Coordinator(Announcement { coordinator, epoch, since, time, clock }) => {
+                let keys =
+                    AnnouncementKeys { coordinator: coordinator.clone(), epoch: *epoch, since: *since };
                 codec::write("election", &keys, *time, *clock)
             }
         };
@@ -197,7 +202,7 @@ fn last_index(map: &Map<'_>, of: ConversationTopic) -> Result<Publication, BadPu
 
 fn decode_announcement(payload: &[u8]) -> Result<Publication, BadPublication> {
     let opened = codec::Opened::open(payload, &Limits::SMALL)?;
-    let (AnnouncementKeys { coordinator, epoch }, stamps) = (opened.read()?, opened.stamps());
+    let (AnnouncementKeys { coordinator, epoch, since }, stamps) = (opened.read()?, opened.stamps());
     let (time, clock) = (stamps.time(), stamps.clock);
-    Ok(Publication::Coordinator(Announcement { coordinator, epoch, time, clock }))
+    Ok(Publication::Coordinator(Announcement { coordinator, epoch, since, time, clock }))
 }

@@ -31,6 +31,8 @@ use crate::{Ask, ClientSettings, Event, RequestId, SessionId, SessionOptions};
 const TURN: usize = 1000;
 /// How often broken connections are repaired.
 const CARE: Duration = Duration::from_secs(1);
+/// The time between the syncs of two sessions after an election. A gateway has thousands, which must not all ask at once.
+const BETWEEN_CHECKS: Duration = Duration::from_millis(4);
 
 /// A command from a [`crate::Handle`].
 #[derive(Debug)]
@@ -154,7 +156,12 @@ impl<N: Net> Driver<N> {
                     self.with(id, |session| session.tip(now, &tip))?;
                 }
             }
-            Publication::Coordinator(_) => {}
+            Publication::Coordinator(_) => {
+                let all: Vec<SessionId> = self.sessions.keys().copied().collect();
+                for (place, id) in (1..).zip(all) {
+                    self.with(id, |session| session.coordinator_changed(now, BETWEEN_CHECKS * place))?;
+                }
+            }
         }
         Ok(())
     }

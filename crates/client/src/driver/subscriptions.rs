@@ -1,4 +1,4 @@
-//! One socket that subscribes, at all proxies, to every topic that any session follows.
+//! One socket that subscribes, at all proxies, to new coordinators and to every topic that any session follows.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -27,6 +27,7 @@ impl Subscriptions {
         let options = SocketOptions { receive_queue: 10_000, ..SocketOptions::default() };
         let socket = net.open(Kind::Subscribe, &options)?;
         let proxies = FanOut::new(socket);
+        net.subscribe(socket, &Topic::Servers.to_bytes());
         Ok(Self { socket, proxies, followers: HashMap::new(), reopened: Instant::ZERO })
     }
 
@@ -73,7 +74,11 @@ impl Subscriptions {
             tracing::debug!(frames = frames.len(), "not a publication");
             return None;
         };
-        let followers = self.followers.get(topic)?;
+        let followers = match self.followers.get(topic) {
+            Some(followers) => followers.as_slice(),
+            None if *topic == Topic::Servers.to_bytes() => &[],
+            None => return None,
+        };
         match Publication::decode(topic, payload) {
             Ok(publication) => Some((publication, followers)),
             Err(error) => {

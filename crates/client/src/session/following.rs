@@ -213,11 +213,14 @@ impl Session {
 
     fn take_page(&mut self, now: Now, seen: Index, index: Index, page: SyncPage) {
         if let Some(account) = &mut self.account
-            && let Some(last) = page.restored
+            && let Some(last) = page.restored.or_else(|| account.stream.fork(&page, self.seen))
         {
             account.stream.rewind(last);
             account.membership = 0;
             account.catching_up = true;
+            account.overdue = None;
+            self.progressed = true;
+            self.tell(Event::Restored { upto: last });
         }
         self.follow_exactly(now, &page.channels, page.inbox.clone(), index);
         let Some(account) = &mut self.account else { return };

@@ -274,6 +274,13 @@ impl Session {
         }
     }
 
+    /// Checks within `delay` whether the history has changed. A chat that was restored from a backup begins with a new coordinator.
+    pub fn coordinator_changed(&mut self, now: Now, delay: Duration) {
+        if self.account.is_some() {
+            self.pulse.sync_by(now.instant + delay);
+        }
+    }
+
     /// Does everything that is due at `now`.
     pub fn elapsed(&mut self, now: Now) {
         self.drop_late_writes(now);

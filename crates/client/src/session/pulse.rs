@@ -83,7 +83,11 @@ impl Pulse {
 
     /// Schedules a sync after [`SOON`].
     pub(super) fn sync_soon(&mut self, now: Instant) {
-        let at = now + SOON;
+        self.sync_by(now + SOON);
+    }
+
+    /// Schedules a sync at that time, unless one is due earlier.
+    pub(super) fn sync_by(&mut self, at: Instant) {
         self.soon = Some(self.soon.map_or(at, |soon| soon.min(at)));
     }
 

@@ -5,6 +5,9 @@
 //! later ones are held until a page of `sync` fills it. A page is complete up to its `upto` for all topics, so it also
 //! advances topics without new records.
 //!
+//! After older disks are put back, indexes are used again, with later times. Servidores notice that up to [`Stream::complete`]. Beyond
+//! it, the stream checks that pages still have the last record that was delivered on each topic.
+//!
 //! Not promised: order between topics, if the last record of a topic was lost and no tip has revealed that yet. The
 //! next page brings the record, which is then shown late.
 
@@ -37,6 +40,8 @@ pub(super) struct Stream {
     left: BTreeMap<String, Index>,
     /// Private messages *from* the user were shown up to this index. They are published on the recipient's topic.
     sent: Index,
+    /// The index and time of the last record of each topic that was shown, and that no page has confirmed yet.
+    delivered: BTreeMap<ConversationName, (Index, WallTime)>,
     /// Held records, by index.
     held: BTreeMap<Index, WaitingRecord>,
     /// Whether new records are held.
@@ -73,7 +78,12 @@ impl Stream {
             .map(|(channel, last)| (ConversationName::Channel(channel.clone()), (*last).max(complete)))
             .collect();
         topics.insert(ConversationName::User(user.to_owned()), saved.mailbox.max(complete));
+        let delivered = topics
+            .keys()
+            .filter_map(|topic| Some((topic.clone(), *saved.delivered.get(saved_name(topic))?)))
+            .collect();
         Self {
+            delivered,
             user: user.to_owned(),
             complete,
             at: saved.at,
@@ -98,10 +108,37 @@ impl Stream {
         self.at.map(|at| at.plus(Duration::from_millis(1)))
     }
 
+    /// Returns the index up to which the history is unchanged, if the page shows that something that was delivered is gone. `end` is the
+    /// highest index that the log is known to have.
+    pub(super) fn fork(&self, page: &SyncPage, end: Index) -> Option<Index> {
+        let records = || page.messages.iter().map(|message| &message.record);
+        let lost = self.delivered.iter().filter(|&(topic, &(index, time))| {
+            let is_replaced = records().any(|record| record.index <= index && record.time > time);
+            let is_due = index <= page.upto && covers(page, topic) || index > end && !page.more;
+            is_replaced || is_due && records().all(|record| record.index != index)
+        });
+        // Whatever is later than a lost record was written after the restore.
+        let lost_at = lost.map(|(_, (_, time))| *time).min()?;
+        Some(
+            records()
+                .find(|record| record.time > lost_at)
+                .map_or(page.upto, |new| new.index.saturating_sub(1)),
+        )
+    }
+
+    /// Whether a delivered record cannot be of the history that was shown.
+    fn contradicts(&self, record: &Record, previous: Index) -> bool {
+        match self.topic_of(record).and_then(|topic| self.delivered.get(&topic)) {
+            Some(&(index, time)) => record.time > time && previous < index,
+            None => record.index <= self.complete && self.complete_at().is_some_and(|at| record.time > at),
+        }
+    }
+
     /// Goes back to index `last`, after the cluster was restored from a backup that ends there.
     pub(super) fn rewind(&mut self, last: Index) {
         let known = [&mut self.complete, &mut self.sent].into_iter().chain(self.topics.values_mut());
         known.for_each(|index| *index = last.min(*index));
+        self.delivered.retain(|_, (index, _)| *index <= last);
         self.left.clear();
         self.held.clear();
         self.announced = 0;
@@ -140,6 +177,7 @@ impl Stream {
     pub(super) fn unfollow(&mut self, channel: &str) -> Option<Index> {
         let topic = ConversationName::Channel(channel.to_owned());
         self.held.retain(|_, held| held.record.conversation().as_ref() != Some(&topic));
+        self.delivered.remove(&topic);
         let last = self.topics.remove(&topic)?;
         if last > self.complete {
             self.left.insert(channel.to_owned(), last);
@@ -172,19 +210,23 @@ impl Stream {
         if self.is_sent(record) {
             self.sent = self.sent.max(record.index);
         }
-        let topic = self.topic_of(record);
-        if let Some(last) = topic.and_then(|topic| self.topics.get_mut(&topic)) {
-            *last = record.index.max(*last);
+        if let Some(topic) = self.topic_of(record)
+            && let Some(last) = self.topics.get_mut(&topic)
+            && record.index > *last
+        {
+            *last = record.index;
+            self.delivered.insert(topic, (record.index, record.time));
         }
     }
 
     /// Handles a delivered record.
     pub(super) fn hear(&mut self, record: &Arc<Record>, previous: Index) -> DeliveryEffect {
         let Some((last, known)) = self.known(record) else { return DeliveryEffect::Nothing };
-        if record.index <= known || previous >= record.index {
+        let fits = !self.contradicts(record, previous);
+        if fits && record.index <= known || previous >= record.index {
             return DeliveryEffect::Nothing;
         }
-        if !self.holding && previous <= last {
+        if fits && !self.holding && previous <= last {
             self.note(record);
             return DeliveryEffect::Show;
         }
@@ -205,9 +247,9 @@ impl Stream {
     }
 
     /// Handles a page fetched from [`Stream::complete`] on and answered at time `at`. Appends what is new to `show`, in order.
-    pub(super) fn page(&mut self, page: SyncPage, at: WallTime, show: &mut Vec<Arc<Record>>) {
+    pub(super) fn page(&mut self, mut page: SyncPage, at: WallTime, show: &mut Vec<Arc<Record>>) {
         self.at = Some(at);
-        for message in page.messages {
+        for message in std::mem::take(&mut page.messages) {
             let record = message.record;
             if self.known(&record).is_some_and(|(_, known)| record.index > known) {
                 self.note(&record);
@@ -216,14 +258,10 @@ impl Stream {
         }
         self.complete = self.complete.max(page.upto);
         self.sent = self.sent.max(self.complete);
+        self.delivered.retain(|_, (index, _)| *index > self.complete);
         self.left.retain(|_, last| *last > self.complete);
         for (topic, last) in &mut self.topics {
-            // A channel that the page does not list was left before the page was made, so the page does not cover it.
-            let covered = match topic {
-                ConversationName::Channel(_) => page.channels.iter().any(|channel| channel.of == *topic),
-                ConversationName::User(_) => true,
-            };
-            if covered {
+            if covers(&page, topic) {
                 *last = (*last).max(self.complete);
             }
         }
@@ -259,6 +297,8 @@ impl Stream {
         into.mailbox =
             self.topics.get(&ConversationName::User(self.user.clone())).copied().unwrap_or(self.complete);
         into.left = self.left.clone();
+        into.delivered =
+            self.delivered.iter().map(|(topic, last)| (saved_name(topic).to_owned(), *last)).collect();
         into.sent = self.sent;
     }
 
@@ -269,5 +309,18 @@ impl Stream {
         } else {
             self.overflowed = true;
         }
+    }
+}
+
+/// A channel that the page does not list was left before the page was made, so the page does not cover it.
+fn covers(page: &SyncPage, topic: &ConversationName) -> bool {
+    matches!(topic, ConversationName::User(_)) || page.channels.iter().any(|channel| channel.of == *topic)
+}
+
+/// The key of a topic in [`Saved::delivered`].
+fn saved_name(topic: &ConversationName) -> &str {
+    match topic {
+        ConversationName::Channel(channel) => channel,
+        ConversationName::User(_) => "",
     }
 }

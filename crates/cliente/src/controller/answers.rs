@@ -70,6 +70,11 @@ impl<C: Chat> Controller<C> {
         let reason = answered.outcome.failure().map(|failure| failure.reason);
         let (own, hint) = match pending {
             Pending::Users { tell: false } | Pending::Channels { tell: false } | Pending::Features => return,
+            // The question for the password says what to do.
+            Pending::Login(login) if !login.register && reason == Some(Reason::InvitationRequired) => {
+                self.failed = true;
+                return;
+            }
             Pending::Do(own, _) => (Some(own.clone()), None),
             Pending::Create { channel, .. } if reason == Some(Reason::Refused(Refusal::ChannelExists)) => (
                 None,
@@ -97,6 +102,10 @@ impl<C: Chat> Controller<C> {
     }
 
     fn take_effect(&mut self, pending: Pending, answered: Answered) {
+        // Only names with a password have a secret inbox.
+        if let (Some(me), RequestOutcome::Stored(Answer::Done(_, done))) = (&mut self.me, &answered.outcome) {
+            me.has_password |= done.inbox.as_ref().is_some_and(|inbox| inbox.secret.is_some());
+        }
         match (pending, answered.outcome) {
             (Pending::Login(login), RequestOutcome::Stored(_)) => {
                 self.first_logins.remove(&names::key(&login.user));

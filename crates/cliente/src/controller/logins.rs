@@ -44,6 +44,8 @@ pub(super) struct Me {
     pub(super) unwritten: bool,
     /// Whether messages missed before this login are still being fetched.
     pub(super) catching_up: bool,
+    /// Whether the name has a password.
+    pub(super) has_password: bool,
 }
 
 impl Me {
@@ -82,7 +84,7 @@ impl<C: Chat> Controller<C> {
 
     /// Logs in with the saved session of the user, or for the first time.
     pub(crate) fn log_in(&mut self, user: &str) {
-        self.log_in_with(user, self.options.password.clone(), None);
+        self.log_in_with(user, self.options.password.clone(), None, true);
     }
 
     /// Continues a login with a password or an invitation.
@@ -90,7 +92,7 @@ impl<C: Chat> Controller<C> {
         if is_invitation(&proof) {
             self.question = Some(Question::FirstPassword { user, invitation: Some(proof) });
         } else {
-            self.log_in_with(&user, Some(proof), None);
+            self.log_in_with(&user, Some(proof), None, true);
         }
     }
 
@@ -102,7 +104,7 @@ impl<C: Chat> Controller<C> {
             if self.me.is_some() {
                 self.log_out();
             }
-            self.log_in_with(&user, Some(password), invitation);
+            self.log_in_with(&user, Some(password), invitation, true);
         } else {
             self.mistake(too_short());
             self.question = Some(Question::FirstPassword { user, invitation });
@@ -110,7 +112,13 @@ impl<C: Chat> Controller<C> {
     }
 
     /// Logs in. The password and the invitation are used if the saved session is invalid.
-    fn log_in_with(&mut self, user: &str, password: Option<Secret>, invitation: Option<Secret>) {
+    fn log_in_with(
+        &mut self,
+        user: &str,
+        password: Option<Secret>,
+        invitation: Option<Secret>,
+        register: bool,
+    ) {
         let (mut state, file) = self.open_state(user);
         let mut others = state.saved.clone();
         let saved = (!others.is_empty()).then(|| others.remove(0));
@@ -131,7 +139,7 @@ impl<C: Chat> Controller<C> {
         };
         self.ask_login(
             request,
-            Login { user: user.to_owned(), state, file, others, password, invitation },
+            Login { user: user.to_owned(), state, file, others, password, invitation, register },
             saved,
         );
     }
@@ -197,6 +205,7 @@ impl<C: Chat> Controller<C> {
             file,
             unwritten: true,
             catching_up: true,
+            has_password: false,
         });
     }
 
@@ -253,18 +262,20 @@ impl<C: Chat> Controller<C> {
             self.cannot_keep(&error);
         }
         let user = me.name.clone();
+        // The chat may be empty and wait for an import. A name that had a password must not be taken there without one.
+        let register = !me.has_password || self.options.password.is_some();
         drop(me);
         self.chat.close(self.session);
         self.session = self.chat.open();
         self.pending.clear();
         self.busy = None;
-        self.log_in(&user);
+        self.log_in_with(&user, self.options.password.clone(), None, register);
     }
 
     fn ask_login(&mut self, request: RequestId, login: Login, saved: Option<Saved>) {
         let (user, password, invitation) =
             (login.user.clone(), login.password.clone(), login.invitation.clone());
-        let ask = Ask::Login { user, saved, password, invitation, register: true };
+        let ask = Ask::Login { user, saved, password, invitation, register: login.register };
         self.pending.insert(request.clone(), Pending::Login(Box::new(login)));
         self.busy = Some(request.clone());
         self.chat.ask(self.session, request, ask, self.options.login_patience);

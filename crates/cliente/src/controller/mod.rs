@@ -357,6 +357,10 @@ impl<C: Chat> Controller<C> {
                 }
                 self.notices.push(Notice::Unfollowed(channel));
             }
+            Event::Restored { upto } => {
+                self.shown.clear();
+                self.notices.push(Notice::Restored(upto));
+            }
             Event::Message(shown) => self.message(shown),
             Event::Answered(answered) => self.answered(answered),
             Event::CaughtUp { upto, missed } => {

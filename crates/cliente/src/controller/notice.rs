@@ -28,6 +28,8 @@ pub(crate) enum Notice {
     },
     /// The session is no longer valid.
     SessionRejected(Failure),
+    /// The chat was restored from a backup, and is unchanged up to this index.
+    Restored(u64),
     Following(String),
     Unfollowed(String),
     /// This is now the current channel.

@@ -65,6 +65,8 @@ pub(super) struct Login {
     pub(super) others: Vec<Saved>,
     pub(super) password: Option<Secret>,
     pub(super) invitation: Option<Secret>,
+    /// Whether to take the name if it is free.
+    pub(super) register: bool,
 }
 
 impl Login {

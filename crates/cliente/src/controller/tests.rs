@@ -572,3 +572,17 @@ fn a_command_is_offered_once_the_cluster_supports_its_service() {
     harness.answer(Answer::Features(papo_client::Features::at(papo_core::chat::CLUSTER_VERSION)));
     assert_eq!(offers(&mut harness), (true, 1));
 }
+
+#[test]
+fn a_name_that_had_a_password_is_not_taken_in_an_empty_chat() {
+    let mut harness = Harness::new();
+    harness.enter("login ana");
+    let (request, _) = harness.last();
+    harness.tell(Event::LoggedIn { user: "ana".to_owned() });
+    let inbox = "user:ana:12ab".parse().ok().map(Box::new);
+    harness.done(request, OperationReply { inbox, ..OperationReply::default() });
+    harness.tell(Event::SessionRejected(Failure::new(None, Reason::InvalidSession)));
+    assert!(matches!(harness.last().1, Ask::Login { register: false, .. }));
+    harness.refuse(Reason::InvitationRequired);
+    assert!(matches!(harness.controller.question, Some(Question::Password(_))));
+}

@@ -16,6 +16,7 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         Notice::LoggedOut { user } => json!({ "event": "logout", "user": user }),
         Notice::Unavailable(why) => named("unavailable", failure_keys(why)),
         Notice::SessionRejected(failure) => named("session_rejected", failure_keys(failure)),
+        Notice::Restored(index) => json!({ "event": "restored", "index": index }),
         Notice::Following(channel) => json!({ "event": "joined", "channel": channel }),
         Notice::Unfollowed(channel) => json!({ "event": "left", "channel": channel }),
         Notice::Entered { channel, .. } => json!({ "event": "entered", "channel": channel }),

@@ -54,6 +54,10 @@ impl Text {
             Notice::SessionRejected(failure) => {
                 self.bad(&say!("a sessão não vale mais", "you were logged out"), failure)
             }
+            Notice::Restored(_) => self.remark(&say!(
+                "o chat voltou a um backup: as últimas mensagens acima podem não existir mais",
+                "the chat was restored from a backup: the latest messages above may no longer exist"
+            )),
             Notice::Unfollowed(channel) => {
                 let channel = channel_name(channel);
                 self.remark(&say!("você não segue mais {channel}", "you no longer follow {channel}"))

@@ -20,6 +20,9 @@ export class ClusterPage extends View {
   #summary = h('div', { class: 'summary', role: 'status' });
   #facts = h('dl', { class: 'facts' });
   #table = h('tbody', null);
+  #upgrade = h('section', { class: 'card upgrade', hidden: true }, h('h2', null, t.upgrade.title), h('p', null, t.upgrade.rollBack),
+    h('p', null, t.upgrade.finish, ' ', h('code', null, 'papo upgrade finish'), t.upgrade.chart, ' ', h('code', null, 'upgrade.finish=true'),
+      '. ', t.upgrade.final));
 
   build() {
     const { server, role, lag, clock, disk, uptime } = t.cluster;
@@ -28,10 +31,14 @@ export class ClusterPage extends View {
       h('header', null, iconButton('back', t.sidebar.label, () => go(null), { class: 'icon-button back' }),
         h('span', { class: 'symbol' }, icon('cluster')), h('div', { class: 'title' }, h('h1', null, t.cluster.title))),
       h('div', { class: 'page', tabIndex: 0, role: 'region', 'aria-label': t.cluster.title },
-        this.#summary, this.#facts,
+        this.#summary, this.#upgrade, this.#facts,
         h('table', null, h('thead', null, h('tr', null, columns.map((text) => h('th', { scope: 'col' }, text)))), this.#table),
         this.#invitation(), this.#removal()));
     this.#poll();
+  }
+
+  update() {
+    this.#upgrade.hidden = !this.client.features.isUpgrading;
   }
 
   disconnectedCallback() {
@@ -44,6 +51,8 @@ export class ClusterPage extends View {
     try {
       const { status } = await this.client.connection.ask('status');
       this.#servers.set(status.name, { status, heard: Date.now() });
+      const { features } = this.client;
+      if ((status.supported_version > status.cluster_version) !== features.isUpgrading) features.refresh();
     } catch {
       // The table shows which servidores are silent.
     }

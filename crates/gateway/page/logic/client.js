@@ -1,5 +1,7 @@
 import { Connection } from './connection.js';
 import { Drawer } from './drawer.js';
+import { Features } from './features.js';
+import { Replay } from './replay.js';
 import { Store } from './store.js';
 
 /** @typedef {import('./store.js').Entry} Entry */
@@ -17,8 +19,8 @@ const SAVING = 500;
 /**
  * The chat as the page's elements use it: its state (`store`), and the user's actions.
  *
- * Dispatches `change` when the state has changed, `news` for new messages, `notice` with a text for the user, and `session_rejected` when
- * the session is no longer valid.
+ * Dispatches `change` when the state has changed, `news` for new messages, `notice` with a text for the user, `login` for each new
+ * connection, and `session_rejected` when the session is no longer valid.
  */
 export class Client extends EventTarget {
   #changing = false;
@@ -32,6 +34,7 @@ export class Client extends EventTarget {
   #missed = 0;
   /** @type {string[]} */
   #users = [];
+  #replay;
 
   /**
    * @param {{user: string, admin: boolean, connect: () => import('./connection.js').Socket, shelf: import('./drawer.js').Shelf}} options
@@ -41,8 +44,10 @@ export class Client extends EventTarget {
     this.user = user;
     this.admin = admin;
     this.drawer = new Drawer(user, shelf);
-    const { positions, conversations, hasDiscovered = false } = this.drawer.get('state') ?? {};
+    const { positions, conversations, lastRecord, hasDiscovered = false } = this.drawer.get('state') ?? {};
     this.#hasDiscovered = hasDiscovered;
+    this.#replay = new Replay(lastRecord);
+    this.features = new Features(() => this.connection.ask('features'), () => this.#draw());
     this.store = new Store({ user, saved: conversations });
     this.connection = new Connection({ connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event) });
   }
@@ -55,6 +60,9 @@ export class Client extends EventTarget {
       event = { event: 'session_rejected' };
     }
     const news = this.store.apply(event);
+    const gone = this.#replay.hear(event);
+    if (gone && (!gone.channel || this.store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
+    if (event.event === 'restored') this.#restored();
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
     if (news && event.missed) this.#missed += 1;
     if (event.event === 'joined') this.#learn();
@@ -68,8 +76,19 @@ export class Client extends EventTarget {
       this.#missed = 0;
     }
     if (event.write) this.#hearAnswer(event.write, event);
-    if (event.event === 'session_rejected') this.dispatchEvent(new Event('session_rejected'));
+    if (event.event === 'session_rejected' || event.event === 'login') this.dispatchEvent(new Event(event.event));
     this.changed();
+  }
+
+  /** The chat was restored from a backup, so an index may now be that of another message. */
+  #restored() {
+    for (const { request } of this.connection.outbox.writes) {
+      if (request.target) this.discard(request.request_id);
+    }
+    // At once, so that the elements drop their rows before new ones arrive under the same indexes.
+    this.dispatchEvent(new Event('change'));
+    if (this.store.shown?.startsWith('#')) this.loadAbout(this.store.shown);
+    this.notice((t) => t.restored);
   }
 
   /** @param {import('./outbox.js').Write} write @param {import('./connection.js').ChatEvent} answer */
@@ -145,7 +164,7 @@ export class Client extends EventTarget {
     if (this.#isOver) return;
     this.#saving = false;
     const [positions, conversations] = [this.connection.positions, this.store.save()];
-    this.drawer.set('state', { positions, conversations, hasDiscovered: this.#hasDiscovered });
+    this.drawer.set('state', { positions, conversations, lastRecord: this.#replay.last, hasDiscovered: this.#hasDiscovered });
   }
 
   /**

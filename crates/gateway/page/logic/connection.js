@@ -15,6 +15,9 @@ const ANSWER_DEADLINE = 20_000;
 /** The reasons of temporary failures, after which the same request may succeed. */
 const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
 
+/** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
+export const UNDERSTANDS = { operations: ['publish', 'message', 'delete', 'subject', 'invite', 'remove'], events: ['restored'] };
+
 /** A request failed, for the reason given by the gateway. */
 export class RequestError extends Error {
   /** @param {{reason?: string, description?: string, [key: string]: any}} failure */
@@ -74,7 +77,7 @@ export class Connection {
     this.#socket = socket;
     socket.onopen = () => {
       this.#open = true;
-      this.#send({ service: 'resume', positions: this.positions });
+      this.#send({ service: 'resume', positions: this.positions, understands: UNDERSTANDS });
       for (const { request } of this.#asked.values()) this.#send(request);
     };
     socket.onmessage = ({ data }) => {

@@ -10,6 +10,8 @@
 export class Drawer {
   #prefix;
   #shelf;
+  /** The keys whose latest value could not be stored. @type {Set<string>} */
+  #unsaved = new Set();
 
   /** @param {string} user @param {Shelf} shelf */
   constructor(user, shelf) {
@@ -34,7 +36,15 @@ export class Drawer {
     try {
       if (value === undefined) this.#shelf.removeItem(this.#prefix + key);
       else this.#shelf.setItem(this.#prefix + key, JSON.stringify(value));
-    } catch {}
+      this.#unsaved.delete(key);
+    } catch {
+      this.#unsaved.add(key);
+    }
+  }
+
+  /** Whether everything was stored, and would survive a reload. */
+  get isComplete() {
+    return !this.#unsaved.size;
   }
 
   /** The keys that begin with `start`. @param {string} start */

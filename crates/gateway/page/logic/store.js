@@ -113,6 +113,15 @@ export class Store {
           }
         }
         return;
+      case 'restored':
+        this.#newest = 0;
+        for (const conversation of this.conversations.values()) {
+          // Even older entries may differ: a deletion can be undone.
+          this.forgetEntries(conversation.id);
+          if (conversation.heard <= event.index) continue;
+          Object.assign(conversation, { heard: event.index, read: event.index, line: null, unread: 0, mentions: 0 });
+        }
+        return;
       case 'message':
       case 'happened':
         return this.#hear(/** @type {any} */ (event));

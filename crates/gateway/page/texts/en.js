@@ -221,6 +221,16 @@ export default {
     done: (name) => `${name} was removed from the chat.`,
   },
 
+  restored: 'The chat was restored from a backup. The latest messages may be gone.',
+
+  upgrade: {
+    title: 'The upgrade is not finished',
+    rollBack: 'The chat works, but new features are off. You can still roll back to the earlier release without losing a message.',
+    finish: 'To finish, run',
+    chart: ', or on Kubernetes set the chart value',
+    final: 'After that you cannot roll back.',
+  },
+
   cluster: {
     title: 'Servers',
     members: (there, wanted) => (there === wanted ? `${there} members, as desired` : `${there} of ${wanted} members`),

@@ -238,6 +238,16 @@ export default {
     done: (name) => `${name} não está mais no chat.`,
   },
 
+  restored: 'O chat voltou a um backup. As últimas mensagens podem não existir mais.',
+
+  upgrade: {
+    title: 'A atualização não foi concluída',
+    rollBack: 'O chat funciona, mas as novidades estão desligadas. Ainda dá para voltar à versão anterior sem perder nenhuma mensagem.',
+    finish: 'Para concluir, execute',
+    chart: ' ou, no Kubernetes, defina no chart o valor',
+    final: 'Depois disso não dá mais para voltar.',
+  },
+
   cluster: {
     title: 'Servidores',
     /** @param {number} there @param {number} wanted */

@@ -1,8 +1,11 @@
 //! The page's files. They are embedded in the program. A debug build reads them from the source directory each time, so
 //! that changes take effect at once.
 
-use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE, ETAG, IF_NONE_MATCH};
-use axum::http::{HeaderMap, StatusCode, Uri};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::LazyLock;
+
+use axum::http::header::{CACHE_CONTROL, CONNECTION, CONTENT_TYPE, ETAG, IF_NONE_MATCH};
+use axum::http::{HeaderMap, StatusCode, Uri, Version};
 use axum::response::{IntoResponse, Response};
 use rust_embed::Embed;
 
@@ -10,13 +13,39 @@ use rust_embed::Embed;
 #[folder = "page"]
 struct PageFiles;
 
+const INDEX: &str = "index.html";
+
+/// The version of the page: a hash of all its files.
+static VERSION: LazyLock<String> = LazyLock::new(|| {
+    let mut paths: Vec<_> = PageFiles::iter().collect();
+    paths.sort();
+    let mut hasher = DefaultHasher::new();
+    for path in paths {
+        PageFiles::get(&path).map(|file| file.metadata.sha256_hash()).hash(&mut hasher);
+    }
+    format!("{:016x}", hasher.finish())
+});
+
+/// Tells open pages which version they would get by reloading. Closes the connection, so that a balancer passes their next question to
+/// another gateway.
+pub(super) async fn version(http: Version) -> Response {
+    let close = (http < Version::HTTP_2).then_some([(CONNECTION, "close")]);
+    ([(CACHE_CONTROL, "no-store")], close, VERSION.as_str()).into_response()
+}
+
 /// Serves the file at the request's path.
 pub(super) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
     let path = uri.path().trim_start_matches('/');
-    let Some(file) = PageFiles::get(if path.is_empty() { "index.html" } else { path }) else {
+    let path = if path.is_empty() { INDEX } else { path };
+    let Some(mut file) = PageFiles::get(path) else {
         return StatusCode::NOT_FOUND.into_response();
     };
-    let hash: String = file.metadata.sha256_hash()[..16].iter().map(|byte| format!("{byte:02x}")).collect();
+    let mut hash: String =
+        file.metadata.sha256_hash()[..16].iter().map(|byte| format!("{byte:02x}")).collect();
+    if path == INDEX {
+        file.data = String::from_utf8_lossy(&file.data).replace("{version}", &VERSION).into_bytes().into();
+        hash.push_str(&VERSION);
+    }
     let tag = format!("\"{hash}\"");
     // Browsers revalidate each file every time, so that all files of a page are from the same release.
     let about = [(CACHE_CONTROL, "no-cache".to_owned()), (ETAG, tag.clone())];

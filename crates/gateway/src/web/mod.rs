@@ -1,6 +1,7 @@
 //! The web server: the page's files, sessions, and WebSockets.
 
 mod accept;
+mod compatibility;
 mod cookie;
 mod files;
 mod guard;
@@ -95,6 +96,7 @@ fn router(web: Web) -> Router {
             get(sessions::renew).post(sessions::begin).put(sessions::change).delete(sessions::end),
         )
         .route("/chat", any(socket::open))
+        .route("/version", get(files::version))
         .fallback(files::serve)
         .layer(DefaultBodyLimit::max(BODY))
         .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check))

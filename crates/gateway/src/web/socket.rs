@@ -2,7 +2,7 @@
 //!
 //! The page's first object is `resume`, with the latest `positions` it received, or none. Positions are sent from time
 //! to time, not after every message. So after a reconnection a page may receive messages again, which it recognizes by
-//! their index.
+//! their index. `resume` also says what the page [`Understands`].
 
 use std::net::SocketAddr;
 use std::pin::pin;
@@ -22,6 +22,7 @@ use serde_json::{Value, json};
 use tokio::time::{interval, timeout};
 
 use super::Web;
+use super::compatibility::{Filter, Filtered, Understands};
 use super::cookie::Proof;
 use super::guard;
 use crate::people::Person;
@@ -56,12 +57,17 @@ type End = Option<(u16, &'static str)>;
 #[derive(Deserialize)]
 struct Resume {
     positions: Option<String>,
+    #[serde(default)]
+    understands: Understands,
 }
 
 impl Resume {
     /// The page's positions. Without valid ones, the page starts with new messages.
-    fn positions(self) -> Saved {
-        self.positions.and_then(|positions| serde_json::from_str(&positions).ok()).unwrap_or_default()
+    fn positions(&self) -> Saved {
+        self.positions
+            .as_deref()
+            .and_then(|positions| serde_json::from_str(positions).ok())
+            .unwrap_or_default()
     }
 }
 
@@ -90,9 +96,9 @@ pub(super) async fn open(
 }
 
 async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
-    let positions = match timeout(FIRST_WORD, socket.recv()).await {
+    let (positions, mut filter) = match timeout(FIRST_WORD, socket.recv()).await {
         Ok(Some(Ok(Message::Text(text)))) => match serde_json::from_str::<Resume>(&text) {
-            Ok(resume) => resume.positions(),
+            Ok(resume) => (resume.positions(), Filter::new(resume.understands)),
             Err(_) => return Some((code::MALFORMED, "resume first")),
         },
         Ok(_) => return None,
@@ -128,7 +134,25 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                     _ => return Some((code::TOO_SLOW, "nobody answers")),
                 },
                 Some(Event::SessionRejected(_)) => return Some((code::NO_SESSION, "log in again")),
-                Some(event) => rendering.text(&event),
+                Some(event) => {
+                    // The page's positions are of the lost history, so the next ones are sent at once.
+                    if matches!(event, Event::Restored { .. }) {
+                        unsaid = Unsaid::default();
+                    }
+                    match filter.filter(event) {
+                        Filtered::Send(event) => rendering.text(&event),
+                        Filtered::Replace(events) => {
+                            for event in events {
+                                socket.send(Message::Text(rendering.text(&event))).await.ok()?;
+                            }
+                            continue;
+                        }
+                        Filtered::Ask(id, ask) => {
+                            person.ask(id, ask);
+                            continue;
+                        }
+                    }
+                }
                 None => {
                     // Without the latest positions, the page would begin at the same place again.
                     if let Some(positions) = unsaid.positions.take() {
@@ -141,7 +165,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
             frame = socket.recv(), if is_in => match frame {
                 Some(Ok(Message::Text(text))) => {
                     limits.admit_request(&mut requests).await;
-                    match take(&person, &text) {
+                    match take(&person, &mut filter, &text) {
                         Some(mistake) => mistake.to_string().into(),
                         None => continue,
                     }
@@ -197,9 +221,10 @@ impl Unsaid {
 }
 
 /// Sends a page's request to the chat. Returns an error event if the request is invalid.
-fn take(person: &Person, text: &str) -> Option<Value> {
+fn take(person: &Person, filter: &mut Filter, text: &str) -> Option<Value> {
     match json::ask(text) {
         Ok((id, ask)) => {
+            filter.asked(&id, &ask);
             person.ask(id, ask);
             None
         }

@@ -247,7 +247,8 @@ fn published() -> Vec<(String, Publication)> {
             )
         });
     let tip = |of| Publication::Tip(Tip { of, index: 70_000, time: TIME, clock: CLOCK });
-    let coordinator = Announcement { coordinator: text("servidor-1"), epoch: 4, time: TIME, clock: CLOCK };
+    let coordinator =
+        Announcement { coordinator: text("servidor-1"), epoch: 4, since: None, time: TIME, clock: CLOCK };
     let others = [
         (text("tip-of-channel"), tip(public("geral"))),
         (text("tip-of-user"), tip(private(ConversationName::User(text("bia"))))),

@@ -177,8 +177,13 @@ fn tips_have_their_own_topic() {
 
 #[test]
 fn a_coordinator_is_announced_on_the_servers_topic() {
-    let announcement =
-        Announcement { coordinator: "servidor-3".to_owned(), epoch: 4, time: TIME, clock: Lamport::new(9) };
+    let announcement = Announcement {
+        coordinator: "servidor-3".to_owned(),
+        epoch: 4,
+        since: None,
+        time: TIME,
+        clock: Lamport::new(9),
+    };
     let (topic, payload) = Publication::Coordinator(announcement).encode();
     assert_eq!(topic, b"servers");
     let head = b"\x82\xa7service\xa8election\xa4data\x84\xabcoordinator\xaaservidor-3\xa5epoch\x04";

@@ -142,7 +142,13 @@ pub(crate) fn publication() -> impl Strategy<Value = Publication> {
             clock
         })),
         (name(), any::<u64>(), time(), clock()).prop_map(|(coordinator, epoch, time, clock)| {
-            Publication::Coordinator(Announcement { coordinator, epoch, time, clock })
+            Publication::Coordinator(Announcement {
+                coordinator,
+                epoch,
+                since: (epoch % 2 == 0).then_some(time),
+                time,
+                clock,
+            })
         }),
     ]
 }

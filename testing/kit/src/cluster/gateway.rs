@@ -92,14 +92,19 @@ impl Gateway {
 
     /// Opens a page with this cookie. It continues from `positions`.
     pub fn open(&self, cookie: &str, positions: &Value) -> Browser {
+        self.resume(cookie, &json!({ "service": "resume", "positions": positions }))
+    }
+
+    /// Opens a page with this cookie and this first request.
+    pub fn resume(&self, cookie: &str, resume: &Value) -> Browser {
         let mut request = format!("ws://{}/chat", local(self.port)).into_client_request().expect("a URL");
         request.headers_mut().insert("cookie", cookie.parse().expect("a cookie"));
         let stream = TcpStream::connect(local(self.port)).expect("it listens");
         stream.set_read_timeout(Some(PATIENCE)).expect("a socket has one");
         let (socket, _) = tungstenite::client(request, stream).expect("it speaks WebSocket");
         socket.get_ref().set_read_timeout(Some(LOOK)).expect("a socket has one");
-        let mut browser = Browser { socket, positions: positions.clone(), close_code: None };
-        browser.say(&json!({ "service": "resume", "positions": positions }));
+        let mut browser = Browser { socket, positions: resume["positions"].clone(), close_code: None };
+        browser.say(resume);
         browser
     }
 }

@@ -244,7 +244,7 @@ impl Workload {
                 self.shared.trouble(format!("the session of {} is no longer accepted: {failure}", one.name));
             }
             Event::Answered(answered) => self.answered(client, &answered, now),
-            Event::CaughtUp { .. } | Event::Unavailable(_) => {}
+            Event::CaughtUp { .. } | Event::Restored { .. } | Event::Unavailable(_) => {}
         }
         self.advance(now);
     }

@@ -117,3 +117,35 @@ fn an_address_with_too_many_connections_is_refused_until_it_closes_some() {
     drop(idle);
     until("it serves the page again", PATIENCE, page);
 }
+
+#[test]
+fn a_page_gets_only_the_operations_that_it_understands() {
+    let cluster = Cluster::start();
+    let gateway = Gateway::start(&cluster, "gateway-1", &[]);
+    let cookie = gateway.register("ana");
+    let mut silent = gateway.open(&cookie, &Value::Null);
+    for service in ["channel", "join"] {
+        silent.say(&json!({ "service": service, "channel": "geral" }));
+        silent.event("answer");
+    }
+    let mut page = gateway.resume(&cookie, &json!({ "understands": { "operations": ["publish"] } }));
+    page.event("caught_up");
+    for text in ["um", "dois", "três"] {
+        for _ in 0..3 {
+            silent.say(&json!({ "service": "subject", "channel": "geral", "subject": text }));
+        }
+        silent.say(&json!({ "service": "publish", "channel": "geral", "message": text }));
+        let next = std::iter::from_fn(|| page.read()).find(|event| event["from"] == "ana");
+        assert_eq!(next.expect("the connection is open")["text"], text);
+    }
+    assert_eq!(silent.event("happened")["service"], "subject", "it is of version 1");
+
+    for (after, expected) in [(None, ["dois", "três"]), (Some(0), ["um", "dois"])] {
+        page.say(&json!({ "service": "history", "channel": "geral", "after": after, "limit": 2 }));
+        let history = page.event("history");
+        let texts: Vec<_> =
+            history["messages"].as_array().expect("records").iter().map(|one| &one["text"]).collect();
+        assert_eq!(texts, expected);
+        assert_eq!(history["more"], true);
+    }
+}

@@ -303,6 +303,7 @@ impl World {
                     }
                     _ => {}
                 },
+                Event::Restored { .. } => panic!("nothing was restored"),
                 Event::SessionRejected(failure) => panic!("session rejected: {failure}"),
                 _ => {}
             }

@@ -111,3 +111,47 @@ fn a_leave_whose_answer_was_lost_in_a_restart_is_noticed() {
     harness.answer_last(46, page(46, vec![in_channel(46, "geral")], geral()));
     assert_eq!(harness.shown(), [46]);
 }
+
+/// A message that was written after the disks were put back.
+fn rewritten(index: u64) -> papo_client::Record {
+    let record = in_channel(index, "geral");
+    papo_client::Record { time: record.time.plus(Duration::from_secs(3600)), ..record }
+}
+
+/// A session to which 11 and 14 were delivered after its last page.
+fn with_deliveries() -> Harness {
+    let mut harness = Harness::with(SessionOptions { progress: true, ..SessionOptions::default() });
+    harness.ask("login", Ask::login("ana"));
+    harness.answer_last(10, welcome("token"));
+    harness.answer_last(10, page(10, Vec::new(), geral()));
+    harness.deliver(in_channel(11, "geral"), 0);
+    harness.deliver(in_channel(14, "geral"), 11);
+    harness
+}
+
+#[test]
+fn a_delivery_of_another_history_reveals_a_restore() {
+    for index in [13, 14, 20] {
+        let mut harness = with_deliveries();
+        harness.clear();
+        harness.deliver(rewritten(index), 11);
+        harness.answer_last(20, page(20, vec![in_channel(11, "geral"), rewritten(index)], geral()));
+        assert_eq!(harness.events[0], Event::Restored { upto: index - 1 });
+        assert_eq!(harness.shown(), [index]);
+    }
+}
+
+#[test]
+fn a_later_process_notices_that_delivered_messages_are_gone() {
+    for end in [13, 30] {
+        let Some(Event::Progress(saved)) = with_deliveries().events.pop() else { panic!("no progress") };
+        let (user, saved) = ("ana".to_owned(), Some(saved));
+        let mut harness = Harness::new();
+        harness.ask("login", Ask::Login { user, saved, password: None, invitation: None, register: true });
+        harness.answer_last(end, welcome("token"));
+        harness.answer_last(end, page(end, vec![in_channel(11, "geral")], geral()));
+        assert!(harness.events.contains(&Event::Restored { upto: end }), "{:?}", harness.events);
+        harness.deliver(rewritten(end + 1), 11);
+        assert_eq!(harness.shown(), [end + 1]);
+    }
+}

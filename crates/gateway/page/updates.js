@@ -1,0 +1,50 @@
+/** Connects the `Reloader` to the browser. */
+import { Drawer } from './logic/drawer.js';
+import { Reloader } from './logic/reloader.js';
+
+/** A user who did something within this time is not interrupted, in milliseconds. */
+const IDLE = 10_000;
+/** Stands for the version of gateways that tell none. */
+const UNVERSIONED = 'none';
+
+let activeAt = 0;
+/** @type {import('./logic/client.js').Client | undefined} */
+let current;
+
+for (const event of ['keydown', 'input', 'pointerdown', 'wheel']) {
+  addEventListener(event, () => (activeAt = Date.now()), { capture: true, passive: true });
+}
+
+/** @returns {Promise<string | undefined>} */
+async function served() {
+  try {
+    const response = await fetch('/version');
+    if (response.status === 404) return UNVERSIONED;
+    return response.ok ? await response.text() : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Drafts and the outbox survive a reload if the browser has stored them. Forms do not. @returns {boolean} */
+function isBusy() {
+  const hasForm = !!document.querySelector('dialog[open]') || [...document.querySelectorAll('input')].some(({ value }) => value);
+  return hasForm || Date.now() - activeAt < IDLE || !current?.drawer.isComplete;
+}
+
+const reloader = new Reloader({
+  version: document.querySelector('meta[name=papo-version]')?.getAttribute('content') ?? UNVERSIONED,
+  served,
+  isBusy,
+  reload: () => location.reload(),
+  memory: new Drawer('', sessionStorage),
+});
+
+/** Keeps the page, and what it knows of the cluster, up to date. @param {import('./logic/client.js').Client} client */
+export function followUpdates(client) {
+  current = client;
+  client.addEventListener('login', () => {
+    client.features.refresh();
+    reloader.check();
+  });
+}

@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setImmediate as settle } from 'node:timers/promises';
+import { Client } from '../../crates/gateway/page/logic/client.js';
+import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
+import { Reloader } from '../../crates/gateway/page/logic/reloader.js';
+import { Clock, Gateway, Shelf } from './stand-ins.mjs';
+
+/** Counts the reloads of a tab in half an hour. Each of them loads the old version again. */
+async function reloads(served, { isBusy = () => false, shelf = new Shelf() } = {}) {
+  const clock = new Clock();
+  let [count, asked] = [0, 0];
+  const load = () => new Reloader({
+    version: 'old', served: async () => served(asked++), isBusy, memory: new Drawer('', shelf), reload: () => ++count < 5 && load(),
+  }).check();
+  load();
+  for (let second = 0; second < 1800; second++) {
+    await settle();
+    clock.tick(1000);
+  }
+  return count;
+}
+
+test('a page reloads only when the gateways agree on another version, and only once', async () => {
+  assert.equal(await reloads(() => 'old'), 0);
+  assert.equal(await reloads(() => undefined), 0);
+  assert.equal(await reloads((n) => (n % 4 ? 'new' : 'old')), 0);
+  assert.equal(await reloads((n) => (n % 4 || n > 40 ? 'new' : 'old')), 1);
+});
+
+test('a page does not reload while the user is busy, or if it could not remember that it did', async () => {
+  assert.equal(await reloads(() => 'new', { isBusy: () => true }), 0);
+  const shelf = Object.assign(new Shelf(), { setItem: () => assert.fail('the storage is full') });
+  assert.equal(await reloads(() => 'new', { shelf }), 0);
+});
+
+function open() {
+  const [clock, gateway] = [new Clock(), new Gateway()];
+  const client = new Client({ user: 'ana', admin: false, connect: gateway.connect, shelf: new Shelf() });
+  client.connection.start();
+  gateway.accept();
+  const answer = (event) => {
+    gateway.tell({ ...event, request_id: gateway.requests.at(-1).request_id });
+    return settle();
+  };
+  return { clock, gateway, client, answer };
+}
+
+test('a page learns what the cluster offers, also when an upgrade is finished later', async () => {
+  const { clock, client: { features }, answer } = open();
+  features.refresh();
+  const unfinished = { event: 'features', cluster_version: 1, supported_version: 2, services: ['publish'] };
+  for (const [event, isUpgrading, reacts] of [
+    [unfinished, true, false],
+    [{ event: 'answer', outcome: 'refused', reason: 'unknown_service' }, false, false],
+    [{ ...unfinished, cluster_version: 2, services: ['publish', 'react'] }, false, true],
+    [{ event: 'answer', outcome: 'failed', reason: 'unavailable' }, false, true],
+    [{ event: 'error' }, false, false],
+  ]) {
+    await answer(event);
+    assert.deepEqual([features.isUpgrading, features.offers('react'), features.offers('publish')], [isUpgrading, reacts, true]);
+    clock.tick(30_000);
+  }
+});
+
+const message = (index, text) => ({ event: 'message', index, from: 'bia', to: 'ana', text, timestamp: `time of ${text}` });
+
+async function withMessage() {
+  const page = open();
+  page.client.show('@bia');
+  await page.answer({ event: 'history', messages: [], more: false });
+  page.gateway.tell({ event: 'progress', positions: 'before' }, message(20, 'hoje'));
+  return { ...page, texts: () => page.client.store.get('@bia').entries.map(({ text }) => text) };
+}
+
+test('after a restore a page reads again, counts new messages, and deletes none by an old index', async () => {
+  const { gateway, client, answer, texts } = await withMessage();
+  client.delete('@bia', { index: 20 });
+  gateway.tell({ event: 'restored', index: 10 }, message(12, 'depois'));
+  await answer({ event: 'history', messages: [message(5, 'ontem')], more: false });
+  assert.deepEqual([texts(), client.store.waiting(), client.connection.outbox.writes], [['ontem', 'depois'], 1, []]);
+});
+
+test('a message that a new connection does not repeat is gone', async () => {
+  for (const [repeated, shown] of [[[message(20, 'hoje')], ['hoje']], [[], []], [[message(20, 'outra')], []]]) {
+    const { clock, gateway, texts } = await withMessage();
+    gateway.break();
+    clock.tick(1000);
+    gateway.socket.onopen();
+    gateway.tell({ event: 'login', user: 'ana' }, { event: 'progress', positions: 'before' }, ...repeated, { event: 'caught_up', index: 50 });
+    assert.deepEqual(texts(), shown);
+  }
+});
