@@ -53,6 +53,7 @@ pub(crate) struct Client {
     limit: Duration,
     /// A hint for the error message when nothing answers.
     hint: &'static str,
+    has_keys: bool,
 }
 
 /// What else may be wrong when nothing answers: strangers get no answer.
@@ -69,7 +70,15 @@ impl Client {
     pub(crate) fn new(context: &ZmqContext, targets: &[HostPort], limit: Duration) -> Result<Self, Failure> {
         let names: Vec<String> = targets.iter().map(ToString::to_string).collect();
         let (targets, addresses) = (names.join(", "), resolve(targets)?);
-        Ok(Self { net: ZmqNet::new(context)?, targets, addresses, socket: None, limit, hint: hint(context) })
+        Ok(Self {
+            net: ZmqNet::new(context)?,
+            targets,
+            addresses,
+            socket: None,
+            limit,
+            hint: hint(context),
+            has_keys: context.has_keys(),
+        })
     }
 
     /// Sends a request and returns the answer. A refusal is an error.
@@ -126,6 +135,43 @@ impl Client {
         self.net.connect(socket, self.addresses[0])?;
         self.socket = Some(socket);
         Ok(socket)
+    }
+}
+
+/// A chat that takes several requests at a time.
+pub(crate) trait Chat {
+    /// How many requests may be sent together.
+    fn in_flight(&self) -> usize;
+
+    fn has_keys(&self) -> bool;
+
+    /// Sends requests, which may take effect in any order, and returns the reply to each.
+    fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>>;
+
+    fn reply(&mut self, request: Request) -> Result<Reply, Failure> {
+        self.replies(vec![request]).remove(0)
+    }
+}
+
+impl Chat for Vec<Client> {
+    fn has_keys(&self) -> bool {
+        self.iter().all(|client| client.has_keys)
+    }
+
+    fn in_flight(&self) -> usize {
+        self.len()
+    }
+
+    fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>> {
+        thread::scope(|scope| {
+            let mut pairs = self.iter_mut().zip(requests);
+            let own = pairs.next();
+            let others: Vec<_> =
+                pairs.map(|(client, request)| scope.spawn(move || client.reply(&request))).collect();
+            let others =
+                others.into_iter().map(|thread| thread.join().expect("a panic has ended the process"));
+            own.map(|(client, request)| client.reply(&request)).into_iter().chain(others).collect()
+        })
     }
 }
 

@@ -7,10 +7,10 @@
 //! A stream has one object per line for each record, with its `service`. The last line marks the end, since an
 //! incomplete stream would otherwise look complete.
 //!
-//! Erased messages and the operations that erased them are left out.
+//! `rest.jsonl` has that last line, and the records that only a restore needs ([`format`](mod@format)).
 
-use std::borrow::Cow;
-use std::collections::{BTreeMap, HashSet};
+pub(crate) mod format;
+
 use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
@@ -19,29 +19,29 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
-use papo_core::chat::operation::{Fields, SetPassword, SetSubject};
-use papo_core::chat::{Operation, Record};
+use papo_core::chat::{Provenance, Record};
 use papo_service::{Boot, Failure, Settings};
 use papo_transport::HostPort;
 use papo_wire::limits::PAGE_ITEMS;
 use papo_wire::reply::{Answer, ExportPage};
 use papo_wire::request::{Body, Request};
-use papo_wire::timestamp;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
-use crate::ask::Client;
+use crate::ask::{Chat, Client};
+use format::{Sink, Writer};
 
 pub(crate) const USERS: &str = "users.json";
 pub(crate) const CHANNELS: &str = "channels.json";
 pub(crate) const MESSAGES: &str = "messages.jsonl";
 pub(crate) const OTHERS: &str = "others.jsonl";
+pub(crate) const REST: &str = "rest.jsonl";
 /// Stands for standard output or input in place of a directory.
 pub(crate) const STREAM: &str = "-";
 
-/// Writes users.json, channels.json, messages.jsonl and others.jsonl, or everything to standard output
+/// Writes users.json, channels.json, messages.jsonl, others.jsonl and rest.jsonl, or everything to standard output
 ///
 /// The files contain everything up to one index of the log, in its order. Exports from different servidores are
-/// identical once all have applied the same entries. Deleted messages are left out. `papo import` reads the files.
+/// identical once all have applied the same entries. Deleted texts are left out. `papo import` reads the files.
 ///
 /// A stream needs no disk space in the pod: kubectl exec papo-servidor-0 -- papo export - > chat.jsonl
 #[derive(clap::Parser)]
@@ -70,22 +70,14 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 fn export(boot: Boot<Export>) -> Result<(), Failure> {
     let Export { dir, broker, from, timeout } = boot.settings;
     let targets = from.map_or(broker, |servidor| vec![servidor]);
-    let mut client = Client::new(&boot.context, &targets, timeout)?;
+    let mut chat = vec![Client::new(&boot.context, &targets, timeout)?];
     if dir.as_os_str() == STREAM {
-        return stream(&mut client, BufWriter::new(io::stdout().lock()));
+        let failed = |error| Failure::failed(format!("standard output: {error}"));
+        let (records, upto) = stream(&mut chat, BufWriter::new(io::stdout().lock()), failed)?;
+        eprintln!("{records} records up to index {upto}");
+        return Ok(());
     }
-    let mut files = Files::create(&dir).map_err(|error| on_disk(&dir, &error))?;
-    let written =
-        each_record(&mut client, |record| files.write(record).map_err(|error| on_disk(&dir, &error)));
-    let upto = match written {
-        Ok(upto) => upto,
-        Err(failure) => {
-            files.discard();
-            return Err(failure);
-        }
-    };
-    let (users, channels, messages) = files.counts();
-    files.finish().map_err(|error| on_disk(&dir, &error))?;
+    let ((users, channels, messages), upto) = directory(&mut chat, &dir)?;
     println!(
         "{users} users, {channels} channels and {messages} messages up to index {upto}, in {}",
         dir.display()
@@ -93,127 +85,84 @@ fn export(boot: Boot<Export>) -> Result<(), Failure> {
     Ok(())
 }
 
-fn stream(client: &mut Client, mut out: impl Write) -> Result<(), Failure> {
-    let failed = |error: io::Error| Failure::failed(format!("standard output: {error}"));
-    let (mut selection, mut records) = (Selection::default(), 0_u64);
-    let upto = each_record(client, |record| {
-        if let Some(record) = selection.take(record) {
-            records += 1;
-            let line = Line { service: Some(record.operation.wire_name()), ..Line::new(&record) };
-            write_line(&mut out, &line).map_err(failed)?;
+/// Exports to files. Returns the numbers of users, channels and messages, and the last index.
+pub(crate) fn directory(chat: &mut impl Chat, dir: &Path) -> Result<((u64, u64, u64), u64), Failure> {
+    let failed = |error| on_disk(dir, &error);
+    let mut files = Files::create(dir).map_err(failed)?;
+    match write_all(chat, &mut files, failed) {
+        Ok((_, upto)) => {
+            let counts = files.counts();
+            files.finish().map_err(failed)?;
+            Ok((counts, upto))
         }
-        Ok(())
-    })?;
-    write_line(&mut out, &End { end: upto }).and_then(|()| out.flush()).map_err(failed)?;
-    eprintln!("{records} records up to index {upto}");
-    Ok(())
+        Err(failure) => {
+            files.discard();
+            Err(failure)
+        }
+    }
 }
 
-fn write_line(out: &mut impl Write, line: &impl Serialize) -> io::Result<()> {
-    serde_json::to_writer(&mut *out, line)?;
-    out.write_all(b"\n")
+/// Exports to one stream. Returns the number of records, and the last index.
+pub(crate) fn stream(
+    chat: &mut impl Chat,
+    out: impl Write,
+    failed: impl Fn(io::Error) -> Failure,
+) -> Result<(u64, u64), Failure> {
+    let mut stream = Stream(out);
+    let written = write_all(chat, &mut stream, &failed)?;
+    stream.0.flush().map_err(failed)?;
+    Ok(written)
 }
 
-/// The last line of a stream.
-#[derive(Serialize, Deserialize, Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct End {
-    /// All records up to this index are in the stream.
-    end: u64,
+fn write_all(
+    chat: &mut impl Chat,
+    sink: &mut impl Sink,
+    failed: impl Fn(io::Error) -> Failure,
+) -> Result<(u64, u64), Failure> {
+    let mut writer = Writer::new(sink);
+    let upto = each_record(chat, |record, provenance| writer.write(record, provenance).map_err(&failed))?;
+    Ok((writer.finish(upto).map_err(failed)?, upto))
+}
+
+struct Stream<W>(W);
+
+impl<W: Write> Sink for Stream<W> {
+    const IS_STREAM: bool = true;
+
+    fn line(&mut self, _: &'static str, line: &impl Serialize) -> io::Result<()> {
+        serde_json::to_writer(&mut self.0, line)?;
+        self.0.write_all(b"\n")
+    }
 }
 
 /// Calls `take` for each record of the log, page by page. Returns the index up to which the records are complete.
 pub(crate) fn each_record(
-    client: &mut Client,
-    mut take: impl FnMut(&Record) -> Result<(), Failure>,
+    chat: &mut impl Chat,
+    mut take: impl FnMut(&Record, Option<&Provenance>) -> Result<(), Failure>,
 ) -> Result<u64, Failure> {
-    let mut after = 0;
+    let (mut after, mut seen) = (0, 0);
     loop {
-        let mut request = Request::new(Body::Export { after, limit: PAGE_ITEMS });
-        // The next page may come from a servidor that is further behind.
-        request.seen = after;
-        let Answer::Export(ExportPage { entries, more, upto }) = client.ask(&request)? else {
+        // The next page may come from a servidor that is further behind. It must have the entries that erased what
+        // earlier pages lack.
+        let reply =
+            chat.reply(Request { seen, ..Request::new(Body::Export { after, limit: PAGE_ITEMS }) })?;
+        let answer = reply.answer.map_err(|refused| Failure::failed(refused.to_string()))?;
+        let Answer::Export(ExportPage { entries, provenance, more, upto }) = answer else {
             return Err(Failure::failed("unexpected answer: not a page of records"));
         };
-        entries.iter().try_for_each(&mut take)?;
+        entries.iter().enumerate().try_for_each(|(at, record)| take(record, provenance.get(at)))?;
         if !more {
             return Ok(upto.max(after));
         }
         if upto <= after {
             return Err(Failure::broken_invariant(format!("the page after {after} ends at {upto}")));
         }
-        after = upto;
+        (after, seen) = (upto, reply.index.max(upto));
     }
 }
 
-fn on_disk(dir: &Path, error: &io::Error) -> Failure {
+pub(crate) fn on_disk(dir: &Path, error: &io::Error) -> Failure {
     Failure::disk(format!("{}: {error}", dir.display()))
-}
-
-/// A record as a flat JSON object.
-#[derive(Serialize)]
-struct Line<'a> {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    service: Option<&'static str>,
-    #[serde(flatten)]
-    author: Option<BTreeMap<&'static str, &'a str>>,
-    #[serde(flatten)]
-    fields: Fields<'a>,
-    timestamp: String,
-    clock: u64,
-    index: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    request_id: Option<&'a str>,
-}
-
-impl<'a> Line<'a> {
-    fn new(record: &'a Record) -> Self {
-        let operation = &record.operation;
-        let service = match operation {
-            // The old system's files and keys already identify these.
-            Operation::Login(_)
-            | Operation::CreateChannel(_)
-            | Operation::SendToChannel(_)
-            | Operation::SendMessage(_) => None,
-            newer => Some(newer.wire_name()),
-        };
-        let author = Some(record.from.as_str()).filter(|author| !author.is_empty());
-        let author = author.map(|author| BTreeMap::from([(operation.handler().author_key(), author)]));
-        Self {
-            service,
-            author,
-            fields: operation.fields(),
-            timestamp: timestamp::format(record.time),
-            clock: record.clock.get(),
-            index: record.index,
-            request_id: record.request_id.as_deref(),
-        }
-    }
-}
-
-/// Selects the records that are meaningful in another cluster.
-#[derive(Default)]
-struct Selection {
-    /// The users seen so far.
-    listed: HashSet<String>,
-}
-
-impl Selection {
-    /// Returns what to export of a record, if anything.
-    fn take<'a>(&mut self, record: &'a Record) -> Option<Cow<'a, Record>> {
-        let is_taken = match &record.operation {
-            Operation::Login(login) if !self.listed.insert(record.from.clone()) => {
-                // An invitation has replaced the password. The first login stays the one that lists the user.
-                let hash = login.hash.clone().filter(|hash| hash.as_str().is_some())?;
-                let operation = SetPassword { hash: Some(hash) }.into();
-                return Some(Cow::Owned(Record { operation, ..record.clone() }));
-            }
-            Operation::Login(_) => true,
-            Operation::DeleteAccount(_) | Operation::SetSubject(SetSubject { subject: None, .. }) => false,
-            operation if operation.handler().target_entry().is_some() => false,
-            operation => operation.text().is_none_or(|text| text.as_str().is_some()),
-        };
-        is_taken.then_some(Cow::Borrowed(record))
-    }
 }
 
 /// The files, which get their final names when they are complete.
@@ -222,7 +171,7 @@ struct Files {
     channels: Output,
     messages: Output,
     others: Output,
-    selection: Selection,
+    rest: Output,
 }
 
 impl Files {
@@ -233,19 +182,8 @@ impl Files {
             channels: Output::create(dir, CHANNELS, Shape::Array)?,
             messages: Output::create(dir, MESSAGES, Shape::Lines)?,
             others: Output::create(dir, OTHERS, Shape::Lines)?,
-            selection: Selection::default(),
+            rest: Output::create(dir, REST, Shape::Lines)?,
         })
-    }
-
-    fn write(&mut self, record: &Record) -> io::Result<()> {
-        let Some(record) = self.selection.take(record) else { return Ok(()) };
-        let file = match &record.operation {
-            Operation::Login(_) => &mut self.users,
-            Operation::CreateChannel(_) => &mut self.channels,
-            operation if operation.text().is_some() => &mut self.messages,
-            _ => &mut self.others,
-        };
-        file.line(&Line::new(&record))
     }
 
     fn counts(&self) -> (u64, u64, u64) {
@@ -254,11 +192,29 @@ impl Files {
 
     fn finish(self) -> io::Result<()> {
         // The messages come last: if that file is new, all are.
-        [self.users, self.channels, self.others, self.messages].into_iter().try_for_each(Output::finish)
+        [self.rest, self.users, self.channels, self.others, self.messages]
+            .into_iter()
+            .try_for_each(Output::finish)
     }
 
     fn discard(self) {
-        [self.users, self.channels, self.others, self.messages].into_iter().for_each(Output::discard);
+        [self.rest, self.users, self.channels, self.others, self.messages]
+            .into_iter()
+            .for_each(Output::discard);
+    }
+}
+
+impl Sink for Files {
+    const IS_STREAM: bool = false;
+
+    fn line(&mut self, file: &'static str, line: &impl Serialize) -> io::Result<()> {
+        match file {
+            USERS => self.users.line(line),
+            CHANNELS => self.channels.line(line),
+            MESSAGES => self.messages.line(line),
+            OTHERS => self.others.line(line),
+            _ => self.rest.line(line),
+        }
     }
 }
 
@@ -318,6 +274,7 @@ impl Output {
 
 #[cfg(test)]
 mod tests {
+    use papo_core::chat::Operation;
     use papo_core::chat::operation::{CreateChannel, Join, Login, SendMessage, SendToChannel};
     use papo_core::clock::{Lamport, WallTime};
 
@@ -342,8 +299,9 @@ mod tests {
             ("ana", SendMessage { dst: "bruno".into(), message: "olá".into() }.into()),
             ("ana", Login::default().into()),
         ];
+        let mut writer = Writer::new(&mut files);
         for (index, (from, operation)) in (1..).zip(records) {
-            files.write(&record(index, from, operation)).expect("written");
+            writer.write(&record(index, from, operation), None).expect("written");
         }
         assert_eq!(files.counts(), (2, 1, 2));
         files.finish().expect("finished");
@@ -370,7 +328,7 @@ mod tests {
                 "{{\"service\":\"join\",\"user\":\"ana\",\"channel\":\"geral\",\"timestamp\":\"{t}\",\"clock\":5,\"index\":5}}\n"
             )
         );
-        assert_eq!(fs::read_dir(dir.path()).expect("a directory").count(), 4);
+        assert_eq!(fs::read_dir(dir.path()).expect("a directory").count(), 5);
     }
 
     #[test]

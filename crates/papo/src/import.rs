@@ -1,43 +1,56 @@
 //! `papo import`: imports the files of the old system, or the files or the stream of `papo export`, into a cluster.
 //!
-//! Users and channels come first, then messages, many at a time ([`order`] decides what may run in parallel). Records
+//! Backups are [restored](restore). Of the old system, users and channels come first, then messages, many at a time ([`order`] decides what may run in parallel). Records
 //! that are not valid here are adapted ([`fit`]). Each record has a request id derived from its content ([`id`]), and
 //! records that the cluster already has are not sent again. So an import can be repeated, after a crash or years later,
 //! and each record is imported once.
 
+mod archive;
 mod files;
 mod fit;
 mod id;
+mod known;
 mod names;
 mod order;
+mod restore;
 mod shape;
+mod source;
 
 use std::cell::Cell;
-use std::collections::HashSet;
+use std::collections::BTreeMap;
 use std::ffi::OsString;
-use std::io::{BufReader, IsTerminal, stderr, stdin, stdout};
+use std::fmt;
+use std::io::{IsTerminal, stderr, stdout};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
-use std::{fmt, thread};
 
-use papo_core::chat::operation::Ban;
-use papo_core::chat::{Operation, Refusal};
-use papo_core::log::{Index, Name};
+use papo_core::chat::Refusal;
+use papo_core::log::Index;
 use papo_service::{Boot, Failure, Settings, print_line};
 use papo_transport::HostPort;
-use papo_wire::reply::{Failure as Refused, Reason, Reply};
+use papo_wire::reply::{Answer, Failure as Refused, Reason, Reply};
+use papo_wire::request::{Body, Request};
 
-use crate::ask::Client;
-use crate::export::{CHANNELS, MESSAGES, OTHERS, STREAM, USERS, each_record};
+use crate::ask::{Chat, Client};
+use crate::export::{CHANNELS, MESSAGES, OTHERS, REST, USERS};
+use archive::Inspection;
+pub(crate) use archive::inspect;
 use files::{Item, SourceLocation};
 use fit::{Fitting, Import};
-use id::{Id, Ids};
+use id::Ids;
+use known::Known;
 use order::{Groups, Waiting};
+use restore::{Original, Restore};
+pub(crate) use source::Source;
 
-/// Imports users.json, channels.json, messages.jsonl and others.jsonl into a cluster, or the output of `papo export -`
+/// Restores a backup, or imports users.json, channels.json and messages.jsonl of the old system
 ///
-/// Reads what `papo export` writes, and the old system's formats: lists of names or of objects, or maps by name;
+/// A backup is what `papo export` or `papo backup` wrote, also compressed with gzip. It is checked first: nothing is
+/// written if it is damaged, or if somebody else has one of its accounts here. People log in with their passwords as
+/// before. A name with private data and no password needs `papo invite NAME`.
+///
+/// The old system's formats are lists of names or of objects, or maps by name;
 /// messages as {user, channel, message, ...} or {src, dst, message, ...}, also inside `data`. Missing files are
 /// skipped. Times and Lamport clocks are kept if they are readable.
 ///
@@ -45,7 +58,7 @@ use order::{Groups, Waiting};
 /// (`Ana` and `ana`). Each change is printed. A name that this chat already has is taken to be the same person. A
 /// text that is too long for one message is split into several. After the import, users can log in under their names.
 ///
-/// A stream needs no disk space in the pod: kubectl exec -i papo-servidor-0 -- papo import - < chat.jsonl
+/// On Kubernetes: kubectl exec -i papo-servidor-0 -- papo import - < chat.jsonl
 ///
 /// An import can be repeated: nothing is imported twice. The messages of each person and of each conversation keep
 /// their order; with --in-flight 1 all records do.
@@ -54,9 +67,15 @@ use order::{Groups, Waiting};
 #[derive(clap::Parser)]
 #[command(name = "papo import", version)]
 struct ImportSettings {
-    /// Directory of the files. `-` is standard input, with the stream of `papo export -`
-    #[arg(value_name = "DIR|-")]
+    /// Directory of the files, or the file of a backup. `-` is standard input
+    #[arg(value_name = "DIR|FILE|-")]
     dir: PathBuf,
+    /// Only check that the backup is whole; this needs no running chat
+    #[arg(long)]
+    check: bool,
+    /// Restore what is readable of a cut, damaged or edited backup. People whose removal is lost get their access back
+    #[arg(long)]
+    partial: bool,
     /// Client addresses of the brokers
     #[arg(long, value_name = "HOST:PORT,...", default_value = "127.0.0.1:5557", value_delimiter = ',')]
     broker: Vec<HostPort>,
@@ -69,9 +88,6 @@ struct ImportSettings {
 }
 
 impl Settings for ImportSettings {}
-
-/// The name of a stream in messages about its lines.
-const INPUT: &str = "standard input";
 
 /// The results for the records of one file.
 #[derive(Default)]
@@ -89,37 +105,40 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
-    let ImportSettings { dir, broker, in_flight, timeout } = boot.settings;
+    let ImportSettings { dir, check, partial, broker, in_flight, timeout } = boot.settings;
+    let source = Source::open(&dir)?;
+    let inspection = inspect(&source)?;
+    if check {
+        inspection.require_whole()?;
+        print_line(stdout(), format_args!("the backup is whole: {} records", inspection.records));
+        return Ok(());
+    }
+    if let (true, Err(damage)) = (inspection.is_backup(), inspection.require_whole()) {
+        if !partial {
+            let advice =
+                "Nothing was imported. Take another backup, or restore what is readable with --partial.";
+            return Err(Failure::failed(format!("{damage}\n{advice}")));
+        }
+        print_line(stderr(), damage);
+    }
     let clients: Result<Vec<Client>, Failure> =
         (0..in_flight).map(|_| Client::new(&boot.context, &broker, timeout)).collect();
-    let mut clients = clients?;
-    let known = known_records(&mut clients[0])?;
-    let (mut ids, mut fitting) = (Ids::default(), Fitting::default());
-    let mut tallies = Vec::new();
-    let is_stream = dir.as_os_str() == STREAM;
-    let files = if is_stream { &[INPUT][..] } else { &[USERS, CHANNELS, MESSAGES, OTHERS] };
-    for file in files {
-        let items = if is_stream {
-            files::stream(file, BufReader::new(stdin()))
-        } else if let Some(items) = files::open(&dir, file)? {
-            items
-        } else {
-            print_line(stdout(), format_args!("{file}: not found"));
-            continue;
-        };
-        let tally = Tally::default();
-        let taken = take(items.flat_map(|item| fitting.fit(item)), &mut clients, &known, &mut ids, &tally);
-        print_line(stdout(), format_args!("{file}: {tally}"));
-        taken?;
-        tallies.push(tally);
+    let files = files_of(&source);
+    let tallies: BTreeMap<&str, Tally> = files.iter().map(|file| (*file, Tally::default())).collect();
+    let notes = take_all(&mut clients?, &source, &inspection, &tallies);
+    for file in files.into_iter().filter(|file| notes.is_ok() || tallies[file].total() > 0) {
+        match &source {
+            Source::Directory(_) if file == REST && tallies[file].total() == 0 => {}
+            Source::Directory(dir) if !dir.join(file).exists() => {
+                print_line(stdout(), format_args!("{file}: not found"))
+            }
+            _ => print_line(stdout(), format_args!("{file}: {}", tallies[file])),
+        }
     }
-    if tallies.is_empty() {
-        return Err(Failure::failed(format!("no files to import in {}", dir.display())));
+    for note in notes? {
+        print_line(stdout(), note);
     }
-    for change in fitting.names.changed() {
-        print_line(stdout(), change);
-    }
-    match tallies.iter().map(|tally| tally.failed.get()).sum() {
+    match tallies.values().map(|tally| tally.failed.get()).sum() {
         0 => Ok(()),
         1 => Err(Failure::failed("1 record could not be imported; all others are in the cluster")),
         some => Err(Failure::failed(format!(
@@ -128,35 +147,63 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
     }
 }
 
-/// What the chat had before the import.
-struct Known {
-    ids: HashSet<Id>,
-    /// The index of its last record.
-    last: Index,
+fn files_of(source: &Source) -> Vec<&'static str> {
+    match source {
+        Source::Directory(_) => vec![USERS, CHANNELS, MESSAGES, OTHERS, REST],
+        Source::Stream(name, _) => vec![name],
+    }
 }
 
-/// Returns the ids of all records that the chat has: those of earlier imports, and those of records that were written here, since a
-/// backup may return to the chat that it is from. The servidores themselves remember request ids for a day only.
-fn known_records(client: &mut Client) -> Result<Known, Failure> {
-    let mut ids = HashSet::new();
-    let last = each_record(client, |record| {
-        match record.request_id.as_deref().and_then(Id::read) {
-            Some(id) => ids.insert(id),
-            // The request ids of logins are secret. The servidores recognize a login by its name, unless the account is deleted.
-            None if record.operation.handler().gives_a_session() && record.from != Name::DELETED_USER => {
-                false
-            }
-            None => ids.insert(Id::at(record.time, record.clock)),
+/// Imports a source, and returns what the operator should know afterwards.
+fn take_all(
+    chat: &mut impl Chat,
+    source: &Source,
+    inspection: &Inspection,
+    tallies: &BTreeMap<&str, Tally>,
+) -> Result<Vec<String>, Failure> {
+    let known = Known::read(chat)?;
+    if inspection.is_backup() {
+        let mut restore = Restore::plan(source, inspection, &known)?;
+        if restore.pending().is_none() || can_restore(chat)? {
+            restore.run(chat, tallies)?;
+            return Ok(restore.notes());
+        }
+        if restore.pending() == Some(true) {
+            return Err(Failure::failed(
+                "the backup has accounts or private data, which this chat cannot protect before its upgrade is finished. \
+                 Nothing was imported: run `papo upgrade finish` first, or import into a new install",
+            ));
+        }
+    }
+    let (mut ids, mut fitting) = (Ids::default(), Fitting::default());
+    for file in files_of(source).into_iter().filter(|file| *file != REST) {
+        let items = match source {
+            Source::Stream(_, stored) => Some(files::stream(file, stored.read()?)),
+            Source::Directory(dir) => files::open(dir, file)?,
         };
-        Ok(())
-    })?;
-    Ok(Known { ids, last })
+        take(
+            items.into_iter().flatten().flat_map(|item| fitting.fit(item)),
+            chat,
+            &known,
+            &mut ids,
+            &tallies[file],
+        )?;
+    }
+    Ok(fitting.names.changed().to_vec())
+}
+
+fn can_restore(chat: &mut impl Chat) -> Result<bool, Failure> {
+    let status = chat
+        .reply(Request::new(Body::Status))?
+        .answer
+        .map_err(|refused| Failure::failed(refused.to_string()))?;
+    Ok(matches!(status, Answer::Status(status) if status.cluster_version >= 2))
 }
 
 /// Imports the records of one file. Fails if the cluster does not answer.
 fn take(
     items: impl Iterator<Item = Item<Import>>,
-    clients: &mut [Client],
+    chat: &mut impl Chat,
     known: &Known,
     ids: &mut Ids,
     tally: &Tally,
@@ -164,48 +211,31 @@ fn take(
     let waiting = items.filter_map(|Item { place, record }| match record {
         Ok(import) => {
             let id = ids.next(&import);
-            let may_be_from_here = import.clock.get() > 0;
-            let is_known = |id| known.ids.contains(id);
-            if is_known(&id) || may_be_from_here && is_known(&Id::at(import.time, import.clock)) {
+            if known.find(id, import.time, import.clock).is_some() {
                 tally.count(place, Ok(false));
                 return None;
             }
-            if let Operation::Ban(Ban { user, channel: None }) = &import.operation {
-                let user = user.display();
-                let why = format!(
-                    "{user} had been expelled, and is not now: an administrator can type /expel {user}"
-                );
-                tally.count(place, Err(why));
-                return None;
-            }
-            Some(Waiting { place, id, import })
+            Some(Waiting { place, id, import, original: Original::default() })
         }
         Err(why) => {
             tally.count(place, Err(why));
             None
         }
     });
-    for group in Groups::new(waiting, clients.len()) {
-        let replies: Vec<(SourceLocation, Result<Reply, Failure>)> = thread::scope(|scope| {
-            let pairs = clients.iter_mut().zip(group);
-            let asking = pairs.map(|(client, Waiting { place, id, import })| {
-                scope.spawn(move || (place, client.reply(&import.request(id.to_string()))))
-            });
-            let asking: Vec<_> = asking.collect();
-            asking.into_iter().map(|thread| thread.join().expect("a panic has ended the process")).collect()
-        });
-        for (place, reply) in replies {
-            match reply {
-                Ok(reply) => tally.count(place, outcome(reply, known.last)),
-                Err(failure) => {
-                    let why =
-                        format!("{place}: {failure}; stopped here: run the same command again to continue");
-                    return Err(Failure::failed(why));
-                }
-            }
+    for group in Groups::new(waiting, chat.in_flight()) {
+        let requests = group
+            .into_iter()
+            .map(|Waiting { place, id, import, .. }| (place, import.request(id.to_string())));
+        let (places, requests): (Vec<_>, Vec<_>) = requests.unzip();
+        for (place, reply) in places.into_iter().zip(chat.replies(requests)) {
+            tally.count(place, outcome(reply.map_err(|failure| stopped(place, &failure))?, known.last));
         }
     }
     Ok(())
+}
+
+fn stopped(place: impl fmt::Display, why: &dyn fmt::Display) -> Failure {
+    Failure::failed(format!("{place}: {why}; stopped here: run the same command again to continue"))
 }
 
 /// Returns whether the record was imported now (true) or earlier (false), or why it was refused. `last` is the index of the last
@@ -221,6 +251,10 @@ fn outcome(reply: Reply, last: Index) -> Result<bool, String> {
 }
 
 impl Tally {
+    fn total(&self) -> u64 {
+        self.taken.get() + self.present.get() + self.failed.get()
+    }
+
     /// Counts a record, prints why it was not imported, and shows the progress on a terminal.
     fn count(&self, place: SourceLocation, taken: Result<bool, String>) {
         let count = match taken {
@@ -232,7 +266,7 @@ impl Tally {
             }
         };
         count.update(|count| count + 1);
-        let total = self.taken.get() + self.present.get() + self.failed.get();
+        let total = self.total();
         if total.is_multiple_of(1000) && stderr().is_terminal() {
             eprint!("\r{}: {total} ...", place.file);
         }

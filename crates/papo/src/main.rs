@@ -3,6 +3,7 @@
 //! Each subcommand is one module with its own settings and `--help`. Subcommands that talk to a running system share [`ask`].
 
 mod ask;
+mod backup;
 mod disk;
 mod export;
 mod health;
@@ -26,7 +27,7 @@ use papo_service::Exit;
 /// A subcommand: its name, its description, and its `main`, which receives the remaining arguments.
 type Program = (&'static str, &'static str, fn(Vec<OsString>) -> ExitCode);
 
-const PROGRAMS: [Program; 12] = [
+const PROGRAMS: [Program; 13] = [
     ("local", "Run the whole system here, and the client in this terminal", local::run),
     ("status", "Show the servidores, the coordinator, and how far each is", status::run),
     ("members", "Show the members; admit, dismiss and replace servidores", members::run),
@@ -34,6 +35,7 @@ const PROGRAMS: [Program; 12] = [
     ("invite", "Create an invitation: for a new user, an administrator, or a lost password", invite::run),
     ("export", "Write the users, channels and messages to files", export::run),
     ("import", "Import such files, or those of the old system, into a cluster", import::run),
+    ("backup", "Write a verified backup into a folder, and remove the oldest", backup::run),
     ("keys", "Create or replace the keys of services, operators and clients", keys::run),
     ("logout", "End all sessions, and replace the key that signs them", logout::run),
     ("health", "Query a service's health endpoint, for container health checks", health::run),

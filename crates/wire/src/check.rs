@@ -1,6 +1,6 @@
 //! Checks the names and texts in every incoming message, from any sender.
 
-use papo_core::chat::operation::Field;
+use papo_core::chat::operation::{Field, Login};
 use papo_core::chat::{Operation, PasswordHash};
 use papo_core::log::{Name, NameKind, NameRef, Text};
 use thiserror::Error;
@@ -55,6 +55,8 @@ pub enum Origin {
     Here,
     /// It is imported from another system, which accepted it long ago. Only its length is checked.
     Elsewhere,
+    /// It is restored from a backup, and may be erased.
+    Backup,
 }
 
 /// Checks all names and texts of an operation. Sets the key of each name, and makes `\n` the end of every line.
@@ -66,11 +68,12 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         match field {
             Field::ExistingName(kind, _, name) => *name = NameRef::ByName(refers(kind, name.display())?),
             Field::NewName(kind, _, name) => *name = NameRef::ByName(takes(kind, name.display())?),
+            Field::Text(_, Text::Erased(_)) | Field::InvitationGrant(_) if origin == Origin::Backup => {}
             Field::Text(_, text) => {
                 let said = text.as_str().unwrap_or_default();
                 *text = match origin {
                     Origin::Here => Text::from(text::check_message(said)?),
-                    Origin::Elsewhere => Text::from(text::check_imported(said)?),
+                    Origin::Elsewhere | Origin::Backup => Text::from(text::check_imported(said)?),
                 };
             }
             // Only a servidor sets this, when it accepts an invitation. Invitations from another system are not valid here.
@@ -78,10 +81,14 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
             Field::Hash(hash) => match origin {
                 // Only a servidor makes the hash, from the password in the request.
                 Origin::Here => *hash = None,
-                Origin::Elsewhere if hash.as_ref().is_none_or(is_of_argon2) => {}
-                Origin::Elsewhere => return Err(BadPart::Hash),
+                Origin::Elsewhere | Origin::Backup if hash.as_ref().is_none_or(is_of_argon2) => {}
+                Origin::Elsewhere | Origin::Backup => return Err(BadPart::Hash),
             },
         }
+    }
+    // The log stores fields by position, so a grant needs a hash before it.
+    if let Operation::Login(Login { hash: hash @ None, grant: Some(_) }) = operation {
+        *hash = Some(PasswordHash::ERASED);
     }
     Ok(())
 }

@@ -25,6 +25,8 @@ impl Service {
     pub const EXPORT: Self = Self("export");
     /// Imports one record of another system.
     pub const IMPORT: Self = Self("import");
+    /// Carries out one step of restoring a backup.
+    pub const RESTORE: Self = Self("restore");
     /// Creates an invitation.
     pub const INVITATION: Self = Self("invitation");
 
@@ -43,7 +45,7 @@ impl Service {
     /// Returns all services.
     pub fn all() -> impl Iterator<Item = Self> {
         let operations = Operation::WIRE_NAMES.iter().map(|name| Self(name));
-        operations.chain(Self::READS).chain([Self::IMPORT])
+        operations.chain(Self::READS).chain([Self::IMPORT, Self::RESTORE])
     }
 
     /// Its name on the wire; also a stable label for metrics.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use papo_core::chat::operation::Field;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation, Reservation, RestoreStep};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameRef, Payload, RequestId, Salt};
 use papo_core::replica::WriteRequest;
@@ -39,7 +39,8 @@ pub fn operations_added_in(version: u32, channel: &str, user: &str, text: &str) 
     operations.filter(|operation| operation.handler().since_version() == version).collect()
 }
 
-fn operation_at(version: u32, service: &str, channel: &str, user: &str, text: &str) -> Operation {
+/// Returns an [`operation`] with all fields that it has in that cluster version.
+pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text: &str) -> Operation {
     // The fields that each cluster version added. New ones go into the last map.
     let added: [Value; CLUSTER_VERSION as usize] = [
         json!({
@@ -82,6 +83,15 @@ fn system(version: u32) -> Vec<Payload> {
     ]
 }
 
+/// Returns each kind of step of a restore.
+pub fn restore_steps() -> Vec<RestoreStep> {
+    let reservations = [Reservation::Open, Reservation::Locked, Reservation::LockedAgain];
+    let operation = operation("publish", "Geral", "", "de volta");
+    let record =
+        RestoreStep::Record { operation, time: TIME, clock: Lamport::new(5), is_authenticated: true };
+    reservations.into_iter().map(RestoreStep::Reserve).chain([record]).collect()
+}
+
 /// Returns every possible request: from operators, from users, and for users imported from another system.
 pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let operator = |payload| (None, RequestId::Operator("pedido-1".to_owned()), payload);
@@ -103,7 +113,10 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         let operation = operation(service, "Geral", "bia", "");
         (Some(name("Ana")), RequestId::Client(service.to_owned()), operation.into())
     });
-    let all = operators.into_iter().chain(people).chain(imported).chain(about_others);
+    let restored = (1..).zip(restore_steps()).filter(|_| version >= 2).map(|(number, step)| {
+        (Some(name("caio")), RequestId::Client(format!("passo-{number}")), Payload::Restore(step))
+    });
+    let all = operators.into_iter().chain(people).chain(imported).chain(about_others).chain(restored);
     // This deletes Ana's account, so it must come last.
     let is_last =
         |(_, _, payload): &(_, _, Payload)| matches!(payload, Payload::Chat(Operation::DeleteAccount(_)));

@@ -33,6 +33,9 @@ impl PasswordHash {
         Self(hash.into())
     }
 
+    /// Stands for a password that was replaced later. No password matches it.
+    pub const ERASED: Self = Self(Text::Erased([0; 16]));
+
     /// The hash; `None` if a later password has replaced it.
     pub fn as_str(&self) -> Option<&str> {
         self.0.as_str()

@@ -70,12 +70,7 @@ impl ChatState {
             let RecordedOutcome { index, outcome, content_hash } = known;
             return ApplyResult { outcome, retry_of: Some(index), content_hash, ..result };
         }
-        let context = ApplyContext {
-            index: entry.index,
-            author,
-            is_authenticated: entry.is_authenticated || matches!(entry.payload, Payload::Imported { .. }),
-            is_imported: matches!(entry.payload, Payload::Imported { .. }),
-        };
+        let context = ApplyContext::of(entry);
         let operation = entry.payload.operation();
         let erases = operation.map(|operation| operation.handler().erases(self, context)).unwrap_or_default();
         let mut result = match self.carry_out(entry, context) {
@@ -107,6 +102,7 @@ impl ChatState {
                 }
                 operation.handler().apply(self, context)?;
             }
+            Payload::Restore(step) => self.restore(step, context)?,
             // The voters belong to the log, not to this state.
             Payload::Noop | Payload::AddVoter(_) | Payload::RemoveVoter { .. } => {}
         }

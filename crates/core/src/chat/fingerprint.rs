@@ -65,17 +65,21 @@ impl ContentHash {
     /// The hash of a request whose content is not known.
     pub const UNKNOWN: Self = Self(0);
 
+    /// Marks requests that are answered with a session. They have no text, so they are never the retry of an erased
+    /// message, whose id everybody in its conversation knows.
+    const LOGIN: u64 = 1 << 63;
+
     /// The hash of a payload that holds names, not ids.
     pub fn of(payload: &Payload) -> Self {
         let mut hasher = DefaultHasher::new();
         payload.hash(&mut hasher);
-        Self(hasher.finish().max(1))
+        Self(hasher.finish().max(1) & !Self::LOGIN | if payload.gives_a_session() { Self::LOGIN } else { 0 })
     }
 
     /// Whether both can belong to the same request.
     #[must_use]
     pub fn may_match(self, other: Self) -> bool {
-        self == other || self == Self::UNKNOWN || other == Self::UNKNOWN
+        self == other || self.min(other) == Self::UNKNOWN && self.max(other).0 & Self::LOGIN == 0
     }
 
     pub(super) const fn bits(self) -> u64 {

@@ -11,6 +11,7 @@ use super::names::Names;
 use super::operation::{Field, Operation, Subject};
 use super::permissions::ChannelAccess;
 use super::record::Record;
+use super::restore::RestoreStep;
 use super::sessions::{SessionClaims, SessionKey};
 use super::tips::{ConversationId, Tips};
 use super::topic::PrivateTopics;
@@ -170,7 +171,8 @@ impl ChatState {
     /// [`ViewUpdate`](super::ViewUpdate) shows that it was accepted.
     pub fn record(&self, entry: &Entry) -> Option<Record> {
         let (time, clock) = match &entry.payload {
-            Payload::Imported { time, clock, .. } => (*time, *clock),
+            Payload::Imported { time, clock, .. }
+            | Payload::Restore(RestoreStep::Record { time, clock, .. }) => (*time, *clock),
             _ => (entry.time, entry.lamport),
         };
         let request_id = match &entry.request_id {

@@ -1,8 +1,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{SaltedPlaintext, Text};
-use crate::chat::Operation;
 use crate::chat::operation::Field;
+use crate::chat::{Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 use crate::voters::{DiskId, ServerId, ServerName, Voter};
 
@@ -54,22 +54,33 @@ pub enum Payload {
         /// Its Lamport clock in the other system.
         clock: Lamport,
     },
+    /// A step of restoring a backup.
+    Restore(RestoreStep),
 }
 
 impl Payload {
     /// The chat operation, if the payload holds one.
     pub fn operation(&self) -> Option<&Operation> {
         match self {
-            Self::Chat(operation) | Self::Imported { operation, .. } => Some(operation),
+            Self::Chat(operation)
+            | Self::Imported { operation, .. }
+            | Self::Restore(RestoreStep::Record { operation, .. }) => Some(operation),
             _ => None,
         }
     }
 
     pub(crate) fn operation_mut(&mut self) -> Option<&mut Operation> {
         match self {
-            Self::Chat(operation) | Self::Imported { operation, .. } => Some(operation),
+            Self::Chat(operation)
+            | Self::Imported { operation, .. }
+            | Self::Restore(RestoreStep::Record { operation, .. }) => Some(operation),
             _ => None,
         }
+    }
+
+    /// Whether the reply to its author includes a session.
+    pub(crate) fn gives_a_session(&self) -> bool {
+        matches!(self, Self::Chat(operation) if operation.handler().gives_a_session())
     }
 
     /// Whether all names and texts are present, and none was erased.
@@ -93,13 +104,15 @@ impl Payload {
                 | Self::SessionKey(_)
                 | Self::Chat(_)
                 | Self::Imported { .. }
+                | Self::Restore(_)
         )
     }
 
     /// The cluster version that it needs. It is not appended until all voters support that version, because
     /// an older build could not even read it.
     pub fn required_version(&self) -> u32 {
-        self.operation().map_or(0, |operation| operation.handler().since_version())
+        let own = if matches!(self, Self::Restore(_)) { 2 } else { 0 };
+        self.operation().map_or(0, |operation| operation.handler().since_version()).max(own)
     }
 
     /// The cluster version that it puts in force, if it sets one.

@@ -10,8 +10,13 @@ use std::path::Path;
 use papo_service::Failure;
 use serde_json::{Map, Value};
 
+use super::archive::is_end;
 use super::shape::{self, Old};
-use crate::export::{CHANNELS, End, USERS};
+use super::source::decoded;
+use crate::export::{CHANNELS, USERS};
+
+/// The longest line. A file that is not text must not fill the memory.
+const LINE_BYTES: u64 = 32 << 20;
 
 /// The location of a record.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -35,11 +40,26 @@ pub(super) struct Item<T> {
     pub(super) record: Result<T, String>,
 }
 
-type Items = Box<dyn Iterator<Item = Item<Old>>>;
-type Shape = fn(&Value) -> Result<Old, String>;
+pub(super) type Items<T> = Box<dyn Iterator<Item = Item<T>>>;
+
+impl Item<Value> {
+    fn shaped(self, shape: fn(&Value) -> Result<Old, String>) -> Item<Old> {
+        Item { place: self.place, record: self.record.and_then(|value| shape(&value)) }
+    }
+}
 
 /// Reads the records of one file. Returns `None` if the file does not exist.
-pub(super) fn open(dir: &Path, file: &'static str) -> Result<Option<Items>, Failure> {
+pub(super) fn open(dir: &Path, file: &'static str) -> Result<Option<Items<Old>>, Failure> {
+    let shape = match file {
+        USERS => shape::user,
+        CHANNELS => shape::channel,
+        _ => shape::operation,
+    };
+    Ok(values(dir, file)?.map(|items| Box::new(items.map(move |item| item.shaped(shape))) as _))
+}
+
+/// Reads the records of one file as they are. Returns `None` if the file does not exist.
+pub(super) fn values(dir: &Path, file: &'static str) -> Result<Option<Items<Value>>, Failure> {
     let path = dir.join(file);
     let opened = match File::open(&path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
@@ -48,8 +68,8 @@ pub(super) fn open(dir: &Path, file: &'static str) -> Result<Option<Items>, Fail
     let items = opened.and_then(|opened| {
         let text = decoded(BufReader::new(opened))?;
         match file {
-            USERS => document(file, text, "user", shape::user),
-            CHANNELS => document(file, text, "channel", shape::channel),
+            USERS => document(file, text, "user"),
+            CHANNELS => document(file, text, "channel"),
             _ => messages(file, text),
         }
     });
@@ -57,47 +77,27 @@ pub(super) fn open(dir: &Path, file: &'static str) -> Result<Option<Items>, Fail
 }
 
 /// Reads the output of `papo export -`. If the last line is missing or more lines follow it, the last item is an error.
-pub(super) fn stream(name: &'static str, reader: impl BufRead + 'static) -> Items {
-    let mut lines = reader.split(b'\n');
-    let mut number = 0;
-    let mut over = false;
+pub(super) fn stream(name: &'static str, reader: impl BufRead + 'static) -> Items<Old> {
+    let mut lines = lines(name, reader);
+    let mut last = Some(SourceLocation { file: name, unit: Unit::Line, number: 1 });
     Box::new(std::iter::from_fn(move || {
-        if over {
-            return None;
+        let place = last.take()?;
+        match lines.next() {
+            // Records that two backups have in common would be imported twice.
+            Some(item) if item.record.as_ref().is_ok_and(is_end) => {
+                let record = Err("here another export begins: import it by itself".to_owned());
+                Some(Item { place: lines.next()?.place, record })
+            }
+            Some(item) => {
+                last = Some(item.place);
+                Some(item.shaped(shape::operation))
+            }
+            None => Some(Item {
+                place,
+                record: Err("the export is incomplete: it ends here. Export again".to_owned()),
+            }),
         }
-        number += 1;
-        let record = match lines.next() {
-            Some(Ok(line)) if serde_json::from_slice::<End>(&line).is_ok() => {
-                over = true;
-                // Records that two backups have in common would be imported twice.
-                lines
-                    .next()?
-                    .map_err(|error| error.to_string())
-                    .and_then(|_| Err("here another export begins: import it by itself".to_owned()))
-            }
-            Some(line) => {
-                line.map_err(|error| error.to_string()).and_then(|line| read(&line, shape::operation))
-            }
-            None => {
-                over = true;
-                Err("the export is incomplete: it ends here. Export again".to_owned())
-            }
-        };
-        Some(Item { place: SourceLocation { file: name, unit: Unit::Line, number }, record })
     }))
-}
-
-/// Converts UTF-16 to UTF-8. It is recognized by a zero byte beside the first character, since JSON begins with ASCII.
-fn decoded(mut reader: BufReader<File>) -> io::Result<Box<dyn BufRead>> {
-    let unit = match reader.fill_buf()? {
-        [0xff, 0xfe, ..] | [_, 0, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] | [0, _, ..] => u16::from_be_bytes,
-        _ => return Ok(Box::new(reader)),
-    };
-    let mut bytes = Vec::new();
-    reader.read_to_end(&mut bytes)?;
-    let units: Vec<u16> = bytes.as_chunks().0.iter().map(|pair| unit(*pair)).collect();
-    Ok(Box::new(Cursor::new(String::from_utf16_lossy(&units))))
 }
 
 /// Converts a line that is not valid UTF-8 from Latin-1, which older Windows and Linux programs wrote. In other
@@ -113,33 +113,24 @@ fn without_mark(text: &[u8]) -> &[u8] {
 
 /// Reads an array, a map by name, or either of them under a single key. If the file is not one JSON document, it is
 /// read line by line.
-fn document(
-    file: &'static str,
-    mut reader: Box<dyn BufRead>,
-    key: &'static str,
-    shape: Shape,
-) -> io::Result<Items> {
+fn document(file: &'static str, mut reader: Box<dyn BufRead>, key: &'static str) -> io::Result<Items<Value>> {
     let mut text = Vec::new();
     reader.read_to_end(&mut text)?;
     let text = utf8(text);
     let Ok(document) = serde_json::from_slice(without_mark(&text)) else {
-        return Ok(lines(file, Cursor::new(text), shape));
+        return Ok(lines(file, Cursor::new(text)));
     };
     Ok(Box::new(entries(document, key).into_iter().zip(1..).map(move |(entry, number)| Item {
         place: SourceLocation { file, unit: Unit::Entry, number },
-        record: shape(&entry),
+        record: Ok(entry),
     })))
 }
 
 /// Reads a file of messages: a JSON document if it begins with `[`, otherwise lines. The check consumes nothing, so
 /// line numbers stay correct.
-fn messages(file: &'static str, mut reader: Box<dyn BufRead>) -> io::Result<Items> {
+fn messages(file: &'static str, mut reader: Box<dyn BufRead>) -> io::Result<Items<Value>> {
     let is_list = without_mark(reader.fill_buf()?).trim_ascii_start().starts_with(b"[");
-    if is_list {
-        document(file, reader, "message", shape::operation)
-    } else {
-        Ok(lines(file, reader, shape::operation))
-    }
+    if is_list { document(file, reader, "message") } else { Ok(lines(file, reader)) }
 }
 
 fn entries(document: Value, key: &'static str) -> Vec<Value> {
@@ -172,22 +163,30 @@ fn by_name(key: &'static str, name: String, value: Value) -> Value {
     Value::Object(object)
 }
 
-fn lines(file: &'static str, reader: impl BufRead + 'static, shape: Shape) -> Items {
-    let items = reader.split(b'\n').zip(1..).filter_map(move |(line, number)| {
-        let place = SourceLocation { file, unit: Unit::Line, number };
-        let line = line.map(utf8);
-        let record = match line.as_deref().map(|line| without_mark(line).trim_ascii()) {
-            Ok([]) => return None,
-            Ok(line) => read(line, shape),
+/// Reads one value from each line that is not blank.
+pub(super) fn lines(file: &'static str, mut reader: impl BufRead + 'static) -> Items<Value> {
+    let mut has_failed = false;
+    let lines = std::iter::from_fn(move || {
+        let mut line = Vec::new();
+        // A reader that has failed may fail for ever.
+        let limit = if has_failed { 0 } else { LINE_BYTES };
+        let read = match reader.by_ref().take(limit).read_until(b'\n', &mut line) {
+            Ok(0) => return None,
+            Ok(bytes) if bytes as u64 == limit => Err(format!("it is longer than {} MiB", limit >> 20)),
+            Ok(_) => Ok(utf8(line)),
             Err(error) => Err(error.to_string()),
         };
-        Some(Item { place, record })
+        has_failed = read.is_err();
+        Some(read)
     });
-    Box::new(items)
-}
-
-fn read(line: &[u8], shape: Shape) -> Result<Old, String> {
-    serde_json::from_slice(line).map_err(|error| error.to_string()).and_then(|value| shape(&value))
+    Box::new(lines.zip(1..).filter_map(move |(line, number)| {
+        let record = match line.as_deref().map(|line| without_mark(line).trim_ascii()) {
+            Ok([]) => return None,
+            Ok(line) => serde_json::from_slice(line).map_err(|error| error.to_string()),
+            Err(error) => Err(error.clone()),
+        };
+        Some(Item { place: SourceLocation { file, unit: Unit::Line, number }, record })
+    }))
 }
 
 impl fmt::Display for SourceLocation {

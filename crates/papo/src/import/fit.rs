@@ -24,6 +24,11 @@ pub(super) struct Import {
 }
 
 impl Import {
+    /// Whether it is neither a message nor about one, and so may decide what records of other conversations do.
+    pub(super) fn changes_state(&self) -> bool {
+        self.operation.text().is_none() && self.operation.handler().target_entry().is_none()
+    }
+
     pub(super) fn request(self, id: String) -> Request {
         let Self { author, operation, time, clock } = self;
         let body = Body::Import { operation, time, clock };
@@ -87,7 +92,7 @@ impl Fitting {
 }
 
 /// Creates a user or channel that no file lists. The time is unknown.
-fn introduction(kind: NameKind, name: Name) -> Import {
+pub(super) fn introduction(kind: NameKind, name: Name) -> Import {
     let (author, operation) = match kind {
         NameKind::User => (Some(name), Login::default().into()),
         NameKind::Channel => (None, CreateChannel { private: false, channel: name.into() }.into()),

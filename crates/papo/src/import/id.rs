@@ -5,6 +5,7 @@ use std::fmt;
 
 use papo_core::clock::{Lamport, WallTime};
 
+use super::archive::Saved;
 use super::fit::Import;
 
 const PREFIX: &str = "import-";
@@ -14,6 +15,20 @@ const PREFIX: &str = "import-";
 pub(super) struct Id(u128);
 
 impl Id {
+    pub(super) fn of(content: &impl serde::Serialize) -> Self {
+        let digest = blake3::hash(&serde_json::to_vec(content).expect("it is plain data"));
+        Self(u128::from_be_bytes(*digest.as_bytes().first_chunk().expect("BLAKE3 has 32 bytes")))
+    }
+
+    /// The id of a record of a backup. It does not depend on names and texts, which a later backup may show otherwise, and
+    /// which must not be guessable once they are erased.
+    pub(super) fn of_saved(saved: &Saved) -> Self {
+        let line = (saved.index == 0).then_some((saved.place.file, saved.place.number));
+        saved.id.unwrap_or_else(|| {
+            Self::of(&(saved.old.time.as_nanos(), saved.old.clock.get(), saved.index, line))
+        })
+    }
+
     /// Parses the request id of an import. Returns `None` for any other.
     pub(super) fn read(id: &str) -> Option<Self> {
         u128::from_str_radix(id.strip_prefix(PREFIX)?, 16).ok().map(Self)
@@ -52,9 +67,7 @@ impl Ids {
 fn digest(import: &Import, occurrence: u32) -> Id {
     let Import { author, operation, time, clock } = import;
     let author = author.as_ref().map(|name| &name.display);
-    let content = (author, operation, time.as_nanos(), clock.get(), occurrence);
-    let digest = blake3::hash(&serde_json::to_vec(&content).expect("it is plain data"));
-    Id(u128::from_be_bytes(*digest.as_bytes().first_chunk().expect("BLAKE3 has 32 bytes")))
+    Id::of(&(author, operation, time.as_nanos(), clock.get(), occurrence))
 }
 
 #[cfg(test)]

@@ -2,7 +2,8 @@
 //!
 //! Records sent together may arrive in any order. So only one record is in flight for each user and channel, and later
 //! ones may overtake those that wait for it. This keeps the order of each person's records and of each conversation.
-//! Records without a common user or channel may change places, within the look-ahead.
+//! Records without a common user or channel may change places, within the look-ahead. A record that changes
+//! the state of the chat is sent alone, and keeps its place.
 
 use std::collections::{HashSet, VecDeque};
 
@@ -12,6 +13,7 @@ use papo_core::log::{Name, NameKind};
 use super::files::SourceLocation;
 use super::fit::Import;
 use super::id::Id;
+use super::restore::Original;
 
 /// The size of the look-ahead, in records per record in flight.
 const LOOK_AHEAD: usize = 4;
@@ -22,6 +24,7 @@ pub(super) struct Waiting {
     pub(super) place: SourceLocation,
     pub(super) id: Id,
     pub(super) import: Import,
+    pub(super) original: Original,
 }
 
 /// Groups the records of `items` into batches of at most `size` that can be sent together.
@@ -45,6 +48,11 @@ impl<I: Iterator<Item = Waiting>> Iterator for Groups<I> {
         let ahead = if self.size == 1 { 1 } else { self.size * LOOK_AHEAD };
         self.waiting.extend(self.items.by_ref().take(ahead - self.waiting.len()));
         let (mut group, mut passed) = (Vec::new(), HashSet::new());
+        let barrier = self.waiting.iter().position(|waiting| waiting.import.changes_state());
+        if barrier == Some(0) {
+            return self.waiting.pop_front().map(|waiting| vec![waiting]);
+        }
+        let mut behind = self.waiting.split_off(barrier.unwrap_or(self.waiting.len()));
         for waiting in std::mem::take(&mut self.waiting) {
             let keys = keys(&waiting.import);
             let is_free = group.len() < self.size && keys.iter().all(|key| !passed.contains(key));
@@ -55,6 +63,7 @@ impl<I: Iterator<Item = Waiting>> Iterator for Groups<I> {
                 self.waiting.push_back(waiting);
             }
         }
+        self.waiting.append(&mut behind);
         (!group.is_empty()).then_some(group)
     }
 }
@@ -93,7 +102,7 @@ mod tests {
             let (author, clock) = (Some(name(format!("u{user}"))), Lamport::new(0));
             let import = Import { author, operation, time: WallTime::UNIX_EPOCH, clock };
             let place = SourceLocation { file: "messages.jsonl", unit: Unit::Line, number };
-            Waiting { place, id: ids.next(&import), import }
+            Waiting { place, id: ids.next(&import), import, original: Original::default() }
         });
         let told = |Waiting { place, .. }: Waiting| {
             let (user, channel) = records[place.number];

@@ -37,8 +37,17 @@ pub(super) fn channel(value: &Value) -> Result<Old, String> {
 /// Parses an operation. Without a `service` it is a message to a channel (`user`, `channel`, `message`) or to a user
 /// (`src`, `dst`, `message`). All keys except `service` may be inside `data`.
 pub(super) fn operation(value: &Value) -> Result<Old, String> {
+    let old = any_operation(value["service"].as_str(), value)?;
+    if old.operation.text().is_some_and(|text| text.as_str().is_none()) {
+        return Err("it has no text".to_owned());
+    }
+    Ok(old)
+}
+
+/// Parses an operation whose text may be erased.
+pub(super) fn any_operation(service: Option<&str>, value: &Value) -> Result<Old, String> {
     let data = &with_texts(unwrapped(value).ok_or("not an object")?);
-    let service = match (value["service"].as_str(), data.contains_key("channel"), data.contains_key("dst")) {
+    let service = match (service, data.contains_key("channel"), data.contains_key("dst")) {
         (Some(service), ..) => service,
         (None, true, false) => "publish",
         (None, false, true) => "message",
@@ -48,9 +57,6 @@ pub(super) fn operation(value: &Value) -> Result<Old, String> {
     let operation =
         Operation::read(service, Value::Object(data.clone())).map_err(|error| error.to_string())?;
     let operation = operation.ok_or_else(|| format!("there is no service `{service}`"))?;
-    if operation.text().is_some_and(|text| text.as_str().is_none()) {
-        return Err("it has no text".to_owned());
-    }
     let author = first_text(data, &[operation.handler().author_key(), "src", "user"]);
     if author.is_none() && !matches!(operation, Operation::CreateChannel(_)) {
         return Err("it has no author (`user`)".to_owned());

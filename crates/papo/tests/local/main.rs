@@ -2,6 +2,7 @@
 //!
 //! Needs every service's binary beside this test: `cargo build --workspace --bins`.
 
+mod backups;
 mod legacy;
 mod terminal;
 
@@ -396,7 +397,11 @@ fn a_system_can_be_moved_by_export_and_import() {
             .output();
         let import = import.expect("it starts");
         assert!(import.status.success(), "{import:?}");
-        let session = login(&new, "Ana");
+        assert!(!new.ask("login", &json!({"user": "Ana"})).is_ok(), "she has private messages");
+        let invitation =
+            papo_says(&["invite", "Ana", &format!("--from=127.0.0.1:{}", new.lowest + 25), &new.keys()]);
+        let invited = json!({"user": "Ana", "password": "a primeira", "invitation": invitation.trim()});
+        let session = new.ask("login", &invited).data["session"].clone();
         let answer = new.ask("sync", &json!({"user": "Ana", "since": 0, "session": session}));
         assert_eq!(answer.data["channels"], json!(["Obras"]), "{answer:?}");
         let messages = answer.data["messages"].as_array().expect("a list").iter();

@@ -2,7 +2,7 @@
 
 use papo_core::chat::{CLUSTER_VERSION, ChatState, Record};
 use papo_core::clock::Now;
-use papo_core::log::{Entry, Index};
+use papo_core::log::Index;
 use papo_core::replica::Replica;
 use papo_store::{Records, Since, TimelinePage};
 use papo_wire::reply::{
@@ -61,25 +61,17 @@ pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: Sync
 
 /// Returns a page of records of the log. It is cut if it is too long for a reply.
 pub(super) fn export(chat: &ChatState, records: &Records) -> Answer {
-    let mut entries: Vec<Record> = records.entries.iter().filter_map(|entry| exported(chat, entry)).collect();
+    let exported = records.entries.iter().filter_map(|entry| chat.exported(entry));
+    let (mut entries, mut provenance): (Vec<Record>, Vec<_>) = exported.unzip();
     let (mut more, mut upto) = (records.more, records.up_to);
     let fits = fitting(entries.iter().map(size_bound));
     if fits < entries.len() {
         entries.truncate(fits);
+        provenance.truncate(fits);
         more = true;
         upto = entries.last().map_or(upto, |record| record.index);
     }
-    Answer::Export(ExportPage { entries, more, upto })
-}
-
-fn exported(chat: &ChatState, entry: &Entry) -> Option<Record> {
-    let mut record = chat.record(entry)?;
-    // A login that is repeated under its id is answered with the session, which lets the sender read as that user. So the id is
-    // as secret as a password, while anybody may ask for records.
-    if record.operation.handler().gives_a_session() {
-        record.request_id = None;
-    }
-    Some(record)
+    Answer::Export(ExportPage { entries, provenance, more, upto })
 }
 
 /// Returns the status of this servidor. `about` has what the replica does not know.
@@ -137,7 +129,7 @@ mod tests {
     use papo_core::chat::operation::{CreateChannel, Login, SendToChannel};
     use papo_core::chat::{ConversationName, ConversationTopic, NameResolver, Operation};
     use papo_core::clock::{Lamport, WallTime};
-    use papo_core::log::{Name, Payload, RequestId, Salt};
+    use papo_core::log::{Entry, Name, Payload, RequestId, Salt};
 
     use super::*;
 
@@ -176,7 +168,7 @@ mod tests {
     #[test]
     fn exports_hide_the_request_id_of_a_login() {
         let (chat, log) = log([said("oi"), Login::default().into()]);
-        let shown = |at: usize| exported(&chat, &log[at]).expect("everybody may see it").request_id;
+        let shown = |at: usize| chat.exported(&log[at]).expect("everybody may see it").0.request_id;
         assert_eq!(shown(1).as_deref(), Some("id2"), "what was said is known by its id");
         assert_eq!(shown(2), None);
     }

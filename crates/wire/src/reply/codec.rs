@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use papo_core::chat::operation::OperationReply;
-use papo_core::chat::{ChannelInfo, ConversationName, ConversationTopic};
+use papo_core::chat::{ChannelInfo, ConversationName, ConversationTopic, Provenance};
 use papo_core::log::Index;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -69,6 +69,8 @@ enum Body<'a> {
     Export {
         status: &'a str,
         entries: Vec<WithKind<'a>>,
+        #[serde(skip_serializing_if = "<[_]>::is_empty")]
+        provenance: &'a [Provenance],
         more: bool,
         upto: Index,
     },
@@ -176,9 +178,9 @@ impl<'a> Body<'a> {
                 }
             }
             Answer::Invitation(invitation) => Self::Invitation { status: OK, invitation },
-            Answer::Export(ExportPage { entries, more, upto }) => {
+            Answer::Export(ExportPage { entries, provenance, more, upto }) => {
                 let entries = entries.iter().map(WithKind::new).collect();
-                Self::Export { status: OK, entries, more: *more, upto: *upto }
+                Self::Export { status: OK, entries, provenance, more: *more, upto: *upto }
             }
             Answer::Features(features) => Self::Features { status: OK, fields: features },
             Answer::Status(status) => Self::Status { status: OK, fields: status, wanted: &status.desired },
@@ -249,6 +251,8 @@ struct PageData {
     topics: Vec<ConversationTopic>,
     #[serde(default)]
     inbox: Option<ConversationTopic>,
+    #[serde(default)]
+    provenance: Vec<Provenance>,
 }
 
 impl PageData {
@@ -297,7 +301,12 @@ fn answer(service: Service, opened: &Opened<'_>) -> Result<Answer, BadReply> {
             // An export must be complete, so a record that this release does not know is an error.
             let entries: Option<_> = entries.into_iter().map(|entry| Some(entry?.record)).collect();
             let entries = entries.ok_or_else(|| FieldError::Range("service".to_owned()))?;
-            Answer::Export(ExportPage { entries, more: page.more, upto: page.upto()? })
+            Answer::Export(ExportPage {
+                entries,
+                more: page.more,
+                upto: page.upto()?,
+                provenance: page.provenance,
+            })
         }
         Service::INVITATION => Answer::Invitation(opened.read::<Invitation>()?.invitation),
         Service::FEATURES => Answer::Features(opened.read()?),

@@ -1,4 +1,4 @@
-use papo_core::chat::{ConversationTopic, Record};
+use papo_core::chat::{ConversationTopic, Provenance, Record};
 use papo_core::log::{Index, Text};
 
 use crate::codec;
@@ -44,6 +44,8 @@ pub struct SyncPage {
 pub struct ExportPage {
     /// The records.
     pub entries: Vec<Record>,
+    /// One for each record; empty if the servidor is of an earlier release.
+    pub provenance: Vec<Provenance>,
     /// Whether there are more records after these.
     pub more: bool,
     /// The page is complete up to this index. Use it as `after` in the next request.

@@ -1,4 +1,4 @@
-use papo_core::chat::Operation;
+use papo_core::chat::{Operation, RestoreStep};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Index, Name, Payload};
 
@@ -18,6 +18,8 @@ pub enum Body {
         /// Its original Lamport clock; 0 if unknown.
         clock: Lamport,
     },
+    /// Carry out one step of restoring a backup.
+    Restore(RestoreStep),
     /// List the users.
     Users,
     /// List the channels.
@@ -123,13 +125,14 @@ impl Body {
         match self.clone() {
             Self::Write(operation) => Some(Payload::Chat(operation)),
             Self::Import { operation, time, clock } => Some(Payload::Imported { operation, time, clock }),
+            Self::Restore(step) => Some(Payload::Restore(step)),
             _ => None,
         }
     }
 
     /// Whether this may need an operator's key. An export contains everything, and an import speaks in the name of others.
     pub fn needs_trust(&self) -> bool {
-        matches!(self, Self::Import { .. } | Self::Export { .. })
+        matches!(self, Self::Import { .. } | Self::Restore(_) | Self::Export { .. })
     }
 
     /// Returns the requested service.
@@ -137,6 +140,7 @@ impl Body {
         match self {
             Self::Write(operation) => operation.into(),
             Self::Import { .. } => Service::IMPORT,
+            Self::Restore(_) => Service::RESTORE,
             Self::Users => Service::USERS,
             Self::Channels => Service::CHANNELS,
             Self::About { .. } => Service::ABOUT,

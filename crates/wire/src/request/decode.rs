@@ -1,5 +1,5 @@
-use papo_core::chat::Operation;
 use papo_core::chat::operation::Requester;
+use papo_core::chat::{Operation, Reservation, RestoreStep};
 use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name, NameKind};
 use serde::Deserialize;
@@ -68,8 +68,14 @@ fn read(service: Service, opened: &Opened<'_>) -> Result<Request, Flaw> {
         return Err(Flaw::Password);
     }
     let (author, body) = match service {
-        Service::IMPORT if common.request_id.is_none() => return Err(missing("request_id")),
-        Service::IMPORT => import(opened)?,
+        Service::IMPORT | Service::RESTORE if common.request_id.is_none() => {
+            return Err(missing("request_id"));
+        }
+        Service::IMPORT => {
+            let (author, operation, stamps) = import(opened, Origin::Elsewhere)?;
+            (author, Body::Import { operation, time: stamps.time(), clock: stamps.clock })
+        }
+        Service::RESTORE => restore(opened)?,
         service => {
             let body = body(service, opened)?;
             if matches!(body, Body::Write(Operation::SetPassword(_))) && common.new.is_none() {
@@ -207,13 +213,43 @@ fn page_limit(limit: Option<u64>) -> usize {
     limit.map_or(PAGE_DEFAULT, |limit| usize::try_from(limit).unwrap_or(usize::MAX).clamp(1, PAGE_ITEMS))
 }
 
+/// Reads a step of a restore, and its author.
+fn restore(opened: &Opened<'_>) -> Result<(Option<Name>, Body), Flaw> {
+    #[derive(Default, Deserialize)]
+    #[serde(default)]
+    struct Restore<'a> {
+        reserve: Option<&'a str>,
+        locked: bool,
+        again: bool,
+        authenticated: bool,
+    }
+    let Restore { reserve, locked, again, authenticated } = opened.read()?;
+    if let Some(name) = reserve {
+        let reservation = match (locked, again) {
+            (false, _) => Reservation::Open,
+            (true, false) => Reservation::Locked,
+            (true, true) => Reservation::LockedAgain,
+        };
+        return Ok((
+            Some(check::takes(NameKind::User, name)?),
+            Body::Restore(RestoreStep::Reserve(reservation)),
+        ));
+    }
+    let (author, operation, stamps) = import(opened, Origin::Backup)?;
+    let (time, clock) = (stamps.time(), stamps.clock);
+    Ok((
+        author,
+        Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated: authenticated }),
+    ))
+}
+
 /// Reads an imported record: its author and its operation.
-fn import(opened: &Opened<'_>) -> Result<(Option<Name>, Body), Flaw> {
+fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operation, Stamps), Flaw> {
     let record = opened.data()?.get("record").ok_or_else(|| missing("record"))?;
     let fields = &record.map().map_err(|_| FieldError::Type("record".to_owned()))?;
     let service = crate::legacy::service_of(fields)?;
-    let operation = read_operation(service, fields, Origin::Elsewhere)?;
-    if operation.handler().target_entry().is_some() {
+    let operation = read_operation(service, fields, origin)?;
+    if origin == Origin::Elsewhere && operation.handler().target_entry().is_some() {
         // It refers to an entry of another log.
         return Err(FieldError::Range("service".to_owned()).into());
     }
@@ -227,6 +263,5 @@ fn import(opened: &Opened<'_>) -> Result<(Option<Name>, Body), Flaw> {
     if author.is_none() && operation.handler().requester() != Requester::Anybody {
         return Err(missing(operation.handler().author_key()));
     }
-    let stamps: Stamps = fields.read()?;
-    Ok((author, Body::Import { operation, time: stamps.time(), clock: stamps.clock }))
+    Ok((author, operation, fields.read()?))
 }

@@ -1,4 +1,5 @@
 use papo_core::chat::operation::Fields;
+use papo_core::chat::{Reservation, RestoreStep};
 use papo_core::clock::{Lamport, WallTime};
 use serde::Serialize;
 
@@ -16,6 +17,14 @@ struct Data<'a> {
     operation: Option<Fields<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     record: Option<Record<'a>>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    authenticated: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reserve: Option<&'a str>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    locked: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    again: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     channel: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -98,12 +107,20 @@ impl Request {
                 let author = author.map(|author| Author::of(operation, author));
                 Data { author, operation: Some(operation.fields()), ..data }
             }
-            Body::Import { operation, time, clock } => {
+            Body::Restore(RestoreStep::Reserve(reservation)) => {
+                let (locked, again) =
+                    (*reservation != Reservation::Open, *reservation == Reservation::LockedAgain);
+                Data { author: None, reserve: author, locked, again, ..data }
+            }
+            Body::Import { operation, time, clock }
+            | Body::Restore(RestoreStep::Record { operation, time, clock, .. }) => {
+                let authenticated =
+                    matches!(self.body, Body::Restore(RestoreStep::Record { is_authenticated: true, .. }));
                 let (service, fields) = (operation.wire_name(), operation.fields());
                 let stamps = Stamps::new(*time, *clock);
                 let by = author.map(|author| Author::of(operation, author));
                 let record = Record { service, author: by, fields, stamps };
-                Data { author: None, record: Some(record), ..data }
+                Data { author: None, record: Some(record), authenticated, ..data }
             }
             Body::History { conversation, page, limit } => {
                 let (channel, with) = match conversation {

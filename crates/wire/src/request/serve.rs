@@ -160,7 +160,7 @@ impl Request {
         }
         Ok(match &self.body {
             Body::Write(operation) => operation.handler().target_entry().map_or(Step::Order, Step::LookUp),
-            Body::Import { .. } => Step::Order,
+            Body::Import { .. } | Body::Restore(_) => Step::Order,
             Body::Users => Step::Answer(Answer::Users(chat.users().map(str::to_owned).collect())),
             Body::Channels => {
                 let reader = self.proof(chat, at.now).map(|session| chat.owner(&session));

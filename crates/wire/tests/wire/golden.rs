@@ -217,8 +217,14 @@ fn answered() -> Vec<(String, Reply)> {
         ),
         ("features", Answer::Features(Features { supported_version: 2, ..Features::at(1) })),
         ("invitation", Answer::Invitation(text("convite.1").into())),
-        ("export", Answer::Export(ExportPage { entries: records(1), more: true, upto: 6 })),
-        ("export-v2", Answer::Export(ExportPage { entries: records(2), more: true, upto: 6 })),
+        (
+            "export",
+            Answer::Export(ExportPage { provenance: Vec::new(), entries: records(1), more: true, upto: 6 }),
+        ),
+        (
+            "export-v2",
+            Answer::Export(ExportPage { provenance: Vec::new(), entries: records(2), more: true, upto: 6 }),
+        ),
     ];
     let reply = |answer| Reply { time: TIME, clock: CLOCK, index: 70_000, answer };
     let failures = reasons()

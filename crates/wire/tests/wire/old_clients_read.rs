@@ -230,6 +230,11 @@ fn operations_of_later_releases_are_skipped_but_counted() {
     };
     assert_eq!(page.messages.len(), 1);
 
-    let export = encode(Ok(Answer::Export(ExportPage { entries: vec![said], more: false, upto: 300 })));
+    let export = encode(Ok(Answer::Export(ExportPage {
+        provenance: Vec::new(),
+        entries: vec![said],
+        more: false,
+        upto: 300,
+    })));
     Reply::decode(&later(&export)).expect_err("an export with something left out is none");
 }

@@ -29,6 +29,16 @@ impl OperationHandler for CreateChannel {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        // Bots and first visitors create public channels before the restore begins. Their owner is the backup's.
+        if let NameRef::ById(channel) = self.channel
+            && context.is_restored
+            && !self.private
+            && chat.may_read(None, channel)
+        {
+            let owner = if context.is_authenticated { context.author } else { 0 };
+            chat.channel_access.entry(channel).or_default().owner = owner;
+            return Ok(());
+        }
         // The coordinator knew whether the name was free when it appended this.
         let NameRef::New(name) = &self.channel else { return Err(Refusal::ChannelExists) };
         let channel = context.index;

@@ -43,6 +43,10 @@ impl OperationHandler for DeleteMessage {
         Some(self.target)
     }
 
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        vec![&mut self.target]
+    }
+
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         let conversation = entry.operation.text().and(entry.operation.handler().conversation());
         let (channel, dst) = match conversation.ok_or(Refusal::NoSuchMessage)? {

@@ -49,7 +49,7 @@ impl OperationHandler for DeleteAccount {
         let is_allowed =
             user == context.author || chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
         // An import must not delete accounts of this chat.
-        if context.is_imported || !is_allowed {
+        if !context.is_restored && (context.is_imported || !is_allowed) {
             return Err(Refusal::Denied);
         }
         let joined = chat.channel_members.range((user, 0)..=(user, Index::MAX));

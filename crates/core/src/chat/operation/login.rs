@@ -36,6 +36,9 @@ impl OperationHandler for Login {
     }
 
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
+        if context.is_restored && self.hash.is_none() {
+            return Vec::new();
+        }
         chat.accounts.password_data_to_erase(context.author)
     }
 
@@ -44,10 +47,10 @@ impl OperationHandler for Login {
         // A name that was only imported can still be registered, if no password was imported with it.
         let is_taken =
             chat.accounts.has(context.author) || (context.is_imported && chat.users.is_listed(context.author));
-        if is_taken && !replaces {
+        if is_taken && !replaces && !context.is_restored {
             return Err(Refusal::UserExists);
         }
-        if self.grant.is_some_and(|grant| !chat.invitations.take(grant, chat.time)) {
+        if !context.is_restored && self.grant.is_some_and(|grant| !chat.invitations.take(grant, chat.time)) {
             return Err(Refusal::InvitationUsed);
         }
         if !context.is_imported || self.hash.is_some() {

@@ -85,6 +85,11 @@ pub trait OperationHandler {
         None
     }
 
+    /// Its fields that hold indices of earlier messages. A restore replaces them by those of the new log.
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        Vec::new()
+    }
+
     /// Authorizes `author` to act on the [referenced entry](OperationHandler::target_entry) and copies fields
     /// from it.
     ///
@@ -144,6 +149,16 @@ pub enum Field<'a> {
     InvitationGrant(&'a mut Option<InvitationGrant>),
 }
 
+impl<'a> Field<'a> {
+    /// The name, if the field is one.
+    pub fn into_name(self) -> Option<(NameKind, &'a mut NameRef)> {
+        match self {
+            Self::ExistingName(kind, _, name) | Self::NewName(kind, _, name) => Some((kind, name)),
+            Self::Text(..) | Self::Hash(_) | Self::InvitationGrant(_) => None,
+        }
+    }
+}
+
 /// A conversation, as an operation names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConversationRef<'a> {
@@ -160,10 +175,12 @@ pub struct ApplyContext {
     pub index: Index,
     /// The id of its author, 0 for none.
     pub author: Index,
-    /// Whether the author was authenticated. This is true for all imported entries.
+    /// Whether the author was authenticated. This is true for all entries from other systems.
     pub is_authenticated: bool,
     /// Whether it was imported from another system.
     pub is_imported: bool,
+    /// Whether it was imported from a backup. Then it was allowed, whatever it does.
+    pub is_restored: bool,
 }
 
 /// The reply to the author of an operation that has taken effect: the keys of the reply's `data`.

@@ -37,11 +37,11 @@ impl OperationHandler for SetPassword {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         // An import must not take over accounts that exist here.
-        if context.is_imported && chat.accounts.has(context.author) {
+        if context.is_imported && !context.is_restored && chat.accounts.has(context.author) {
             return Err(Refusal::UserExists);
         }
         // The session may have ended after it was checked.
-        if chat.accounts.is_disabled(context.author) {
+        if !context.is_restored && chat.accounts.is_disabled(context.author) {
             return Err(Refusal::Denied);
         }
         chat.accounts.set_password(context, Some(self.hash.as_ref().ok_or(Refusal::Denied)?));

@@ -53,7 +53,8 @@ impl OperationHandler for Ban {
         chat.users.require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         let Some(channel) = channel else {
-            if !chat.accounts.is_admin(context.author) || chat.accounts.is_admin(user) {
+            let is_allowed = chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
+if !is_allowed && !context.is_restored {
                 return Err(Refusal::Denied);
             }
             chat.accounts.disable(user, context.index);
@@ -62,7 +63,7 @@ impl OperationHandler for Ban {
         };
         // Owners cannot be banned, but can leave.
         let is_owner = chat.channel_access.get(&channel).is_some_and(|access| access.owner == user);
-        if user == context.author || is_owner {
+        if !context.is_restored && (user == context.author || is_owner) {
             return Err(Refusal::Denied);
         }
         chat.channel_access.entry(channel).or_default().banned.insert(user);

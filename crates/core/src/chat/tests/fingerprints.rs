@@ -111,3 +111,12 @@ proptest! {
         prop_assert_eq!(ContentHash::of(&one) == ContentHash::of(&other), content(&one) == content(&other));
     }
 }
+
+#[test]
+fn a_login_is_never_the_retry_of_an_erased_message() {
+    let is_retry = |operation: crate::chat::Operation| {
+        ContentHash::UNKNOWN.may_match(ContentHash::of(&operation.into()))
+    };
+    assert!(is_retry(super::support::publish("geral", "oi")));
+    assert!(!is_retry(super::support::login()));
+}

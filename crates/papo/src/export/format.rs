@@ -1,0 +1,155 @@
+//! The lines of a backup.
+//!
+//! Readers of the first format expect one login a user, a text in every message, and no references. Records that they
+//! cannot use travel under the key `also` of another line, which they ignore.
+
+use std::collections::{BTreeMap, HashSet};
+use std::io;
+
+use papo_core::chat::operation::{Fields, Login, SetSubject};
+use papo_core::chat::{Operation, Provenance, Record};
+use papo_core::log::Index;
+use papo_wire::timestamp;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::{CHANNELS, MESSAGES, OTHERS, REST, USERS};
+
+/// The newest format. Backups without a number have the first.
+pub(crate) const FORMAT: u32 = 2;
+/// The key of the records that a line carries besides its own. They come before it in the log.
+pub(crate) const ALSO: &str = "also";
+/// The most records that one line carries.
+const MAX_CARRIED: usize = 10_000;
+
+/// The last line of a backup. Without it, an incomplete one would look complete.
+#[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
+pub(crate) struct End {
+    /// All records up to this index are in the backup.
+    pub(crate) end: Index,
+    pub(crate) format: Option<u32>,
+    pub(crate) records: Option<u64>,
+    pub(crate) checksum: Option<String>,
+}
+
+/// Covers the values of records and not their bytes, so that other line ends or another encoding do no harm.
+#[derive(Default)]
+pub(crate) struct Checksum {
+    hasher: blake3::Hasher,
+    pub(crate) records: u64,
+}
+
+impl Checksum {
+    pub(crate) fn add(&mut self, mut record: Value) {
+        record.sort_all_objects();
+        self.hasher.update(&serde_json::to_vec(&record).expect("it is plain data"));
+        self.records += 1;
+    }
+
+    pub(crate) fn to_hex(&self) -> String {
+        self.hasher.finalize().to_hex()[..32].to_owned()
+    }
+}
+
+/// Where the lines of a backup go.
+pub(crate) trait Sink {
+    /// Whether all lines go to one stream, and not to their files.
+    const IS_STREAM: bool;
+
+    fn line(&mut self, file: &'static str, line: &impl Serialize) -> io::Result<()>;
+}
+
+/// A record as a flat JSON object.
+#[derive(Serialize)]
+struct Line<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    service: Option<&'static str>,
+    #[serde(flatten)]
+    author: Option<BTreeMap<&'static str, &'a str>>,
+    #[serde(flatten)]
+    fields: Fields<'a>,
+    timestamp: String,
+    clock: u64,
+    index: Index,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    request_id: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    provenance: Option<&'a Provenance>,
+}
+
+#[derive(Serialize)]
+struct Carrier<T> {
+    #[serde(flatten)]
+    line: T,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    also: Vec<Value>,
+}
+
+/// Turns records into lines.
+pub(crate) struct Writer<'a, S> {
+    sink: &'a mut S,
+    /// The users seen so far.
+    listed: HashSet<String>,
+    carried: Vec<Value>,
+    checksum: Checksum,
+}
+
+impl<'a, S: Sink> Writer<'a, S> {
+    pub(crate) fn new(sink: &'a mut S) -> Self {
+        Self { sink, listed: HashSet::new(), carried: Vec::new(), checksum: Checksum::default() }
+    }
+
+    pub(crate) fn write(&mut self, record: &Record, provenance: Option<&Provenance>) -> io::Result<()> {
+        let (operation, file) = (&record.operation, self.file_of(record));
+        let service = match (file, operation) {
+            // A later login has replaced the password, with an invitation.
+            (Some(OTHERS), Operation::Login(_)) => Some("password"),
+            // The old system's files and keys already identify these.
+            (Some(USERS | CHANNELS | MESSAGES), _) if !S::IS_STREAM => None,
+            _ => Some(operation.wire_name()),
+        };
+        let author = Some(record.from.as_str()).filter(|author| !author.is_empty());
+        let line = Line {
+            service,
+            author: author.map(|author| BTreeMap::from([(operation.handler().author_key(), author)])),
+            fields: operation.fields(),
+            timestamp: timestamp::format(record.time),
+            clock: record.clock.get(),
+            index: record.index,
+            request_id: record.request_id.as_deref(),
+            provenance,
+        };
+        let value = serde_json::to_value(&line)?;
+        let Some(file) = file else {
+            self.checksum.add(value.clone());
+            self.carried.push(value);
+            return if self.carried.len() < MAX_CARRIED { Ok(()) } else { self.carry(REST, ()) };
+        };
+        self.checksum.add(value);
+        if S::IS_STREAM { self.carry(file, line) } else { self.sink.line(file, &line) }
+    }
+
+    /// Writes the last line, and returns the number of records.
+    pub(crate) fn finish(mut self, end: Index) -> io::Result<u64> {
+        let (records, checksum) = (self.checksum.records, Some(self.checksum.to_hex()));
+        self.carry(REST, End { end, format: Some(FORMAT), records: Some(records), checksum })?;
+        Ok(records)
+    }
+
+    fn carry(&mut self, file: &'static str, line: impl Serialize) -> io::Result<()> {
+        self.sink.line(file, &Carrier { line, also: std::mem::take(&mut self.carried) })
+    }
+
+    /// The file in which the record has a line of its own, if any.
+    fn file_of(&mut self, record: &Record) -> Option<&'static str> {
+        match &record.operation {
+            Operation::Login(_) if self.listed.insert(record.from.clone()) => Some(USERS),
+            Operation::Login(Login { hash, .. }) => hash.as_ref()?.as_str().map(|_| OTHERS),
+            Operation::CreateChannel(_) => Some(CHANNELS),
+            Operation::DeleteAccount(_)
+            | Operation::DeleteMessage(_)
+            | Operation::SetSubject(SetSubject { subject: None, .. }) => None,
+            operation => operation.text().map_or(Some(OTHERS), |text| text.as_str().map(|_| MESSAGES)),
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! Reads a backup in the order of its log, and checks that it is whole.
+
+use std::iter::Peekable;
+
+use papo_core::chat::{Operation, Provenance};
+use papo_core::log::Index;
+use papo_service::Failure;
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::files::{self, Item, Items, SourceLocation};
+use super::id::Id;
+use super::shape::{self, Old};
+use super::source::Source;
+use crate::export::format::{ALSO, Checksum, End, FORMAT};
+use crate::export::{CHANNELS, MESSAGES, OTHERS, REST, USERS};
+
+/// How many damaged records are named.
+const MAX_NAMED: usize = 10;
+
+/// A record of a backup.
+pub(super) struct Saved {
+    pub(super) place: SourceLocation,
+    pub(super) old: Old,
+    /// Its index in the log that it is from.
+    pub(super) index: Index,
+    /// The id under which it was imported into that log, if it was.
+    pub(super) id: Option<Id>,
+    pub(super) provenance: Option<Provenance>,
+}
+
+/// The result of checking a source.
+#[derive(Debug, Default)]
+pub(crate) struct Inspection {
+    pub(crate) records: u64,
+    /// How many records have an index, as all have that `papo export` wrote.
+    indexed: u64,
+    /// How many records have a [`Provenance`].
+    with_ids: u64,
+    end: Option<End>,
+    /// What is wrong, one sentence each.
+    pub(super) damage: Vec<String>,
+}
+
+impl Inspection {
+    /// Whether it is from Papo, and not from another system.
+    pub(super) fn is_backup(&self) -> bool {
+        let has_format = self.end.as_ref().is_some_and(|end| end.format.is_some());
+        has_format || self.with_ids > 0 || self.indexed > self.records / 2
+    }
+
+    /// Whether it has all that the present format holds.
+    pub(super) fn has_ids(&self) -> bool {
+        self.with_ids == self.records && self.end.is_some()
+    }
+
+    /// Fails if it is cut or damaged.
+    pub(crate) fn require_whole(&self) -> Result<(), Failure> {
+        if self.damage.is_empty() { Ok(()) } else { Err(Failure::failed(self.damage.join("\n"))) }
+    }
+
+    fn count(&mut self, place: SourceLocation, value: &Value) -> Result<(), String> {
+        let saved = saved(place, value)?;
+        self.records += 1;
+        self.indexed += u64::from(saved.index > 0);
+        self.with_ids += u64::from(saved.provenance.is_some());
+        Ok(())
+    }
+}
+
+/// Reads all of a source. Fails only if it cannot be opened, or is too new.
+pub(crate) fn inspect(source: &Source) -> Result<Inspection, Failure> {
+    let (mut found, mut checksum) = (Inspection::default(), Checksum::default());
+    for Item { place, record } in values(source)? {
+        if found.end.is_some() {
+            found
+                .damage
+                .push(format!("{place}: this follows the end of the backup. Import each backup by itself"));
+            break;
+        }
+        let read = record.and_then(|value| {
+            if is_end(&value) {
+                found.end = Some(End::deserialize(&value).map_err(|error| error.to_string())?);
+            } else {
+                found.count(place, &value)?;
+                checksum.add(value);
+            }
+            Ok(())
+        });
+        if let Err(why) = read
+            && found.damage.len() < MAX_NAMED
+        {
+            found.damage.push(format!("{place} is damaged: {why}"));
+        }
+    }
+    let has = checksum.records;
+    let damage = match &found.end {
+        Some(End { format: Some(format), .. }) if *format > FORMAT => {
+            return Err(Failure::failed(format!(
+                "the backup is from a newer release (format {format}; this one reads up to {FORMAT}): upgrade Papo first"
+            )));
+        }
+        Some(End { records: Some(had), .. }) if *had != has => Some(format!(
+            "the backup is damaged or incomplete: it has {has} records, and was written with {had}"
+        )),
+        Some(End { checksum: Some(written), .. }) if *written != checksum.to_hex() => {
+            Some("the backup is damaged or was edited: its checksum does not match".to_owned())
+        }
+        Some(_) => None,
+        None if matches!(source, Source::Directory(dir) if !dir.join(REST).exists()) => None,
+        None => Some(format!("the backup is incomplete: it is cut off after {has} records")),
+    };
+    found.damage.extend(damage);
+    Ok(found)
+}
+
+/// The readable records of a backup. [`inspect`] names the others.
+pub(super) fn records(source: &Source) -> Result<impl Iterator<Item = Saved>, Failure> {
+    let values = values(source)?.filter_map(|Item { place, record }| Some((place, record.ok()?)));
+    Ok(values.take_while(|(_, value)| !is_end(value)).filter_map(|(place, value)| saved(place, &value).ok()))
+}
+
+pub(super) fn is_end(value: &Value) -> bool {
+    value.get("end").is_some() && value.get("service").is_none()
+}
+
+fn saved(place: SourceLocation, value: &Value) -> Result<Saved, String> {
+    let service = match (place.file, value["service"].as_str()) {
+        (USERS, _) => Some("login"),
+        (CHANNELS, _) => Some("channel"),
+        (_, Some("password")) if value.get("grant").is_some() => Some("login"),
+        (_, service) => service,
+    };
+    let index = value["index"].as_u64().unwrap_or(0);
+    let old = match (place.file, index) {
+        (USERS, 0) => shape::user(value),
+        (CHANNELS, 0) => shape::channel(value),
+        _ if service.is_some_and(|service| !Operation::WIRE_NAMES.contains(&service)) => {
+            Err(format!("this release does not know {}; a newer one may", value["service"]))
+        }
+        _ => shape::any_operation(service, value),
+    }?;
+    let provenance = Option::deserialize(&value["provenance"]).map_err(|error| error.to_string())?;
+    Ok(Saved { place, old, index, id: value["request_id"].as_str().and_then(Id::read), provenance })
+}
+
+/// All records and the last line. The files of a directory are merged by index.
+fn values(source: &Source) -> Result<impl Iterator<Item = Item<Value>>, Failure> {
+    let mut parts: Vec<Items<Value>> = Vec::new();
+    match source {
+        Source::Stream(name, stored) => parts.push(files::lines(name, stored.read()?)),
+        Source::Directory(dir) => {
+            for file in [USERS, CHANNELS, MESSAGES, OTHERS, REST] {
+                parts.extend(files::values(dir, file)?);
+            }
+            if parts.is_empty() {
+                return Err(Failure::failed(format!("no files to import in {}", dir.display())));
+            }
+        }
+    }
+    let mut parts: Vec<Peekable<_>> =
+        parts.into_iter().map(|part| part.flat_map(unpacked).peekable()).collect();
+    let position = |item: &Item<Value>| match &item.record {
+        Ok(value) if is_end(value) => Index::MAX,
+        Ok(value) => value["index"].as_u64().unwrap_or(0),
+        Err(_) => 0,
+    };
+    Ok(std::iter::from_fn(move || {
+        let heads = parts.iter_mut().filter_map(|part| Some((position(part.peek()?), part)));
+        heads.min_by_key(|(position, _)| *position)?.1.next()
+    }))
+}
+
+/// The records that a line carries, and then its own.
+fn unpacked(mut item: Item<Value>) -> Vec<Item<Value>> {
+    let Ok(Value::Object(line)) = &mut item.record else { return vec![item] };
+    let Some(Value::Array(carried)) = line.remove(ALSO) else { return vec![item] };
+    let (place, has_own) = (item.place, !line.is_empty());
+    carried
+        .into_iter()
+        .map(|value| Item { place, record: Ok(value) })
+        .chain(has_own.then_some(item))
+        .collect()
+}

@@ -1,0 +1,91 @@
+//! What the chat had before the import.
+//!
+//! That may be records of earlier imports, and records that were written here, since a backup may return to the chat that
+//! it is from. The servidores themselves remember request ids for a day only.
+
+use std::collections::{BTreeMap, HashMap};
+
+use papo_core::chat::operation::{CreateChannel, Login};
+use papo_core::chat::{Operation, Provenance, Record};
+use papo_core::clock::{Lamport, WallTime};
+use papo_core::log::Index;
+use papo_service::Failure;
+use papo_wire::names;
+
+use super::archive::Saved;
+use super::id::Id;
+use crate::ask::Chat;
+use crate::export::each_record;
+
+/// A login in the chat.
+pub(super) struct KnownLogin {
+    pub(super) user: String,
+    /// Whether an operator or administrator chose who logs in.
+    pub(super) is_invited: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Known {
+    /// Imported records by their ids, and all others by [`Id::at`].
+    indices: HashMap<Id, Index>,
+    /// By [`Id::at`], the records that were imported under an id of their content, as earlier releases restored backups.
+    imported: HashMap<Id, Index>,
+    pub(super) logins: BTreeMap<Index, KnownLogin>,
+    /// Whether each channel is private, by the key of its name.
+    pub(super) channels: HashMap<String, bool>,
+    /// The index of its last record.
+    pub(super) last: Index,
+}
+
+impl Known {
+    pub(super) fn read(chat: &mut impl Chat) -> Result<Self, Failure> {
+        let mut known = Self::default();
+        known.last = each_record(chat, |record, provenance| {
+            known.add(record, provenance);
+            Ok(())
+        })?;
+        Ok(known)
+    }
+
+    fn add(&mut self, record: &Record, provenance: Option<&Provenance>) {
+        let (index, at) = (record.index, Id::at(record.time, record.clock));
+        let id = record.request_id.as_deref().and_then(Id::read);
+        self.indices.insert(id.unwrap_or(at), index);
+        if id.is_some() && !provenance.is_some_and(|provenance| provenance.restored) {
+            self.imported.insert(at, index);
+        }
+        match &record.operation {
+            Operation::Login(Login { grant, .. }) => {
+                self.indices.insert(login_id(&record.from, record.time, record.clock), index);
+                let is_invited = grant.is_some_and(|grant| grant.is_named());
+                self.logins.insert(index, KnownLogin { user: record.from.clone(), is_invited });
+            }
+            Operation::CreateChannel(CreateChannel { channel, private, .. }) => {
+                self.channels.insert(names::key(channel.display()), *private);
+            }
+            _ => {}
+        }
+    }
+
+    /// The index of the record that was imported under `id`, or written here at that time.
+    pub(super) fn find(&self, id: Id, time: WallTime, clock: Lamport) -> Option<Index> {
+        let written = || self.indices.get(&Id::at(time, clock)).filter(|_| clock.get() > 0);
+        self.indices.get(&id).or_else(written).copied()
+    }
+
+    /// The index that a record of a backup has here.
+    pub(super) fn find_saved(&self, saved: &Saved) -> Option<Index> {
+        let (time, clock) = (saved.old.time, saved.old.clock);
+        let author =
+            saved.old.author.as_deref().filter(|_| matches!(saved.old.operation, Operation::Login(_)));
+        let login = || self.indices.get(&login_id(author?, time, clock));
+        let imported =
+            || self.imported.get(&Id::at(time, clock)).filter(|_| saved.id.is_none() && clock.get() > 0);
+        self.find(Id::of_saved(saved), time, clock).or_else(|| login().or_else(imported).copied())
+    }
+}
+
+/// Earlier releases exported no id of a login, and those of another system may have neither a time nor a clock.
+fn login_id(user: &str, time: WallTime, clock: Lamport) -> Id {
+    Id::of(&("login", user, Id::at(time, clock).to_string()))
+}

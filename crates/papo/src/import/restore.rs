@@ -1,0 +1,272 @@
+//! Restores a backup, so that everybody sees and may do what they could before.
+//!
+//! First all names are reserved, so that nobody can register one while its private data arrives. Then the operations are
+//! applied again. Messages of different conversations are sent together, and everything else in the order of the log.
+
+mod survey;
+#[cfg(test)]
+mod tests;
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap};
+
+use papo_core::chat::operation::{Ban, DeleteAccount, Field, Leave};
+use papo_core::chat::{Operation, Refusal, RestoreStep};
+use papo_core::log::{Index, Name, NameKind};
+use papo_service::Failure;
+use papo_wire::reply::{Reason, Reply};
+use papo_wire::request::{Body, Request};
+
+use super::archive::{self, Inspection, Saved};
+use super::files::SourceLocation;
+use super::fit::{Import, introduction};
+use super::id::Id;
+use super::known::Known;
+use super::order::{Groups, Waiting};
+use super::source::Source;
+use super::{Tally, stopped};
+use crate::ask::Chat;
+use survey::{Party, Survey};
+
+/// What backups of the first format do not say.
+const LACKING: &str = "This backup is from an earlier release, or lacks its end. It does not hold:
+  * administrators who were appointed after their first login: `papo invite --admin NAME` appoints them again
+  * when accounts were deleted: check the owners of private channels that such accounts had
+  * the places of deleted messages
+  * from the first release: who had joined which channel";
+
+/// What the restore needs to know about a record besides its content.
+#[derive(Debug, Default)]
+pub(super) struct Original {
+    /// Its index in the backup; 0 if the restore has added it.
+    index: Index,
+    is_authenticated: bool,
+}
+
+/// A backup that was compared with the chat, and can be restored into it.
+pub(super) struct Restore<'a> {
+    source: &'a Source,
+    known: &'a Known,
+    has_ids: bool,
+    survey: Survey,
+}
+
+impl<'a> Restore<'a> {
+    /// Writes nothing. Fails if the chat has accounts or channels that must not be merged with those of the backup.
+    pub(super) fn plan(
+        source: &'a Source,
+        inspection: &Inspection,
+        known: &'a Known,
+    ) -> Result<Self, Failure> {
+        let has_ids = inspection.has_ids();
+        let survey = Survey::new(archive::records(source)?, has_ids, known);
+        let clashes = survey.clashes(known);
+        if !clashes.is_empty() {
+            return Err(Failure::failed(format!(
+                "{}\nNothing was imported, because private data would go to the wrong people. Import into an empty chat, or \
+                 have those accounts deleted first.",
+                clashes.join("\n")
+            )));
+        }
+        Ok(Self { source, known, has_ids, survey })
+    }
+
+    /// Whether the backup has something that the chat lacks, and whether any of that is private.
+    pub(super) fn pending(&self) -> Option<bool> {
+        self.survey.parties.values().filter(|party| party.is_pending).map(|party| party.is_private).max()
+    }
+
+    /// Restores what the chat lacks, and counts the records of each file in `tallies`.
+    pub(super) fn run(
+        &mut self,
+        chat: &mut impl Chat,
+        tallies: &BTreeMap<&str, Tally>,
+    ) -> Result<(), Failure> {
+        self.reserve_names(chat)?;
+        let (known, referenced) = (self.known, std::mem::take(&mut self.survey.referenced));
+        let has_keys = chat.has_keys();
+        let indices = RefCell::new(HashMap::new());
+        let arrived = |place: SourceLocation, old: Index, new: Index| {
+            if referenced.contains(&old) {
+                indices.borrow_mut().insert(old, new);
+            }
+            tallies[place.file].count(place, Ok(new > known.last));
+        };
+        let waiting = archive::records(self.source)?.flat_map(|saved| {
+            let leaving = self.leaving_after(&saved);
+            let own = match known.find_saved(&saved) {
+                Some(index) => {
+                    arrived(saved.place, saved.index, index);
+                    None
+                }
+                // A deletion needs a key, and this one would change nothing that people see.
+                None if !has_keys && matches!(&saved.old.operation, Operation::DeleteMessage(it) if self.survey.erased.contains(&it.target)) => None,
+                None => self.translate(saved),
+            };
+            own.into_iter().chain(leaving)
+        });
+        for mut group in Groups::new(waiting, chat.in_flight()) {
+            group.retain_mut(|Waiting { place, import, .. }| {
+                let is_resolved = resolve_references(&mut import.operation, &indices.borrow());
+                if !is_resolved {
+                    tallies[place.file]
+                        .count(*place, Err("the backup lacks the message that it refers to".to_owned()));
+                }
+                is_resolved
+            });
+            let requests = group
+                .iter()
+                .map(|waiting| request(&waiting.import, waiting.id, waiting.original.is_authenticated));
+            for (reply, Waiting { place, import, original, .. }) in
+                chat.replies(requests.collect()).into_iter().zip(group)
+            {
+                let Reply { answer, index, .. } = reply.map_err(|failure| stopped(place, &failure))?;
+                match answer {
+                    Ok(_) if original.index == 0 => {}
+                    Ok(_) => arrived(place, original.index, index),
+                    // It had left already, or this is the retry of a deletion.
+                    Err(refused) if is_gone(&import.operation, refused.reason) => {}
+                    // Later records rely on this one: private messages must not go to a stranger's channel of that name.
+                    Err(refused) if import.changes_state() || refused.reason.is_worth_a_retry() => {
+                        return Err(stopped(place, &refused));
+                    }
+                    Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
+                }
+            }
+        }
+        self.delete_remaining_accounts(chat)
+    }
+
+    /// Users get their ids in the same order as before, because it decides who inherits a channel.
+    fn reserve_names(&self, chat: &mut impl Chat) -> Result<(), Failure> {
+        for (&(kind, _), party) in self.survey.parties.iter().filter(|(_, party)| party.is_pending) {
+            if kind == NameKind::User {
+                let body = Body::Restore(RestoreStep::Reserve(party.reservation()));
+                // A remembered answer would hide that somebody has registered the name since.
+                let request_id = Some(uuid::Uuid::new_v4().to_string());
+                require(
+                    chat,
+                    party,
+                    Request { author: Some(party.name.clone()), request_id, ..Request::new(body) },
+                )?;
+            }
+            let exists = kind == NameKind::Channel && self.known.channels.contains_key(&party.name.key);
+            if !party.is_listed && !exists && (party.is_referred_to || party.is_deleted) {
+                let id = Id::of(&("introduce", &party.name.key));
+                require(chat, party, request(&introduction(kind, party.name.clone()), id, false))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Gives a record the names that its people and channels have here; `None` if it is left out.
+    fn translate(&mut self, mut saved: Saved) -> Option<Waiting> {
+        let (author, named) = self.survey.identify(&mut saved);
+        let (parties, id) = (&self.survey.parties, Id::of_saved(&saved));
+        let Saved { place, mut old, index, provenance, .. } = saved;
+        let is_lifted = matches!(old.operation, Operation::Ban(Ban { channel: None, .. }))
+            && parties[&named[0]].expelled_at != Some(index);
+        if is_lifted || self.survey.is_void(&old.operation) {
+            return None;
+        }
+        for ((_, name), id) in old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(named)
+        {
+            *name = parties[&id].name.clone().into();
+        }
+        let author = author.map(|id| parties[&id].name.clone());
+        let import = Import { author, operation: old.operation, time: old.time, clock: old.clock };
+        let is_authenticated = provenance.is_none_or(|provenance| provenance.authenticated);
+        Some(Waiting { place, id, import, original: Original { index, is_authenticated } })
+    }
+
+    /// If the backup does not say when an account was deleted, it leaves each private channel after its last trace there.
+    /// So the channel passes to somebody who was a member then.
+    fn leaving_after(&self, saved: &Saved) -> Vec<Waiting> {
+        let (parties, time, clock) = (&self.survey.parties, saved.old.time, saved.old.clock);
+        let last_traces = self.survey.last_seen.iter().filter(|(_, index)| **index == saved.index);
+        let leave = |((channel, user), _): (&(_, _), _)| {
+            let (channel, user): (&Party, &Party) = (&parties[channel], &parties[user]);
+            let operation = Leave { channel: channel.name.clone().into() }.into();
+            awaits_deletion(user).then(|| Waiting {
+                place: saved.place,
+                id: Id::of(&("leave", Id::of_saved(saved).to_string())),
+                import: Import { author: Some(user.name.clone()), operation, time, clock },
+                original: Original::default(),
+            })
+        };
+        last_traces.filter_map(leave).collect()
+    }
+
+    fn delete_remaining_accounts(&self, chat: &mut impl Chat) -> Result<(), Failure> {
+        for party in self.survey.parties.values().filter(|party| awaits_deletion(party)) {
+            let operation = DeleteAccount::default().into();
+            let import = Import { operation, ..introduction(NameKind::User, party.name.clone()) };
+            require(chat, party, request(&import, Id::of(&("forget", &party.name.key)), true))?;
+        }
+        Ok(())
+    }
+
+    /// What the operator should know afterwards.
+    pub(super) fn notes(&self) -> Vec<String> {
+        let mut notes = self.survey.names.changed().to_vec();
+        let is_locked_out = |party: &Party| {
+            party.is_pending
+                && party.is_private
+                && !party.has_password
+                && !party.is_deleted
+                && party.expelled_at.is_none()
+        };
+        let users = self
+            .survey
+            .parties
+            .iter()
+            .filter(|((kind, _), party)| *kind == NameKind::User && is_locked_out(party));
+        let users: Vec<&str> = users.map(|(_, party)| party.name.display.as_str()).collect();
+        if !users.is_empty() {
+            notes.push(format!(
+                "These names have private data or own a channel, and have no password. Each needs an invitation \
+                 (`papo invite NAME`): {}",
+                users.join(", ")
+            ));
+        }
+        notes.extend((!self.has_ids).then(|| LACKING.to_owned()));
+        notes
+    }
+}
+
+/// Whether it is a deleted account that no record of the backup deletes, and that is not deleted here yet.
+fn awaits_deletion(party: &Party) -> bool {
+    party.is_deleted && !party.has_deletion && party.name.display != Name::DELETED_USER
+}
+
+fn is_gone(operation: &Operation, reason: Reason) -> bool {
+    matches!(
+        (operation, reason),
+        (Operation::Leave(_), Reason::Refused(Refusal::NoSuchChannel))
+            | (Operation::DeleteAccount(_), Reason::Refused(Refusal::NoSuchUser))
+    )
+}
+
+/// Replaces indices of the backup by those here. Returns false if one is unknown.
+fn resolve_references(operation: &mut Operation, indices: &HashMap<Index, Index>) -> bool {
+    let mut references = operation.handler_mut().references_mut().into_iter();
+    references.all(|index| indices.get(index).map(|new| *index = *new).is_some())
+}
+
+fn request(import: &Import, id: Id, is_authenticated: bool) -> Request {
+    let Import { author, operation, time, clock } = import.clone();
+    let body = Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated });
+    Request { author, request_id: Some(id.to_string()), ..Request::new(body) }
+}
+
+/// Sends a request about a user or a channel, without which the restore cannot go on.
+fn require(chat: &mut impl Chat, party: &Party, request: Request) -> Result<(), Failure> {
+    let name = &party.name.display;
+    match chat.reply(request).map_err(|failure| stopped(name, &failure))?.answer {
+        Ok(_) => Ok(()),
+        Err(refused) if refused.reason == Reason::Refused(Refusal::UserExists) => Err(Failure::failed(
+            format!("somebody has just registered {name:?}: have that account deleted, and import again"),
+        )),
+        Err(refused) => Err(stopped(name, &refused)),
+    }
+}

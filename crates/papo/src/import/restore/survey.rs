@@ -1,0 +1,201 @@
+//! The people and channels of a backup, which must be known before its first record is written.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+
+use papo_core::chat::operation::{Ban, CreateChannel, Field, Login, SetPassword};
+use papo_core::chat::{Operation, Reservation};
+use papo_core::log::{Index, Name, NameKind};
+use papo_wire::names;
+
+use crate::import::archive::Saved;
+use crate::import::known::Known;
+use crate::import::names::Names;
+
+/// A user or a channel of a backup.
+#[derive(Debug, Default)]
+pub(super) struct Party {
+    /// Its name in the backup at first, and its name here after [`Survey::assign_names`].
+    pub(super) name: Name,
+    /// Whether the backup has the login or the creation that lists it.
+    pub(super) is_listed: bool,
+    /// Whether records refer to it, other than as their author.
+    pub(super) is_referred_to: bool,
+    /// The indices here of those of its logins and creations that the chat has.
+    known_at: BTreeSet<Index>,
+    /// Whether it appears in a record that the chat lacks.
+    pub(super) is_pending: bool,
+    /// A private channel, or a user who has something that a stranger must not get with the name.
+    pub(super) is_private: bool,
+    pub(super) has_password: bool,
+    /// The record of an expulsion that is still in force.
+    pub(super) expelled_at: Option<Index>,
+    pub(super) is_deleted: bool,
+    /// Whether the backup has the record that deleted it.
+    pub(super) has_deletion: bool,
+}
+
+impl Party {
+    pub(super) fn reservation(&self) -> Reservation {
+        match (self.is_private, self.known_at.is_empty()) {
+            (false, _) => Reservation::Open,
+            (true, true) => Reservation::Locked,
+            (true, false) => Reservation::LockedAgain,
+        }
+    }
+}
+
+/// The id of a user or a channel in a backup.
+pub(super) type PartyId = (NameKind, Index);
+
+#[derive(Debug, Default)]
+pub(super) struct Survey {
+    has_ids: bool,
+    /// Ids for a backup that has none, in the order in which names appear.
+    numbers: HashMap<(NameKind, String), Index>,
+    pub(super) parties: BTreeMap<PartyId, Party>,
+    /// The indices to which records refer.
+    pub(super) referenced: HashSet<Index>,
+    /// The messages that arrive without their text.
+    pub(super) erased: HashSet<Index>,
+    /// For each private channel and deleted account, the last record that names both.
+    pub(super) last_seen: BTreeMap<(PartyId, PartyId), Index>,
+    pub(super) names: Names,
+}
+
+impl Survey {
+    pub(super) fn new(records: impl Iterator<Item = Saved>, has_ids: bool, known: &Known) -> Self {
+        let mut survey = Self { has_ids, ..Self::default() };
+        records.for_each(|saved| survey.add(saved, known));
+        survey.assign_names(known);
+        survey
+    }
+
+    /// The author of a record, and the users and channels that its operation names.
+    pub(super) fn identify(&mut self, saved: &mut Saved) -> (Option<PartyId>, Vec<PartyId>) {
+        let ids =
+            saved.provenance.as_ref().filter(|_| self.has_ids).map_or(&[][..], |provenance| &provenance.ids);
+        let mut identify = |position: usize, kind, name: &str| {
+            let next = self.numbers.len() as Index + 1;
+            let numbered = || *self.numbers.entry((kind, name.to_owned())).or_insert(next);
+            let id = (kind, ids.get(position).copied().unwrap_or_else(numbered));
+            let party = self.parties.entry(id).or_insert_with(|| Party {
+                name: Name { display: name.to_owned(), key: String::new() },
+                ..Party::default()
+            });
+            party.is_deleted |= kind == NameKind::User && name == Name::DELETED_USER;
+            id
+        };
+        let author = saved.old.author.as_deref().map(|name| identify(0, NameKind::User, name));
+        let named = saved.old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(1..);
+        (author, named.map(|((kind, name), position)| identify(position, kind, name.display())).collect())
+    }
+
+    /// Whether a record is left out whatever follows it.
+    pub(super) fn is_void(&self, operation: &Operation) -> bool {
+        match operation {
+            // Sessions are never restored, and a password that was replaced is erased.
+            Operation::Logout(_) | Operation::SetPassword(SetPassword { hash: None }) => true,
+            // Without ids, all deleted accounts are one, which is deleted at the end.
+            Operation::DeleteAccount(_) => !self.has_ids,
+            _ => false,
+        }
+    }
+
+    fn party(&mut self, id: PartyId) -> &mut Party {
+        self.parties.entry(id).or_default()
+    }
+
+    fn add(&mut self, mut saved: Saved, known: &Known) {
+        let (author, named) = self.identify(&mut saved);
+        let references = saved.old.operation.handler_mut().references_mut();
+        self.referenced.extend(references.into_iter().map(|index| *index));
+        if self.is_void(&saved.old.operation) {
+            return;
+        }
+        let here = known.find_saved(&saved);
+        if here.is_none() && saved.old.operation.text().is_some_and(|text| text.as_str().is_none()) {
+            self.erased.insert(saved.index);
+        }
+        let Some(subject) = named.first().copied().or(author) else { return };
+        let subject = self.party(subject);
+        let gives_rights = match &saved.old.operation {
+            Operation::Login(Login { hash, .. }) | Operation::SetPassword(SetPassword { hash }) => {
+                subject.is_listed |= matches!(saved.old.operation, Operation::Login(_));
+                subject.known_at.extend(here);
+                if hash.is_some() {
+                    (subject.has_password, subject.expelled_at) = (true, None);
+                }
+                hash.is_some()
+            }
+            Operation::CreateChannel(CreateChannel { private, .. }) => {
+                (subject.is_listed, subject.is_private) = (true, *private);
+                subject.known_at.extend(here);
+                saved.provenance.as_ref().is_some_and(|provenance| provenance.authenticated)
+            }
+            Operation::Ban(Ban { channel: None, .. }) => {
+                subject.expelled_at = Some(saved.index);
+                true
+            }
+            Operation::DeleteAccount(_) => {
+                (subject.is_deleted, subject.has_deletion) = (true, true);
+                true
+            }
+            operation => matches!(operation, Operation::SendMessage(_)),
+        };
+        let private =
+            named.iter().find(|id| id.0 == NameKind::Channel && self.parties[id].is_private).copied();
+        for &id in author.iter().chain(&named) {
+            let party = self.party(id);
+            party.is_pending |= here.is_none();
+            party.is_referred_to |= named.contains(&id);
+            party.is_private |=
+                id.0 == NameKind::User && (gives_rights || private.is_some() || party.is_deleted);
+            if let (Some(channel), true) = (private, party.is_deleted) {
+                self.last_seen.insert((channel, id), saved.index);
+            }
+        }
+    }
+
+    /// A deleted account gets a name of its own until the restore deletes it again.
+    fn assign_names(&mut self, known: &Known) {
+        let taken: HashSet<String> = self.parties.values().map(|party| party.name.display.clone()).collect();
+        for (&(kind, id), party) in &mut self.parties {
+            let mut name = party.name.display.clone();
+            if party.is_deleted {
+                name = format!("{} {id}", Name::DELETED_USER);
+                while taken.contains(&name) {
+                    name.push('0');
+                }
+            }
+            let here = party.known_at.iter().find_map(|index| known.logins.get(index));
+            party.name = self.names.give(kind, here.map_or(&name, |login| &login.user));
+        }
+    }
+
+    /// The reasons why restoring would give somebody what is another's, one sentence each.
+    pub(super) fn clashes(&self, known: &Known) -> Vec<String> {
+        let mut logins: HashMap<String, Vec<_>> = HashMap::new();
+        for (index, login) in &known.logins {
+            logins.entry(names::key(&login.user)).or_default().push((index, login.is_invited));
+        }
+        let clash = |(&(kind, _), party): (&PartyId, &Party)| {
+            let (Name { display, key }, is_new) = (&party.name, party.known_at.is_empty());
+            match kind {
+                NameKind::Channel => {
+                    let is_private = *known.channels.get(key)? || party.is_private;
+                    (is_new && is_private).then(|| {
+                        format!("this chat has another channel {display:?}, and one of the two is private")
+                    })
+                }
+                NameKind::User => {
+                    let mut others =
+                        logins.get(key)?.iter().filter(|(index, _)| !party.known_at.contains(index));
+                    let is_taken = others.any(|(_, is_invited)| is_new || !is_invited);
+                    (party.is_private && is_taken)
+                        .then(|| format!("this chat has another account {display:?}"))
+                }
+            }
+        };
+        self.parties.iter().filter(|(_, party)| party.is_pending).filter_map(clash).collect()
+    }
+}

@@ -1,0 +1,226 @@
+mod chat;
+
+use std::path::Path;
+
+use papo_core::chat::{CLUSTER_VERSION, Operation};
+use papo_fuzz::{corrupted, corruptions, samples};
+use proptest::prelude::*;
+use serde_json::{Value, json};
+
+use crate::export;
+use crate::import::source::{Source, Stored};
+use crate::import::{Tally, files_of, inspect, take_all};
+use chat::{CHANNELS, MemoryChat, USERS};
+
+fn exported(chat: &mut MemoryChat) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    export::stream(chat, &mut bytes, papo_service::Failure::failed).expect("it is exported");
+    bytes
+}
+
+fn stream(bytes: impl AsRef<[u8]>) -> Source {
+    Source::Stream("backup", Stored::Memory(bytes.as_ref().into()))
+}
+
+/// Imports as the command does, and returns its notes or its error.
+fn import(chat: &mut MemoryChat, source: &Source) -> Result<String, String> {
+    let tallies = files_of(source).into_iter().map(|file| (file, Tally::default())).collect();
+    let notes = inspect(source).and_then(|inspection| {
+        inspection.require_whole()?;
+        take_all(chat, source, &inspection, &tallies)
+    });
+    assert!(tallies.values().all(|tally| tally.failed.get() == 0), "a record was refused");
+    notes.map(|notes| notes.join("\n")).map_err(|failure| failure.to_string())
+}
+
+/// Ana administers the chat. Bia owns the private channel, in which Caio is. Dora has no password.
+fn team() -> MemoryChat {
+    let mut chat = MemoryChat::new();
+    chat.invite("ana", true);
+    for user in ["bia", "caio"] {
+        chat.must(user, "login", json!({"hash": format!("$argon2id${user}")}));
+    }
+    chat.must("dora", "login", json!({}));
+    chat.must("caio", "channel", json!({"channel": "geral"}));
+    chat.must("bia", "channel", json!({"channel": "cofre", "private": true}));
+    chat.must("bia", "invite", json!({"channel": "cofre", "user": "caio"}));
+    chat.must("caio", "publish", json!({"channel": "cofre", "message": "segredo"}));
+    chat
+}
+
+/// Tries one of all operations, with names, a message and optional fields drawn at random.
+fn act(chat: &mut MemoryChat, random: &mut fastrand::Rng) {
+    let mut pick = |names: &[&'static str]| names[random.usize(..names.len())];
+    let (author, user, channel) = (pick(&USERS), pick(&USERS), pick(&CHANNELS));
+    let service =
+        pick(&[Operation::WIRE_NAMES, &["publish", "message", "login", "invite", "invitation"]].concat());
+    if service == "invitation" {
+        return chat.invite(user, random.u8(..4) == 0);
+    }
+    let text = format!("texto {}", random.u16(..));
+    let mut fields = json!(samples::operation_at(CLUSTER_VERSION, service, channel, user, &text).fields());
+    fields["private"] = true.into();
+    fields["hash"] = format!("$argon2id${text}").into();
+    fields.as_object_mut().expect("a map").retain(|_, _| random.u8(..5) > 0);
+    let Ok(Some(mut operation)) = Operation::read(service, fields) else { return };
+    for reference in operation.handler_mut().references_mut() {
+        *reference = random.choice(chat.messages()).unwrap_or(0);
+    }
+    let _ = chat.write(author, random.u8(..8) > 0, operation);
+}
+
+#[track_caller]
+fn assert_same(restored: &MemoryChat, original: &MemoryChat) {
+    let (restored, original) = (restored.observe(), original.observe());
+    restored.iter().zip(&original).for_each(|(restored, original)| assert_eq!(restored, original));
+    assert_eq!(restored.len(), original.len());
+}
+
+proptest! {
+    #![proptest_config(papo_fuzz::cases(40))]
+
+    #[test]
+    fn everybody_sees_and_may_do_what_they_could_before(seed: u64, steps in 0..250, as_files: bool, crash in 0..150_usize) {
+        let (mut original, mut random) = (team(), fastrand::Rng::with_seed(seed));
+        (0..steps).for_each(|_| act(&mut original, &mut random));
+        let dir = tempfile::tempdir().expect("a directory");
+        let backup = if as_files {
+            export::directory(&mut original, dir.path()).expect("it is exported");
+            Source::Directory(dir.path().to_owned())
+        } else {
+            stream(exported(&mut original))
+        };
+
+        let mut restored = MemoryChat::new();
+        restored.answers_left = crash;
+        let _ = import(&mut restored, &backup);
+        restored.forget_requests();
+        import(&mut restored, &backup).expect("it continues");
+        assert_same(&restored, &original);
+        for user in USERS.into_iter().filter(|user| original.has_private_data(user)) {
+            assert!(restored.clone().tries(user, "login", json!({"hash": "$argon2id$x"})).is_err(), "{user} is free");
+        }
+
+        let second = stream(exported(&mut restored));
+        let mut again = MemoryChat::new();
+        import(&mut again, &second).expect("a restored chat can be restored");
+        assert_same(&again, &original);
+        for chat in [&mut original, &mut restored, &mut again] {
+            let before = chat.state.last_applied();
+            import(chat, &backup).expect("it can be repeated");
+            assert_eq!(chat.state.last_applied(), before, "nothing is imported twice");
+        }
+    }
+
+    #[test]
+    fn a_corrupted_backup_is_refused_or_says_the_same(corruptions in corruptions()) {
+        let (mut original, mut restored) = (team(), MemoryChat::new());
+        let whole = exported(&mut original);
+        match import(&mut restored, &stream(corrupted(&whole, &whole, &corruptions))) {
+            Ok(_) => assert_same(&restored, &original),
+            Err(_) => assert_eq!(restored.state.last_applied(), 1, "nothing is written"),
+        }
+    }
+}
+
+#[test]
+fn the_property_covers_every_operation() {
+    let mut missing = Operation::WIRE_NAMES.to_vec();
+    for seed in 0..20 {
+        let (mut chat, mut random) = (team(), fastrand::Rng::with_seed(seed));
+        (0..125).for_each(|_| act(&mut chat, &mut random));
+        missing.retain(|service| chat.records().all(|record| record.operation.wire_name() != *service));
+    }
+    assert_eq!(missing, [""; 0]);
+}
+
+#[test]
+fn a_clash_stops_the_import_before_it_writes() {
+    let backup = stream(exported(&mut team()));
+    for (user, service, fields, named) in [
+        ("Caio", "login", json!({"hash": "$argon2id$x"}), "another account \"caio\""),
+        ("zeca", "channel", json!({"channel": "cofre"}), "another channel \"cofre\""),
+    ] {
+        let mut chat = MemoryChat::new();
+        chat.must(user, service, fields);
+        let error = import(&mut chat, &backup).expect_err("a clash");
+        assert!(error.contains(named), "{error}");
+        assert_eq!(chat.state.last_applied(), 2);
+    }
+}
+
+#[test]
+fn what_is_public_is_merged_and_a_name_without_private_data_stays_free() {
+    let mut chat = MemoryChat::new();
+    chat.must("bot", "login", json!({}));
+    chat.must("bot", "channel", json!({"channel": "geral"}));
+    import(&mut chat, &stream(exported(&mut team()))).expect("it is restored");
+    let geral = chat.state.channel_info(None, &samples::name("geral")).expect("a channel");
+    assert_eq!(geral.owner.as_deref(), Some("caio"));
+    chat.must("dora", "login", json!({}));
+}
+
+#[test]
+fn damage_is_named_and_the_habits_of_editors_are_none() {
+    let whole = String::from_utf8(exported(&mut team())).expect("text");
+    let lines: Vec<&str> = whole.lines().collect();
+    for (backup, cause) in [
+        (lines[..5].join("\n"), "cut off after 5 records"),
+        (lines[1..].join("\n"), "has 7 records, and was written with 8"),
+        (whole.replace("segredo", "sagrado"), "checksum"),
+        (whole.replacen('{', "", 1), "line 1 is damaged"),
+        (whole.replace("\"format\":2", "\"format\":99"), "newer release"),
+        (whole.repeat(2), "each backup by itself"),
+    ] {
+        let error = import(&mut MemoryChat::new(), &stream(backup)).expect_err(cause);
+        assert!(error.contains(cause), "{error}");
+    }
+    let saved = format!("\u{feff}{}\r\n\r\n \n", lines.join("\r\n"));
+    for bytes in [saved.encode_utf16().flat_map(u16::to_le_bytes).collect(), saved.into_bytes()] {
+        assert_eq!(import(&mut MemoryChat::new(), &stream(bytes)), Ok(String::new()));
+    }
+}
+
+#[test]
+fn a_backup_without_ids_restores_the_last_state_and_names_what_it_lacks() {
+    let mut original = team();
+    original.must("bia", "forget", json!({}));
+    for user in ["ana", "dora"] {
+        original.must("caio", "invite", json!({"channel": "cofre", "user": user}));
+    }
+    for user in ["caio", "dora"] {
+        original.must("ana", "remove", json!({"user": user}));
+    }
+    original.invite("caio", false);
+    let first_format = |line: &str| {
+        let mut line: serde_json::Map<String, Value> = serde_json::from_str(line).expect("JSON");
+        line.retain(|key, _| {
+            !["provenance", "also", "format", "records", "checksum"].contains(&key.as_str())
+        });
+        format!("{}\n", json!(line))
+    };
+    let backup: String =
+        String::from_utf8(exported(&mut original)).expect("text").lines().map(first_format).collect();
+    let mut restored = MemoryChat::new();
+    let notes = import(&mut restored, &stream(backup)).expect("it is restored");
+    assert!(notes.contains("does not hold"), "{notes}");
+    assert_same(&restored, &original);
+}
+
+#[test]
+fn the_backups_of_the_second_release_restore_one_chat() {
+    let release = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testing/releases/2ec15c8");
+    let [files, stream] = ["backup", "backup.jsonl"].map(|name| {
+        let (mut chat, source) = (MemoryChat::new(), Source::open(&release.join(name)).expect("it is kept"));
+        import(&mut chat, &source).expect("it is restored");
+        let before = chat.state.last_applied();
+        import(&mut chat, &source).expect("it can be repeated");
+        assert_eq!(chat.state.last_applied(), before);
+        chat
+    });
+    assert_same(&files, &stream);
+    let written = std::fs::read_to_string(release.join("backup/messages.jsonl")).expect("it is kept");
+    assert_eq!(stream.messages().len(), written.lines().count());
+    assert!(stream.state.is_admin(&samples::name("ana")));
+    assert!(stream.state.users().all(|user| !user.starts_with('(')), "deleted accounts stay deleted");
+}

@@ -1,0 +1,90 @@
+//! The input of an import. It is read several times, because it is checked before anything is written.
+
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, Cursor, Read, Seek, Write};
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+use encoding_rs_io::DecodeReaderBytesBuilder;
+use flate2::Compression;
+use flate2::bufread::MultiGzDecoder;
+use flate2::write::GzEncoder;
+use papo_service::Failure;
+
+use crate::export::STREAM;
+
+/// A directory of files, or one stream.
+pub(crate) enum Source {
+    Directory(PathBuf),
+    /// With its name in messages.
+    Stream(&'static str, Stored),
+}
+
+/// A stream that can be read again.
+pub(crate) enum Stored {
+    File(File),
+    Memory(Rc<[u8]>),
+}
+
+impl Source {
+    pub(crate) fn open(path: &Path) -> Result<Self, Failure> {
+        let (name, stored) = if path.as_os_str() == STREAM {
+            ("standard input", Stored::spool(io::stdin()))
+        } else if path.is_dir() {
+            return Ok(Self::Directory(path.to_owned()));
+        } else if path.is_file() {
+            ("backup", File::open(path).map(Stored::File))
+        } else {
+            ("backup", File::open(path).and_then(Stored::spool))
+        };
+        let stored =
+            stored.map_err(|error| Failure::failed(format!("cannot read {}: {error}", path.display())))?;
+        Ok(Self::Stream(name, stored))
+    }
+}
+
+impl Stored {
+    /// Keeps a pipe's content, compressed: in a file without a name, or in memory where no disk is writable. `/tmp` is not
+    /// tried, because a pod that fills it is evicted.
+    fn spool(input: impl Read + 'static) -> io::Result<Self> {
+        fn compress<W: Write>(mut input: impl Read, to: W) -> io::Result<W> {
+            let mut encoder = GzEncoder::new(to, Compression::fast());
+            io::copy(&mut input, &mut encoder)?;
+            encoder.finish()
+        }
+        let input = decompressed(input)?;
+        let mut folders =
+            ["TMPDIR", "PAPO_DATA"].into_iter().filter_map(std::env::var_os).chain(["/var/tmp".into()]);
+        match folders.find_map(|folder| tempfile::tempfile_in(folder).ok()) {
+            Some(file) => compress(input, file).map(Self::File),
+            None => compress(input, Vec::new()).map(|bytes| Self::Memory(bytes.into())),
+        }
+    }
+
+    /// Reads it from the start. Earlier readers must not be used any more.
+    pub(super) fn read(&self) -> Result<Box<dyn BufRead>, Failure> {
+        let bytes = match self {
+            Self::File(file) => {
+                file.try_clone().and_then(|mut file| file.rewind().and_then(|()| decompressed(file)))
+            }
+            Self::Memory(bytes) => decompressed(Cursor::new(Rc::clone(bytes))),
+        };
+        bytes.and_then(decoded).map_err(|error| Failure::failed(format!("cannot read the backup: {error}")))
+    }
+}
+
+fn decompressed(input: impl Read + 'static) -> io::Result<Box<dyn BufRead>> {
+    let mut input = BufReader::new(input);
+    let is_gzip = input.fill_buf()?.starts_with(&[0x1f, 0x8b]);
+    Ok(if is_gzip { Box::new(BufReader::new(MultiGzDecoder::new(input))) } else { Box::new(input) })
+}
+
+/// Converts UTF-16 to UTF-8. It is recognized by a zero byte beside the first character, since JSON begins with ASCII.
+pub(super) fn decoded(mut reader: impl BufRead + 'static) -> io::Result<Box<dyn BufRead>> {
+    let encoding = match reader.fill_buf()? {
+        [0xff, 0xfe, ..] | [_, 0, ..] => encoding_rs::UTF_16LE,
+        [0xfe, 0xff, ..] | [0, _, ..] => encoding_rs::UTF_16BE,
+        _ => return Ok(Box::new(reader)),
+    };
+    Ok(Box::new(BufReader::new(DecodeReaderBytesBuilder::new().encoding(Some(encoding)).build(reader))))
+}
