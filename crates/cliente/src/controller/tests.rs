@@ -575,7 +575,7 @@ fn a_command_is_offered_once_the_cluster_supports_its_service() {
 
 #[test]
 fn a_name_that_had_a_password_is_not_taken_in_an_empty_chat() {
-    let mut harness = Harness::new();
+    let mut harness = Harness::new(Options::default());
     harness.enter("login ana");
     let (request, _) = harness.last();
     harness.tell(Event::LoggedIn { user: "ana".to_owned() });

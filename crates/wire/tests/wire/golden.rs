@@ -114,7 +114,9 @@ fn asked() -> Vec<(String, Request)> {
         (label, full)
     };
     let reads = reads.into_iter().map(|(label, body)| (text(label), body));
-    writes.chain(reads).chain(imports).map(request).collect()
+    let steps = papo_fuzz::samples::restore_steps().into_iter().zip(1..);
+    let restores = steps.map(|(step, number)| (format!("restore-{number}"), Body::Restore(step)));
+    writes.chain(reads).chain(imports).chain(restores).map(request).collect()
 }
 
 #[allow(clippy::needless_update, reason = "a later release may add fields to the status")]
