@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { Connection } from '../../crates/gateway/page/logic/connection.js';
+import { Connection, UNDERSTANDS } from '../../crates/gateway/page/logic/connection.js';
 import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
@@ -23,13 +23,13 @@ beforeEach(() => {
 test('a new connection resumes where the last one ended', () => {
   open();
   gateway.accept();
-  assert.deepEqual(gateway.socket.sent, [{ service: 'resume', positions: null }]);
+  assert.deepEqual(gateway.socket.sent, [{ service: 'resume', positions: null, understands: UNDERSTANDS }]);
   gateway.tell({ event: 'progress', positions: 'p1' });
   gateway.break();
   clock.tick(300);
   gateway.socket.onopen();
   assert.equal(gateway.sockets.length, 2);
-  assert.deepEqual(gateway.socket.sent, [{ service: 'resume', positions: 'p1' }]);
+  assert.deepEqual(gateway.socket.sent, [{ service: 'resume', positions: 'p1', understands: UNDERSTANDS }]);
 });
 
 test('messages written without a connection are sent in order, each after the answer to the one before', () => {

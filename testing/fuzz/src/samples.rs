@@ -84,11 +84,10 @@ fn system(version: u32) -> Vec<Payload> {
 }
 
 /// Returns each kind of step of a restore.
-pub fn restore_steps() -> Vec<RestoreStep> {
+pub fn restore_steps(time: WallTime) -> Vec<RestoreStep> {
     let reservations = [Reservation::Open, Reservation::Locked, Reservation::LockedAgain];
     let operation = operation("publish", "Geral", "", "de volta");
-    let record =
-        RestoreStep::Record { operation, time: TIME, clock: Lamport::new(5), is_authenticated: true };
+    let record = RestoreStep::Record { operation, time, clock: Lamport::new(5), is_authenticated: true };
     reservations.into_iter().map(RestoreStep::Reserve).chain([record]).collect()
 }
 
@@ -113,7 +112,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         let operation = operation(service, "Geral", "bia", "");
         (Some(name("Ana")), RequestId::Client(service.to_owned()), operation.into())
     });
-    let restored = (1..).zip(restore_steps()).filter(|_| version >= 2).map(|(number, step)| {
+    let restored = (1..).zip(restore_steps(TIME)).filter(|_| version >= 2).map(|(number, step)| {
         (Some(name("caio")), RequestId::Client(format!("passo-{number}")), Payload::Restore(step))
     });
     let all = operators.into_iter().chain(people).chain(imported).chain(about_others).chain(restored);

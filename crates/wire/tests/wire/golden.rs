@@ -114,7 +114,7 @@ fn asked() -> Vec<(String, Request)> {
         (label, full)
     };
     let reads = reads.into_iter().map(|(label, body)| (text(label), body));
-    let steps = papo_fuzz::samples::restore_steps().into_iter().zip(1..);
+    let steps = papo_fuzz::samples::restore_steps(TIME).into_iter().zip(1..);
     let restores = steps.map(|(step, number)| (format!("restore-{number}"), Body::Restore(step)));
     writes.chain(reads).chain(imports).chain(restores).map(request).collect()
 }

@@ -114,9 +114,7 @@ proptest! {
 
 #[test]
 fn a_login_is_never_the_retry_of_an_erased_message() {
-    let is_retry = |operation: crate::chat::Operation| {
-        ContentHash::UNKNOWN.may_match(ContentHash::of(&operation.into()))
-    };
-    assert!(is_retry(super::support::publish("geral", "oi")));
-    assert!(!is_retry(super::support::login()));
+    let is_retry = |operation: Operation| ContentHash::UNKNOWN.may_match(ContentHash::of(&operation.into()));
+    assert!(is_retry(publish("geral", "oi")));
+    assert!(!is_retry(login()));
 }

@@ -144,9 +144,14 @@ impl Survey {
         };
         let private =
             named.iter().find(|id| id.0 == NameKind::Channel && self.parties[id].is_private).copied();
+        // These give nobody anything, and some are left out, so a chat may lack them for ever.
+        let is_removal = matches!(
+            saved.old.operation,
+            Operation::Ban(Ban { channel: None, .. }) | Operation::DeleteMessage(_)
+        );
         for &id in author.iter().chain(&named) {
             let party = self.party(id);
-            party.is_pending |= here.is_none();
+            party.is_pending |= here.is_none() && !is_removal;
             party.is_referred_to |= named.contains(&id);
             party.is_private |=
                 id.0 == NameKind::User && (gives_rights || private.is_some() || party.is_deleted);
