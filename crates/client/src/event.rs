@@ -82,7 +82,7 @@ pub enum Event {
     Message(Shown),
     /// The chat was restored from a backup. What was shown after an index may be gone. What the chat has there now follows.
     Restored {
-        /// The history is unchanged up to this index.
+        /// Everything that the chat has up to this index was shown. Some of what was shown below it may be gone too.
         upto: Index,
     },
     /// A request has ended.

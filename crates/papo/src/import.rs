@@ -98,6 +98,8 @@ struct Tally {
     present: Cell<u64>,
     /// Not imported.
     failed: Cell<u64>,
+    /// Left out of a restore: logouts, replaced passwords, lifted expulsions.
+    obsolete: Cell<u64>,
 }
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
@@ -130,7 +132,7 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
         match &source {
             Source::Directory(_) if file == REST && tallies[file].total() == 0 => {}
             Source::Directory(dir) if !dir.join(file).exists() => {
-                print_line(stdout(), format_args!("{file}: not found"))
+                print_line(stdout(), format_args!("{file}: not found"));
             }
             _ => print_line(stdout(), format_args!("{file}: {}", tallies[file])),
         }
@@ -276,6 +278,10 @@ impl Tally {
 impl fmt::Display for Tally {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [taken, present, failed] = [&self.taken, &self.present, &self.failed].map(Cell::get);
-        write!(f, "{taken} taken, {present} there already, {failed} not taken")
+        write!(f, "{taken} taken, {present} there already, {failed} not taken")?;
+        match self.obsolete.get() {
+            0 => Ok(()),
+            obsolete => write!(f, ", {obsolete} no longer in force"),
+        }
     }
 }

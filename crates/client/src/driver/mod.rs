@@ -36,6 +36,7 @@ const BETWEEN_CHECKS: Duration = Duration::from_millis(4);
 
 /// A command from a [`crate::Handle`].
 #[derive(Debug)]
+#[allow(clippy::large_enum_variant, reason = "nearly all commands are of the largest kind")]
 pub(crate) enum Command {
     Open(SessionId, SessionOptions),
     Ask { session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration> },

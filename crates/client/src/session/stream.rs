@@ -112,16 +112,23 @@ impl Stream {
     /// highest index that the log is known to have.
     pub(super) fn fork(&self, page: &SyncPage, end: Index) -> Option<Index> {
         let records = || page.messages.iter().map(|message| &message.record);
+        // Imported records keep the times of another system, which may lie in the future.
+        let is_imported =
+            |record: &Record| record.request_id.as_ref().is_some_and(|id| id.starts_with("import-"));
+        let is_later = |record: &Record, time| record.time > time && !is_imported(record);
         let lost = self.delivered.iter().filter(|&(topic, &(index, time))| {
-            let is_replaced = records().any(|record| record.index <= index && record.time > time);
+            if let Some(record) = records().find(|record| record.index == index) {
+                return record.time != time;
+            }
+            let is_replaced = records().any(|record| record.index < index && is_later(record, time));
             let is_due = index <= page.upto && covers(page, topic) || index > end && !page.more;
-            is_replaced || is_due && records().all(|record| record.index != index)
+            is_replaced || is_due
         });
         // Whatever is later than a lost record was written after the restore.
         let lost_at = lost.map(|(_, (_, time))| *time).min()?;
         Some(
             records()
-                .find(|record| record.time > lost_at)
+                .find(|record| is_later(record, lost_at))
                 .map_or(page.upto, |new| new.index.saturating_sub(1)),
         )
     }

@@ -178,7 +178,7 @@ impl<C: Chat> Controller<C> {
                 }
             }
             (Pending::Features, RequestOutcome::Stored(Answer::Features(features))) => {
-                self.known.features = features
+                self.known.features = features;
             }
             (Pending::About(_), RequestOutcome::Stored(Answer::About(about))) => {
                 self.notices.push(Notice::About(about));

@@ -119,7 +119,7 @@ fn a_damaged_disk_is_refused_with_the_cause_and_stays_as_it_is() {
     refused("servidor-3", "entry 7 is missing", |dir| sql(dir, "DELETE FROM log WHERE idx = 7"));
     refused("servidor-3", "entry 7 is not", |dir| sql(dir, "UPDATE log SET time = 1 WHERE idx = 7"));
     refused("servidor-3", "value of disk", |dir| {
-        sql(dir, "UPDATE meta SET value = X'01' WHERE key = 'disk'")
+        sql(dir, "UPDATE meta SET value = X'01' WHERE key = 'disk'");
     });
 }
 

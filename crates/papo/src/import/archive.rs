@@ -107,7 +107,9 @@ pub(crate) fn inspect(source: &Source) -> Result<Inspection, Failure> {
             Some("the backup is damaged or was edited: its checksum does not match".to_owned())
         }
         Some(_) => None,
-        None if matches!(source, Source::Directory(dir) if !dir.join(REST).exists()) => None,
+        None if matches!(source, Source::Directory(dir) if !dir.join(REST).exists()) => {
+            (found.with_ids > 0).then(|| format!("the backup is incomplete: {REST} is missing"))
+        }
         None => Some(format!("the backup is incomplete: it is cut off after {has} records")),
     };
     found.damage.extend(damage);

@@ -101,7 +101,12 @@ impl<'a> Restore<'a> {
                 }
                 // A deletion needs a key, and this one would change nothing that people see.
                 None if !has_keys && matches!(&saved.old.operation, Operation::DeleteMessage(it) if self.survey.erased.contains(&it.target)) => None,
-                None => self.translate(saved),
+                None => {
+ let obsolete = &tallies[saved.place.file].obsolete;
+ let waiting = self.translate(saved);
+ obsolete.update(|count| count + u64::from(waiting.is_none()));
+ waiting
+}
             };
             own.into_iter().chain(leaving)
         });

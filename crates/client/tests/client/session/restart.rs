@@ -155,3 +155,13 @@ fn a_later_process_notices_that_delivered_messages_are_gone() {
         assert_eq!(harness.shown(), [end + 1]);
     }
 }
+
+#[test]
+fn an_imported_message_from_the_future_is_no_restore() {
+    let mut harness = with_deliveries();
+    harness.clear();
+    harness.deliver(in_channel(20, "geral"), 15);
+    let [first, second, missed, last] = [11, 14, 15, 20].map(|index| in_channel(index, "geral"));
+    harness.answer_last(20, page(20, vec![first, rewritten(12), second, missed, last], geral()));
+    assert_eq!(harness.shown(), [15, 20]);
+}

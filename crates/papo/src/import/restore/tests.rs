@@ -175,6 +175,13 @@ fn damage_is_named_and_the_habits_of_editors_are_none() {
         let error = import(&mut MemoryChat::new(), &stream(backup)).expect_err(cause);
         assert!(error.contains(cause), "{error}");
     }
+    let dir = tempfile::tempdir().expect("a directory");
+    export::directory(&mut team(), dir.path()).expect("it is exported");
+    std::fs::remove_file(dir.path().join(export::REST)).expect("it is there");
+    let error =
+        import(&mut MemoryChat::new(), &Source::Directory(dir.path().to_owned())).expect_err("it is cut");
+    assert!(error.contains("rest.jsonl is missing"), "{error}");
+
     let saved = format!("\u{feff}{}\r\n\r\n \n", lines.join("\r\n"));
     for bytes in [saved.encode_utf16().flat_map(u16::to_le_bytes).collect(), saved.into_bytes()] {
         assert_eq!(import(&mut MemoryChat::new(), &stream(bytes)), Ok(String::new()));
