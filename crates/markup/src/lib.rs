@@ -1,0 +1,52 @@
+//! What the text of a message means: Markdown, links, mentions and emoji.
+//!
+//! A message is stored as it was typed. The servidor asks [`mentions`] who is mentioned, and clients show the tree of
+//! [`parse`]. Both run the same code, so they agree.
+//!
+//! People paste paths, logs and formulas into a chat, and those must arrive unchanged. So this is a subset of
+//! CommonMark: there is no HTML, no entity, no backslash escape, no link reference and no underlined heading, emphasis
+//! does not start or end inside a word, and line breaks stay.
+
+mod emoji;
+mod link;
+mod mask;
+mod mention;
+mod node;
+mod tree;
+mod words;
+
+pub use emoji::{Emoji, all_emoji, emoji};
+pub use node::Node;
+
+/// The most levels of a tree, counting its leaves. Deeper nesting is flattened.
+pub const MAX_DEPTH: usize = 8;
+/// The most people that one message mentions.
+pub const MAX_MENTIONS: usize = 50;
+
+/// Parses a message. `find` returns the user that a name after an `@` refers to.
+pub fn parse(text: &str, find: impl Fn(&str) -> Option<String>) -> Vec<Node> {
+    tree::build(text, &mut |name| find(name))
+}
+
+/// Returns who is mentioned, each once, in order, and at most [`MAX_MENTIONS`].
+///
+/// A mention is `@name` outside code, links and e-mail addresses. The longest name that `find` knows and that ends at a
+/// word boundary wins. `find` is called at most 1024 times, whatever the text.
+pub fn mentions<T: PartialEq>(text: &str, find: impl Fn(&str) -> Option<T>) -> Vec<T> {
+    let mut mentioned = Vec::new();
+    if text.contains('@') {
+        tree::build(text, &mut |name| {
+            let user = find(name)?;
+            if mentioned.len() < MAX_MENTIONS && !mentioned.contains(&user) {
+                mentioned.push(user);
+            }
+            Some(String::new())
+        });
+    }
+    mentioned
+}
+
+/// Whether a letter can be part of a longer word. Chinese, Japanese and Korean put no space around marked text.
+fn is_word_letter(c: char) -> bool {
+    c.is_alphanumeric() && c < '\u{2e80}'
+}

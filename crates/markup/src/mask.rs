@@ -1,0 +1,108 @@
+//! Hides from the Markdown parser the characters that have no meaning in a chat.
+//!
+//! `pulldown-cmark` cannot turn off parts of CommonMark. So it reads a copy of the text in which those characters are
+//! replaced, byte for byte. Its offsets also fit the original, and all text in the tree comes from the original.
+
+use std::ops::Range;
+
+use crate::{is_word_letter, link};
+
+/// Punctuation that means nothing in Markdown.
+const INERT: u8 = b',';
+
+/// The copy of a text that the parser reads.
+pub(crate) struct Masked {
+    pub(crate) text: String,
+    /// The addresses of `[label](address)`, in order.
+    pub(crate) destinations: Vec<Range<usize>>,
+}
+
+pub(crate) fn mask(text: &str) -> Masked {
+    let mut bytes = text.as_bytes().to_vec();
+    let destinations: Vec<_> =
+        text.match_indices("](").filter_map(|(at, _)| destination(text, at + 2)).collect();
+    for range in link::addresses(text).map(|address| address.range).chain(destinations.iter().cloned()) {
+        bytes[range].iter_mut().filter(|byte| byte.is_ascii_punctuation()).for_each(|byte| *byte = b'x');
+    }
+    mask_lines(text, &mut bytes);
+    let mut at = 0;
+    while let Some(&byte) = bytes.get(at) {
+        let (previous, next) = (at.checked_sub(1).map(|at| bytes[at]), bytes.get(at + 1));
+        let mut end = at + 1;
+        let hide = match byte {
+            b'\\' | b'&' | b'<' | b'!' | b'+' => true,
+            b'>' => next.is_some_and(|next| !next.is_ascii_whitespace()),
+            b':' => previous == Some(b']'),
+            b'(' => {
+                previous == Some(b']')
+                    && destinations.binary_search_by_key(&end, |range| range.start).is_err()
+            }
+            b'*' | b'_' | b'~' => {
+                end = at + bytes[at..].iter().take_while(|other| **other == byte).count();
+                !is_delimiter(text, at..end)
+            }
+            b'\r' => next != Some(&b'\n'),
+            b'\n' | b'\t' => false,
+            _ => byte.is_ascii_control(),
+        };
+        if hide {
+            bytes[at..end].fill(INERT);
+        }
+        at = end;
+    }
+    Masked { text: String::from_utf8(bytes).expect("only ASCII is replaced"), destinations }
+}
+
+/// The address from `start` to the closing parenthesis, if a link may lead there.
+fn destination(text: &str, start: usize) -> Option<Range<usize>> {
+    let mut depth = 0;
+    for (at, byte) in text.bytes().enumerate().skip(start) {
+        match byte {
+            b'(' if depth < 3 => depth += 1,
+            b')' if depth > 0 => depth -= 1,
+            b')' => return link::is_safe(&text[start..at]).then_some(start..at),
+            b'(' | b'`' | ..=b' ' => break,
+            _ => {}
+        }
+    }
+    None
+}
+
+/// Hides the first character of lines that only look like a list, a heading or a rule.
+fn mask_lines(text: &str, bytes: &mut [u8]) {
+    let is_diff = text.lines().any(|line| line.starts_with("+ "));
+    let (mut end, mut after_blank) = (0, true);
+    for line in text.split_inclusive('\n') {
+        end += line.len();
+        let rest = line.trim_start_matches([' ', '\t', '>']);
+        let content = rest.trim_ascii_end();
+        let is_rule = after_blank && content.len() >= 3 && content.bytes().all(|byte| byte == b'-');
+        let is_drawing = content.bytes().all(|byte| b"-=*_# \t".contains(&byte));
+        let is_number = content.strip_suffix(['.', ')']).is_some_and(|digits| digits.parse::<u64>().is_ok());
+        let hide = match content.as_bytes() {
+            [] => false,
+            [b'0', b'0'..=b'9', ..] => true,
+            [b'-', ..] if is_diff => true,
+            [b'#', ..] if line.starts_with([' ', '\t']) => true,
+            _ => is_number || is_drawing && !is_rule,
+        };
+        if hide {
+            bytes[end - rest.len()] = INERT;
+        }
+        after_blank = content.is_empty();
+    }
+}
+
+/// Whether a run of `*`, `_` or `~` may mean something. In `2*3*4`, `src/*/*.rs` and `__init__` it does not.
+fn is_delimiter(text: &str, run: Range<usize>) -> bool {
+    if !matches!(&text[run.clone()], "*" | "**" | "***" | "_" | "~~") {
+        return false;
+    }
+    let before = text[..run.start].chars().next_back().unwrap_or(' ');
+    let after = text[run.end..].chars().next().unwrap_or(' ');
+    let is_edge =
+        |c: char, marks: &str| c.is_whitespace() || marks.contains(c) || !c.is_ascii() && !is_word_letter(c);
+    let opens = is_edge(before, "([{\"'*_~") && !matches!(after, '/' | '.');
+    let closes = is_edge(after, ".,;:!?)]}\"'*_~-") && (before, after) != ('/', '.');
+    opens || closes
+}

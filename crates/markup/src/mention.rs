@@ -1,0 +1,83 @@
+//! Where the name after an `@` ends.
+
+use unicode_segmentation::UnicodeSegmentation;
+
+use crate::is_word_letter;
+
+/// The longest name that servidores accept, in letters and in bytes.
+const NAME_LETTERS: usize = 64;
+const NAME_BYTES: usize = 512;
+/// The most names that are tried for one `@`.
+const CANDIDATES: usize = 16;
+/// The most lookups for one message, and the most bytes in them. A servidor does them on its main thread.
+const LOOKUPS: usize = 1024;
+const LOOKUP_BYTES: usize = 48 * 1024;
+
+/// Returns the user with a name.
+pub(crate) type Find<'a> = &'a mut dyn FnMut(&str) -> Option<String>;
+
+/// Looks up the names in one message.
+pub(crate) struct Names<'a> {
+    find: Find<'a>,
+    lookups: usize,
+    bytes: usize,
+}
+
+impl<'a> Names<'a> {
+    pub(crate) fn new(find: Find<'a>) -> Self {
+        Self { find, lookups: 0, bytes: 0 }
+    }
+
+    /// Returns the user that the `@` at `at` mentions, and where the name ends.
+    pub(crate) fn mention(&mut self, text: &str, at: usize) -> Option<(String, usize)> {
+        if text[..at].ends_with(|c| is_word_letter(c) || "/\\@_".contains(c)) || self.is_exhausted() {
+            return None;
+        }
+        let names = candidates(&text[at + 1..]);
+        // All candidates count, so that a client that knows fewer names stops at the same `@` as the servidor.
+        self.lookups += names.len();
+        self.bytes += names.iter().map(|name| name.len()).sum::<usize>();
+        if self.is_exhausted() {
+            return None;
+        }
+        names.into_iter().rev().find_map(|name| Some(((self.find)(name)?, at + 1 + name.len())))
+    }
+
+    const fn is_exhausted(&self) -> bool {
+        self.lookups > LOOKUPS || self.bytes > LOOKUP_BYTES
+    }
+}
+
+/// The beginnings of a text that could be a name, shortest first.
+fn candidates(text: &str) -> Vec<&str> {
+    let mut names = Vec::new();
+    let mut letters = 0;
+    for (start, word) in text.split_word_bound_indices() {
+        // A name has no colon, but Unicode counts `ana:oi` as one word.
+        let before_colon = word.split(':').next().unwrap_or_default();
+        let end = start + before_colon.len();
+        let rest = &text[end..];
+        letters += before_colon.graphemes(true).take(NAME_LETTERS + 1).count();
+        if before_colon.is_empty() || letters > NAME_LETTERS || end > NAME_BYTES || names.len() >= CANDIDATES
+        {
+            break;
+        }
+        if word.starts_with(char::is_whitespace) {
+            if start == 0 || word != " " || rest.starts_with('@') {
+                break;
+            }
+            continue;
+        }
+        if let Some(owner) = before_colon.strip_suffix("'s").or_else(|| before_colon.strip_suffix("’s")) {
+            names.push(&text[..start + owner.len()]);
+        }
+        // `@ana-maria` and `@ana@example.org` are not Ana.
+        if !rest.strip_prefix(['-', '@']).is_some_and(|rest| rest.starts_with(is_word_letter)) {
+            names.push(&text[..end]);
+        }
+        if rest.starts_with(':') {
+            break;
+        }
+    }
+    names
+}

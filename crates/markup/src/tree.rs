@@ -1,0 +1,257 @@
+//! Builds the tree from the events of the Markdown parser.
+
+use std::mem::take;
+use std::ops::Range;
+
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+
+use crate::mask::{Masked, mask};
+use crate::mention::{Find, Names};
+use crate::node::{Node, push};
+use crate::{MAX_DEPTH, link, words};
+
+const FENCE: &str = "```";
+/// The most parts of a message. Each part costs a pass over the rest of the text.
+const MAX_PARTS: usize = 16;
+
+type Events<'a> = Vec<(Event<'a>, Range<usize>)>;
+
+pub(crate) fn build(source: &str, find: Find<'_>) -> Vec<Node> {
+    let masked = mask(source);
+    let mut builder = Builder {
+        source,
+        masked: &masked,
+        names: Names::new(find),
+        open: Vec::new(),
+        nodes: Vec::new(),
+        text: String::new(),
+        depth: 0,
+    };
+    let mut start = 0;
+    for part in 1..=MAX_PARTS {
+        let mut events = parse(&masked.text, start..source.len());
+        let end = end_of_part(&masked.text, &events).filter(|_| part < MAX_PARTS);
+        if let Some(end) = end {
+            events = parse(&masked.text, start..end);
+        }
+        events.into_iter().for_each(|(event, range)| builder.add(&event, range));
+        let Some(end) = end else { break };
+        start = end;
+    }
+    builder.nodes
+}
+
+fn parse(text: &str, part: Range<usize>) -> Events<'_> {
+    let start = part.start;
+    let events = Parser::new_ext(&text[part], Options::ENABLE_STRIKETHROUGH).into_offset_iter();
+    events.map(|(event, range)| (event, start + range.start..start + range.end)).collect()
+}
+
+/// Finds the first place where the writer ends a block that CommonMark continues: an answer right under a quote or a
+/// list, or three backticks at the end of a line of code.
+fn end_of_part(text: &str, events: &Events<'_>) -> Option<usize> {
+    let (mut containers, mut fenced) = (0, false);
+    for (event, range) in events {
+        match event {
+            Event::Start(Tag::BlockQuote(_) | Tag::Item) => containers += 1,
+            Event::End(TagEnd::BlockQuote(_) | TagEnd::Item) => containers -= 1,
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => {
+                fenced = has_short_fence(&text[range.clone()])
+            }
+            Event::End(TagEnd::CodeBlock) => fenced = false,
+            Event::SoftBreak | Event::HardBreak
+                if containers > 0 && !text[range.end..].starts_with([' ', '\t', '>']) =>
+            {
+                return Some(range.end);
+            }
+            Event::Text(_) if fenced => {
+                let mut end = range.start;
+                for line in text[range.clone()].split_inclusive('\n') {
+                    end += line.len();
+                    if without_closing_fence(line).is_some() {
+                        return Some(end);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+/// A longer fence is for code that contains fences.
+fn has_short_fence(block: &str) -> bool {
+    block.strip_prefix(FENCE).is_some_and(|rest| !rest.starts_with('`'))
+}
+
+fn without_closing_fence(code: &str) -> Option<&str> {
+    let code = code.trim_end().strip_suffix(FENCE)?;
+    let line = code.rsplit('\n').next()?;
+    (!line.contains('`') && !line.trim().is_empty()).then_some(code)
+}
+
+/// An element whose end has not come yet.
+struct Open<'a> {
+    tag: Tag<'a>,
+    /// The nodes before the element. `None` if it is too deep, and so adds its children to its parent.
+    siblings: Option<Vec<Node>>,
+}
+
+struct Builder<'a, 'f> {
+    source: &'a str,
+    masked: &'a Masked,
+    names: Names<'f>,
+    open: Vec<Open<'a>>,
+    /// The children of the innermost element so far.
+    nodes: Vec<Node>,
+    /// Text that follows `nodes`. The parser delivers it in pieces, which may cut a link or a name.
+    text: String,
+    /// How many of the open elements become nodes.
+    depth: usize,
+}
+
+impl<'a> Builder<'a, '_> {
+    fn add(&mut self, event: &Event<'a>, range: Range<usize>) {
+        match event {
+            Event::Start(tag) => self.start(tag.clone(), range),
+            Event::End(_) => self.end(range),
+            Event::SoftBreak | Event::HardBreak => self.leaf(Node::Break),
+            Event::Code(_) => self.leaf(Node::Code { text: code(&self.source[range]).to_owned() }),
+            Event::Rule => self.leaf(Node::Rule),
+            _ => {
+                self.keep_indentation(range.start);
+                self.text.push_str(&self.source[range]);
+            }
+        }
+    }
+
+    /// Restores the whitespace that starts a line, except where it marks the content of a list or a fence.
+    fn keep_indentation(&mut self, at: usize) {
+        let before = self.source[..at].trim_end_matches([' ', '\t']);
+        let first_on_line = before.is_empty() || before.ends_with('\n');
+        let has_text = self.text.ends_with(|c| c != '\n');
+        if let [Open { tag: Tag::Paragraph | Tag::CodeBlock(CodeBlockKind::Indented), .. }] = self.open[..]
+            && first_on_line
+            && !has_text
+        {
+            self.text.push_str(&self.source[before.len()..at]);
+        }
+    }
+
+    fn leaf(&mut self, node: Node) {
+        self.flush();
+        self.nodes.push(node);
+    }
+
+    fn flush(&mut self) {
+        let text = take(&mut self.text);
+        if text.is_empty() {
+            return;
+        }
+        if self.open.iter().any(|open| matches!(open.tag, Tag::Link { .. })) {
+            words::append_between_links(&mut self.nodes, &text, None);
+        } else {
+            words::append(&mut self.nodes, &text, &mut self.names);
+        }
+    }
+
+    fn start(&mut self, tag: Tag<'a>, range: Range<usize>) {
+        // An image is shown as a link.
+        if matches!(tag, Tag::Link { .. }) && (self.text == "!" || self.text.ends_with(" !")) {
+            self.text.pop();
+        }
+        self.flush();
+        // The last two levels are for a link and its text.
+        let fits = match tag {
+            Tag::Link { .. } | Tag::CodeBlock(_) => true,
+            Tag::Item => self.open.last().is_some_and(|list| list.siblings.is_some()),
+            Tag::List(_) => self.depth + 2 <= MAX_DEPTH - 2,
+            _ => self.depth < MAX_DEPTH - 2,
+        };
+        let marker = self.source[range].split_whitespace().next().filter(|_| tag == Tag::Item);
+        if fits {
+            self.keep_number(marker);
+            self.depth += 1;
+        } else if !matches!(tag, Tag::Emphasis | Tag::Strong | Tag::Strikethrough) {
+            if self.nodes.last().is_some_and(|last| *last != Node::Break) {
+                self.nodes.push(Node::Break);
+            }
+            self.text.extend(marker.map(|marker| format!("{marker} ")));
+        }
+        self.open.push(Open { tag, siblings: fits.then(|| take(&mut self.nodes)) });
+    }
+
+    /// Starts a new list at an item whose number is not the next one, because a list would renumber it.
+    fn keep_number(&mut self, marker: Option<&str>) {
+        if let Some(number) = marker.and_then(|marker| marker.trim_end_matches(['.', ')']).parse().ok())
+            && let Some(Open { tag: Tag::List(Some(start)), siblings: Some(siblings) }) = self.open.last_mut()
+            && number != *start + self.nodes.len() as u64
+        {
+            siblings.push(Node::List { start: Some(*start), children: take(&mut self.nodes) });
+            *start = number;
+        }
+    }
+
+    fn end(&mut self, range: Range<usize>) {
+        if !matches!(self.open.last(), Some(Open { tag: Tag::CodeBlock(_), .. })) {
+            self.flush();
+        }
+        let Some(Open { tag, siblings: Some(siblings) }) = self.open.pop() else { return };
+        self.depth -= 1;
+        let children = std::mem::replace(&mut self.nodes, siblings);
+        let source = &self.source[range.clone()];
+        let node = match tag {
+            Tag::CodeBlock(kind) => block(&kind, source, &take(&mut self.text)),
+            Tag::Link { .. } => {
+                let destination =
+                    self.masked.destinations.iter().find(|address| address.end + 1 == range.end);
+                let nodes = match destination {
+                    Some(address) => link::labelled(&self.source[address.clone()], children),
+                    None => vec![Node::Text(source.to_owned())],
+                };
+                return nodes.into_iter().for_each(|node| push(&mut self.nodes, node));
+            }
+            Tag::Item => Node::Item { children },
+            _ if children.is_empty() => literal(source),
+            Tag::List(start) => Node::List { start, children },
+            Tag::BlockQuote(_) => Node::Quote { children },
+            Tag::Heading { .. } => Node::Heading { children },
+            Tag::Strong => Node::Strong { children },
+            Tag::Emphasis => Node::Emphasis { children },
+            Tag::Strikethrough => Node::Strike { children },
+            _ => Node::Paragraph { children },
+        };
+        self.nodes.push(node);
+    }
+}
+
+/// Shows the marks of an element that has no content.
+fn literal(source: &str) -> Node {
+    Node::Paragraph { children: vec![Node::Text(source.trim_end().to_owned())] }
+}
+
+/// The text between the backticks of a code span.
+fn code(source: &str) -> &str {
+    let text = source.trim_matches('`');
+    let unpadded = text.strip_prefix(' ').and_then(|text| text.strip_suffix(' '));
+    unpadded.filter(|text| !text.trim().is_empty()).unwrap_or(text)
+}
+
+fn block(kind: &CodeBlockKind<'_>, source: &str, text: &str) -> Node {
+    let text = without_closing_fence(text).filter(|_| has_short_fence(source)).unwrap_or(text);
+    let text = text.trim_end_matches(['\r', '\n']);
+    let info = match kind {
+        CodeBlockKind::Fenced(_) => source.lines().next().unwrap_or_default().trim_start_matches('`').trim(),
+        CodeBlockKind::Indented => "",
+    };
+    let is_language = info.len() <= 20
+        && info.starts_with(|c: char| c.is_ascii_lowercase())
+        && info.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+#-".contains(&byte));
+    match (info, text) {
+        ("", "") => literal(source),
+        (text, "") | ("", text) => Node::Block { text: text.to_owned(), language: None },
+        _ if is_language => Node::Block { text: text.to_owned(), language: Some(info.to_owned()) },
+        // The code starts on the line of the fence.
+        _ => Node::Block { text: format!("{info}\n{text}"), language: None },
+    }
+}

@@ -1,0 +1,58 @@
+//! Finds links, mentions and shortcodes in text that has no Markdown left.
+
+use crate::mention::Names;
+use crate::node::{Node, push};
+use crate::{emoji, link};
+
+/// Appends the nodes of a text.
+pub(crate) fn append(nodes: &mut Vec<Node>, text: &str, names: &mut Names<'_>) {
+    let mut done = 0;
+    for address in link::addresses(text) {
+        append_between_links(nodes, &text[done..address.range.start], Some(names));
+        done = address.range.end;
+        let shown = &text[address.range];
+        push(
+            nodes,
+            address.href.map_or_else(|| Node::Text(shown.to_owned()), |href| link::bare(href, shown)),
+        );
+    }
+    append_between_links(nodes, &text[done..], Some(names));
+}
+
+/// Appends the nodes of a text without looking for links. Without `names` it has no mentions either.
+pub(crate) fn append_between_links(nodes: &mut Vec<Node>, text: &str, mut names: Option<&mut Names<'_>>) {
+    let mut done = 0;
+    for (at, sign) in text.match_indices(['@', ':']) {
+        let found = if at < done {
+            None
+        } else if sign == ":" {
+            shortcodes(text, at).map(|(emoji, end)| (Node::Text(emoji), end))
+        } else {
+            let mention = names.as_mut().and_then(|names| names.mention(text, at));
+            mention.map(|(user, end)| (Node::Mention { user, text: text[at..end].to_owned() }, end))
+        };
+        if let Some((node, end)) = found {
+            push(nodes, Node::Text(text[done..at].to_owned()));
+            push(nodes, node);
+            done = end;
+        }
+    }
+    push(nodes, Node::Text(text[done..].to_owned()));
+}
+
+/// Returns the emoji of the shortcodes at `start`, and where they end. They must stand alone: `main.rs:100:5` has none.
+fn shortcodes(text: &str, start: usize) -> Option<(String, usize)> {
+    let is_part =
+        |c: char, marks: &str| c.is_alphanumeric() || c.is_ascii_punctuation() && !marks.contains(c);
+    if text[..start].ends_with(|c| is_part(c, "(\"'")) {
+        return None;
+    }
+    let (mut found, mut end) = (String::new(), start);
+    while let Some(length) = text[end..].strip_prefix(':').and_then(|rest| rest.find(':'))
+        && let Some(emoji) = emoji(&text[end..end + length + 2])
+    {
+        found.push_str(emoji);
+        end += length + 2;
+    }
+    (end > start && !text[end..].starts_with(|c| is_part(c, ".,;!?)\"'"))).then_some((found, end))
+}
