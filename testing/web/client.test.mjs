@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Client } from '../../crates/gateway/page/logic/client.js';
+import { Session, VERSION_1 } from './session.mjs';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
 /** Two tabs of one browser: each hears what the other stores. */
@@ -38,23 +39,17 @@ test('nothing is left when the session ends because another tab has logged out',
 });
 
 test('a new browser looks for private conversations until it has found them', async () => {
-  const clock = new Clock();
   const shelf = new Shelf();
-  const load = () => {
-    const gateway = new Gateway();
-    new Client({ user: 'ana', admin: false, connect: gateway.connect, shelf }).connection.start();
-    gateway.accept();
-    gateway.tell({ event: 'progress', positions: 'here' });
-    clock.tick(1000);
-    return gateway;
+  const load = async () => {
+    const page = await Session.open(VERSION_1, shelf);
+    page.gateway.tell({ event: 'progress', positions: 'here' });
+    await page.wait(1000);
+    return page;
   };
-  const searches = (gateway) => gateway.requests.filter(({ service }) => service === 'history');
-  assert.equal(searches(load()).length, 1);
+  assert.equal((await load()).open('history').length, 1);
   // The page was reloaded before the answer.
-  const gateway = load();
-  const [{ request_id }] = searches(gateway);
-  gateway.tell({ event: 'history', request_id, messages: [], more: false });
-  await new Promise(setImmediate);
-  clock.tick(1000);
-  assert.equal(searches(load()).length, 0);
+  const page = await load();
+  await page.answer('history', { messages: [], more: false });
+  await page.wait(1000);
+  assert.equal((await load()).open('history').length, 0);
 });

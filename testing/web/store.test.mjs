@@ -11,7 +11,8 @@ const follow = (saved) => {
 
 test('counts what is new and who calls the user, each message once', () => {
   const store = follow();
-  for (const event of [said(1, 'oi'), said(2, 'ana, vem'), said(2, 'ana, vem'), said(1, 'oi')]) store.apply(event);
+  const call = said(2, '@ana, vem', { mentions: ['ana'] });
+  for (const event of [said(1, 'oi'), call, call, said(1, 'oi')]) store.apply(event);
   const { unread, mentions } = store.get('#geral');
   assert.deepEqual([unread, mentions, store.waiting()], [2, 1, 1]);
 });
@@ -51,16 +52,6 @@ test('an answer from another device means that the user has read', () => {
   store.apply(said(1, 'vem?'));
   store.apply(said(2, 'vou', { from: 'ana' }));
   assert.equal(store.get('#geral').unread, 0);
-});
-
-test('history and live messages make one list in order', () => {
-  const store = follow();
-  const geral = store.get('#geral');
-  geral.loaded = 'loading';
-  store.apply(said(9, 'nove'));
-  store.addHistory('#geral', { messages: [said(3, 'três'), said(9, 'nove'), said(4, 'quatro')], more: false });
-  store.apply({ event: 'happened', service: 'delete', index: 10, target: 4, from: 'Caio', channel: 'geral' });
-  assert.deepEqual(geral.entries.map(({ index, text }) => [index, text]), [[3, 'três'], [4, null], [9, 'nove']]);
 });
 
 test('private conversations have the name of the other person', () => {

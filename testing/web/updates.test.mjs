@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
-import { Client } from '../../crates/gateway/page/logic/client.js';
 import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
 import { Reloader } from '../../crates/gateway/page/logic/reloader.js';
-import { Clock, Gateway, Shelf } from './stand-ins.mjs';
+import { Session, VERSION_1 } from './session.mjs';
+import { Clock, Shelf } from './stand-ins.mjs';
 
 /** Counts the reloads of a tab in half an hour. Each of them loads the old version again. */
 async function reloads(served, { isBusy = () => false, shelf = new Shelf() } = {}) {
@@ -34,20 +34,9 @@ test('a page does not reload while the user is busy, or if it could not remember
   assert.equal(await reloads(() => 'new', { shelf }), 0);
 });
 
-function open() {
-  const [clock, gateway] = [new Clock(), new Gateway()];
-  const client = new Client({ user: 'ana', admin: false, connect: gateway.connect, shelf: new Shelf() });
-  client.connection.start();
-  gateway.accept();
-  const answer = (event) => {
-    gateway.tell({ ...event, request_id: gateway.requests.at(-1).request_id });
-    return settle();
-  };
-  return { clock, gateway, client, answer };
-}
-
 test('a page learns what the cluster offers, also when an upgrade is finished later', async () => {
-  const { clock, client: { features }, answer } = open();
+  const page = new Session();
+  const { clock, client: { features } } = page;
   features.refresh();
   const unfinished = { event: 'features', cluster_version: 1, supported_version: 2, services: ['publish'] };
   for (const [event, isUpgrading, reacts] of [
@@ -57,7 +46,7 @@ test('a page learns what the cluster offers, also when an upgrade is finished la
     [{ event: 'answer', outcome: 'failed', reason: 'unavailable' }, false, true],
     [{ event: 'error' }, false, false],
   ]) {
-    await answer(event);
+    await page.answer('features', event);
     assert.deepEqual([features.isUpgrading, features.offers('react'), features.offers('publish')], [isUpgrading, reacts, true]);
     clock.tick(30_000);
   }
@@ -66,18 +55,20 @@ test('a page learns what the cluster offers, also when an upgrade is finished la
 const message = (index, text) => ({ event: 'message', index, from: 'bia', to: 'ana', text, timestamp: `time of ${text}` });
 
 async function withMessage() {
-  const page = open();
-  page.client.show('@bia');
-  await page.answer({ event: 'history', messages: [], more: false });
-  page.gateway.tell({ event: 'progress', positions: 'before' }, message(20, 'hoje'));
-  return { ...page, texts: () => page.client.store.get('@bia').entries.map(({ text }) => text) };
+  const page = await Session.open(VERSION_1);
+  const { clock, gateway, client } = page;
+  const answer = (index, messages) => page.answer('messages', { index, messages, older: false, newer: false });
+  client.show('@bia');
+  await answer(15, []);
+  gateway.tell({ event: 'progress', positions: 'before' }, message(20, 'hoje'));
+  return { clock, gateway, client, answer, texts: () => client.store.get('@bia').feed.entries.map(({ text }) => text) };
 }
 
 test('after a restore a page reads again, counts new messages, and deletes none by an old index', async () => {
   const { gateway, client, answer, texts } = await withMessage();
   client.delete('@bia', { index: 20 });
   gateway.tell({ event: 'restored', index: 10 }, message(12, 'depois'));
-  await answer({ event: 'history', messages: [message(5, 'ontem')], more: false });
+  await answer(10, [{ index: 5, user: 'bia', message: 'ontem' }]);
   assert.deepEqual([texts(), client.store.waiting(), client.connection.outbox.writes], [['ontem', 'depois'], 1, []]);
 });
 

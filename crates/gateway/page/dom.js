@@ -72,6 +72,7 @@ function renew(element, model) {
 /** SVG paths of the icons, on a grid of 20 by 20. */
 const ICONS = {
   alert: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M10 6.5v4M10 13.3h.01',
+  archive: 'M3 4h14v3.5H3zM4.5 7.5V16h11V7.5M8.3 10.5h3.4',
   back: 'M12 4 6 10l6 6',
   check: 'm4.5 10.5 3.5 3.5 7.5-8',
   clock: 'M10 3.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M10 6.5V10l2.3 1.6',
@@ -82,12 +83,16 @@ const ICONS = {
   gear: 'M3 6h7M14 6h3M3 14h3M10 14h7M12 4a2 2 0 1 0 0 4 2 2 0 0 0 0-4M8 12a2 2 0 1 0 0 4 2 2 0 0 0 0-4',
   hash: 'M8 3.5 6.5 16.5M13.5 3.5 12 16.5M4 7.5h12.5M3.5 12.5H16',
   help: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M8 8a2 2 0 1 1 2.8 1.9c-.5.3-.8.6-.8 1.4M10 13.8h.01',
+  leave: 'M8.5 4h-4v12h4M8.5 10H17M14 7l3 3-3 3',
+  link: 'M8.7 11.3a3.2 3.2 0 0 0 4.5 0l2.6-2.6a3.2 3.2 0 0 0-4.5-4.5l-.8.8M11.3 8.7a3.2 3.2 0 0 0-4.5 0l-2.6 2.6a3.2 3.2 0 0 0 4.5 4.5l.8-.8',
   lock: 'M5 9h10v7.5H5zM7 9V6.5a3 3 0 0 1 6 0V9',
+  pencil: 'm4 16 .8-3.6 8.7-8.7 2.8 2.8-8.7 8.7zM11.7 5.5l2.8 2.8',
   people: 'M7.5 4a2.8 2.8 0 1 0 0 5.6 2.8 2.8 0 0 0 0-5.6M2.5 16.5c0-3 2.2-4.6 5-4.6s5 1.6 5 4.6M13 4.4a2.8 2.8 0 0 1 0 4.9M14.5 12.3c2 .6 3.2 2 3.2 4.2',
   plus: 'M10 4v12M4 10h12',
   search: 'M9 3.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11M13 13l4 4',
   send: 'M10 16.5v-13M4.5 9 10 3.5 15.5 9',
   smile: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M7 11.5c1.4 2.4 4.6 2.4 6 0M7.5 8h.01M12.5 8h.01',
+  thread: 'M3.5 4.5h13v9H9.5L6 16.5v-3H3.5zM7 7.7h6M7 10.3h4',
   trash: 'M4 5.5h12M8 5.5V3.5h4v2M5.5 5.5l.8 11h7.4l.8-11M8.5 8.5v5M11.5 8.5v5',
 };
 
@@ -127,6 +132,9 @@ export function avatar(name) {
 
 /** Whether keys typed now go into a text field. @param {EventTarget | null} target */
 export const isTyping = (target) => target instanceof HTMLElement && target.matches('input, textarea, select');
+
+/** Whether the user points with a finger, and types on the screen. */
+export const isTouch = () => matchMedia('(pointer: coarse)').matches;
 
 /** The name of a key with this system's command key. @param {string} key */
 export const modifier = (key) => (/Mac|iPhone|iPad/.test(navigator.platform) ? `⌘${key}` : `Ctrl ${key}`);

@@ -1,5 +1,3 @@
-import { routeTo } from './route.js';
-
 /** Whether the browser can ask for permission. It may do so only after a click. */
 export const canAsk = () => 'Notification' in window && Notification.permission === 'default';
 
@@ -16,11 +14,11 @@ export function registerWorker() {
   });
 }
 
-/** @param {{id: string, title: string, body: string}} notification of which there is one for each conversation */
-export async function notify({ id, title, body }) {
+/** @param {{route: string, title: string, body: string}} notification of which there is one for each conversation and thread */
+export async function notify({ route, title, body }) {
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
   const worker = await navigator.serviceWorker?.getRegistration();
-  const options = { body, tag: id, icon: '/icon.svg', data: routeTo(id) };
+  const options = { body, tag: route, icon: '/icon.svg', data: route };
   // The worker knows whether another page has the focus.
   if (worker?.active) worker.active.postMessage({ title, options });
   else new Notification(title, options);

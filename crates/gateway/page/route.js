@@ -1,24 +1,42 @@
 /** The part of the address after `#` says what is shown, so that links and the back button work. */
 
+/** What is open beside a conversation. @typedef {{thread?: number}} Panel */
+
 export const CLUSTER = '#/servidores';
+export const THREADS = '#/respostas';
 
-/** @param {string | null} id of a conversation */
-export const routeTo = (id) => (id ? `#/${id[0] === '#' ? 'c' : 'p'}/${encodeURIComponent(id.slice(1))}` : '#/');
+/** @param {string | null} id of a conversation @param {Panel} [panel] */
+export function routeTo(id, panel) {
+  if (!id) return '#/';
+  return `#/${id[0] === '#' ? 'c' : 'p'}/${encodeURIComponent(id.slice(1))}${panel?.thread ? `/t/${panel.thread}` : ''}`;
+}
 
-/** The id of the conversation in the address, or null. */
-export function conversationOfAddress() {
-  const match = /^#\/([cp])\/(.+)$/.exec(location.hash);
+/** The whole address that opens a message. @param {string} link */
+export const addressOfMessage = (link) => `${location.origin}${location.pathname}#/m/${encodeURIComponent(link)}`;
+
+/** @param {string | undefined} part of an address */
+function decode(part) {
   try {
-    return match && (match[1] === 'c' ? '#' : '@') + decodeURIComponent(match[2]);
+    return part && decodeURIComponent(part);
   } catch {
-    return null;
+    return undefined;
   }
 }
+
+/** The conversation in the address, if any. @returns {{id: string, panel?: Panel} | undefined} */
+export function placeOfAddress() {
+  const [, kind, encoded, thread] = /^#\/([cp])\/(.+?)(?:\/t\/([1-9]\d{0,14}))?$/.exec(location.hash) ?? [];
+  const name = decode(encoded);
+  return name ? { id: (kind === 'c' ? '#' : '@') + name, panel: thread ? { thread: Number(thread) } : undefined } : undefined;
+}
+
+/** The link to a message in the address, if any. */
+export const linkOfAddress = () => decode(/^#\/m\/(.+)$/.exec(location.hash)?.[1]);
 
 /** The invitation in the address, if any. */
 export const invitationOfAddress = () => /^#convite=(.+)$/.exec(location.hash)?.[1] ?? '';
 
-/** @param {string | null} id */
-export function go(id) {
-  location.hash = routeTo(id);
+/** @param {string | null} id @param {Panel} [panel] */
+export function go(id, panel) {
+  location.hash = routeTo(id, panel);
 }

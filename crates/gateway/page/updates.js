@@ -40,11 +40,8 @@ const reloader = new Reloader({
   memory: new Drawer('', sessionStorage),
 });
 
-/** Keeps the page, and what it knows of the cluster, up to date. @param {import('./logic/client.js').Client} client */
+/** Keeps the page up to date. @param {import('./logic/client.js').Client} client */
 export function followUpdates(client) {
   current = client;
-  client.addEventListener('login', () => {
-    client.features.refresh();
-    reloader.check();
-  });
+  client.addEventListener('login', () => reloader.check());
 }

@@ -1,8 +1,11 @@
-import { avatar, button, h, icon, iconButton } from '../dom.js';
+import { button, h, icon, iconButton } from '../dom.js';
+import { titleOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { confirm, openDialog } from './dialog.js';
 import { field, form, personInput } from './forms.js';
+import { managementButtons } from './manage-channel.js';
+import { drawSymbol, kindOfPerson } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -16,40 +19,48 @@ const SHOWN = 200;
 export function openAbout(client, channel) {
   const { name, id } = channel;
   const content = h('div', { class: 'about' });
-  /** The part that changes while somebody types above. */
-  const members = h('div');
-  const dialog = openDialog({ title: name, kind: 'sheet' }, content);
+  const dialog = openDialog({ title: titleOf(channel), kind: 'sheet' }, content);
+  const may = (/** @type {string} */ action) => client.may(channel, action);
+  const change = (/** @type {string} */ service, /** @type {object} */ keys) => client.change(service, name, keys);
 
-  /** Changes the channel, and shows the result. @param {string} service @param {object} [keys] */
-  const change = async (service, keys) => {
-    await client.change(service, name, keys);
-    draw();
-  };
+  /** Each part is drawn again only when what it shows changes, so that the others keep the focus and what is typed. */
+  const [intro, forms, members, buttons] = ['intro', 'forms', 'people', 'manage'].map((part) => h('div', { 'data-part': part }));
+  /** @type {Map<HTMLElement, string>} */
+  const drawn = new Map();
+  /** @param {HTMLElement} part @param {unknown[]} state @param {() => any[]} create */
+  function drawPart(part, state, create) {
+    if (drawn.get(part) !== JSON.stringify(state)) part.replaceChildren(...create().filter(Boolean));
+    drawn.set(part, JSON.stringify(state));
+  }
 
   function draw() {
-    const { about, isPrivate, joined } = channel;
+    const { about, isPrivate, joined, group } = channel;
     if (!about) return content.replaceChildren(h('p', { class: 'hint' }, t.loading));
-    const rules = about.owner === client.user || client.admin;
-    const owner = about.owner ? t.about.owner(about.owner) : '';
+    if (!intro.isConnected) content.replaceChildren(intro, forms, members, buttons);
+    const { owner, subject } = about;
+    drawPart(intro, [titleOf(channel), isPrivate, owner], () => {
+      dialog.querySelector('h2')?.replaceChildren(titleOf(channel));
+      const text = group ? t.about.group : `${t.about.private} ${owner ? t.about.owner(owner) : ''}`;
+      return [isPrivate && h('p', { class: 'hint private' }, icon('lock'), text)];
+    });
+    drawPart(forms, [may('subject') || subject, may('invite')], () => [
+      may('subject') ? subjectForm(subject ?? '', change) : subject && h('p', null, subject),
+      may('invite') && invitationForm(client, change),
+    ]);
     const users = [...about.users].sort(new Intl.Collator(t.locale).compare);
-    if (!members.isConnected) {
-      content.replaceChildren(
-        isPrivate ? h('p', { class: 'hint private' }, icon('lock'), `${t.about.private} ${owner}`) : '',
-        subjectForm(about.subject ?? '', change),
-        rules ? invitationForm(client, change) : '',
-        members,
-      );
-    }
-    members.replaceChildren(
+    const listed = users.slice(0, SHOWN).map((user) => ({ user, kind: kindOfPerson(client, user) }));
+    drawPart(members, [listed, users.length, owner, may('remove')], () => [
       h('h3', null, t.about.members(users.length)),
-      h('ul', { class: 'members' }, users.slice(0, SHOWN).map((user) => h('li', null,
-        button([avatar(user), h('span', { class: 'name' }, user),
-          h('span', { class: 'hint' }, user === client.user ? t.about.you : user === about.owner ? t.about.isOwner : '')],
+      h('ul', { class: 'members' }, listed.map(({ user, kind }) => h('li', null,
+        button([drawSymbol(kind, user), h('span', { class: 'name' }, user),
+          h('span', { class: 'hint' }, [user === client.user && t.about.you, user === owner && t.about.isOwner].filter(Boolean).join(', '))],
         () => talkTo(user), 'person'),
-        rules && user !== client.user && user !== about.owner && iconButton('close', t.about.remove(user), () => attempt(change('remove', { user }))))),
+        may('remove') && user !== client.user && user !== owner && iconButton('close', t.about.remove(user), () => client.attempt(change('remove', { user }))))),
         users.length > SHOWN && h('li', { class: 'hint' }, t.about.more(users.length - SHOWN))),
-      joined ? button(t.about.leave, leave, 'danger quiet') : '',
-    );
+    ]);
+    const management = managementButtons(client, channel);
+    drawPart(buttons, [joined, management.map(({ textContent }) => textContent)], () =>
+      [joined && button([icon('leave'), group ? t.about.leaveGroup : t.about.leave], leave, 'quiet', { name: 'leave' }), ...management]);
   }
 
   /** @param {string} user */
@@ -59,17 +70,18 @@ export function openAbout(client, channel) {
   }
 
   async function leave() {
-    const text = channel.isPrivate ? t.about.leavePrivate : t.about.leavePublic;
-    if (!(await confirm({ title: t.about.leaveTitle, text, action: t.about.leave }))) return;
+    const { leave, leaveTitle, leavePrivate, leavePublic, leaveGroup, leaveGroupText } = t.about;
+    const question = channel.group ? { title: `${leaveGroup}?`, text: leaveGroupText, action: leaveGroup }
+      : { title: leaveTitle, text: channel.isPrivate ? leavePrivate : leavePublic, action: leave };
+    if (!(await confirm(question))) return;
     dialog.close();
-    attempt(client.connection.ask('leave', { channel: name }).then(() => go(null)));
+    client.attempt(client.connection.ask('leave', { channel: name }).then(() => go(null)));
   }
 
-  /** @param {Promise<any>} action */
-  const attempt = (action) => action.catch((error) => client.notice(() => t.errorText(error)));
-
   draw();
-  client.loadAbout(id).then(draw);
+  client.addEventListener('change', draw);
+  dialog.addEventListener('close', () => client.removeEventListener('change', draw));
+  client.loadAbout(id);
 }
 
 /** @param {string} subject @param {(service: string, keys: object) => Promise<void>} change */

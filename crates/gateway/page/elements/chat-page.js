@@ -1,13 +1,15 @@
 import { button, h, icon, isTyping } from '../dom.js';
-import { mentions } from '../logic/text.js';
+import { isRoom, labelOf } from '../logic/store.js';
+import { mentions } from '../logic/unread.js';
 import { notify, showCount } from '../notifications.js';
-import { CLUSTER, conversationOfAddress, go } from '../route.js';
+import { CLUSTER, go, linkOfAddress, placeOfAddress, routeTo, THREADS } from '../route.js';
 import { t } from '../settings.js';
 import { ClusterPage } from './cluster-page.js';
 import { ConversationView } from './conversation-view.js';
 import { openChannels, openPeople, openSwitcher } from './pickers.js';
 import { openHelp } from './settings-dialog.js';
 import { Sidebar } from './sidebar.js';
+import { ThreadsPage } from './threads-page.js';
 import { View } from './view.js';
 
 /** How long a notice is shown, in milliseconds. */
@@ -27,7 +29,12 @@ export class ChatPage extends View {
     this.replaceChildren(this.connection, h('main', null, Object.assign(new Sidebar(), { client }), this.content), this.notice);
 
     const { signal } = this.#listening;
-    const wake = () => document.visibilityState === 'visible' && client.connection.start();
+    const wake = () => {
+      if (document.visibilityState !== 'visible') return;
+      client.connection.start();
+      // Other devices' signals of what was read may be lost.
+      client.markers.refresh();
+    };
     addEventListener('hashchange', () => this.#navigate(), { signal });
     addEventListener('keydown', (event) => this.#press(event), { signal });
     addEventListener('online', wake, { signal });
@@ -42,6 +49,8 @@ export class ChatPage extends View {
     document.addEventListener('visibilitychange', wake, { signal });
     client.addEventListener('notice', (event) => this.#tell(/** @type {CustomEvent} */ (event).detail(t)), { signal });
     client.addEventListener('news', (event) => this.#notify(/** @type {CustomEvent} */ (event).detail), { signal });
+    client.addEventListener('alias', (event) => this.#redirect(/** @type {CustomEvent} */ (event).detail, placeOfAddress()?.panel), { signal });
+    client.addEventListener('restored', () => client.store.panel && this.#redirect(client.store.shown), { signal });
 
     const last = client.drawer.get('last');
     if (location.hash.length < 3 && last && !isPhone()) history.replaceState(null, '', last);
@@ -57,24 +66,50 @@ export class ChatPage extends View {
     const { store, connection } = this.client;
     const { state } = connection;
     const shown = store.shown && store.get(store.shown);
-    showCount(store.waiting(), shown ? (shown.isChannel ? '#' : '') + shown.name : '');
+    showCount(store.waiting(), shown ? labelOf(shown) : '');
     const text = state === 'online' ? '' : t.status[state];
     if (this.connection && this.connection.textContent !== text) this.connection.textContent = text;
   }
 
-  /** Shows what the address selects. */
-  #navigate() {
+  /** Shows what the address selects. @param {number} [found] the message to show there */
+  #navigate(found) {
     const { client } = this;
-    const id = conversationOfAddress();
+    const { hash } = location;
+    const link = linkOfAddress();
+    if (link) return this.#follow(link);
+    const { id = null, panel } = placeOfAddress() ?? {};
     // On a phone, the back button also closes dialogs.
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
-    client.show(id);
-    this.classList.toggle('at-list', !id && location.hash !== CLUSTER);
-    if (id) client.drawer.set('last', location.hash);
+    client.show(id, panel, found);
+    this.classList.toggle('at-list', !id && hash !== CLUSTER && hash !== THREADS);
+    if (id) client.drawer.set('last', routeTo(id));
+    const conversation = id && client.store.get(id);
+    const view = this.content?.firstElementChild;
+    if (view instanceof ConversationView && view.conversation === conversation) return view.update();
     this.content?.replaceChildren(
-      id ? Object.assign(new ConversationView(), { client, conversation: client.store.get(id) })
-        : location.hash === CLUSTER && client.admin ? Object.assign(new ClusterPage(), { client })
-          : this.#welcome());
+      conversation ? Object.assign(new ConversationView(), { client, conversation })
+        : hash === THREADS ? Object.assign(new ThreadsPage(), { client })
+          : hash === CLUSTER && client.admin ? Object.assign(new ClusterPage(), { client })
+            : this.#welcome());
+  }
+
+  /** Goes elsewhere without a step for the back button. @param {string | null} id @param {import('../route.js').Panel} [panel] @param {number} [found] */
+  #redirect(id, panel, found) {
+    history.replaceState(null, '', routeTo(id, panel));
+    this.#navigate(found);
+  }
+
+  /** Opens a message in its conversation. @param {string} link */
+  async #follow(link) {
+    const { client } = this;
+    try {
+      const { id, thread, found } = await client.locate(link);
+      if (linkOfAddress() === link) this.#redirect(id, thread ? { thread } : undefined, found);
+    } catch (/** @type {any} */ error) {
+      if (linkOfAddress() !== link) return;
+      client.notice((t) => (/^(no_such_|bad_request)/.test(error.reason) ? t.linkNotFound : t.errorText(error)));
+      this.#redirect(client.store.shown);
+    }
   }
 
   #welcome() {
@@ -103,7 +138,7 @@ export class ChatPage extends View {
   #step(step, unreadOnly) {
     const { store } = this.client;
     const { channels, people } = store.list();
-    const all = [...channels, ...people];
+    const all = [...channels.filter(({ id, isArchived, unread }) => !isArchived || unread || id === store.shown), ...people];
     const from = all.findIndex(({ id }) => id === store.shown);
     for (let at = from + step, left = all.length; left > 0; at += step, left -= 1) {
       const next = all[(at + all.length) % all.length];
@@ -118,13 +153,14 @@ export class ChatPage extends View {
     this.#noticeTimer = setTimeout(() => this.notice?.replaceChildren(), NOTICE);
   }
 
-  /** Notifies users who are not on the page of private messages and mentions. @param {import('../logic/store.js').Entry} entry */
-  #notify(entry) {
-    const { store } = this.client;
-    const id = store.idOf(entry) ?? '';
-    const { isChannel, name } = store.get(id);
-    if (document.hasFocus() || (isChannel && !mentions(entry.text ?? '', this.client.user))) return;
-    notify({ id, title: isChannel ? `${entry.from} · #${name}` : entry.from, body: entry.text ?? '' });
+  /** Notifies users who are not on the page of private messages and mentions. @param {import('../logic/connection.js').ChatEvent} message */
+  #notify(message) {
+    const { store, user } = this.client;
+    const { from, text, reply_to: thread } = message;
+    const conversation = store.get(store.idOf(message) ?? '');
+    if (document.hasFocus() || (isRoom(conversation) && !mentions(message, user))) return;
+    const title = conversation.isChannel ? `${from} · ${labelOf(conversation)}` : from;
+    notify({ route: routeTo(conversation.id, thread && { thread }), title, body: text });
   }
 }
 

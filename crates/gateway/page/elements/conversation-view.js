@@ -1,57 +1,92 @@
-import { avatar, button, h, icon, iconButton } from '../dom.js';
+import { button, h, icon, iconButton, isTouch, isTyping } from '../dom.js';
+import { titleOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAbout } from './about-channel.js';
 import { Composer } from './composer.js';
+import { Panel } from './panel.js';
 import { removeFromChat } from './removal.js';
+import { drawSymbol, kindOf } from './symbol.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
 
-/** A conversation: its header, its messages, and the text field. */
+/** A conversation: its header, its messages, the text field, and the panel beside them. */
 export class ConversationView extends View {
   /** @type {import('../logic/store.js').Conversation} */
   // @ts-ignore: set right after the element is created.
   conversation;
+  /** @type {Panel | undefined} */
+  #panel;
+  /** What the header shows, as JSON. */
+  #drawn = '';
+  #listening = new AbortController();
+
+  #timeline = new Timeline();
+  #pane = h('div', { class: 'pane' });
+  #symbol = h('span', { class: 'symbol' });
+  #title = h('h1');
+  #subject = h('p', { class: 'subject' });
+  #members = button('', () => openAbout(this.client, this.conversation), 'members', { title: t.about.open });
 
   build() {
     const { client, conversation } = this;
-    const { name, isChannel } = conversation;
-    this.symbol = h('span', { class: 'symbol' });
-    this.subject = h('p', { class: 'subject' });
-    this.members = button('', () => openAbout(client, conversation), 'members', { title: t.about.open });
-    this.bottom = h('div', { class: 'bottom' });
-    this.replaceChildren(
+    const { name, isChannel, feed } = conversation;
+    const timeline = Object.assign(this.#timeline, { client, conversation, feed });
+    this.#pane.replaceChildren(
       h('header', null,
         iconButton('back', t.sidebar.label, () => go(null), { class: 'icon-button back' }),
-        this.symbol, h('div', { class: 'title' }, h('h1', { title: name }, name), this.subject),
-        isChannel && this.members,
-        !isChannel && client.admin && name !== client.user && button(t.removal.action, () => this.#attempt(removeFromChat(client, name)), 'danger quiet')),
-      Object.assign(new Timeline(), { client, conversation }),
-      this.bottom,
+        this.#symbol, h('div', { class: 'title' }, this.#title, this.#subject),
+        isChannel && this.#members,
+        !isChannel && client.admin && name !== client.user && button(t.removal.action, () => client.attempt(removeFromChat(client, name)), 'danger quiet')),
+      timeline,
+      Object.assign(new Composer(), { client, timeline }),
     );
-    this.composer = Object.assign(new Composer(), { client, conversation });
-    this.outside = h('div', { class: 'outside' }, h('p', null, t.composer.notJoined),
-      button(t.composer.join, () => this.#attempt(client.change('join', name)), 'primary'));
+    this.replaceChildren(this.#pane);
+    document.addEventListener('keydown', (event) => this.#press(event), { signal: this.#listening.signal });
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#listening.abort();
   }
 
   update() {
-    const { name, isChannel, isPrivate, joined, about } = this.conversation;
-    this.symbol?.replaceChildren(isChannel ? icon(isPrivate ? 'lock' : 'hash') : avatar(name));
-    if (this.subject) this.subject.textContent = about?.subject ?? '';
-    const count = about?.users.length;
-    const label = count ? t.about.members(count) : t.about.title;
-    if (this.members?.ariaLabel !== label) {
-      this.members?.replaceChildren(icon('people'), count ? String(count) : '');
-      this.members?.setAttribute('aria-label', label);
-    }
-    // Until the channel's details have arrived, it is unknown whether the user is a member.
-    const bottom = joined ? this.composer : about && this.outside;
-    if (bottom && !bottom.isConnected) this.bottom?.replaceChildren(bottom);
+    this.#drawHeader();
+    const { client, conversation } = this;
+    const { panel: feed } = client.store;
+    if ((this.#panel?.timeline.feed ?? null) === feed) return;
+    this.#panel?.remove();
+    this.#panel = feed ? new Panel(client, conversation, feed) : undefined;
+    if (this.#panel) this.append(this.#panel);
+    else if (!isTouch()) this.#timeline.focusField();
   }
 
-  /** @param {Promise<any>} action */
-  #attempt(action) {
-    action.catch((error) => this.client.notice(() => t.errorText(error)));
+  #drawHeader() {
+    const { client, conversation } = this;
+    const [kind, title, count] = [kindOf(client, conversation), titleOf(conversation), conversation.about?.users.length];
+    const subject = kind === 'online' ? t.online : conversation.about?.subject ?? '';
+    const drawn = JSON.stringify([kind, title, count, subject]);
+    if (drawn === this.#drawn) return;
+    this.#drawn = drawn;
+    this.#symbol.replaceChildren(drawSymbol(kind, title));
+    this.#title.textContent = this.#title.title = title;
+    this.#subject.textContent = subject;
+    this.#members.replaceChildren(icon('people'), count ? String(count) : '');
+    this.#members.ariaLabel = count ? t.about.members(count) : t.about.title;
+  }
+
+  /** Handles Escape, and moves the focus to a text field when the user starts typing elsewhere. @param {KeyboardEvent} event */
+  #press(event) {
+    const { key, target } = event;
+    if (event.defaultPrevented || event.isComposing || document.querySelector('dialog[open]')) return;
+    if (key === 'Escape' && this.#panel) go(this.conversation.id);
+    else if (key === 'Escape') {
+      this.#timeline.showNewest();
+      this.#timeline.focusField();
+    } else if (/^[^ ?]$/u.test(key) && !isTyping(target) && !event.ctrlKey && !event.metaKey && !event.altKey) {
+      const isInPanel = this.#panel && !this.#pane.contains(/** @type {Node} */ (target));
+      (isInPanel ? this.#panel?.timeline : this.#timeline)?.focusField();
+    }
   }
 }
 

@@ -21,17 +21,18 @@ export function openDialog({ title, kind }, ...content) {
 
 /**
  * Asks for confirmation of an action that cannot be undone.
- * @param {{title: string, text?: string, action: string}} question @returns {Promise<boolean>}
+ * Cancel has the focus, so that a stray Enter does nothing.
+ * @param {{title: string, text?: string, action: string}} question @param {HTMLElement} [subject] what it is about @returns {Promise<boolean>}
  */
-export function confirm({ title, text, action }) {
+export function confirm({ title, text, action }, subject) {
   return new Promise((resolve) => {
     const answer = (/** @type {boolean} */ yes) => () => {
       resolve(yes);
       dialog.close();
     };
-    const dialog = openDialog({ title, kind: 'small' }, text && h('p', null, text), h('div', { class: 'buttons' },
-      button(t.cancel, answer(false)),
-      button(action, answer(true), 'danger', { autofocus: true }),
+    const dialog = openDialog({ title, kind: 'small' }, subject, text && h('p', null, text), h('div', { class: 'buttons' },
+      button(t.cancel, answer(false), '', { autofocus: true }),
+      button(action, answer(true), 'danger'),
     ));
     dialog.addEventListener('close', () => resolve(false));
   });

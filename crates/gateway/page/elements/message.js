@@ -1,8 +1,10 @@
 import { avatar, button, h, icon } from '../dom.js';
-import { parse } from '../logic/text.js';
+import { isMessage } from '../logic/pending.js';
 import { t } from '../settings.js';
+import { drawTree } from './formatted.js';
 
 /** @typedef {import('../logic/rows.js').Row} Row */
+/** @typedef {import('../logic/entry.js').Entry} Entry */
 
 const time = new Intl.DateTimeFormat(t.locale, { timeStyle: 'short' });
 const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'full', timeStyle: 'medium' });
@@ -11,13 +13,18 @@ const dayOfYear = new Intl.DateTimeFormat(t.locale, { dateStyle: 'long' });
 /** Messages that consist only of a few emoji are shown larger. */
 const ONLY_EMOJI = /^[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\u200d\ufe0f\s]{1,20}$/u;
 
-/** Creates the element for a row of the timeline. @param {Row} row @param {string} user who reads it @returns {HTMLElement} */
+/**
+ * Creates the element for a row of the timeline. Its buttons have no listeners: `MessageActions` handles their `data-action`.
+ * @param {Exclude<Row, {type: 'editor'}>} row @param {string} user who reads it @returns {HTMLElement}
+ */
 export function drawRow(row, user) {
   switch (row.type) {
     case 'day':
       return h('div', { class: 'day' }, h('span', null, dayName(row.date)));
     case 'line':
       return h('div', { class: 'line' }, h('span', null, t.timeline.newMessages));
+    case 'replies':
+      return h('div', { class: 'divider' }, h('span', null, row.count ? t.threads.replies(row.count) : t.threads.noReplies));
     case 'event':
       return h('div', { class: 'event' }, sentence(row.entry));
     case 'message':
@@ -26,23 +33,28 @@ export function drawRow(row, user) {
 }
 
 /** @param {Extract<Row, {type: 'message'}>} row @param {string} user */
-function drawMessage({ key, entry, first, write, failed }, user) {
-  const { from, text, timestamp, own } = entry;
+function drawMessage({ key, entry, first, isFound, replies, unread }, user) {
+  const { from, text, timestamp, own, edited, write } = entry;
   const date = new Date(timestamp);
   // There is no room for AM and PM beside the text.
   const clock = first ? time.format(date) : time.format(date).replace(/\s[AP]M$/, '');
   const when = h('time', { dateTime: timestamp, title: moment.format(date) }, clock);
-  const classes = ['message', first && 'first', failed && 'failed', write && !failed && 'pending'];
+  const failure = write?.failure;
+  const isPending = !!write && !write.index && !failure;
+  const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found'];
   return h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, 'aria-label': from },
     first ? avatar(from) : when,
     h('div', { class: 'body' },
-      first && h('div', { class: 'head' }, button(from, null, 'author', { tabIndex: -1, 'data-person': from }), when),
-      text ? h('div', { class: ONLY_EMOJI.test(text) ? 'text large' : 'text' }, drawText(text, user))
-        : h('p', { class: 'deleted' }, t.timeline.deleted),
-      failed && h('p', { class: 'failure' }, `${t.timeline.failed} ${t.errorText(write?.failure ?? {})} `,
-        button(t.retry, null, 'link', { 'data-retry': key }), ' ',
-        button(t.timeline.discard, null, 'link', { 'data-discard': key })),
-      own && text && !failed && (write ? state('clock', t.timeline.pending) : state('check', t.timeline.stored))),
+      first && h('div', { class: 'head' }, button(from, null, 'author', { tabIndex: -1, 'data-action': 'talk' }), when),
+      text ? drawText(entry, user) : h('p', { class: 'deleted' }, t.timeline.deleted),
+      text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
+      failure && h('p', { class: 'failure' }, `${isMessage(write) ? t.timeline.failed : t.timeline.editFailed} ${t.errorText(failure)} `,
+        button(t.retry, null, 'link', { 'data-action': 'retry' }), ' ',
+        button(t.timeline.discard, null, 'link', { 'data-action': 'discard' })),
+      own && text && !failure && (isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored)),
+      drawReactions(entry, user),
+      replies > 0 && button([icon('thread'), t.threads.replies(replies), unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread))],
+        null, 'replies', { tabIndex: -1, 'data-action': 'thread' })),
   );
 }
 
@@ -53,22 +65,25 @@ function drawMessage({ key, entry, first, write, failed }, user) {
 const state = (name, label) =>
   h('span', { class: 'state', role: 'img', 'aria-live': 'off', 'aria-label': label, title: label }, icon(name));
 
-/** @param {string} text @param {string} user */
-function drawText(text, user) {
-  return parse(text, user).map((piece) => {
-    switch (piece.type) {
-      case 'text':
-        return piece.text;
-      case 'link':
-        return h('a', { href: piece.text, target: '_blank', rel: 'noopener noreferrer nofollow' }, piece.text);
-      case 'code':
-        return h('code', null, piece.text);
-      case 'block':
-        return h('pre', { tabIndex: 0 }, h('code', null, piece.text));
-      case 'mention':
-        return h('mark', null, piece.text);
-    }
+/** A text has no tree until the chat has stored it. @param {Entry} entry @param {string} user */
+function drawText({ text, tree }, user) {
+  const element = h('div', { class: 'text' }, drawTree(tree ?? [{ type: 'paragraph', children: [text ?? ''] }], user));
+  element.classList.toggle('large', ONLY_EMOJI.test(element.textContent ?? ''));
+  return element;
+}
+
+/** @param {Entry} entry @param {string} user */
+function drawReactions({ reactions = {} }, user) {
+  // An answer does not say which emoji came first, so all devices sort them.
+  const chips = Object.keys(reactions).sort().map((emoji) => {
+    const names = reactions[emoji];
+    const label = t.reactions.given(names, emoji);
+    return button([h('span', null, emoji), String(names.length)], null, 'reaction', {
+      tabIndex: -1, title: label, 'aria-label': label, 'aria-pressed': String(names.includes(user)), 'data-action': 'toggle', 'data-emoji': emoji,
+    });
   });
+  const add = { tabIndex: -1, title: t.actions.react, 'aria-label': t.actions.react, 'data-action': 'react' };
+  return chips.length > 0 && h('div', { class: 'reactions', 'aria-live': 'off' }, chips, button(icon('smile'), null, 'add-reaction', add));
 }
 
 /** @param {Date} date */
@@ -79,8 +94,8 @@ function dayName(date) {
   return (days < 300 ? day : dayOfYear).format(date);
 }
 
-/** The sentence for an operation that is not a message. @param {import('../logic/store.js').Entry} entry */
-function sentence({ service, from, user, subject }) {
+/** The sentence for an operation that is not a message. @param {Entry} entry */
+function sentence({ service, from, user, subject, title }) {
   switch (service) {
     case 'subject':
       return t.timeline.subject(from, subject);
@@ -88,6 +103,14 @@ function sentence({ service, from, user, subject }) {
       return t.timeline.invited(from, user);
     case 'remove':
       return t.timeline.removed(from, user);
+    case 'rename':
+      return t.timeline.renamed(from, title);
+    case 'archive':
+      return t.timeline.archived(from);
+    case 'unarchive':
+      return t.timeline.unarchived(from);
+    case 'transfer':
+      return t.timeline.transferred(from, user);
     default:
       return `${from}: ${service}`;
   }

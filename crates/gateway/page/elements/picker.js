@@ -1,10 +1,11 @@
-import { avatar, h, icon } from '../dom.js';
+import { h } from '../dom.js';
 import { search } from '../logic/text.js';
 import { openDialog } from './dialog.js';
+import { drawSymbol } from './symbol.js';
 
 /**
  * An item to choose. `kind` selects its icon.
- * @typedef {{kind: '#' | 'lock' | '@' | 'plus', name: string, hint?: string, choose: () => void}} Item
+ * @typedef {{kind: import('./symbol.js').SymbolKind | 'plus', name: string, hint?: string, keepsOpen?: boolean, choose: () => void}} Item
  */
 
 /** The maximum number of items shown. */
@@ -15,8 +16,9 @@ let pickers = 0;
  * A dialog with a list that users filter by typing, and navigate with the arrow keys and Enter.
  * @param {{title: string, placeholder: string, nothing: string, items: Item[], more?: (n: number) => string, extra?: (typed: string) => Item[]}} options
  *   `extra` are items that depend on what was typed
+ * @param {HTMLElement} [footer]
  */
-export function pick({ title, placeholder, nothing, items, more, extra = () => [] }) {
+export function pick({ title, placeholder, nothing, items, more, extra = () => [] }, footer) {
   const id = `picker-${++pickers}`;
   let chosen = 0;
   /** @type {Item[]} */
@@ -46,7 +48,8 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
   /** @param {number} index */
   function take(index) {
     if (!found[index]) return;
-    dialog.close();
+    if (found[index].keepsOpen) input.value = '';
+    else dialog.close();
     found[index].choose();
   }
 
@@ -65,7 +68,7 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
     found = [...matching.slice(0, SHOWN), ...extra(input.value.trim())];
     list.replaceChildren(...found.map(({ kind, name, hint }, index) =>
       h('div', { role: 'option', id: `${id}-${index}`, 'aria-selected': 'false' },
-        kind === '@' ? avatar(name) : icon(kind === '#' ? 'hash' : kind),
+        drawSymbol(kind, name),
         h('span', { class: 'name' }, name),
         hint && h('span', { class: 'hint' }, hint))));
     list.hidden = !found.length;
@@ -73,7 +76,7 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
     choose(0);
   }
 
-  const dialog = openDialog({ title }, h('div', { class: 'picker' }, input, list, note));
+  const dialog = openDialog({ title }, h('div', { class: 'picker' }, input, list, note), footer);
   draw();
   return {
     dialog,

@@ -1,12 +1,15 @@
-import { button, h, icon, iconButton, reconcile } from '../dom.js';
+import { button, h, icon, isTouch, reconcile } from '../dom.js';
+import { awaitedIn, withChanges } from '../logic/pending.js';
 import { isSame, keyOf, rowsOf } from '../logic/rows.js';
-import { go } from '../route.js';
+import { labelOf } from '../logic/store.js';
 import { t } from '../settings.js';
-import { confirm } from './dialog.js';
+import { createEditor } from './editor.js';
+import { MessageActions } from './message-actions.js';
 import { drawRow } from './message.js';
 import { View } from './view.js';
 
-/** @typedef {import('../logic/store.js').Entry} Entry */
+/** @typedef {import('../logic/entry.js').Entry} Entry */
+/** @typedef {import('../logic/rows.js').Row} Row */
 
 /** The number of entries shown at first, and added at a time. */
 const STEP = 60;
@@ -18,7 +21,7 @@ const AHEAD = 1200;
 const NEAR = 40;
 
 /**
- * The messages of a conversation.
+ * The messages of a feed: a conversation, or a thread.
  *
  * Only the entries from `#from` to `#to` have elements. This range moves as the user scrolls, without moving what the user is looking at.
  */
@@ -26,7 +29,18 @@ export class Timeline extends View {
   /** @type {import('../logic/store.js').Conversation} */
   // @ts-ignore: set right after the element is created.
   conversation;
+  /** @type {import('../logic/feed.js').Feed} */
+  // @ts-ignore: set right after the element is created.
+  feed;
 
+  /** The feed's version that the range belongs to. */
+  #version = 0;
+  /** The entries that have elements, including the user's writes. @type {Entry[]} */
+  #drawn = [];
+  /** In a thread, the replies after this index were new when the user came. @type {number | null} */
+  #threadLine = null;
+  /** @type {{index: number, element: HTMLElement, focus: () => void} | undefined} */
+  #editor;
   /** The index of the first entry shown. Null until the first update. @type {number | null} */
   #from = null;
   /** The index of the last entry shown. Infinite while new entries are shown as they arrive. */
@@ -46,18 +60,12 @@ export class Timeline extends View {
     this.#intro, this.#rows);
   #count = h('span', { class: 'badge calls' });
   #toNewest = button([icon('down'), this.#count], () => this.showNewest(), 'to-newest', { hidden: true, 'aria-label': t.timeline.toNewest });
-  /** One delete button for all messages. It moves to the message under the pointer. */
-  #delete = iconButton('trash', t.timeline.delete, () => this.#askToDelete(this.#delete.closest('article')),
-    { class: 'icon-button delete', 'aria-live': 'off' });
+  #actions = new MessageActions(this, this.#log);
 
   build() {
     this.replaceChildren(this.#log, this.#toNewest);
     const { signal } = this.#listening;
     this.#log.addEventListener('scroll', () => this.#scrolled(), { passive: true, signal });
-    this.#log.addEventListener('pointerover', ({ target }) => this.#offerDeletion(target), { signal });
-    this.#log.addEventListener('focusin', ({ target }) => this.#offerDeletion(target), { signal });
-    this.#log.addEventListener('click', ({ target }) => this.#click(/** @type {HTMLElement} */ (target)), { signal });
-    this.#log.addEventListener('keydown', (event) => this.#press(event), { signal });
     for (const event of ['focus', 'blur']) addEventListener(event, () => this.#attend(), { signal });
     document.addEventListener('visibilitychange', () => this.#attend(), { signal });
     this.#resizing.observe(this.#log);
@@ -72,36 +80,90 @@ export class Timeline extends View {
   }
 
   update() {
-    const { loaded, entries } = this.conversation;
-    // The store has forgotten them, and fetches the newest.
-    if (!entries.length && loaded !== 'yes') [this.#from, this.#to] = [null, Infinity];
+    const { loaded, version } = this.feed;
+    const isFirst = loaded === 'yes' && (this.#from === null || version !== this.#version);
+    if (loaded !== 'yes') [this.#from, this.#to] = [null, Infinity];
     // The event of a scroll comes only with the next frame.
     const { scrollTop, clientHeight } = this.#log;
     if (scrollTop < this.#top && clientHeight === this.#height) this.#isAtEnd = false;
-    const isFirst = this.#from === null && loaded === 'yes';
     if (isFirst) this.#begin();
     this.#keepPlace(() => this.#draw());
-    if (isFirst) this.#rows.querySelector('.line')?.scrollIntoView({ block: 'center' });
-    if (isFirst || entries.length) this.#scrolled();
+    const start = isFirst && (this.#rows.querySelector('.found') ?? this.#rows.querySelector('.line'));
+    if (start) {
+      this.#isAtEnd = false;
+      const [row, log] = [start.getBoundingClientRect(), this.#log.getBoundingClientRect()];
+      this.#log.scrollTop += row.top - log.top - log.height / 3;
+    }
+    if (loaded === 'yes') this.#scrolled();
+    else this.#attend();
   }
 
   /** Shows the newest messages. */
   showNewest() {
-    this.#to = Infinity;
+    const { feed } = this;
+    if (feed.newer) {
+      feed.aimAt();
+      return this.client.changed();
+    }
+    if (feed.loaded !== 'yes') return;
+    feed.found = undefined;
     this.#begin();
-    this.#isAtEnd = true;
     this.#keepPlace(() => this.#draw());
     this.#scrolled();
   }
 
-  /** Starts with the newest entries, including all unread ones. */
+  /** @param {string | undefined} key of a row @returns {Entry | undefined} */
+  entryOf(key) {
+    return this.#drawn.find((entry) => keyOf(entry) === key);
+  }
+
+  /** Focuses the field for new messages below, if there is one. */
+  focusField() {
+    this.nextElementSibling?.querySelector('textarea')?.focus();
+  }
+
+  focusLast() {
+    this.#actions.focusMessage(null, -1);
+  }
+
+  /** Opens the editor for the user's last message. @returns {boolean} whether there is one that may be edited */
+  editLast() {
+    if (this.feed.newer || this.#to !== Infinity) return false;
+    const entry = this.#drawn.findLast(({ own, text }) => own && text);
+    if (!entry || !this.client.may(this.conversation, 'edit', entry)) return false;
+    this.edit(entry);
+    return true;
+  }
+
+  /** Replaces a message's row with a field for its text. @param {Entry} entry */
+  edit(entry) {
+    if (this.#editor?.index === entry.index) return this.#editor.focus();
+    const { element, focus } = createEditor(this, entry, () => {
+      this.#editor = undefined;
+      this.#keepPlace(() => this.#draw());
+      if (!isTouch()) this.focusField();
+    });
+    this.#editor = { index: entry.index, element, focus };
+    this.#keepPlace(() => this.#draw());
+    focus();
+  }
+
+  /** Starts with the message that a link has led to, or with the newest entries, including all unread ones. */
   #begin() {
-    const { entries } = this.conversation;
-    const line = this.client.store.lineOf(this.conversation);
-    const firstNew = line === null ? -1 : entries.findIndex(({ index }) => index > line);
-    const at = Math.max(0, Math.min(entries.length - STEP, firstNew < 0 ? Infinity : firstNew - 5));
-    this.#from = entries[at]?.index ?? 0;
+    const { entries, found, thread, version } = this.feed;
+    const unread = thread && this.conversation.threads.get(thread)?.unread;
+    const firstUnread = unread && entries.filter(({ own, reply_to }) => reply_to && !own).at(-unread);
+    if (firstUnread) this.#threadLine = firstUnread.index - 1;
+    const after = found ? found - 1 : this.#line;
+    const first = after === null ? -1 : entries.findIndex(({ index }) => index > after);
+    const at = Math.max(0, Math.min(entries.length - STEP, first < 0 ? Infinity : first - STEP / 2));
+    [this.#from, this.#to, this.#version, this.#isAtEnd] = [entries[at]?.index ?? 0, Infinity, version, !found];
     this.#beQuiet();
+  }
+
+  /** The index after which entries are new to the user, or null. */
+  get #line() {
+    return this.feed === this.conversation.feed ? this.client.store.lineOf(this.conversation) : this.#threadLine;
   }
 
   /**
@@ -109,37 +171,56 @@ export class Timeline extends View {
    * @param {boolean} keepsEnd whether the last entries stay
    */
   #draw(keepsEnd = this.#isAtEnd) {
-    const { client, conversation } = this;
-    const { id, entries } = conversation;
+    const { client, conversation, feed } = this;
+    const { entries, thread, found } = feed;
     let drawn = entries.filter(({ index }) => index >= (this.#from ?? 0) && index <= this.#to);
     if (drawn.length > MOST) {
       drawn = keepsEnd ? drawn.slice(-MOST) : drawn.slice(0, MOST);
       this.#from = drawn[0].index;
       if (!keepsEnd) this.#to = drawn[MOST - 1].index;
     }
-    const pending = this.#to === Infinity ? client.pending(id) : [];
-    const rows = rowsOf(drawn, { line: client.store.lineOf(conversation), pending, user: client.user });
-    reconcile(this.#rows, rows, { key: (row) => row.key, create: (row) => drawRow(row, client.user), isSame });
-    this.#drawIntro(drawn[0] === entries[0]);
+    const writes = client.writes(conversation);
+    const awaited = this.#to === Infinity && !feed.newer ? awaitedIn(feed, writes, client.user) : [];
+    this.#drawn = withChanges([...drawn, ...awaited], writes, client.user);
+    const isOldest = drawn[0] === entries[0];
+    // The line is left out while the place where it belongs is not drawn.
+    const line = (isOldest && !feed.older) || drawn[0]?.index <= (this.#line ?? 0) ? this.#line : null;
+    const rows = rowsOf(this.#drawn, { line, thread, found, editing: this.#editor?.index, threads: conversation.threads });
+    const create = (/** @type {Row} */ row) => (row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client.user));
+    reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame });
+    this.#rows.classList.toggle('reacts', !!conversation.may?.others.includes('react'));
+    this.#actions.refresh();
+    this.#drawIntro(isOldest);
   }
 
   /** Shows what is above the oldest message: a heading, a loading placeholder, or an error. @param {boolean} isOldest */
   #drawIntro(isOldest) {
-    const { loaded, failure, more, isChannel, name } = this.conversation;
-    const kind = loaded === 'failed' ? 'failed' : loaded !== 'yes' || more ? 'loading' : isOldest ? 'begin' : 'hidden';
-    if (this.#intro.dataset.kind === kind) return;
-    this.#intro.dataset.kind = kind;
-    if (kind === 'failed') {
-      const retry = button(t.retry, () => this.client.loadOlder(this.conversation.id));
-      this.#intro.replaceChildren(h('p', null, t.errorText(failure ?? {})), retry);
+    const { client, conversation, feed } = this;
+    const { failure, older } = feed;
+    const kind = failure ? 'failed' : older ? 'loading' : isOldest && !feed.thread ? 'begin' : 'hidden';
+    const label = labelOf(conversation);
+    const { dataset } = this.#intro;
+    if (dataset.kind === kind && dataset.label === label) return;
+    Object.assign(dataset, { kind, label });
+    if (failure) {
+      const text = failure.reason === 'no_such_channel' ? t.timeline.gone : t.errorText(failure);
+      this.#intro.replaceChildren(h('p', null, text), button(t.retry, () => this.#retry()));
     } else if (kind === 'loading') {
       const skeleton = () => h('div', { class: 'skeleton' }, h('i'), h('b'), h('s'));
       this.#intro.replaceChildren(h('span', { class: 'spoken' }, t.loading), skeleton(), skeleton(), skeleton());
     } else if (kind === 'begin') {
-      const hint = isChannel ? t.timeline.channelHint : name === this.client.user ? t.timeline.selfHint : t.timeline.privateHint;
-      const title = isChannel ? t.timeline.beginChannel(`#${name}`) : t.timeline.beginPrivate(name);
+      const { isChannel, group, name } = conversation;
+      const hint = group ? t.about.group : isChannel ? t.timeline.channelHint : name === client.user ? t.timeline.selfHint : t.timeline.privateHint;
+      const title = isChannel && !group ? t.timeline.beginChannel(label) : t.timeline.beginPrivate(group ?? [name]);
       this.#intro.replaceChildren(h('h2', null, title), h('p', null, hint));
     }
+  }
+
+  /** Fetches the page that has failed. */
+  #retry() {
+    if (this.feed.loaded === 'failed') this.feed.reset();
+    this.feed.failure = undefined;
+    this.client.changed();
   }
 
   /** Makes a change without moving what the user is looking at. @param {() => void} change */
@@ -165,16 +246,19 @@ export class Timeline extends View {
     const { scrollTop, scrollHeight, clientHeight } = this.#log;
     [this.#top, this.#height] = [scrollTop, clientHeight];
     const below = scrollHeight - scrollTop - clientHeight;
-    this.#isAtEnd = below < NEAR && this.#to === Infinity;
+    this.#isAtEnd = below < NEAR && this.#to === Infinity && !this.feed.newer;
+    if (this.feed.loaded !== 'yes') return;
     if (scrollTop < AHEAD) this.#extendUp();
     if (below < AHEAD && this.#to !== Infinity) this.#extendDown();
+    else if (below < AHEAD && !this.feed.failure) this.feed.loadNewer();
     this.#attend();
   }
 
   #extendUp() {
-    const { id, entries, more, loaded } = this.conversation;
-    const at = entries.findIndex(({ index }) => index >= (this.#from ?? 0));
-    if (at <= STEP && more && loaded === 'yes') this.client.loadOlder(id);
+    const { entries, failure } = this.feed;
+    // All entries of the range may have been deleted.
+    const at = entries.findLastIndex(({ index }) => index < (this.#from ?? 0)) + 1;
+    if (at <= STEP && !failure) this.feed.loadOlder();
     if (at <= 0) return;
     this.#from = entries[Math.max(0, at - STEP)].index;
     this.#beQuiet();
@@ -182,7 +266,7 @@ export class Timeline extends View {
   }
 
   #extendDown() {
-    const { entries } = this.conversation;
+    const { entries } = this.feed;
     const end = entries.findIndex(({ index }) => index > this.#to) + STEP;
     this.#to = end < STEP || end >= entries.length ? Infinity : entries[end].index;
     this.#beQuiet();
@@ -196,68 +280,21 @@ export class Timeline extends View {
     this.#quietTimer = setTimeout(() => (this.#log.ariaLive = 'polite'), 1000);
   }
 
-  /** Updates whether the user sees the newest message. */
+  /** Marks the feed as read if the user sees its newest message. */
   #attend() {
-    const { client, conversation } = this;
-    const { unread, id, loaded } = conversation;
-    client.store.attentive = this.#isAtEnd && loaded === 'yes' && document.hasFocus() && document.visibilityState === 'visible';
-    if (client.store.attentive && unread) {
-      client.store.markRead(id);
+    const { client, conversation, feed } = this;
+    const { store } = client;
+    const isSeen = this.#isAtEnd && feed.loaded === 'yes' && document.hasFocus() && document.visibilityState === 'visible'
+      && getComputedStyle(this).visibility === 'visible';
+    const isMain = feed === conversation.feed;
+    if (isMain) store.attentive = isSeen;
+    if (isSeen && isMain && conversation.unread) {
+      store.markRead(conversation.id);
       client.changed();
     }
-    this.#toNewest.hidden = this.#isAtEnd;
-    this.#count.textContent = unread ? String(unread) : '';
-  }
-
-  /** @param {string | undefined} key @returns {Entry | undefined} */
-  #entryOf(key) {
-    return key ? this.conversation.entries.find((entry) => keyOf(entry) === key) : undefined;
-  }
-
-  /** @param {EventTarget | null} target */
-  #offerDeletion(target) {
-    const message = /** @type {HTMLElement} */ (target).closest?.('article');
-    const entry = this.#entryOf(message?.dataset.key);
-    if (!message || this.#delete.parentElement === message) return;
-    if (entry && this.client.mayDelete(entry)) message.append(this.#delete);
-    else this.#delete.remove();
-  }
-
-  /** @param {HTMLElement | null} message */
-  async #askToDelete(message) {
-    const entry = this.#entryOf(message?.dataset.key);
-    if (!entry || !this.client.mayDelete(entry)) return;
-    if (await confirm({ title: t.timeline.deleteTitle, text: t.timeline.deleteText, action: t.timeline.delete })) {
-      this.client.delete(this.conversation.id, entry);
-    }
-  }
-
-  /** @param {HTMLElement} target */
-  #click({ dataset: { person, retry, discard } }) {
-    if (person) go(`@${person}`);
-    if (retry) this.client.retry(retry);
-    if (discard) this.client.discard(discard);
-  }
-
-  /** The arrow keys move between messages. @param {KeyboardEvent} event */
-  #press(event) {
-    const message = /** @type {HTMLElement} */ (event.target).closest('article');
-    if (event.altKey || event.ctrlKey || event.metaKey) return;
-    if (event.key === 'ArrowUp' || event.key === 'ArrowDown') this.focusMessage(message, event.key === 'ArrowUp' ? -1 : 1);
-    else if (event.key === 'Delete' || event.key === 'Backspace') this.#askToDelete(message);
-    else return;
-    event.preventDefault();
-  }
-
-  /**
-   * Focuses the message before or after the given one, or the last one if there is none.
-   * @param {Element | null} message @param {number} step
-   */
-  focusMessage(message, step) {
-    const all = [...this.#rows.querySelectorAll('article')];
-    const next = message ? all[all.indexOf(/** @type {any} */ (message)) + step] : all.at(-1);
-    next?.focus({ preventScroll: true });
-    next?.scrollIntoView({ block: 'nearest' });
+    if (isSeen && conversation.joined && store.markThreadRead(conversation.id, feed)) client.changed();
+    this.#toNewest.hidden = this.#isAtEnd || feed.loaded !== 'yes';
+    this.#count.textContent = String((isMain ? conversation : conversation.threads.get(feed.thread ?? 0))?.unread || '');
   }
 }
 

@@ -1,13 +1,19 @@
 import { Connection } from './connection.js';
 import { Drawer } from './drawer.js';
+import { HAPPENINGS } from './entry.js';
 import { Features } from './features.js';
+import { PAGE } from './feed.js';
+import { Markers } from './markers.js';
+import { isMessage } from './pending.js';
+import { Presence } from './presence.js';
 import { Replay } from './replay.js';
 import { Store } from './store.js';
 
-/** @typedef {import('./store.js').Entry} Entry */
+/** @typedef {import('./connection.js').ChatEvent} ChatEvent */
+/** @typedef {import('./entry.js').Entry} Entry */
+/** @typedef {import('./outbox.js').Write} Write */
+/** @typedef {import('./store.js').Conversation} Conversation */
 
-/** The number of messages fetched at a time. */
-const PAGE = 60;
 const LARGEST_PAGE = 200;
 /** The number of channels whose details are fetched in parallel. */
 const FEW = 4;
@@ -15,12 +21,15 @@ const FEW = 4;
 const FRAME = 16;
 /** How long changes are collected before they are saved, in milliseconds. */
 const SAVING = 500;
+/** The services that the actions in `may` need, where their names differ. @type {Record<string, string>} */
+const SERVICES = { post: 'publish', reply: 'edit' };
 
 /**
  * The chat as the page's elements use it: its state (`store`), and the user's actions.
  *
  * Dispatches `change` when the state has changed, `news` for new messages, `notice` with a text for the user, `login` for each new
- * connection, and `session_rejected` when the session is no longer valid.
+ * connection, `restored` when indexes have lost their meaning, `alias` with the id of the channel that the shown name belongs to, and
+ * `session_rejected` when the session is no longer valid.
  */
 export class Client extends EventTarget {
   #changing = false;
@@ -28,12 +37,14 @@ export class Client extends EventTarget {
   #isOver = false;
   #isLearning = false;
   #isDiscovering = false;
-  /** Whether the user's private conversations are known. A new browser has to find them once. */
+  /** Whether the user's private conversations are known. A new browser has to find them once, unless the account lists them. */
   #hasDiscovered = false;
   /** The number of missed messages that are new to this page. */
   #missed = 0;
   /** @type {string[]} */
   #users = [];
+  /** The writes that are stored, but have not arrived as events. @type {Write[]} */
+  #stored = [];
   #replay;
 
   /**
@@ -44,69 +55,132 @@ export class Client extends EventTarget {
     this.user = user;
     this.admin = admin;
     this.drawer = new Drawer(user, shelf);
-    const { positions, conversations, lastRecord, hasDiscovered = false } = this.drawer.get('state') ?? {};
+    const { positions, conversations, lastRecord, features, hasDiscovered = false } = this.drawer.get('state') ?? {};
     this.#hasDiscovered = hasDiscovered;
     this.#replay = new Replay(lastRecord);
-    this.features = new Features(() => this.connection.ask('features'), () => this.#draw());
-    this.store = new Store({ user, saved: conversations });
-    this.connection = new Connection({ connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event) });
+    const connection = new Connection({ connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event) });
+    this.connection = connection;
+    this.features = new Features(() => connection.ask('features'), () => this.#featuresChanged(), features);
+    const ask = (/** @type {object} */ keys) => connection.ask('messages', keys).finally(() => this.changed());
+    this.store = new Store({ user, saved: conversations, ask, recount: () => this.markers.refresh() });
+    this.store.isCountedByAccount = this.features.offers('unread');
+    /** @type {Markers} */
+    this.markers = new Markers(this.store, (service, keys) => connection.ask(service, keys), () => this.changed());
+    const signal = (/** @type {string} */ service, /** @type {object} */ keys) => this.features.offers(service) && connection.signal(service, keys);
+    this.presence = new Presence(signal, () => this.#draw());
   }
 
-  /** @param {import('./connection.js').ChatEvent} event */
+  /** @param {ChatEvent} event */
   #hear(event) {
     // Somebody else has logged in, in another tab of this browser.
     if (event.event === 'login' && event.user !== this.user) {
       this.connection.stop();
       event = { event: 'session_rejected' };
     }
-    const news = this.store.apply(event);
+    const { store } = this;
+    const news = store.apply(event);
     const gone = this.#replay.hear(event);
-    if (gone && (!gone.channel || this.store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
-    if (event.event === 'restored') this.#restored();
+    if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
     if (news && event.missed) this.#missed += 1;
-    if (event.event === 'joined') this.#learn();
-    // The store has forgotten the entries of the shown conversation, since some were missing.
-    const { shown } = this.store;
-    if (shown && this.store.get(shown).loaded === 'no') this.loadOlder(shown);
-    if (event.event === 'caught_up') {
-      if (!this.#hasDiscovered) this.#discover();
-      const missed = this.#missed;
-      if (missed) this.notice((t) => t.missed(missed));
-      this.#missed = 0;
+    const id = store.idOf(event);
+    const isShown = !!id && store.get(id).id === store.shown;
+    switch (event.event) {
+      case 'login':
+        this.presence.reset();
+        this.features.refresh();
+        break;
+      case 'offline':
+        this.presence.reset();
+        break;
+      case 'restored':
+        this.#restored();
+        break;
+      case 'joined':
+        this.#learn();
+        // Messages may have come between an invitation and this event.
+        if (this.connection.state === 'online' && this.markers.hasAnswer) this.markers.refresh();
+        break;
+      case 'left':
+        if (isShown) this.loadAbout(id);
+        break;
+      case 'caught_up':
+        this.#caughtUp();
+        break;
+      case 'message':
+        if (id) this.presence.stopTyping(store.get(id), event.from);
+        break;
+      case 'happened':
+        if (isShown && HAPPENINGS.includes(event.service)) this.#loadRights(id);
+        break;
+      case 'typing':
+        if (event.user) this.presence.startTyping(store.get(event.channel ? `#${event.channel}` : `@${event.user}`), event.thread ?? undefined, event.user);
+        break;
+      case 'presence':
+        this.presence.online = new Set(event.online);
+        break;
     }
-    if (event.write) this.#hearAnswer(event.write, event);
+    if (event.write && event.outcome === 'stored') this.#hearStored({ ...event.write, index: event.index });
+    this.#dropFailedChanges();
     if (event.event === 'session_rejected' || event.event === 'login') this.dispatchEvent(new Event(event.event));
+    this.changed();
+  }
+
+  #caughtUp() {
+    this.#discover();
+    const missed = this.#missed;
+    if (missed) this.notice((t) => t.missed(missed));
+    this.#missed = 0;
+  }
+
+  #featuresChanged() {
+    const { store, features } = this;
+    store.isCountedByAccount = features.offers('unread');
+    if (!this.markers.hasAnswer) this.markers.refresh();
+    this.#discover();
+    if (store.shown && store.get(store.shown).may) this.#loadRights(store.shown);
     this.changed();
   }
 
   /** The chat was restored from a backup, so an index may now be that of another message. */
   #restored() {
-    for (const { request } of this.connection.outbox.writes) {
-      if (request.target) this.discard(request.request_id);
+    const { outbox } = this.connection;
+    this.#stored = [];
+    for (const write of outbox.writes) {
+      if (write.request.target) outbox.remove(write);
+      if (!write.request.reply_to) continue;
+      // The user decides whether the text is sent without its thread.
+      delete write.request.reply_to;
+      outbox.fail(write, { reason: 'restored' });
     }
+    this.dispatchEvent(new Event('restored'));
     // At once, so that the elements drop their rows before new ones arrive under the same indexes.
     this.dispatchEvent(new Event('change'));
-    if (this.store.shown?.startsWith('#')) this.loadAbout(this.store.shown);
+    this.#learn();
     this.notice((t) => t.restored);
   }
 
-  /** @param {import('./outbox.js').Write} write @param {import('./connection.js').ChatEvent} answer */
-  #hearAnswer({ request, failure }, { index, outcome }) {
-    const { service, request_id, channel, dst: to, message: text } = request;
-    if (service === 'delete' && failure) {
-      this.discard(request_id);
+  /** @param {Write} write */
+  #hearStored(write) {
+    const conversation = this.#conversationOf(write);
+    // The event may arrive later. Until then, the write keeps its place on the screen.
+    if (conversation.joined) this.#stored = [...this.#stored.filter((earlier) => this.#isAwaited(earlier)), write];
+    else for (const feed of this.store.feedsOf(conversation)) if (feed.loaded === 'yes') feed.open();
+  }
+
+  /** Reports and discards failed writes that hold no text of the user, or whose message is gone. */
+  #dropFailedChanges() {
+    for (const write of this.connection.outbox.writes) {
+      const { failure, request: { service } } = write;
+      if (!failure || isMessage(write) || (service === 'edit' && failure.reason !== 'no_such_message')) continue;
+      this.connection.outbox.remove(write);
       this.notice((t) => t.errorText(failure));
-    } else if (service !== 'delete' && outcome === 'stored') {
-      // The record itself may arrive later. Until then, this one keeps its place on the screen.
-      const timestamp = new Date().toISOString();
-      this.store.apply({ event: 'message', index, from: this.user, own: true, channel, to, text, timestamp, request_id });
     }
   }
 
   /** Finds the user's private conversations. If that fails or the page is closed meanwhile, it begins again with the next connection. */
   async #discover() {
-    if (this.#isDiscovering) return;
+    if (this.#hasDiscovered || this.#isDiscovering || !this.features.hasAnswer || this.store.isCountedByAccount) return;
     this.#isDiscovering = true;
     try {
       for (let before, more = true, pages = 0; more && pages < 20; pages++) {
@@ -125,21 +199,33 @@ export class Client extends EventTarget {
     }
   }
 
-  /** Finds out which of the user's channels are private, if that is unknown. */
+  /** Fetches the details of the user's channels, where they are unknown. */
   async #learn() {
     if (this.#isLearning) return;
     this.#isLearning = true;
-    const unknown = () => this.store.list().channels.filter(({ isPrivate }) => isPrivate === null).slice(0, FEW);
+    const unknown = () => [...this.store.conversations.values()].filter((c) => c.isChannel && c.joined && c.isPrivate === null).slice(0, FEW);
     for (let some = unknown(); some.length; some = unknown()) await Promise.all(some.map(({ id }) => this.loadAbout(id)));
     this.#isLearning = false;
   }
 
-  /** Updates the elements and saves the state. Both happen once for many changes. */
+  /** Fetches what is shown and missing, updates the elements and saves the state. The last two happen once for many changes. */
   changed() {
+    this.#loadShown();
     this.#draw();
     if (this.#saving) return;
     this.#saving = true;
     setTimeout(() => this.save(), SAVING);
+  }
+
+  #loadShown() {
+    const { store, features, markers } = this;
+    // The first page should include all unread messages, so it waits for their number.
+    if (!store.shown || !features.hasAnswer || (store.isCountedByAccount && !markers.hasAnswer)) return;
+    const conversation = store.get(store.shown);
+    for (const feed of store.feedsOf(conversation)) {
+      const unread = (feed.thread ? conversation.threads.get(feed.thread) : conversation)?.unread ?? 0;
+      if (feed.loaded === 'no') feed.open(Math.min(LARGEST_PAGE, Math.max(PAGE, unread + 20)));
+    }
   }
 
   #draw() {
@@ -147,6 +233,11 @@ export class Client extends EventTarget {
     this.#changing = true;
     setTimeout(() => {
       this.#changing = false;
+      const { store } = this;
+      const shown = store.shown ? store.get(store.shown) : undefined;
+      const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel ? one.name : []));
+      this.presence.watch([...people, ...(shown?.about?.users ?? [])]);
+      this.markers.send();
       this.dispatchEvent(new Event('change'));
     }, FRAME);
   }
@@ -159,12 +250,17 @@ export class Client extends EventTarget {
     this.dispatchEvent(new CustomEvent('notice', { detail: sentence }));
   }
 
+  /** Shows why an action has failed, if it does. @param {Promise<any>} action */
+  attempt(action) {
+    action.catch((error) => this.notice((t) => t.errorText(error)));
+  }
+
   /** Saves the positions together with the counters that belong to them, so that each message is counted exactly once. */
   save() {
     if (this.#isOver) return;
     this.#saving = false;
-    const [positions, conversations] = [this.connection.positions, this.store.save()];
-    this.drawer.set('state', { positions, conversations, lastRecord: this.#replay.last, hasDiscovered: this.#hasDiscovered });
+    const [positions, conversations, features] = [this.connection.positions, this.store.save(), this.features.save()];
+    this.drawer.set('state', { positions, conversations, features, lastRecord: this.#replay.last, hasDiscovered: this.#hasDiscovered });
   }
 
   /**
@@ -191,82 +287,121 @@ export class Client extends EventTarget {
     this.drawer.clear();
   }
 
-  /** Shows a conversation, and fetches its messages and details. @param {string | null} id */
-  show(id) {
-    this.store.show(id);
+  /**
+   * Shows a conversation, and fetches its messages and details.
+   * @param {string | null} id @param {{thread?: number}} [panel] what opens beside it @param {number} [found] the message to show
+   */
+  show(id, panel, found) {
+    const { store } = this;
+    const before = store.shown;
+    store.show(id, panel);
     if (id) {
-      const conversation = this.store.get(id);
-      if (!conversation.joined) this.store.forgetEntries(id);
-      if (conversation.loaded === 'no' || conversation.loaded === 'failed') this.loadOlder(id);
-      if (conversation.isChannel) this.loadAbout(id);
+      const conversation = store.get(id);
+      if (found) {
+        conversation.feed.aimAt(panel?.thread ?? found);
+        store.panel?.aimAt(found);
+      }
+      if (before !== store.shown && conversation.isChannel) {
+        this.loadAbout(id);
+        if (conversation.feed.loaded === 'yes') this.#loadRights(id);
+      }
     }
     this.changed();
   }
 
-  /** Fetches older messages, or the newest if there are none yet. @param {string} id */
-  async loadOlder(id) {
-    const conversation = this.store.get(id);
-    if (conversation.loaded === 'loading' || !conversation.more) return;
-    const isFirst = conversation.loaded !== 'yes';
-    const place = conversation.isChannel ? { channel: conversation.name } : { with: conversation.name };
-    // The first page should include all unread messages.
-    const limit = isFirst ? Math.min(LARGEST_PAGE, Math.max(PAGE, conversation.unread + 20)) : PAGE;
-    conversation.loaded = 'loading';
-    try {
-      const before = isFirst ? undefined : conversation.entries[0]?.index;
-      this.store.addHistory(id, /** @type {any} */ (await this.connection.ask('history', { ...place, before, limit })));
-    } catch (/** @type {any} */ error) {
-      conversation.loaded = 'failed';
-      conversation.failure = error;
-    }
-    this.changed();
+  /** Finds the message that a link leads to. @param {string} link @returns {Promise<{id: string, thread?: number, found: number}>} */
+  async locate(link) {
+    const page = await this.connection.ask('messages', { link, limit: 1 });
+    return { id: this.store.idOf(page) ?? '', thread: page.root?.index, found: page.found };
   }
 
-  /** Fetches a channel's members and subject. @param {string} id */
+  /** Fetches what the user may do in a conversation. If that fails, the next page brings it. @param {string} id */
+  #loadRights(id) {
+    return this.store.fetch(id, { limit: 1 }).catch(() => {});
+  }
+
+  /** Fetches a channel's members, subject and present name. @param {string} id @returns {Promise<void>} */
   async loadAbout(id) {
-    const conversation = this.store.get(id);
+    const { store } = this;
+    const conversation = store.get(id);
+    const { last } = conversation.journal;
     try {
-      const { subject, owner, private: isPrivate, users } = await this.connection.ask('about', { channel: conversation.name });
-      Object.assign(conversation, { isPrivate, about: { subject, owner, users } });
-      this.changed();
+      const answer = await this.connection.ask('about', { channel: conversation.name });
+      // The answer has no index, so it may be older than a change that has arrived meanwhile.
+      if (conversation.journal.after(last).some(({ service }) => HAPPENINGS.includes(service))) return await this.loadAbout(id);
+      const channel = store.get(`#${answer.channel ?? conversation.name}`);
+      if (channel === conversation) store.adoptDetails(conversation, answer);
+      else if (conversation.id === store.shown) this.dispatchEvent(new CustomEvent('alias', { detail: channel.id }));
     } catch {
       // The conversation can be read without these details.
-      conversation.isPrivate ??= false;
     }
-  }
-
-  /** @param {string} id @param {string} message */
-  say(id, message) {
-    const { isChannel, name } = this.store.get(id);
-    if (isChannel) this.connection.write('publish', { channel: name, message });
-    else this.connection.write('message', { dst: name, message });
-    this.store.markRead(id);
-    this.store.get(id).line = null;
+    conversation.isPrivate ??= false;
     this.changed();
   }
 
-  /** The user's messages in a conversation that the chat has not confirmed yet. @param {string} id */
-  pending(id) {
-    const conversation = this.store.get(id);
-    const confirmed = new Set(conversation.entries.slice(-50).map(({ own, request_id }) => own && request_id));
-    return this.connection.outbox.writes.filter(({ request: { service, request_id, channel, dst } }) =>
-      service !== 'delete' && !confirmed.has(request_id) && this.store.get(channel ? `#${channel}` : `@${dst}`) === conversation);
+  /**
+   * Whether the servidor lets the user do something in a conversation, or to one of its messages.
+   * @param {Conversation} conversation @param {string} action @param {Entry} [entry]
+   */
+  may({ may }, action, entry) {
+    if (!may || !this.features.offers(SERVICES[action] ?? action)) return false;
+    if (!entry) return may.here.includes(action);
+    return entry.index !== Infinity && !entry.deleted && (entry.own ? may.own : may.others).includes(action);
   }
 
-  /** Whether the user may delete an entry. @param {Entry} entry */
-  mayDelete({ own, text, channel }) {
-    const owns = !!channel && this.store.get(`#${channel}`).about?.owner === this.user;
-    return text !== null && (own || owns || this.admin);
+  /** @param {string} id @param {string} message @param {number} [thread] */
+  say(id, message, thread) {
+    const conversation = this.store.get(id);
+    if (!thread) {
+      this.store.markRead(id);
+      conversation.line = null;
+    }
+    this.#write(id, conversation.isChannel ? 'publish' : 'message', { message, ...(thread && { reply_to: thread }) });
+  }
+
+  /** @param {string} id @param {Entry} entry @param {string} message */
+  edit(id, { index: target }, message) {
+    for (const { request, failure } of this.connection.outbox.writes) {
+      if (failure && request.target === target) this.discard(request.request_id);
+    }
+    this.#write(id, 'edit', { target, message });
+  }
+
+  /** Gives a reaction, or takes it back if the entry shows it. @param {string} id @param {Entry} entry @param {string} emoji */
+  react(id, { index: target, reactions }, emoji) {
+    this.#write(id, 'react', { target, emoji, remove: !!reactions?.[emoji]?.includes(this.user) });
   }
 
   /** @param {string} id @param {Entry} entry */
   delete(id, { index: target }) {
+    this.#write(id, 'delete', { target });
+  }
+
+  /** @param {string} id @param {string} service @param {object} keys */
+  #write(id, service, keys) {
     const { isChannel, name } = this.store.get(id);
-    this.connection.write('delete', isChannel ? { target, channel: name } : { target, dst: name });
+    this.connection.write(service, { ...(isChannel ? { channel: name } : { dst: name }), ...keys });
     this.changed();
   }
 
-  /** Sends a failed message again. @param {string} request_id */
+  /** The user's writes in a conversation that have not arrived as events, in order. @param {Conversation} conversation */
+  writes(conversation) {
+    const all = [...this.#stored, ...this.connection.outbox.writes];
+    return all.filter((write) => this.#conversationOf(write) === conversation && this.#isAwaited(write));
+  }
+
+  /** @param {Write} write */
+  #conversationOf({ request }) {
+    return this.store.get(this.store.idOf(request) ?? '');
+  }
+
+  /** @param {Write} write */
+  #isAwaited(write) {
+    const { journal, heard } = this.#conversationOf(write);
+    return (write.index ?? Infinity) > heard && !journal.has(this.user, write.request.request_id);
+  }
+
+  /** Sends a failed write again. @param {string} request_id */
   retry(request_id) {
     const write = this.connection.outbox.find(request_id);
     if (write) this.connection.outbox.retry(write);
@@ -274,7 +409,7 @@ export class Client extends EventTarget {
     this.changed();
   }
 
-  /** Discards a failed message. @param {string} request_id */
+  /** Discards a failed write. @param {string} request_id */
   discard(request_id) {
     const write = this.connection.outbox.find(request_id);
     if (write) this.connection.outbox.remove(write);
@@ -282,19 +417,26 @@ export class Client extends EventTarget {
   }
 
   /**
-   * Changes a channel: `join`, `leave`, `subject`, `invite` or `remove`.
+   * Changes a channel, for example with `join`, `invite` or `rename`.
    * @param {string} service @param {string} channel @param {object} [keys]
    */
   async change(service, channel, keys) {
     await this.connection.ask(service, { channel, ...keys });
-    await this.loadAbout(`#${channel}`);
-    this.changed();
+    await Promise.all([this.loadAbout(`#${channel}`), this.#loadRights(`#${channel}`)]);
   }
 
   /** Creates a channel and joins it. @param {string} channel @param {boolean} isPrivate */
   async create(channel, isPrivate) {
     await this.connection.ask('channel', { channel, private: isPrivate });
     await this.connection.ask('join', { channel });
+  }
+
+  /** Finds or creates the private conversation with these people. @param {string[]} users @returns {Promise<string>} its id */
+  async gather(users) {
+    if (users.length === 1) return `@${users[0]}`;
+    const { channel } = await this.connection.ask('group', { users });
+    await this.change('join', channel);
+    return `#${channel}`;
   }
 
   /**

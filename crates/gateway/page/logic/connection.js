@@ -1,3 +1,4 @@
+import { HAPPENINGS } from './entry.js';
 import { newId, Outbox } from './outbox.js';
 
 /** An event of the gateway. @typedef {{event: string, [key: string]: any}} ChatEvent */
@@ -16,7 +17,10 @@ const ANSWER_DEADLINE = 20_000;
 const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
 
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
-export const UNDERSTANDS = { operations: ['publish', 'message', 'delete', 'subject', 'invite', 'remove'], events: ['restored'] };
+export const UNDERSTANDS = {
+  operations: ['publish', 'message', 'delete', 'edit', 'react', ...HAPPENINGS],
+  events: ['restored', 'tree', 'read', 'typing', 'presence'],
+};
 
 /** A request failed, for the reason given by the gateway. */
 export class RequestError extends Error {
@@ -111,6 +115,15 @@ export class Connection {
     const request = { service, request_id: newId(), ...keys };
     if (this.#open) this.#send(request);
     return new Promise((resolve, reject) => this.#asked.set(request.request_id, { request, resolve, reject }));
+  }
+
+  /**
+   * Sends a request that is worthless later, so it is never repeated.
+   * @param {string} service @param {object} keys @returns {boolean} whether there was a connection
+   */
+  signal(service, keys) {
+    if (this.#open) this.#send({ service, ...keys });
+    return this.#open;
   }
 
   /**

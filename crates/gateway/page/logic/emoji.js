@@ -1,22 +1,39 @@
-/** The most common emoji, each with its names in Portuguese and English. */
-const LIST = `
-👍 joinha thumbsup|👎 negativo thumbsdown|👏 palmas clap|🙏 obrigado pray|👋 oi wave|🤝 combinado handshake|💪 força muscle|🤞 tomara crossed_fingers
-👀 olhos eyes|🫶 carinho heart_hands|😀 sorriso grinning|😄 feliz smile|😁 dentes grin|😂 rindo joy|🤣 morrendo rofl|😅 ufa sweat_smile
-😊 contente blush|🙂 leve slight_smile|😉 piscada wink|😍 apaixonado heart_eyes|😘 beijo kissing_heart|😎 legal sunglasses|🤔 pensando thinking|🤨 desconfiado raised_eyebrow
-😐 neutro neutral|🙄 revirando roll_eyes|😴 sono sleeping|😢 triste cry|😭 chorando sob|😱 susto scream|😡 bravo rage|🤯 explodiu exploding_head
-🥳 festa partying|🤗 abraço hugs|🤷 sei_la shrug|🤦 vergonha facepalm|❤️ coração heart|💚 verde green_heart|💔 partido broken_heart|🔥 fogo fire
-✨ brilho sparkles|⭐ estrela star|🎉 parabéns tada|🎂 bolo cake|☕ café coffee|🍕 pizza pizza|🍺 cerveja beer|🌧️ chuva rain
-☀️ sol sunny|🌱 muda seedling|🐛 bug bug|🚀 foguete rocket|🚚 caminhão truck|✅ feito white_check_mark|❌ não x|⚠️ atenção warning
-❓ pergunta question|❗ importante exclamation|💡 ideia bulb|📌 fixado pushpin|📎 anexo paperclip|📅 agenda calendar|⏰ relógio alarm_clock|💯 cem 100`;
+import { fold, search } from './text.js';
 
-/** @type {{emoji: string, names: string[]}[]} */
-export const EMOJI = LIST.trim().split(/[|\n]/).map((item) => {
-  const [emoji, ...names] = item.split(' ');
-  return { emoji, names };
-});
+/** @typedef {{emoji: string, name: string, group: string, codes: string[], tones: string[], word?: string}} Emoji */
 
-const byName = new Map(EMOJI.flatMap(({ emoji, names }) => names.map((name) => [name, emoji])));
+/** The most common emoji, each with a Portuguese word. The gateway knows only English names. */
+const WORDS = new Map(`
+👍 joinha|👎 negativo|👏 palmas|🙏 obrigado|👋 oi|🤝 combinado|💪 força|🤞 tomara|👀 olhos|🫶 carinho
+😀 sorriso|😄 feliz|😁 dentes|😂 rindo|🤣 morrendo|😅 ufa|😊 contente|🙂 leve|😉 piscada|😍 apaixonado
+😘 beijo|😎 legal|🤔 pensando|🤨 desconfiado|😐 neutro|🙄 revirando|😴 sono|😢 triste|😭 chorando|😱 susto
+😡 bravo|🤯 explodiu|🥳 festa|🤗 abraço|🤷 sei_la|🤦 vergonha|❤️ coração|💚 verde|💔 partido|🔥 fogo
+✨ brilho|⭐ estrela|🎉 parabéns|🎂 bolo|☕ café|🍕 pizza|🍺 cerveja|🌧️ chuva|☀️ sol|🌱 muda
+🐛 bug|🚀 foguete|🚚 caminhão|✅ feito|❌ não|⚠️ atenção|❓ pergunta|❗ importante|💡 ideia|📌 fixado
+📎 anexo|📅 agenda|⏰ relógio|💯 cem`
+  .trim().split(/[|\n]/).map((item) => /** @type {[string, string]} */ (item.split(' '))));
 
-/** Replaces `:names:` by emoji. Unknown names and code stay unchanged. @param {string} text */
-export const withEmoji = (text) =>
-  text.replace(/```[\s\S]*?```|`[^`\n]*`|:([\p{L}\d_]+):/gu, (match, name) => byName.get(name?.toLowerCase()) ?? match);
+export const COMMON = [...WORDS.keys()];
+
+/** The skin tones, from light to dark. */
+export const TONES = ['🏻', '🏼', '🏽', '🏾', '🏿'];
+
+/** Converts the gateway's `emoji.json`. Without it, there are only the common emoji. @param {any[][]} [rows] @returns {Emoji[]} */
+export const catalogOf = (rows = COMMON.map((emoji) => [emoji, WORDS.get(emoji), '', [], []])) =>
+  rows.map(([emoji, name, group, codes, tones]) => ({ emoji, name, group, codes, tones, word: WORDS.get(emoji) }));
+
+/**
+ * Searches by Portuguese word, shortcode or English name. Exact matches come first, then common emoji.
+ * @param {Emoji[]} catalog @param {string} typed @returns {Emoji[]}
+ */
+export function findEmoji(catalog, typed) {
+  const wanted = fold(typed.replaceAll(':', '').trim());
+  const namesOf = (/** @type {Emoji} */ { emoji, word, codes, name }) => [...(word ? [word] : []), ...codes, name, emoji];
+  const rank = (/** @type {Emoji} */ item) => (namesOf(item).some((name) => fold(name) === wanted) ? 2 : item.word ? 1 : 0);
+  const found = search(catalog, wanted, (item) => namesOf(item).join(' ')).map((item) => ({ item, rank: rank(item) }));
+  return found.sort((a, b) => b.rank - a.rank).map(({ item }) => item);
+}
+
+/** The emoji in a skin tone, if it has one. @param {Emoji} item @param {string} [tone] */
+export const inTone = ({ emoji, tones }, tone) =>
+  (tone && tones.find((variant) => TONES.every((other) => variant.includes(other) === (other === tone)))) || emoji;

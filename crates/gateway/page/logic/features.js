@@ -13,15 +13,18 @@ const VERSION_1 = {
 
 /** What the cluster supports now. */
 export class Features {
-  #known = VERSION_1;
+  /** Whether the first request has ended. */
+  hasAnswer = false;
+  #known;
   #isAsking = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
   #ask;
   #changed;
 
-  /** @param {() => Promise<any>} ask sends the request `features` @param {() => void} changed */
-  constructor(ask, changed) {
+  /** @param {() => Promise<any>} ask sends the request `features` @param {() => void} changed @param {typeof VERSION_1} [saved] */
+  constructor(ask, changed, saved = VERSION_1) {
+    this.#known = saved;
     this.#ask = ask;
     this.#changed = changed;
   }
@@ -36,12 +39,17 @@ export class Features {
     return this.#known.supported_version > this.#known.cluster_version;
   }
 
+  /** What to assume at the next visit, until the chat answers. @returns {typeof VERSION_1} */
+  save() {
+    return this.#known;
+  }
+
   /** Asks now, and then regularly. @returns {Promise<void>} */
   async refresh() {
     if (this.#isAsking) return;
     this.#isAsking = true;
     clearTimeout(this.#timer);
-    const before = JSON.stringify(this.#known);
+    const before = this.hasAnswer && JSON.stringify(this.#known);
     try {
       const { cluster_version, supported_version, services } = await this.#ask();
       this.#known = { cluster_version, supported_version, services };
@@ -50,6 +58,7 @@ export class Features {
       if (['unknown_service', 'other'].includes(error.reason)) this.#known = VERSION_1;
     }
     this.#isAsking = false;
+    this.hasAnswer = true;
     this.#timer = setTimeout(() => this.refresh(), PAUSE);
     if (JSON.stringify(this.#known) !== before) this.#changed();
   }

@@ -1,8 +1,10 @@
 /** @typedef {import('./drawer.js').Drawer} Drawer */
 /** @typedef {{reason?: string, description?: string}} Failure */
 /**
- * A write that the chat has not confirmed yet. `sent` is the time of the first attempt, after which it may have taken effect.
- * @typedef {{request: {service: string, request_id: string, [key: string]: any}, written: number, sent?: number, failure?: Failure}} Write
+ * A write that the chat has not confirmed yet. `sent` is the time of the first attempt, after which it may have taken effect. It has an
+ * `index` once it is stored.
+ * @typedef {{request: {service: string, request_id: string, [key: string]: any}, written: number, sent?: number, failure?: Failure,
+ *   index?: number}} Write
  */
 
 /** Returns a new request id. Does not use `randomUUID`, which browsers provide only over TLS. */

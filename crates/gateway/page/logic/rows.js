@@ -1,9 +1,17 @@
-/** @typedef {import('./store.js').Entry} Entry */
-/** @typedef {import('./outbox.js').Write} Write */
+/** @typedef {import('./entry.js').Entry} Entry */
 /**
  * A row of the timeline. Rows with the same key share an element, even if their content has changed.
- * @typedef {{key: string, type: 'day', date: Date} | {key: string, type: 'line'} | {key: string, type: 'event', entry: Entry}
- *   | {key: string, type: 'message', entry: Entry, first: boolean, write?: Write, failed?: boolean}} Row
+ * @typedef {{key: string, type: 'day', date: Date} | {key: string, type: 'line'} | {key: string, type: 'replies', count: number}
+ *   | {key: string, type: 'event', entry: Entry} | {key: string, type: 'editor'}
+ *   | {key: string, type: 'message', entry: Entry, first: boolean, isFound: boolean, replies: number, unread: number}} Row
+ */
+/**
+ * @typedef {object} Layout
+ * @property {number | null} [line]  Entries after this index are new.
+ * @property {number} [thread]  The first message, if the entries are a thread.
+ * @property {number} [found]  The message that a link has led to.
+ * @property {number} [editing]  The message that the user is editing.
+ * @property {Map<number, {unread: number}>} [threads]
  */
 
 /**
@@ -17,54 +25,50 @@ const GROUP = 5 * 60_000;
 
 /**
  * Turns entries into rows: groups messages by author, and adds a line between days and one before the new messages.
- * @param {Entry[]} entries @param {{line?: number | null, pending?: Write[], user: string}} options @returns {Row[]}
+ * @param {Entry[]} entries @param {Layout} layout @returns {Row[]}
  */
-export function rowsOf(entries, { line = null, pending = [], user }) {
+export function rowsOf(entries, { line = null, thread, found, editing, threads }) {
   /** @type {Row[]} */
   const rows = [];
   let day = '';
   /** The first message of the current group. @type {Entry | undefined} */
   let group;
-  let drawsLine = line !== null && entries.length > 0 && entries[0].index <= line;
+  let drawsLine = line !== null;
 
-  /** @param {Entry} entry @param {Write} [write] */
-  const add = (entry, write) => {
+  /** Adds a row that ends the group. @param {Row} row */
+  const separate = (row) => {
+    rows.push(row);
+    group = undefined;
+  };
+
+  for (const entry of entries) {
+    const { index, service, from, own, text, replies = 0 } = entry;
+    // The edit or deletion that erased this text is on its way.
+    if (!service && !text && !replies) continue;
     const date = new Date(entry.timestamp);
     if (day !== date.toDateString()) {
       day = date.toDateString();
-      rows.push({ key: `day ${day}`, type: 'day', date });
-      group = undefined;
+      separate({ key: `day ${day}`, type: 'day', date });
     }
-    if (drawsLine && line !== null && entry.index > line && !entry.own) {
-      rows.push({ key: 'line', type: 'line' });
+    if (drawsLine && line !== null && index > line && !own && !service) {
+      separate({ key: 'line', type: 'line' });
       drawsLine = false;
-      group = undefined;
     }
-    if (entry.service) {
-      rows.push({ key: String(entry.index), type: 'event', entry });
-      group = undefined;
-      return;
+    if (service) separate({ key: String(index), type: 'event', entry });
+    else if (index === editing && text) separate({ key: `editor ${index}`, type: 'editor' });
+    else {
+      const first = group?.from !== from || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
+      if (first) group = entry;
+      const counts = thread ? { replies: 0, unread: 0 } : { replies, unread: threads?.get(index)?.unread ?? 0 };
+      rows.push({ key: keyOf(entry), type: 'message', entry, first, isFound: index === found, ...counts });
     }
-    const first = group?.from !== entry.from || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
-    if (first) group = entry;
-    rows.push({ key: keyOf(entry), type: 'message', entry, first, write, failed: !!write?.failure });
-  };
-
-  for (const entry of entries) add(entry);
-  for (const write of pending) {
-    const { request_id, message } = write.request;
-    const timestamp = new Date(write.written).toISOString();
-    add({ index: Infinity, from: user, own: true, text: message, timestamp, request_id }, write);
+    if (index === thread) separate({ key: 'replies', type: 'replies', count: replies });
   }
   return rows;
 }
 
 /** Whether a row looks the same as before. @param {Row} row @param {Row} before */
 export function isSame(row, before) {
-  // Today becomes yesterday.
-  if (row.type === 'day') return false;
-  if (row.type !== 'message' || before.type !== 'message') return row.type === before.type;
-  const { entry, first, failed, write } = row;
-  const same = entry.text === before.entry.text && entry.timestamp === before.entry.timestamp;
-  return same && first === before.first && failed === before.failed && !write === !before.write;
+  // An editor keeps what the user has typed. Days are always drawn again: their dates differ, and today becomes yesterday.
+  return row.type === 'editor' || Object.entries(row).every(([key, value]) => value === /** @type {any} */ (before)[key]);
 }

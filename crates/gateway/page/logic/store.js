@@ -1,36 +1,51 @@
-import { mentions } from './text.js';
+import { Feed } from './feed.js';
+import { Journal } from './journal.js';
+import { adopt, advance, count, mentions, needsRecount, newCounter, threadOf } from './unread.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
+/** @typedef {import('./unread.js').Counter} Counter */
 /**
- * A message, or another operation in a conversation, which `service` names.
- * @typedef {{index: number, from: string, timestamp: string, own: boolean, channel?: string, to?: string, text?: string | null,
- *   request_id?: string, service?: string, user?: string, subject?: string, target?: number}} Entry
- */
-/**
- * A channel or a private conversation. Its `id` is `#` or `@` and the name, in the spelling in which the page first received it.
- * @typedef {object} Conversation
- * @property {string} id
- * @property {string} name
+ * @typedef {object} ConversationState
+ * @property {string} id  `#` or `@` and the name, in the spelling in which the page first received it.
+ * @property {string} name  The other person, or the channel's first name, which identifies it for ever.
+ * @property {string | null} title  The present name of a channel that was renamed.
+ * @property {string[] | null} group  The other members, if the channel is a private conversation of several people.
  * @property {boolean} isChannel
  * @property {boolean} joined  Whether the user is in the channel. Always true of private conversations.
- * @property {Entry[]} entries  In order, without gaps, up to the newest.
- * @property {'no'|'loading'|'yes'|'failed'} loaded  Whether the newest entries were fetched. Before that, `entries` is of no use.
- * @property {import('./outbox.js').Failure} [failure]  Why they could not be fetched.
- * @property {boolean} more  Whether there are older ones.
- * @property {number} heard  The newest index. What is not newer was counted before.
- * @property {number} read  The newest index that the user has seen.
- * @property {number | null} line  Entries after this index were new when the user came.
- * @property {number} unread
- * @property {number} mentions
  * @property {boolean | null} isPrivate  Whether only its members see the channel; null until the chat has said so.
+ * @property {boolean} isArchived
  * @property {{subject: string | null, owner: string | null, users: string[]} | null} about
+ * @property {{own: string[], others: string[], here: string[], index: number} | null} may  What the user may do, as of `index`.
+ * @property {Journal} journal
+ * @property {Feed} feed
+ * @property {Map<number, Counter>} threads  By the index of their first message.
+ * @property {number} heard  The index of the newest event. What is not newer was counted before.
+ * @property {number} counted  The account's counts include the messages up to this index.
+ * @property {number} since  The unread messages come after this index.
+ * @property {number | null} line  Entries after this index were new when the user came.
  */
+/** A channel or a private conversation. @typedef {ConversationState & Counter} Conversation */
 
 /** The properties that are saved between visits. */
-const KEPT = /** @type {const} */ (['joined', 'isPrivate', 'heard', 'read', 'line', 'unread', 'mentions']);
+const KEPT = /** @type {const} */ ([
+  'joined', 'isPrivate', 'title', 'group', 'isArchived', 'heard', 'last', 'read', 'since', 'line', 'unread', 'mentions',
+]);
 const byName = new Intl.Collator(undefined, { numeric: true, sensitivity: 'base' });
-/** The number of entries that a conversation keeps in memory while it is not shown. */
-const AT_REST = 200;
+
+/** The keys that name a conversation in a read. @param {Conversation} conversation */
+export const placeOf = ({ isChannel, name }) => (isChannel ? { channel: name } : { with: name });
+
+/** The conversation's name for people. @param {Conversation} conversation */
+export const titleOf = ({ group, title, name }) => group?.join(', ') || (title ?? name);
+
+/** Whether people know the conversation as a channel, and not as a private conversation. @param {Conversation} conversation */
+export const isRoom = ({ isChannel, group }) => isChannel && !group;
+
+/** The conversation's name within a sentence. @param {Conversation} conversation */
+export const labelOf = (conversation) => (isRoom(conversation) ? '#' : '') + titleOf(conversation);
+
+/** The number of unread messages that are meant for the user. @param {Conversation} conversation @param {Counter} [counter] */
+export const callsOf = (conversation, counter = conversation) => (isRoom(conversation) ? counter.mentions : counter.unread);
 
 /** The page's copy of the chat: conversations and their messages. Independent of the connection and of the display. */
 export class Store {
@@ -38,51 +53,87 @@ export class Store {
   conversations = new Map();
   /** The id of the conversation that is shown. @type {string | null} */
   shown = null;
+  /** What is open beside the shown conversation. @type {Feed | null} */
+  panel = null;
   /** Whether the user sees the newest message of the shown conversation, so that new messages count as read. */
   attentive = false;
+  /** Whether the account knows what is unread. Otherwise only this browser does. */
+  isCountedByAccount = false;
   #told = new Set();
   /** The newest index since the connection was lost. */
   #newest = 0;
+  #ask;
+  #recount;
 
-  /** @param {{user: string, saved?: Record<string, Partial<Conversation>>}} options */
-  constructor({ user, saved = {} }) {
+  /**
+   * `ask` sends the request `messages`. `recount` is called when the account's counts must be fetched again.
+   * @param {{user: string, saved?: Record<string, Partial<Conversation>>, ask: (keys: object) => Promise<ChatEvent>, recount?: () => void}} options
+   */
+  constructor({ user, saved = {}, ask, recount = () => {} }) {
     this.user = user;
-    for (const [id, kept] of Object.entries(saved)) Object.assign(this.get(id), kept);
+    this.#ask = ask;
+    this.#recount = recount;
+    // Release 2ec15c8 saved neither `last` nor `since`.
+    for (const [id, kept] of Object.entries(saved)) Object.assign(this.get(id), { last: kept.heard ?? 0, since: kept.read ?? 0 }, kept);
+  }
+
+  /** @param {string} id @returns {Conversation | undefined} */
+  find(id) {
+    return this.conversations.get(keyOf(id));
   }
 
   /** Returns the conversation with this id, and creates it if necessary. @param {string} id @returns {Conversation} */
   get(id) {
-    const key = id.normalize().toLowerCase();
-    let conversation = this.conversations.get(key);
+    let conversation = this.find(id);
     if (!conversation) {
-      const isChannel = id.startsWith('#');
+      const [isChannel, journal] = [id.startsWith('#'), new Journal()];
       conversation = {
-        id, name: id.slice(1), isChannel, joined: !isChannel, entries: [], loaded: 'no', more: true,
-        heard: 0, read: 0, line: null, unread: 0, mentions: 0, isPrivate: null, about: null,
+        id, name: id.slice(1), title: null, group: null, isChannel, joined: !isChannel, isPrivate: null, isArchived: false, about: null,
+        may: null, journal, feed: this.#newFeed(id, journal), threads: new Map(), heard: 0, counted: 0, since: 0, line: null, ...newCounter(),
       };
-      this.conversations.set(key, conversation);
+      this.conversations.set(keyOf(id), conversation);
     }
     return conversation;
   }
 
-  /** The id of the entry's conversation, or undefined if it has none. @param {Entry} entry */
-  idOf({ channel, from, to }) {
+  /** @param {string} id @param {Journal} journal @param {ConstructorParameters<typeof Feed>[1]} [selection] */
+  #newFeed(id, journal, selection) {
+    return new Feed({ user: this.user, journal, fetch: (keys) => this.fetch(id, keys) }, selection);
+  }
+
+  /** Fetches messages of a conversation, and notes what the user may do there. @param {string} id @param {object} keys */
+  async fetch(id, keys) {
+    const conversation = this.get(id);
+    const page = await this.#ask({ ...placeOf(conversation), ...keys });
+    if (page.index >= (conversation.may?.index ?? 0)) conversation.may = { own: [], others: [], here: [], ...page.may, index: page.index };
+    const newest = page.messages.at(-1);
+    if (conversation.joined && newest && !newest.reply_to) conversation.last = Math.max(conversation.last, newest.index);
+    return page;
+  }
+
+  /** The id of the conversation of an event, an answer or a write, or undefined if it has none. @param {Record<string, any>} keys */
+  idOf({ channel, with: other, from = this.user, dst, to = dst }) {
     if (channel) return `#${channel}`;
-    return to ? `@${from === this.user ? to : from}` : undefined;
+    return other || to ? `@${other ?? (from === this.user ? to : from)}` : undefined;
   }
 
   /** The user's channels by name, and the private conversations by their latest message. */
   list() {
-    const all = [...this.conversations.values()];
+    const all = [...this.conversations.values()].filter(isListed);
     return {
-      channels: all.filter((c) => c.isChannel && c.joined).sort((a, b) => byName.compare(a.name, b.name)),
-      people: all.filter((c) => !c.isChannel && c.heard).sort((a, b) => b.heard - a.heard),
+      channels: all.filter(isRoom).sort((a, b) => byName.compare(titleOf(a), titleOf(b))),
+      people: all.filter((conversation) => !isRoom(conversation)).sort((a, b) => b.last - a.last),
     };
+  }
+
+  /** The feeds that follow a conversation's events. @param {Conversation} conversation @returns {Feed[]} */
+  feedsOf({ id, feed }) {
+    return id === this.shown && this.panel ? [feed, this.panel] : [feed];
   }
 
   /**
    * Applies an event of the connection.
-   * @param {ChatEvent} event @returns {Entry | undefined} a message that the user has not seen
+   * @param {ChatEvent} event @returns {ChatEvent | undefined} a message that the user has not seen
    */
   apply(event) {
     switch (event.event) {
@@ -93,145 +144,196 @@ export class Store {
       case 'lost':
         this.#newest = 0;
         return;
-      case 'joined':
-        if (!this.get(`#${event.channel}`).joined) this.forgetEntries(`#${event.channel}`);
-        Object.assign(this.get(`#${event.channel}`), { name: event.channel, joined: true });
-        this.#told.add(this.get(`#${event.channel}`));
+      case 'joined': {
+        const conversation = this.get(`#${event.channel}`);
+        // What was fetched before has a gap, and the name may be that of a new channel by now.
+        if (!conversation.joined) this.#forget(Object.assign(conversation, { isPrivate: null }));
+        Object.assign(conversation, { name: event.channel, joined: true });
+        this.#told.add(conversation);
         return;
+      }
       case 'left':
-        this.get(`#${event.channel}`).joined = false;
+        this.#leave(this.get(`#${event.channel}`));
         return;
       case 'caught_up':
-        // All joined channels were listed since the login. The user has left the others on another device.
         for (const conversation of this.conversations.values()) {
-          if (conversation.isChannel && !this.#told.has(conversation)) conversation.joined = false;
+          // All joined channels were listed since the login. The user has left the others on another device.
+          if (conversation.isChannel && conversation.joined && !this.#told.has(conversation)) this.#leave(conversation);
           // The chat was restored from a backup, and its indexes began again at a lower one.
           const newest = Math.max(this.#newest, event.index);
-          if (conversation.heard > newest) {
-            this.forgetEntries(conversation.id);
-            Object.assign(conversation, { heard: newest, read: newest, line: null, unread: 0, mentions: 0 });
-          }
+          if (conversation.heard > newest) this.#rewind(conversation, newest);
         }
+        this.#recount();
         return;
       case 'restored':
         this.#newest = 0;
-        for (const conversation of this.conversations.values()) {
-          // Even older entries may differ: a deletion can be undone.
-          this.forgetEntries(conversation.id);
-          if (conversation.heard <= event.index) continue;
-          Object.assign(conversation, { heard: event.index, read: event.index, line: null, unread: 0, mentions: 0 });
-        }
+        // Even older entries may differ: a deletion can be undone.
+        for (const conversation of this.conversations.values()) this.#rewind(conversation, event.index);
+        this.#recount();
+        return;
+      case 'read':
+        if (!event.request_id) this.#hearRead(event);
         return;
       case 'message':
       case 'happened':
-        return this.#hear(/** @type {any} */ (event));
+        return this.#hear(event);
     }
   }
 
-  /** What was fetched of a channel before the user joined has a gap: nothing was delivered. @param {string} id */
-  forgetEntries(id) {
-    Object.assign(this.get(id), { entries: [], loaded: 'no', more: true });
+  /** Forgets a conversation's entries, so that they are fetched again. @param {Conversation} conversation */
+  #forget(conversation) {
+    for (const feed of this.feedsOf(conversation)) feed.reset();
   }
 
-  /** @param {Entry} entry */
-  #hear(entry) {
-    entry.own = entry.from === this.user;
-    this.#newest = Math.max(this.#newest, entry.index);
-    const id = this.idOf(entry);
+  /** @param {Conversation} conversation */
+  #leave(conversation) {
+    Object.assign(conversation, { joined: false, about: null, threads: new Map(), ...newCounter() });
+    this.#forget(conversation);
+  }
+
+  /** Forgets all that happened after an index. @param {Conversation} conversation @param {number} index */
+  #rewind(conversation, index) {
+    for (const feed of this.feedsOf(conversation)) feed.aimAt();
+    conversation.journal.clear();
+    Object.assign(conversation, { may: null, counted: 0, threads: new Map() });
+    if (conversation.isChannel) conversation.isPrivate = null;
+    if (Math.max(conversation.heard, conversation.last) <= index) return;
+    for (const key of /** @type {const} */ (['heard', 'last', 'read'])) conversation[key] = Math.min(conversation[key], index);
+    Object.assign(conversation, { line: null, unread: 0, mentions: 0 });
+  }
+
+  /** @param {ChatEvent} event */
+  #hear(event) {
+    this.#newest = Math.max(this.#newest, event.index);
+    const id = this.idOf(event);
     if (!id) return;
     const conversation = this.get(id);
-    this.#change(conversation, entry);
-    if (conversation.loaded !== 'no' && entry.service !== 'delete') insert(conversation.entries, entry);
-    const isShown = conversation.id === this.shown;
-    if (!isShown) rest(conversation);
-    if (entry.index <= conversation.heard) return;
-    conversation.heard = entry.index;
-    if (this.attentive && isShown) {
-      conversation.read = entry.index;
-      return;
-    }
-    if (entry.own) {
-      // The user has answered, perhaps on another device, and so has read the conversation.
-      if (!entry.service) this.markRead(id);
-    } else if (!entry.service && entry.text) {
-      conversation.unread += 1;
-      if (mentions(entry.text, this.user)) conversation.mentions += 1;
-      return entry;
+    if (!conversation.journal.add(event)) return;
+    for (const feed of this.feedsOf(conversation)) feed.apply(event);
+    if (conversation.id !== this.shown) conversation.feed.rest();
+    if (event.index <= conversation.heard) return;
+    conversation.heard = event.index;
+    change(conversation, event);
+    const isNews = !event.service && (event.reply_to ? this.#hearReply(conversation, event) : this.#hearMessage(conversation, event));
+    if (needsRecount(conversation, event, this.user)) this.#recount();
+    return isNews && event.text ? event : undefined;
+  }
+
+  /** @param {Conversation} conversation @param {ChatEvent} message @returns {boolean} whether it is unread */
+  #hearMessage(conversation, message) {
+    const isOwn = message.from === this.user;
+    const isSeen = this.attentive && conversation.id === this.shown;
+    if (!isSeen) count(conversation, message, this.user);
+    conversation.last = Math.max(conversation.last, message.index);
+    // A user who has answered, perhaps on another device, has read the conversation. An account learns that from the device itself.
+    if (isSeen || (isOwn && !this.isCountedByAccount)) this.markRead(conversation.id);
+    if (isSeen && !isOwn) conversation.isUnsent = true;
+    return !isOwn && message.index > conversation.read;
+  }
+
+  /** @param {Conversation} conversation @param {ChatEvent} reply @returns {boolean} whether it is unread */
+  #hearReply(conversation, reply) {
+    const thread = threadOf(conversation, reply.reply_to);
+    const isOwn = reply.from === this.user;
+    if (isOwn || mentions(reply, this.user)) thread.isForeign = false;
+    if (!isOwn) thread.last = Math.max(thread.last, reply.index);
+    return !isOwn && reply.index > thread.read;
+  }
+
+  /** The user has read on some device. @param {ChatEvent} signal */
+  #hearRead(signal) {
+    const conversation = this.get(this.idOf(signal) ?? '');
+    if (!advance(signal.thread ? threadOf(conversation, signal.thread) : conversation, signal.upto)) this.#recount();
+  }
+
+  /** Adopts the answer to `unread`. @param {ChatEvent} answer */
+  adoptCounts({ conversations, index }) {
+    for (const reported of conversations) {
+      const conversation = this.get(this.idOf(reported) ?? '');
+      adopt(conversation, reported, index, this.user);
+      if (index >= conversation.heard) conversation.title = reported.title ?? null;
     }
   }
 
-  /** Applies the effects of an operation, such as a deletion. @param {Conversation} conversation @param {Entry} entry */
-  #change({ entries, about }, { service, target, from, user = from, subject }) {
-    if (service === 'delete') {
-      const at = entries.findIndex((entry) => entry.index === target);
-      if (at >= 0) entries[at] = { ...entries[at], text: null };
-    }
-    if (!about) return;
-    if (service === 'subject') about.subject = subject ?? null;
-    // Joining and leaving are not announced, but a user who writes is a member.
-    if (service === 'remove') about.users = about.users.filter((other) => other !== user);
-    else if (!about.users.includes(user)) about.users = [...about.users, user];
+  /** Adopts the answer to `about`. @param {Conversation} conversation @param {ChatEvent} answer */
+  adoptDetails(conversation, { subject, owner, private: isPrivate, users, title = null, archived = false, group }) {
+    const others = group ? users.filter((/** @type {string} */ user) => user !== this.user).sort(byName.compare) : null;
+    const members = others?.length === 0 ? [this.user] : others;
+    Object.assign(conversation, { isPrivate, title, isArchived: archived, group: members, about: { subject, owner, users } });
   }
 
-  /** Adds older entries. @param {string} id @param {{messages: Entry[], more: boolean}} page */
-  addHistory(id, { messages, more }) {
-    const conversation = this.get(id);
-    for (const entry of messages) {
-      if (entry.service !== 'delete') insert(conversation.entries, { ...entry, own: entry.from === this.user });
-    }
-    conversation.loaded = 'yes';
-    conversation.more = more;
-    // Joined channels are counted as messages are delivered, even if that happens after this.
-    if (conversation.heard && conversation.joined) return;
-    conversation.heard = conversation.read = conversation.entries.at(-1)?.index ?? 0;
-  }
-
-  /** Finds the private conversations in the given messages, newest first. @param {Entry[]} messages */
-  discover(messages) {
-    for (const entry of messages) {
-      const conversation = this.get(this.idOf(entry) ?? `@${this.user}`);
-      conversation.heard = conversation.read = Math.max(conversation.heard, entry.index);
+  /** Finds the private conversations in the records of `history`. @param {ChatEvent[]} records */
+  discover(records) {
+    for (const record of records) {
+      const conversation = this.get(this.idOf(record) ?? `@${this.user}`);
+      conversation.last = Math.max(conversation.last, record.index);
     }
   }
 
-  /** Marks everything in the conversation as read. @param {string} id */
+  /** Marks everything in the conversation as read, except its threads. @param {string} id */
   markRead(id) {
     const conversation = this.get(id);
-    if (conversation.unread) conversation.line = conversation.read;
-    conversation.read = conversation.heard;
+    if (conversation.unread) {
+      conversation.line = conversation.id === this.shown ? conversation.since : null;
+      conversation.isUnsent = true;
+    }
+    conversation.read = Math.max(conversation.read, conversation.last);
     conversation.unread = conversation.mentions = 0;
   }
 
-  /** Switches to another conversation, or to none. @param {string | null} id */
-  show(id) {
-    if (this.shown) {
-      const left = this.get(this.shown);
-      left.line = null;
-      rest(left);
+  /**
+   * Marks a thread as read up to the last entry of its feed.
+   * @param {string} id @param {Feed} feed @returns {boolean} whether that has changed anything
+   */
+  markThreadRead(id, { thread: root, entries }) {
+    const last = entries.findLast(({ own, reply_to }) => reply_to && !own);
+    if (!root || !last) return false;
+    const thread = threadOf(this.get(id), root);
+    if (thread.read >= last.index && !thread.unread) return false;
+    const upto = Math.max(thread.read, thread.last, last.index);
+    Object.assign(thread, { read: upto, last: upto, unread: 0, mentions: 0, isUnsent: true });
+    return true;
+  }
+
+  /** Switches to another conversation, or to none. @param {string | null} id @param {{thread?: number}} [panel] what opens beside it */
+  show(id, panel) {
+    const next = id ? this.get(id) : null;
+    if (next?.id !== this.shown) {
+      if (this.shown) Object.assign(this.get(this.shown), { line: null }).feed.rest();
+      // No events arrive from a channel that the user is not in.
+      if (next && (!next.joined || next.feed.loaded === 'failed')) next.feed.reset();
+      this.attentive = false;
     }
-    this.shown = id && this.get(id).id;
-    this.attentive = false;
+    this.shown = next?.id ?? null;
+    this.panel = next && panel ? this.#newFeed(next.id, next.journal, panel) : null;
   }
 
   /** The index after which everything is new to the user, or null. @param {Conversation} conversation */
-  lineOf({ unread, read, line }) {
-    return unread ? read : line;
+  lineOf({ unread, since, line }) {
+    return unread ? since : line;
+  }
+
+  /** The threads with unread replies, the newest first. @returns {{conversation: Conversation, root: number, counter: Counter}[]} */
+  unreadThreads() {
+    const unread = [];
+    for (const conversation of this.conversations.values()) {
+      for (const [root, counter] of conversation.threads) if (counter.unread) unread.push({ conversation, root, counter });
+    }
+    return unread.sort((a, b) => b.root - a.root);
   }
 
   /** The number of messages for the user: all private ones, and mentions in channels. */
   waiting() {
     let waiting = 0;
-    for (const { isChannel, joined, unread, mentions } of this.conversations.values()) {
-      if (joined) waiting += isChannel ? mentions : unread;
-    }
+    for (const conversation of this.conversations.values()) if (conversation.joined) waiting += callsOf(conversation);
+    for (const { conversation, counter } of this.unreadThreads()) waiting += callsOf(conversation, counter);
     return waiting;
   }
 
   /** The state to save between visits. */
   save() {
-    const kept = [...this.conversations.values()].filter(({ isChannel, joined, heard }) => (isChannel ? joined : heard));
     const save = (/** @type {Conversation} */ conversation) => Object.fromEntries(KEPT.map((key) => [key, conversation[key]]));
-    return Object.fromEntries(kept.map((conversation) => [conversation.id, save(conversation)]));
+    return Object.fromEntries([...this.conversations.values()].filter(isListed).map((conversation) => [conversation.id, save(conversation)]));
   }
 
   /**
@@ -241,24 +343,26 @@ export class Store {
   merge(saved) {
     for (const [id, { read = 0, unread }] of Object.entries(saved)) {
       const conversation = this.get(id);
-      if (!unread && read >= conversation.heard && conversation.unread) this.markRead(id);
+      if (!unread && read >= conversation.last && conversation.unread) this.markRead(id);
     }
   }
 }
 
-/**
- * Inserts an entry in order. Replaces an existing entry with the same index.
- * @param {Entry[]} entries @param {Entry} entry
- */
-function insert(entries, entry) {
-  let at = entries.length;
-  while (at > 0 && entries[at - 1].index >= entry.index) at -= 1;
-  entries.splice(at, entries[at]?.index === entry.index ? 1 : 0, entry);
-}
+/** @param {string} id */
+const keyOf = (id) => id.normalize().toLowerCase();
 
-/** Keeps only the newest entries of a conversation that is not shown. @param {Conversation} conversation */
-function rest(conversation) {
-  if (conversation.entries.length <= 2 * AT_REST) return;
-  conversation.entries = conversation.entries.slice(-AT_REST);
-  conversation.more = true;
+/** @param {Conversation} conversation */
+const isListed = ({ isChannel, joined, last }) => (isChannel ? joined : last > 0);
+
+/** Applies what an event changes about a channel. @param {Conversation} conversation @param {ChatEvent} event */
+function change(conversation, { service, from, user = from, subject, title }) {
+  if (service === 'rename') conversation.title = title;
+  if (service === 'archive' || service === 'unarchive') conversation.isArchived = service === 'archive';
+  const { about } = conversation;
+  if (!about) return;
+  if (service === 'subject') about.subject = subject ?? null;
+  if (service === 'transfer') about.owner = user;
+  // Joining and leaving are not announced, but a user who writes is a member.
+  if (service === 'remove') about.users = about.users.filter((other) => other !== user);
+  else if ((!service || service === 'invite' || service === 'transfer') && !about.users.includes(user)) about.users = [...about.users, user];
 }

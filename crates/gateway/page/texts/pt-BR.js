@@ -15,6 +15,11 @@ const errors = {
   channel_exists: 'Já existe um canal com esse nome. Escolha outro, ou entre nele.',
   no_such_channel: 'Esse canal não existe.',
   no_such_user: 'Não há ninguém com esse nome. Confira como se escreve.',
+  no_such_message: 'Essa mensagem não existe mais.',
+  archived: 'Este canal está arquivado. Ele pode ser lido, mas não muda mais.',
+  too_many_reactions: 'Esta mensagem não aceita mais reações.',
+  upgrade_unfinished: 'Isso só funciona quando a atualização do chat for concluída.',
+  restored: 'O chat voltou a um backup. Se você tentar de novo, o texto vai para a conversa, não como resposta.',
   denied: 'Você não tem permissão para isso. Quem cuida do canal ou do chat pode ajudar.',
   removed: 'Você foi tirado deste canal. Quem cuida dele pode convidar você de volta.',
   expired: 'Passou mais de um dia. Talvez já tenha chegado: confira antes de enviar de novo.',
@@ -36,6 +41,8 @@ export default {
   save: 'Salvar',
   retry: 'Tentar de novo',
   loading: 'Carregando…',
+  online: 'On-line',
+  linkNotFound: 'Essa mensagem foi apagada, ou está numa conversa que você não pode ver.',
 
   login: {
     tagline: 'O bate-papo da sua equipe. Nada do que você disser se perde.',
@@ -108,18 +115,20 @@ export default {
     yesterday: 'Ontem',
     toNewest: 'Ir para as mais novas',
     deleted: 'Mensagem apagada',
-    delete: 'Apagar',
+    edited: '(editada)',
     deleteTitle: 'Apagar esta mensagem?',
     deleteText: 'O texto some para todos, e não dá para voltar atrás.',
     pending: 'Enviando…',
     stored: 'Gravada na maioria dos servidores',
     failed: 'Não foi enviada.',
+    editFailed: 'A edição não foi salva.',
+    gone: 'Este canal não existe, ou você não faz parte dele.',
     discard: 'Descartar',
     /** @param {string} name */
     beginChannel: (name) => `Aqui começa ${name}`,
     channelHint: 'Diga oi. Quem entrar depois também verá o que foi dito.',
-    /** @param {string} name */
-    beginPrivate: (name) => `Você e ${name}`,
+    /** @param {string[]} names */
+    beginPrivate: (names) => list.format(['Você', ...names]),
     privateHint: 'Só vocês dois veem esta conversa.',
     selfHint: 'Um lugar para suas anotações. Só você vê.',
     /** @param {string} from @param {string} [user] */
@@ -128,6 +137,77 @@ export default {
     removed: (from, user) => `${from} tirou ${user} do canal`,
     /** @param {string} from @param {string} [subject] */
     subject: (from, subject) => (subject ? `${from} mudou o assunto para “${subject}”` : `${from} mudou o assunto`),
+    /** @param {string} from @param {string} [title] */
+    renamed: (from, title) => `${from} mudou o nome do canal${title ? ` para “${title}”` : ''}`,
+    /** @param {string} from */
+    archived: (from) => `${from} arquivou o canal`,
+    /** @param {string} from */
+    unarchived: (from) => `${from} reabriu o canal`,
+    /** @param {string} from @param {string} [user] */
+    transferred: (from, user) => `${from} passou o canal para ${user}`,
+  },
+
+  actions: {
+    label: 'Ações da mensagem',
+    react: 'Reagir',
+    reply: 'Responder',
+    edit: 'Editar',
+    link: 'Copiar link',
+    delete: 'Apagar',
+    address: 'Link da mensagem',
+    copied: 'Link copiado.',
+  },
+
+  editor: { label: 'Editar a mensagem', hint: 'Enter salva, Esc cancela', empty: 'A mensagem precisa de um texto. Para removê-la, use Apagar.' },
+
+  reactions: {
+    /** @param {string[]} names @param {string} emoji */
+    given: (names, emoji) =>
+      `${list.format(names.length > 20 ? [...names.slice(0, 15), `mais ${names.length - 15}`] : names)} ${names.length > 1 ? 'reagiram' : 'reagiu'} com ${emoji}`,
+  },
+
+  emoji: {
+    search: 'Procurar emojis',
+    nothing: 'Nenhum emoji com esse nome. Tente em inglês.',
+    tone: 'Tom de pele',
+    group: 'Grupos',
+    groups: {
+      common: 'Mais usados', smileys: 'Carinhas', people: 'Pessoas', nature: 'Natureza', food: 'Comidas', travel: 'Viagens',
+      activities: 'Atividades', objects: 'Objetos', symbols: 'Símbolos', flags: 'Bandeiras',
+    },
+  },
+
+  threads: {
+    title: 'Respostas novas',
+    one: 'Respostas',
+    /** @param {number} n */
+    replies: (n) => count(n, 'resposta', 'respostas'),
+    /** @param {number} n */
+    unread: (n) => count(n, 'nova', 'novas'),
+    noReplies: 'Nenhuma resposta ainda',
+    placeholder: 'Responder…',
+    nothing: 'Nada de novo. Aqui aparecem as respostas que você não leu, onde você escreveu ou onde falaram com você.',
+  },
+
+  manage: {
+    rename: 'Mudar o nome',
+    renameText: 'Links e scripts com o nome antigo continuam funcionando.',
+    transfer: 'Passar o canal',
+    transferText: 'Essa pessoa passa a cuidar do canal, no lugar de quem cuida hoje.',
+    newOwner: 'Quem vai cuidar do canal',
+    archive: 'Arquivar o canal',
+    /** @param {string} name */
+    archiveTitle: (name) => `Arquivar #${name}?`,
+    archiveText: 'As mensagens continuam lá, mas ninguém escreve até o canal ser reaberto.',
+    unarchive: 'Reabrir o canal',
+    delete_channel: 'Apagar o canal',
+    /** @param {string} name */
+    deleteTitle: (name) => `Apagar #${name}?`,
+    deleteText: 'Todas as mensagens dele somem para todos, e não dá para voltar atrás.',
+    /** @param {string} name */
+    typeName: (name) => `Para confirmar, escreva “${name}”`,
+    /** @param {string} name */
+    deleted: (name) => `#${name} foi apagado.`,
   },
 
   composer: {
@@ -139,6 +219,12 @@ export default {
     tooLong: 'A mensagem é longa demais. Divida-a em duas.',
     notJoined: 'Você está vendo este canal de fora.',
     join: 'Entrar no canal',
+    archived: 'Este canal está arquivado.',
+    closed: 'A primeira mensagem foi apagada. Não dá mais para responder.',
+    readOnly: 'Você não pode escrever aqui.',
+    /** @param {string[]} names */
+    typing: (names) => (names.length > 3 ? 'Várias pessoas estão digitando…'
+      : names.length ? `${list.format(names)} ${names.length > 1 ? 'estão' : 'está'} digitando…` : ''),
   },
 
   about: {
@@ -160,6 +246,9 @@ export default {
     leave: 'Sair do canal',
     leaveTitle: 'Sair do canal?',
     leavePrivate: 'Para voltar, alguém terá de convidar você.',
+    group: 'Só vocês veem esta conversa.',
+    leaveGroup: 'Sair da conversa',
+    leaveGroupText: 'Você deixa de ver as mensagens dela.',
     leavePublic: 'Você pode voltar quando quiser.',
     /** @param {number} n */
     more: (n) => `e mais ${n.toLocaleString('pt-BR')}`,
@@ -169,6 +258,7 @@ export default {
     title: 'Canais',
     search: 'Procurar canais',
     joined: 'Você está nele',
+    archived: 'Arquivado',
     /** @param {string} name */
     create: (name) => `Criar o canal “${name}”`,
     createNew: 'Criar um canal',
@@ -181,7 +271,18 @@ export default {
     more: (n) => `Há mais ${n.toLocaleString('pt-BR')}. Escreva parte do nome para encontrar.`,
   },
 
-  people: { title: 'Conversar com alguém', search: 'Procurar pessoas', nothing: 'Ninguém com esse nome.' },
+  people: {
+    title: 'Conversar com alguém',
+    search: 'Procurar pessoas',
+    nothing: 'Ninguém com esse nome.',
+    several: 'Conversar com várias pessoas',
+    add: 'Incluir pessoas',
+    start: 'Conversar',
+    /** @param {string} name */
+    drop: (name) => `Não incluir ${name}`,
+    /** @param {number} n */
+    tooMany: (n) => `Cabem até ${n} pessoas além de você. Para mais, crie um canal privado.`,
+  },
 
   switcher: { title: 'Ir para uma conversa', search: 'Ir para…', nothing: 'Nada com esse nome.' },
 
@@ -193,11 +294,15 @@ export default {
       ['Alt Shift ↑ / ↓', 'Conversa anterior ou seguinte com novidades'],
       ['Enter', 'Enviar'],
       ['Shift Enter', 'Nova linha'],
-      ['↑', 'Do campo vazio para as mensagens'],
+      ['↑', 'No campo vazio: editar sua última mensagem'],
+      ['Shift ↑', 'Do campo vazio para as mensagens'],
       ['↑ / ↓', 'De mensagem em mensagem'],
+      ['← / →', 'Pelos botões da mensagem escolhida'],
+      ['R, T, E, L', 'Reagir, responder, editar, copiar o link'],
       ['Delete', 'Apagar a mensagem escolhida'],
-      ['Esc', 'Voltar ao campo, e às mais novas'],
+      ['Esc', 'Cancelar a edição, fechar o painel, ou voltar às mais novas'],
       ['@  e  :', 'Completar um nome ou um emoji'],
+      ['**negrito**  _itálico_', 'Formatar com Markdown; também listas e citações'],
       ['`código`', 'Escrever código; com ``` em várias linhas'],
       ['mod /', 'Mostrar estes atalhos'],
     ],

@@ -1,0 +1,36 @@
+import { avatar, button, h } from '../dom.js';
+import { t } from '../settings.js';
+import { MessageField } from './message-field.js';
+
+/**
+ * Creates the row in which the user edits a message.
+ * @param {import('./timeline.js').Timeline} timeline @param {import('../logic/entry.js').Entry} entry @param {() => void} close
+ * @returns {{element: HTMLElement, focus: () => void}}
+ */
+export function createEditor({ client, conversation }, entry, close) {
+  const field = new MessageField({
+    client,
+    conversation,
+    submit(text) {
+      if (!text) return client.notice((t) => t.editor.empty);
+      if (text !== entry.text || entry.write?.failure) client.edit(conversation.id, entry, text);
+      close();
+    },
+    press({ key }) {
+      if (key === 'Escape') close();
+      return key === 'Escape';
+    },
+  });
+  const { textarea } = field;
+  textarea.value = entry.text ?? '';
+  textarea.ariaLabel = t.editor.label;
+  const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, avatar(entry.from), h('div', null, field.element,
+    h('div', { class: 'buttons' }, h('span', { class: 'hint' }, t.editor.hint), button(t.cancel, close), button(t.save, () => field.submit(), 'primary'))));
+  const focus = () => {
+    field.fit();
+    textarea.focus({ preventScroll: true });
+    textarea.setSelectionRange(textarea.value.length, textarea.value.length);
+    element.scrollIntoView({ block: 'nearest' });
+  };
+  return { element, focus };
+}

@@ -1,0 +1,122 @@
+import { button, h } from '../dom.js';
+import { catalogOf, COMMON, findEmoji, inTone, TONES } from '../logic/emoji.js';
+import { t } from '../settings.js';
+import { openDialog } from './dialog.js';
+
+/** @typedef {import('../logic/emoji.js').Emoji} Emoji */
+
+/** As in the style sheet. */
+const COLUMNS = 8;
+/** The number of recently used emoji that are remembered. */
+const RECENT = 16;
+/** The maximum number of search results shown. */
+const FOUND = 160;
+const GROUPS = /** @type {const} */ ([
+  ['common', '🕘'], ['smileys', '😀'], ['people', '👋'], ['nature', '🌱'], ['food', '🍕'], ['travel', '🚗'], ['activities', '⚽'],
+  ['objects', '💡'], ['symbols', '🔣'], ['flags', '🏁'],
+]);
+
+/** All emoji, once `loadEmoji` has fetched them. */
+export let catalog = catalogOf();
+/** @type {Promise<void> | undefined} */
+let loading;
+
+/** Fetches all emoji. After a failure, the next call tries again. @returns {Promise<void>} */
+export function loadEmoji() {
+  loading ??= fetch('emoji.json').then((response) => response.json()).then(
+    (rows) => void (catalog = catalogOf(rows)),
+    () => (loading = undefined),
+  );
+  return loading;
+}
+
+/** @param {Emoji} item @returns {string} */
+export const nameOf = ({ word, name }) => (t.locale === 'en' ? name : word?.replace('_', ' ') ?? name);
+
+/**
+ * Opens a dialog to choose an emoji: by group, or by typing its name.
+ * @param {import('../logic/client.js').Client} client @param {string} title @param {(emoji: string) => void} use
+ */
+export function pickEmoji({ drawer }, title, use) {
+  let [group, chosen] = ['common', 0];
+  /** @type {Emoji[]} */
+  let shown = [];
+  /** @type {string[]} */
+  const recent = drawer.get('emoji') ?? [];
+
+  const input = h('input', {
+    type: 'text', role: 'combobox', placeholder: t.emoji.search, autocomplete: 'off', spellcheck: false, enterKeyHint: 'go',
+    // On a phone, the keyboard would cover the emoji.
+    autofocus: !matchMedia('(pointer: coarse)').matches,
+    'aria-label': t.emoji.search, 'aria-expanded': 'true', 'aria-controls': 'emoji', 'aria-autocomplete': 'list',
+    oninput: () => draw(),
+    onkeydown: (/** @type {KeyboardEvent} */ event) => {
+      if (event.isComposing || event.keyCode === 229) return;
+      const step = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: COLUMNS, ArrowUp: -COLUMNS }[event.key];
+      if (step) choose(Math.max(0, Math.min(shown.length - 1, chosen + step)));
+      else if (event.key === 'Enter') take(chosen);
+      else return;
+      event.preventDefault();
+    },
+  });
+  const tone = h('select', { 'aria-label': t.emoji.tone, title: t.emoji.tone, onchange: () => changeTone() },
+    ['', ...TONES].map((value) => h('option', { value, selected: value === drawer.get('tone') }, `✋${value}`)));
+  const tabs = GROUPS.map(([name, emoji]) =>
+    button(emoji, () => showGroup(name), '', { value: name, title: t.emoji.groups[name], 'aria-label': t.emoji.groups[name] }));
+  const list = h('div', {
+    role: 'listbox', id: 'emoji', 'aria-label': title, tabIndex: -1,
+    onclick: (/** @type {MouseEvent} */ { target }) => take([...list.children].indexOf(/** @type {Element} */ (target))),
+  });
+  const note = h('p', { class: 'note', role: 'status' });
+
+  function changeTone() {
+    drawer.set('tone', tone.value || undefined);
+    draw();
+  }
+
+  /** @param {string} name */
+  function showGroup(name) {
+    [group, input.value] = [name, ''];
+    draw();
+    if (input.autofocus) input.focus();
+  }
+
+  /** @param {number} index */
+  function take(index) {
+    const item = shown[index];
+    if (!item) return;
+    drawer.set('emoji', [...new Set([item.emoji, ...recent])].slice(0, RECENT));
+    dialog.close();
+    use(inTone(item, tone.value));
+  }
+
+  /** @param {number} index */
+  function choose(index) {
+    list.children[chosen]?.setAttribute('aria-selected', 'false');
+    chosen = index;
+    const [option, item] = [list.children[index], shown[index]];
+    option?.setAttribute('aria-selected', 'true');
+    option?.scrollIntoView({ block: 'nearest' });
+    input.setAttribute('aria-activedescendant', option?.id ?? '');
+    note.textContent = item ? [nameOf(item), ...item.codes.slice(0, 1).map((code) => `:${code}:`)].join(' · ') : t.emoji.nothing;
+  }
+
+  function draw() {
+    const typed = input.value.trim();
+    if (typed) shown = findEmoji(catalog, typed).slice(0, FOUND);
+    else if (group !== 'common') shown = catalog.filter((item) => item.group === group);
+    else shown = [...new Set([...recent, ...COMMON])].flatMap((emoji) => catalog.find((item) => item.emoji === emoji) ?? []);
+    for (const tab of tabs) tab.ariaPressed = String(!typed && tab.value === group);
+    list.replaceChildren(...shown.map((item, index) => h('div', {
+      role: 'option', id: `emoji-${index}`, title: nameOf(item), 'aria-label': nameOf(item), 'aria-selected': 'false',
+    }, inTone(item, tone.value))));
+    list.hidden = !shown.length;
+    choose(0);
+  }
+
+  const dialog = openDialog({ title, kind: 'small' }, h('div', { class: 'picker emoji' },
+    h('div', { class: 'row' }, input, tone), h('div', { class: 'groups', role: 'group', 'aria-label': t.emoji.group }, tabs), list, note));
+  draw();
+  const known = catalog;
+  loadEmoji().then(() => catalog !== known && draw());
+}

@@ -1,0 +1,161 @@
+import { h, iconButton } from '../dom.js';
+import { addressOfMessage, go } from '../route.js';
+import { t } from '../settings.js';
+import { confirm, openDialog } from './dialog.js';
+import { pickEmoji } from './emoji-picker.js';
+import { field } from './forms.js';
+
+/** @typedef {import('../logic/entry.js').Entry} Entry */
+
+/** The buttons of the toolbar, each with its icon. */
+const BUTTONS = /** @type {const} */ ([['react', 'smile'], ['reply', 'thread'], ['edit', 'pencil'], ['link', 'link'], ['delete', 'trash']]);
+/** The keys that act on the message that was reached with the arrow keys. @type {Record<string, string>} */
+const KEYS = { r: 'react', t: 'thread', e: 'edit', l: 'link', delete: 'delete', backspace: 'delete' };
+
+/** What the user can do with the messages of a timeline: by pointer, and by keyboard. */
+export class MessageActions {
+  /** One toolbar for all messages. It moves to the message under the pointer, or with the focus. */
+  #toolbar = h('div', { class: 'actions', role: 'group', 'aria-label': t.actions.label, 'aria-live': 'off' },
+    BUTTONS.map(([action, name]) => iconButton(name, t.actions[action], null, { 'data-action': action })));
+  /** @type {HTMLElement | null} */
+  #message = null;
+  /** Whether the arrow keys have moved the focus here. After a click, letters are meant for the text field. */
+  #isBrowsing = false;
+  #timeline;
+  #log;
+
+  /** @param {import('./timeline.js').Timeline} timeline @param {HTMLElement} log */
+  constructor(timeline, log) {
+    this.#timeline = timeline;
+    this.#log = log;
+    // A finger must not press a button that appears under it.
+    log.addEventListener('pointerover', ({ target, pointerType }) => pointerType !== 'touch' && this.#offer(messageAt(target)));
+    log.addEventListener('focusin', ({ target }) => this.#offer(messageAt(target)));
+    log.addEventListener('pointerdown', () => (this.#isBrowsing = false));
+    log.addEventListener('click', ({ target }) => this.#click(/** @type {Element} */ (target)));
+    log.addEventListener('keydown', (event) => this.#press(event));
+  }
+
+  /** Updates the toolbar after the rows were drawn. */
+  refresh() {
+    this.#offer(this.#message?.isConnected ? this.#message : null);
+  }
+
+  /**
+   * Focuses the message before or after the given one, or the last one if there is none.
+   * @param {HTMLElement | null} message @param {number} step
+   */
+  focusMessage(message, step) {
+    const all = [...this.#log.querySelectorAll('article')];
+    const next = message ? all[all.indexOf(message) + step] : all.at(-1);
+    this.#isBrowsing = true;
+    next?.focus({ preventScroll: true });
+    next?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** @param {HTMLElement | null} message */
+  #offer(message) {
+    this.#message = message ?? this.#message;
+    const entry = this.#timeline.entryOf(message?.dataset.key);
+    if (!message || !entry) return;
+    const buttons = [...this.#toolbar.querySelectorAll('button')];
+    for (const button of buttons) button.toggleAttribute('hidden', !this.#allows(button.dataset.action ?? '', entry));
+    if (buttons.every(({ hidden }) => hidden)) this.#toolbar.remove();
+    else if (this.#toolbar.parentElement !== message) message.append(this.#toolbar);
+  }
+
+  /** @param {string} action @param {Entry} entry @returns {boolean} */
+  #allows(action, entry) {
+    const { client, conversation, feed } = this.#timeline;
+    switch (action) {
+      case 'talk':
+      case 'retry':
+      case 'discard':
+        return true;
+      case 'link':
+        return !!entry.link && client.features.offers('messages');
+      case 'thread':
+        return (!feed.thread && !!entry.replies) || this.#allows('reply', entry);
+      case 'reply':
+        return !feed.thread && client.may(conversation, 'reply', entry);
+      default:
+        return client.may(conversation, action === 'toggle' ? 'react' : action, entry);
+    }
+  }
+
+  /** @param {Element} target */
+  #click(target) {
+    const [button, message] = [target.closest('button'), messageAt(target)];
+    if (!button?.dataset.action || !message) return;
+    // The button may be gone when a dialog returns the focus.
+    message.focus({ preventScroll: true });
+    this.#act(button.dataset.action, message, button.dataset.emoji);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #press(event) {
+    const { key, target } = event;
+    const message = messageAt(target);
+    if (event.altKey || event.ctrlKey || event.metaKey || (!message && target !== this.#log)) return;
+    const action = KEYS[key.toLowerCase()];
+    if (key === 'ArrowUp' || key === 'ArrowDown') this.focusMessage(message, key === 'ArrowUp' ? -1 : 1);
+    else if (!message || target instanceof HTMLPreElement) return;
+    else if (key === 'ArrowLeft' || key === 'ArrowRight') focusControl(message, key === 'ArrowLeft' ? -1 : 1);
+    else if (!action || (key.length === 1 && !this.#isBrowsing) || !this.#act(action, message)) return;
+    event.preventDefault();
+  }
+
+  /** @param {string} action @param {HTMLElement} message @param {string} [emoji] @returns {boolean} whether the action is allowed */
+  #act(action, message, emoji = '') {
+    const timeline = this.#timeline;
+    const { client, conversation: { id } } = timeline;
+    const { key } = message.dataset;
+    const entry = timeline.entryOf(key);
+    if (!entry || !this.#allows(action, entry)) return false;
+    const openThread = () => go(id, { thread: entry.reply_to ?? entry.index });
+    /** @type {Record<string, () => unknown>} */
+    const actions = {
+      talk: () => go(`@${entry.from}`),
+      retry: () => client.retry(entry.write?.request.request_id ?? ''),
+      discard: () => client.discard(entry.write?.request.request_id ?? ''),
+      toggle: () => client.react(id, entry, emoji),
+      react: () => pickEmoji(client, t.actions.react, (chosen) => client.react(id, timeline.entryOf(key) ?? entry, chosen)),
+      reply: openThread,
+      thread: openThread,
+      edit: () => timeline.edit(entry),
+      link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
+      delete: async () => (await askToDelete(entry)) && client.delete(id, entry),
+    };
+    actions[action]();
+    return true;
+  }
+}
+
+/** @param {EventTarget | null} target @returns {HTMLElement | null} */
+const messageAt = (target) => /** @type {Element} */ (target).closest('article');
+
+/** Moves the focus among a message and its buttons. @param {HTMLElement} message @param {number} step */
+function focusControl(message, step) {
+  const controls = /** @type {HTMLElement[]} */ ([...message.querySelectorAll('a, button:not(.author)')]);
+  const all = [message, ...controls.filter(({ offsetParent }) => offsetParent)];
+  all.at((all.findIndex((control) => control === document.activeElement) + step) % all.length)?.focus();
+}
+
+/** @param {Entry} entry @returns {Promise<boolean>} */
+function askToDelete({ from, text }) {
+  const quote = h('blockquote', { class: 'excerpt' }, h('strong', null, from), h('p', { dir: 'auto' }, text));
+  return confirm({ title: t.timeline.deleteTitle, text: t.timeline.deleteText, action: t.actions.delete }, quote);
+}
+
+/** @param {import('../logic/client.js').Client} client @param {string} address @returns {Promise<void>} */
+async function copyLink(client, address) {
+  try {
+    await navigator.clipboard.writeText(address);
+    client.notice((t) => t.actions.copied);
+  } catch {
+    // Browsers have a clipboard only over TLS, and may refuse it.
+    const input = h('input', { name: 'link', value: address, readOnly: true, autofocus: true });
+    openDialog({ title: t.actions.link, kind: 'small' }, field(t.actions.address, input));
+    input.select();
+  }
+}

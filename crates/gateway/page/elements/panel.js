@@ -1,0 +1,42 @@
+import { h, iconButton } from '../dom.js';
+import { labelOf } from '../logic/store.js';
+import { go } from '../route.js';
+import { t } from '../settings.js';
+import { Composer } from './composer.js';
+import { Timeline } from './timeline.js';
+import { View } from './view.js';
+
+/** A thread beside its conversation. On a narrow screen it covers the conversation. */
+export class Panel extends View {
+  #place = h('p', { class: 'subject' });
+  #conversation;
+
+  /** @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} conversation @param {import('../logic/feed.js').Feed} feed */
+  constructor(client, conversation, feed) {
+    super();
+    this.client = client;
+    this.#conversation = conversation;
+    this.timeline = Object.assign(new Timeline(), { client, conversation, feed });
+  }
+
+  build() {
+    const { client, timeline } = this;
+    const close = () => go(this.#conversation.id);
+    Object.assign(this, { className: 'pane', role: 'region', ariaLabel: t.threads.one });
+    this.replaceChildren(
+      h('header', null,
+        iconButton('back', t.close, close, { class: 'icon-button back' }),
+        h('div', { class: 'title' }, h('h1', null, t.threads.one), this.#place),
+        iconButton('close', t.close, close, { class: 'icon-button close' })),
+      timeline,
+      Object.assign(new Composer(), { client, timeline }),
+    );
+  }
+
+  update() {
+    const label = labelOf(this.#conversation);
+    if (this.#place.textContent !== label) this.#place.textContent = label;
+  }
+}
+
+customElements.define('papo-panel', Panel);

@@ -1,0 +1,48 @@
+import { h, icon, iconButton, reconcile } from '../dom.js';
+import { labelOf } from '../logic/store.js';
+import { go, routeTo } from '../route.js';
+import { t } from '../settings.js';
+import { View } from './view.js';
+
+/** The maximum number of threads listed. Each costs a request. */
+const SHOWN = 50;
+
+/** Lists the threads in which the user has unread replies. */
+export class ThreadsPage extends View {
+  #list = h('div', { class: 'threads' });
+  #empty = h('p', { class: 'hint' }, t.threads.nothing);
+  /** The first messages by their index; undefined while they are fetched. @type {Map<number, {user: string, message: string | null} | undefined>} */
+  #roots = new Map();
+
+  build() {
+    this.replaceChildren(
+      h('header', null, iconButton('back', t.sidebar.label, () => go(null), { class: 'icon-button back' }),
+        h('span', { class: 'symbol' }, icon('thread')), h('div', { class: 'title' }, h('h1', null, t.threads.title))),
+      h('div', { class: 'page' }, this.#empty, this.#list),
+    );
+  }
+
+  update() {
+    const { store } = this.client;
+    const items = store.unreadThreads().slice(0, SHOWN).map(({ conversation, root, counter: { unread } }) => {
+      if (!this.#roots.has(root)) {
+        this.#roots.set(root, undefined);
+        // Without its first message, a thread is still listed.
+        store.fetch(conversation.id, { thread: root, limit: 1 }).then((page) => this.#roots.set(root, page.root), () => {});
+      }
+      const first = this.#roots.get(root);
+      const text = first ? first.message ?? t.timeline.deleted : t.loading;
+      return { href: routeTo(conversation.id, { thread: root }), place: labelOf(conversation), unread, user: first?.user, text };
+    });
+    this.#empty.hidden = items.length > 0;
+    reconcile(this.#list, items, {
+      key: ({ href }) => href,
+      isSame: (item, before) => JSON.stringify(item) === JSON.stringify(before),
+      create: ({ href, place, unread, user, text }) => h('a', { href },
+        h('span', { class: 'name hint' }, place), h('span', { class: 'badge calls' }, t.threads.unread(unread)),
+        h('span', { class: 'excerpt' }, h('strong', null, user), h('p', { dir: 'auto' }, text))),
+    });
+  }
+}
+
+customElements.define('papo-threads', ThreadsPage);

@@ -1,0 +1,42 @@
+/** Shows the user's writes before they arrive as events. */
+import { withReaction } from './entry.js';
+
+/** @typedef {import('./entry.js').Entry} Entry */
+/** @typedef {import('./outbox.js').Write} Write */
+
+/** Whether a write is a new message, and not a change to one. @param {Write} write @returns {boolean} */
+export const isMessage = ({ request: { service } }) => service === 'publish' || service === 'message';
+
+/** Returns the entries as they will be after the writes. @param {Entry[]} entries @param {Write[]} writes @param {string} user @returns {Entry[]} */
+export function withChanges(entries, writes, user) {
+  const changes = writes.filter((write) => !isMessage(write));
+  if (!changes.length) return entries;
+  return entries.map((entry) => changes.reduce((changed, write) => afterWrite(changed, write, user), entry));
+}
+
+/** @param {Entry} entry @param {Write} write @param {string} user @returns {Entry} */
+function afterWrite(entry, write, user) {
+  const { service, target, message, emoji, remove } = write.request;
+  if (target !== entry.index || entry.deleted) return entry;
+  switch (service) {
+    case 'edit':
+      return { ...entry, text: message, tree: undefined, write };
+    case 'react':
+      return { ...entry, reactions: withReaction(entry.reactions, emoji, user, !remove) };
+    default:
+      return { ...entry, write };
+  }
+}
+
+/**
+ * The user's messages that will follow a feed's entries. A reply that failed also appears in its conversation, since its thread may be gone.
+ * @param {import('./feed.js').Feed} feed @param {Write[]} writes @param {string} user @returns {Entry[]}
+ */
+export function awaitedIn({ entries, thread, through }, writes, user) {
+  const messages = writes.filter((write) => isMessage(write) && (write.request.reply_to === thread || (write.failure && !thread)));
+  return messages.flatMap((write) => {
+    const { request: { request_id, message: text }, written, index = Infinity } = write;
+    if (index <= through || entries.some((entry) => entry.own && entry.request_id === request_id)) return [];
+    return { index, asOf: 0, from: user, own: true, text, timestamp: new Date(written).toISOString(), request_id, write };
+  });
+}

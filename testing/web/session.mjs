@@ -1,0 +1,51 @@
+/** A logged-in page without a browser, whose gateway answers when the test says so. */
+import assert from 'node:assert/strict';
+import { setImmediate as settle } from 'node:timers/promises';
+import { Client } from '../../crates/gateway/page/logic/client.js';
+import { Clock, Gateway, Shelf } from './stand-ins.mjs';
+
+const FIRST = ['publish', 'message', 'delete', 'history'];
+export const VERSION_1 = { cluster_version: 1, supported_version: 2, services: FIRST };
+export const VERSION_2 = { ...VERSION_1, cluster_version: 2, services: [...FIRST, 'edit', 'react', 'messages', 'unread', 'read', 'typing', 'presence'] };
+
+export class Session {
+  clock = new Clock();
+  gateway = new Gateway();
+  #answered = new Set();
+
+  /** @param {Shelf} [shelf] */
+  constructor(shelf = new Shelf()) {
+    this.client = new Client({ user: 'ana', admin: false, connect: this.gateway.connect, shelf });
+    this.client.connection.start();
+    this.gateway.socket.onopen();
+  }
+
+  /** Logs in, as a member of `geral`. @param {object} features @param {Shelf} [shelf] @returns {Promise<Session>} */
+  static async open(features, shelf) {
+    const session = new Session(shelf);
+    session.gateway.tell({ event: 'login', user: 'ana' }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 100 });
+    await session.answer('features', features);
+    return session;
+  }
+
+  /** @param {string} service @returns {object[]} the requests that have no answer yet */
+  open(service) {
+    return this.gateway.requests.filter((request) => request.service === service && !this.#answered.has(request));
+  }
+
+  /** Answers the oldest open request for a service. @param {string} service @param {object} [keys] @returns {Promise<object>} the request */
+  async answer(service, keys) {
+    const [request] = this.open(service);
+    assert.ok(request, `the page has not asked for ${service}`);
+    this.#answered.add(request);
+    this.gateway.tell({ event: service, request_id: request.request_id, ...keys });
+    await settle();
+    return request;
+  }
+
+  /** @param {number} ms */
+  async wait(ms) {
+    this.clock.tick(ms);
+    await settle();
+  }
+}
