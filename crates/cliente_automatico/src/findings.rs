@@ -2,8 +2,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
-use papo_kit::audit::{FateCounts, Promise, Report, Violation};
-use papo_kit::{Counters, Verdict};
+use papo_verify::audit::{FateCounts, Promise, Report, Violation};
+use papo_verify::{Counters, Verdict};
 use serde::Serialize;
 
 /// The maximum number of violations kept. Further ones are only counted.

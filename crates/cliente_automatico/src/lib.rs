@@ -12,8 +12,8 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use papo_client::ClientSettings;
-use papo_kit::{Counters, LoadSettings, Sessions, Timeline, Verdict};
 use papo_service::{Boot, Failure, Metrics};
+use papo_verify::{Counters, LoadSettings, Sessions, Timeline, Verdict};
 
 use crate::findings::{Findings, Summary};
 use crate::round::Patience;

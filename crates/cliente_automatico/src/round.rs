@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use papo_client::operation;
-use papo_kit::audit::{Event, Evidence, Ledger, Report, audit};
-use papo_kit::{Conversation, LoadError, Sessions, Verdict};
 use papo_service::Shutdown;
+use papo_verify::audit::{Event, Evidence, Ledger, Report, audit};
+use papo_verify::{Conversation, LoadError, Sessions, Verdict};
 
 /// The timeouts of a check.
 pub(crate) struct Patience {

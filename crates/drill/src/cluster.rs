@@ -13,9 +13,9 @@ use kube::ResourceExt;
 use kube::api::{ListParams, ObjectMeta};
 use kube::runtime::reflector::{self, Store};
 use kube::runtime::{WatchStreamExt, watcher};
-use papo_kit::{Reach, Timeline, View, Watch};
 use papo_service::keys;
 use papo_transport::ZmqContext;
+use papo_verify::{Reach, Timeline, View, Watch};
 use tokio::task::JoinSet;
 
 use crate::connection::{Connection, Target};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_kit::LoadSettings;
+use papo_verify::LoadSettings;
 
 // The flags of `drill run`. (Not a doc comment: `clap` would use it as the program's description.)
 #[derive(clap::Args, Clone, Debug)]

@@ -3,9 +3,9 @@
 use std::path::Path;
 use std::time::Duration;
 
-use papo_kit::Verdict;
-use papo_kit::evidence::{Broken, Evidence, MomentKind};
-use papo_kit::{Expectations, LoadSettings, Proof, Service, Timeline, judge, read_back};
+use papo_verify::Verdict;
+use papo_verify::evidence::{Broken, Evidence, MomentKind};
+use papo_verify::{Expectations, LoadSettings, Proof, Service, Timeline, judge, read_back};
 use tokio::sync::watch::Receiver;
 
 use crate::cluster::Cluster;
@@ -131,8 +131,8 @@ impl Drill<'_> {
             (None, Some(at)) => Proof::Seen { at, how: course.seen.join("; ") },
             (None, None) => Proof::Missing("there is no proof of the fault".to_owned()),
         };
-        let fault = course.caused.map(|at| papo_kit::CausedFault { at, until: course.over, proof });
-        let judgement = judge(&papo_kit::Trial {
+        let fault = course.caused.map(|at| papo_verify::CausedFault { at, until: course.over, proof });
+        let judgement = judge(&papo_verify::Trial {
             drill: self.fault.name,
             timeline: &self.timeline,
             load: &record,

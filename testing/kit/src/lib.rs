@@ -1,67 +1,25 @@
-//! Tests Papo from outside: clients that talk to it, a watch over its servidores, the programs as processes that can be killed,
-//! and one verdict on whether every promise held.
-//!
-//! Bots, drills, the nemesis, the benchmark and the tests of real processes share this crate. No service depends on it.
+//! What tests need besides [`papo_verify`], all of which is available here too.
 //!
 //! | part | what |
 //! |---|---|
-//! | [`Load`] | clients that talk and keep a ledger; [`Sessions`] is the part of them that can rest and resume |
-//! | [`Watch`], [`View`], [`check_health`] | what the servidores report about themselves |
-//! | [`read_back`] | reads the history of each servidor in the end |
-//! | [`audit`] | checks histories against ledgers: a [`Fate`](audit::Fate) for each message, a sentence for each broken promise |
-//! | [`judge`] | adds the measurements and the proof of the fault, and reaches one [`Verdict`] |
-//! | [`Examination`] | all of these, in order |
+//! | [`Examination`] | load, watch, reading back and the verdict, in order |
 //! | [`cluster`] | every program as a process on this machine that can be killed and inspected |
 //! | [`zmtp`] | ZeroMQ's protocol as bytes |
 //! | [`PlainClient`], [`Listener`], [`Terminal`], [`get`] | a request, a subscription, a person at a terminal, a page, for tests |
-//!
-//! How a pause is measured: a client sends its next message only after the last one was answered, so one long wait counts as one
-//! pause. A client's pause is its longest time between two acknowledgements. It includes the client's own period, and its own
-//! delay before it retries a lost request ([`LoadSettings::retry`]).
-//!
-//! Not done here: P9 (clocks). The load does not try bad requests, such as a second login of one name or a malformed frame. Its
-//! users and channels are not deleted afterwards.
 
-mod ask;
-pub mod audit;
 pub mod cluster;
-pub mod evidence;
 mod examination;
-mod health;
 mod http;
-mod judge;
-mod load;
-mod notes;
 mod plain;
-mod reach;
-mod read_back;
-mod status_poller;
 mod terminal;
-mod timeline;
-mod verdict;
-mod view;
 mod volume;
 mod wait;
-mod watch;
 pub mod zmtp;
 
-pub use ask::Asker;
 pub use examination::{Examination, ExaminationError, FLOW, Observations};
-pub use health::{Health, NotHealthy, check_health};
 pub use http::{HttpResponse, Metrics, get, metric};
-pub use judge::{CausedFault, Expectations, Judgement, Proof, Service, Trial, judge};
-pub use load::{
-    Conversation, Counters, FailedRequest, Load, LoadError, LoadRecord, LoadSettings, NotServed, Rest,
-    Sessions,
-};
-pub use notes::{NO_ANSWER, attempt};
+pub use papo_verify::*;
 pub use plain::{Listener, PlainClient, PlainReply, connect, send_garbage};
-pub use reach::Reach;
-pub use read_back::{ReadBack, read_back};
 pub use terminal::Terminal;
-pub use timeline::Timeline;
-pub use verdict::Verdict;
-pub use view::{Leadership, View};
 pub use volume::{Volume, copy};
 pub use wait::until;
-pub use watch::{Watch, WatchError, WatchReport};

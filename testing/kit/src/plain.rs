@@ -5,7 +5,7 @@ use std::time::Duration;
 use papo_transport::ZmqContext;
 use serde_json::{Value, json};
 
-use crate::ask::Asker;
+use crate::Asker;
 use crate::cluster::local;
 
 /// Sends requests to a port of this machine, for tests.

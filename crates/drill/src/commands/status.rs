@@ -2,8 +2,8 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use papo_kit::{Timeline, View};
 use papo_service::{Settings, columns};
+use papo_verify::{Timeline, View};
 
 use crate::cluster::Cluster;
 use crate::connection::Target;

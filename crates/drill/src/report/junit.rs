@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use papo_kit::Verdict;
+use papo_verify::Verdict;
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
 use super::{DrillResult, Report};

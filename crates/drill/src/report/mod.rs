@@ -9,8 +9,8 @@ mod text;
 use std::io;
 use std::path::Path;
 
-use papo_kit::Verdict;
-use papo_kit::evidence::{Evidence, SCHEMA};
+use papo_verify::Verdict;
+use papo_verify::evidence::{Evidence, SCHEMA};
 use serde::Serialize;
 
 use crate::stop::{Ending, Stop};

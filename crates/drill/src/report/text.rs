@@ -1,6 +1,6 @@
-use papo_kit::Verdict;
-use papo_kit::evidence::{Evidence, MomentKind};
 use papo_service::columns;
+use papo_verify::Verdict;
+use papo_verify::evidence::{Evidence, MomentKind};
 
 use super::{DrillResult, Report};
 

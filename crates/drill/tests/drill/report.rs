@@ -2,8 +2,8 @@
 
 use papo_drill::report::Report;
 use papo_drill::stop::{Ending, Stop};
-use papo_kit::Verdict;
-use papo_kit::evidence::{Evidence, Figures, MessageCounts, Moment, MomentKind, RateSample, SCHEMA};
+use papo_verify::Verdict;
+use papo_verify::evidence::{Evidence, Figures, MessageCounts, Moment, MomentKind, RateSample, SCHEMA};
 use serde_json::Value;
 
 const HOSTILE: &str = "</script><script>alert(1)</script>\u{1b}[2J";

@@ -24,7 +24,7 @@ use papo_wire::reply::{Answer, Reply, Role, Status};
 use papo_wire::request::{Body, Request};
 use tempfile::TempDir;
 
-use crate::ask::Asker;
+use crate::Asker;
 use crate::audit::{Evidence, Ledger, Report, audit};
 use crate::{PlainClient, Reach, ReadBack, Verdict, check_health, until};
 use layout::Ports;

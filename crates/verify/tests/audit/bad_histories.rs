@@ -4,8 +4,8 @@
 use crate::honest::{Run, create, from_to, geral, login, private, publish};
 use papo_core::chat::Operation;
 use papo_core::chat::operation::SendToChannel;
-use papo_kit::Verdict;
-use papo_kit::audit::{Act, Event, Fate, HistoryDump, Promise, Record, Report, StateDigest, Topic};
+use papo_verify::Verdict;
+use papo_verify::audit::{Act, Event, Fate, HistoryDump, Promise, Record, Report, StateDigest, Topic};
 
 /// Returns a run with the messages `r6` to `r9`, some of them private, all acknowledged and shown.
 fn talk() -> Run {
@@ -119,11 +119,7 @@ fn an_erased_message_is_not_lost() {
 fn a_channel_can_be_spelled_differently_than_it_is_shown() {
     let mut run = talk();
     let id = run.fresh_id();
-    run.attempt(
-        "bia",
-        &id,
-        &Act::new("bia", SendToChannel { channel: "GERAL".into(), message: "oi".into() }),
-    );
+    run.attempt("bia", &id, &Act::new("bia", SendToChannel::new("GERAL".into(), "oi".into())));
     let index = run.order(&id, &publish("bia", "oi"));
     run.note("bia", Event::Acknowledged { request_id: id, index });
     let report = run.audit();

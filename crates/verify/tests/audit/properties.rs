@@ -1,7 +1,7 @@
 //! The audit passes for every honest run. After any corruption it fails, for the right reason.
 
-use papo_kit::Verdict;
-use papo_kit::audit::{Act, Event, ExportPage, Ledger, LoadError, Record};
+use papo_verify::Verdict;
+use papo_verify::audit::{Act, Event, ExportPage, Ledger, LoadError, Record};
 use proptest::prelude::*;
 use proptest::sample::Index;
 

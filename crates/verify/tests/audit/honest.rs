@@ -2,7 +2,7 @@
 //! it, and then corrupt the observer's ledger or a servidor's history.
 
 use papo_core::chat::operation::{CreateChannel, Login, SendMessage, SendToChannel};
-use papo_kit::audit::{
+use papo_verify::audit::{
     Act, Entry, Event, Evidence, HistoryDump, Ledger, Record, Report, StateDigest, Topic, audit,
 };
 
@@ -167,9 +167,9 @@ pub(crate) fn create(user: &str, channel: &str) -> Act {
 }
 
 pub(crate) fn publish(user: &str, message: &str) -> Act {
-    Act::new(user, SendToChannel { channel: "geral".into(), message: message.into() })
+    Act::new(user, SendToChannel::new("geral".into(), message.into()))
 }
 
 pub(crate) fn private(user: &str, dst: &str, message: &str) -> Act {
-    Act::new(user, SendMessage { dst: dst.into(), message: message.into() })
+    Act::new(user, SendMessage::new(dst.into(), message.into()))
 }

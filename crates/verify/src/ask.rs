@@ -39,7 +39,8 @@ impl Asker {
         self.put_frames(vec![question], limit)
     }
 
-    pub(crate) fn put_frames(&mut self, question: Vec<Vec<u8>>, limit: Duration) -> Option<Vec<u8>> {
+    /// Like [`Asker::put`], for a question of several frames.
+    pub fn put_frames(&mut self, question: Vec<Vec<u8>>, limit: Duration) -> Option<Vec<u8>> {
         let deadline = Instant::now() + limit;
         let mut ready = Vec::new();
         let asked = self.line.ask(&mut self.net, question);

@@ -116,7 +116,7 @@ impl Plain {
             let channels = &self.settings.channels;
             let channel = channels[self.rng.usize(..channels.len())].as_str().into();
             if let Note::Acknowledged { .. } =
-                self.settle(&Act::new(&self.name, SendToChannel { channel, message }))
+                self.settle(&Act::new(&self.name, SendToChannel::new(channel, message)))
             {
                 self.shared().counters.acknowledged.inc();
             }

@@ -244,7 +244,7 @@ impl Workload {
                 self.shared.trouble(format!("the session of {} is no longer accepted: {failure}", one.name));
             }
             Event::Answered(answered) => self.answered(client, &answered, now),
-            Event::CaughtUp { .. } | Event::Restored { .. } | Event::Unavailable(_) => {}
+            Event::CaughtUp { .. } | Event::Restored { .. } | Event::Signal(_) | Event::Unavailable(_) => {}
         }
         self.advance(now);
     }
@@ -274,9 +274,9 @@ impl Workload {
                 if !self.clients[friend].follows.contains(&topic) {
                     self.follow(friend, topic, 0);
                 }
-                Act::new(&name, SendMessage { dst: dst.as_str().into(), message })
+                Act::new(&name, SendMessage::new(dst.as_str().into(), message))
             }
-            None => Act::new(&name, SendToChannel { channel: channel.as_str().into(), message }),
+            None => Act::new(&name, SendToChannel::new(channel.as_str().into(), message)),
         };
         self.shared.counters.sent.inc();
         let open = Open {

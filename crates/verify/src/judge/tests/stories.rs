@@ -46,7 +46,7 @@ pub(super) enum Ends {
 }
 
 fn publish(user: &str, message: &str) -> Act {
-    Act::new(user, SendToChannel { channel: CHANNEL.into(), message: message.into() })
+    Act::new(user, SendToChannel::new(CHANNEL.into(), message.into()))
 }
 
 pub(super) fn at(ms: u64) -> Duration {

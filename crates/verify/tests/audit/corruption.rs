@@ -1,7 +1,7 @@
 //! All kinds of errors in the evidence of a run, and what the audit must report for each.
 
 use papo_core::chat::operation::Field;
-use papo_kit::audit::{Act, Event, Fate, Promise, Record, StateDigest};
+use papo_verify::audit::{Act, Event, Fate, Promise, Record, StateDigest};
 use proptest::sample::Index;
 
 use crate::honest::{PEOPLE, Run, from_to, geral, login, publish};

@@ -1,6 +1,6 @@
 //! Ledgers in files, and histories in their wire format.
 
-use papo_kit::audit::{Event, ExportPage, HistoryDump, Ledger, LoadError, Recorder, Topic};
+use papo_verify::audit::{Event, ExportPage, HistoryDump, Ledger, LoadError, Recorder, Topic};
 
 use crate::honest::{Run, login, publish};
 
