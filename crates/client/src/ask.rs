@@ -1,12 +1,13 @@
 //! The requests that an application can make.
 
 use papo_core::chat::operation::{Login, Requester, SetPassword};
+use papo_core::chat::query::{About, Audience, Channels, Query, Users};
 use papo_core::chat::{ConversationName, Operation};
 use papo_core::log::NameKind;
 use papo_wire::check::{self, BadPart, Origin};
 use papo_wire::reply::{Failure, Reason};
 use papo_wire::request::{Body, Conversation, PageRange};
-use papo_wire::{Secret, Service, limits};
+use papo_wire::{Secret, Service};
 
 use crate::Saved;
 use crate::session::Effect;
@@ -32,6 +33,8 @@ pub enum Ask {
     SetPassword(Secret),
     /// Carry out an operation. Its names and texts are as the user typed them: they are checked and normalized here.
     Do(Operation),
+    /// Answer a query. Its names are as the user typed them.
+    Read(Query),
     /// List the users.
     Users,
     /// List the channels.
@@ -80,12 +83,18 @@ impl Ask {
         Self::Login { user: user.to_owned(), saved: None, password: None, invitation: None, register: true }
     }
 
+    /// A query.
+    pub fn read(query: impl Into<Query>) -> Self {
+        Self::Read(query.into())
+    }
+
     /// The service that answers this request.
     pub fn service(&self) -> Service {
         match self {
             Self::Login { .. } => Service::from(&Login::default().into()),
             Self::SetPassword(_) => Service::from(&SetPassword::default().into()),
             Self::Do(operation) => operation.into(),
+            Self::Read(query) => Service::of_query(query),
             Self::Users => Service::USERS,
             Self::Channels => Service::CHANNELS,
             Self::About { .. } => Service::ABOUT,
@@ -103,10 +112,11 @@ impl Ask {
         let bad = |part: BadPart| {
             let english = match &part {
                 BadPart::Name { error, .. } => error.to_string(),
-                BadPart::Text(_) | BadPart::Hash => part.to_string(),
+                BadPart::Text(_) | BadPart::Hash | BadPart::Emoji => part.to_string(),
             };
             Failure::explained(service, Reason::BadRequest, part.description()).in_english(english)
         };
+        let read = |mut query| check::query(&mut query).map(|()| Body::Read(query)).map_err(bad);
         let body = match self {
             Self::Login { user, .. } if logged_in => return Err(already_logged_in(service, &user)),
             Self::Login { user, saved, password, invitation, register } => {
@@ -124,27 +134,22 @@ impl Ask {
                 check::operation(&mut operation, Origin::Here).map_err(bad)?;
                 Body::Write(operation)
             }
-            Self::Users => Body::Users,
-            Self::Channels => Body::Channels,
-            Self::About { channel } => {
-                Body::About { channel: check::refers(NameKind::Channel, &channel).map_err(bad)? }
-            }
-            Self::History { of, page, limit } => Body::History {
-                conversation: match of {
+            Self::Read(query) => read(query)?,
+            Self::Users => read(Users {}.into())?,
+            Self::Channels => read(Channels {}.into())?,
+            Self::About { channel } => read(About { channel: channel.as_str().into() }.into())?,
+            Self::History { of, page, limit } => {
+                let conversation = match of {
                     ConversationName::Channel(channel) => {
                         Conversation::Channel(check::refers(NameKind::Channel, &channel).map_err(bad)?)
                     }
                     ConversationName::User(with) => {
                         Conversation::With(check::refers(NameKind::User, &with).map_err(bad)?)
                     }
-                },
-                page,
-                limit: limit.clamp(1, limits::PAGE_ITEMS),
-            },
-            Self::Inbox { page, limit } => {
-                let limit = limit.clamp(1, limits::PAGE_ITEMS);
-                Body::History { conversation: Conversation::Inbox, page, limit }
+                };
+                Body::history(conversation, page, limit)
             }
+            Self::Inbox { page, limit } => Body::history(Conversation::Inbox, page, limit),
             Self::Invitation { user } => {
                 let user = user.map(|user| check::takes(NameKind::User, &user)).transpose().map_err(bad)?;
                 Body::Invitation { user, is_admin: false }
@@ -163,7 +168,7 @@ impl Ask {
 fn needs_user(body: &Body) -> bool {
     match body {
         Body::Write(operation) => operation.handler().requester() != Requester::Anybody,
-        Body::History { conversation, .. } => !matches!(conversation, Conversation::Channel(_)),
+        Body::Read(query) => query.handler().audience() == Audience::Authenticated,
         Body::Invitation { .. } => true,
         _ => false,
     }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::{ConversationName, Record};
+use papo_core::chat::{ConversationName, Record, Signal};
 use papo_core::log::Index;
 use papo_wire::Service;
 use papo_wire::reply::{Answer, Failure};
@@ -85,6 +85,8 @@ pub enum Event {
         /// Everything that the chat has up to this index was shown. Some of what was shown below it may be gone too.
         upto: Index,
     },
+    /// Another user is typing, or the session's user has read something. Signals may be lost, or arrive twice.
+    Signal(Signal),
     /// A request has ended.
     Answered(Answered),
     /// Everything up to an index has been shown, after a login, an [`Event::Lost`] or a gap.

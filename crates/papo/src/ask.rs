@@ -181,6 +181,7 @@ mod tests {
 
     use std::sync::mpsc;
 
+    use papo_core::chat::query::Users;
     use papo_core::clock::{Lamport, WallTime};
     use papo_wire::Service;
     use papo_wire::reply::{Failure as Refused, Reason};
@@ -208,7 +209,7 @@ mod tests {
                 }
             });
             let mut client = Client::new(&ZmqContext::new(), &[address.into()], limit).expect("a client");
-            let told = client.reply(&Request::new(Body::Users));
+            let told = client.reply(&Request::new(Body::read(Users {})));
             drop(done);
             waker.wake();
             told

@@ -19,6 +19,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
+use papo_core::chat::query::SaveMarkersNow;
 use papo_core::chat::{Provenance, Record};
 use papo_service::{Boot, Failure, Settings};
 use papo_transport::HostPort;
@@ -119,8 +120,11 @@ fn write_all(
     sink: &mut impl Sink,
     failed: impl Fn(io::Error) -> Failure,
 ) -> Result<(u64, u64), Failure> {
+    // Read markers wait minutes for the log. A chat that cannot write them now is backed up without the last ones.
+    let seen = chat.reply(Request::new(Body::read(SaveMarkersNow {}))).map_or(0, |saved| saved.index);
     let mut writer = Writer::new(sink);
-    let upto = each_record(chat, |record, provenance| writer.write(record, provenance).map_err(&failed))?;
+    let upto =
+        each_record(chat, seen, |record, provenance| writer.write(record, provenance).map_err(&failed))?;
     Ok((writer.finish(upto).map_err(failed)?, upto))
 }
 
@@ -135,12 +139,13 @@ impl<W: Write> Sink for Stream<W> {
     }
 }
 
-/// Calls `take` for each record of the log, page by page. Returns the index up to which the records are complete.
+/// Calls `take` for each record of the log, at least up to `seen`, page by page. Returns the index up to which the records are complete.
 pub(crate) fn each_record(
     chat: &mut impl Chat,
+    mut seen: u64,
     mut take: impl FnMut(&Record, Option<&Provenance>) -> Result<(), Failure>,
 ) -> Result<u64, Failure> {
-    let (mut after, mut seen) = (0, 0);
+    let mut after = 0;
     loop {
         // The next page may come from a servidor that is further behind. It must have the entries that erased what
         // earlier pages lack.
@@ -294,9 +299,9 @@ mod tests {
             ("ana", Login::default().into()),
             ("bruno", Login::default().into()),
             ("", CreateChannel { private: false, channel: "geral".into() }.into()),
-            ("ana", SendToChannel { channel: "geral".into(), message: "oi\n\"você\"".into() }.into()),
+            ("ana", SendToChannel::new("geral".into(), "oi\n\"você\"".into()).into()),
             ("ana", Join { channel: "geral".into() }.into()),
-            ("ana", SendMessage { dst: "bruno".into(), message: "olá".into() }.into()),
+            ("ana", SendMessage::new("bruno".into(), "olá".into()).into()),
             ("ana", Login::default().into()),
         ];
         let mut writer = Writer::new(&mut files);

@@ -142,7 +142,7 @@ impl StatusSettings {
 /// the entry is applied. It does not register its author's name either.
 fn write(context: &ZmqContext, settings: &StatusSettings) -> Result<Index, Failure> {
     let name = |text| names::refer(text).expect("it is short");
-    let publish = SendToChannel { channel: name(":").into(), message: "papo status --write".into() };
+    let publish = SendToChannel::new(name(":").into(), "papo status --write".into());
     let request = Request { author: Some(name("papo")), ..Request::new(Body::Write(publish.into())) };
     let reply = Client::new(context, &settings.brokers(), settings.timeout)?.reply(&request)?;
     match reply.answer {

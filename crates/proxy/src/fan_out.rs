@@ -132,10 +132,19 @@ struct Mark {
     /// Kept encoded, because its time is needed only when a number repeats.
     topic: Vec<u8>,
     payload: Vec<u8>,
+    /// The other topics on which it was forwarded: a renamed channel has one for each name.
+    aliases: Vec<Vec<u8>>,
 }
 
 impl Mark {
     fn advance(&mut self, to: u64, topic: &[u8], payload: &[u8]) -> Result<(), Dropped> {
+        if to == self.number && topic != self.topic && !self.aliases.iter().any(|alias| alias == topic) {
+            let time = time_of(topic, payload);
+            if time.is_some() && time == time_of(&self.topic, &self.payload) {
+                self.aliases.push(topic.to_vec());
+                return Ok(());
+            }
+        }
         if to <= self.number {
             let times = time_of(topic, payload).zip(time_of(&self.topic, &self.payload));
             if times.is_none_or(|(new, last)| new <= last) {
@@ -145,6 +154,7 @@ impl Mark {
             return Err(Dropped::Absurd);
         }
         self.number = to;
+        self.aliases.clear();
         topic.clone_into(&mut self.topic);
         payload.clone_into(&mut self.payload);
         Ok(())
@@ -158,6 +168,7 @@ fn time_of(topic: &[u8], payload: &[u8]) -> Option<WallTime> {
         // An operation of a later release.
         Publication::Tip(tip) => Some(tip.time),
         Publication::Coordinator(announcement) => announcement.since,
+        Publication::Signal(..) => None,
     }
 }
 

@@ -6,7 +6,7 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::chat::{ConversationTopic, Delivery};
+use papo_core::chat::{ConversationTopic, Delivery, Signal};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Epoch, Index};
 use papo_service::Failure;
@@ -119,6 +119,11 @@ impl Proxies {
         clock: Lamport,
     ) {
         self.send(net, &Publication::Tip(Tip { of, index, time, clock }), Stamp::Unordered);
+    }
+
+    /// Publishes something that is not in the log.
+    pub(crate) fn signal(&mut self, net: &mut impl Net, topic: ConversationTopic, signal: Signal) {
+        self.send(net, &Publication::Signal(topic, signal), Stamp::Unordered);
     }
 
     /// Announces this servidor as the coordinator.

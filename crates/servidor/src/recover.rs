@@ -58,7 +58,7 @@ pub(crate) fn recover(
     let (mut updates, mut erased) = (Vec::new(), Vec::new());
     log.scan(1, |entry| {
         let Some(applied) = recovery.replay(Arc::new(entry)) else { return };
-        erased.extend(applied.view_update.iter().flat_map(|update| &update.erases));
+        erased.extend(applied.erasures());
         if applied.index <= indexed {
             return;
         }

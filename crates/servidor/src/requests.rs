@@ -9,15 +9,18 @@
 mod answers;
 mod audit;
 mod direct;
+mod lookup;
 mod members;
 mod passwords;
 mod queue;
 mod reads;
 mod salts;
+mod upkeep;
 
 use std::collections::HashMap;
 
-use papo_core::chat::Outcome;
+use papo_access::{Checked, Moment, Received};
+use papo_core::chat::{ConversationTopic, Live, Outcome, Signal};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{RequestId, Salt};
 use papo_core::replica::{self, Answer as Verdict, Input, Replica, RequestToken};
@@ -26,11 +29,12 @@ use papo_transport::Frames;
 use papo_wire::Service;
 use papo_wire::envelope::{Dispatch, Ordered, ToBroker, Trust};
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
-use papo_wire::request::{Access, Checked, Moment, Registration, Request, Sender};
+use papo_wire::request::{Access, Registration, Request, Sender};
 
 use crate::metrics::Metrics;
+pub use lookup::{Lookup, ReadDone, Views};
 pub use passwords::{Cost, Hashed, Hashing};
-pub use reads::{Job, JobDone, Lookup, ReadDone, Views};
+pub use reads::{Job, JobDone};
 pub(crate) use salts::salts;
 
 /// The rate limit of an account: 1000 requests a second, with bursts of 2000, as a broker allows one connection.
@@ -80,7 +84,7 @@ pub struct About {
 #[derive(Debug)]
 struct Pending<B> {
     origin: Origin<B>,
-    request: Request,
+    request: Received,
     /// The id to use if the request has none.
     fallback: RequestId,
     deadline: Instant,
@@ -96,7 +100,7 @@ impl<B> Pending<B> {
         self.request.author.as_ref().map_or("", |author| &author.key)
     }
 
-    fn new(origin: Origin<B>, request: Request, fallback: RequestId, deadline: Instant) -> Self {
+    fn new(origin: Origin<B>, request: Received, fallback: RequestId, deadline: Instant) -> Self {
         Self { origin, request, fallback, deadline, checked: None, took_effect: false }
     }
 }
@@ -122,6 +126,8 @@ pub struct ClientRequests<B> {
     /// The rate of each account over all its connections, by the key of its name. Only authenticated requests count, so nobody
     /// can use up the limit of another account.
     accounts: Buckets<String>,
+    live: Live,
+    upkeep: upkeep::Upkeep,
     metrics: Metrics,
     /// Malformed and refused requests have separate limits, so that a flood of one kind does not hide the other.
     nonsense: LogLimiter,
@@ -147,6 +153,8 @@ impl<B> ClientRequests<B> {
             passwords,
             guesses: passwords::Guesses::default(),
             accounts: Buckets::new(ACCOUNT_RATE),
+            live: Live::default(),
+            upkeep: upkeep::Upkeep::default(),
             metrics,
             nonsense,
             refusals,
@@ -164,7 +172,7 @@ impl<B> ClientRequests<B> {
     ) -> Option<Outgoing<B>> {
         let origin = Origin::Broker { broker, ticket: dispatch.ticket };
         let mut request = match Request::decode(payload) {
-            Ok(request) => request,
+            Ok(request) => Received(request),
             Err(bad) => return Some(self.refuse(now, replica, origin, &bad)),
         };
         let sender = match dispatch.trust {
@@ -182,8 +190,7 @@ impl<B> ClientRequests<B> {
         let seen = request.seen.max(dispatch.seen);
         let fallback = RequestId::Broker { incarnation: dispatch.incarnation, counter: dispatch.counter };
         let deadline = now.instant + std::time::Duration::from_millis(dispatch.deadline_ms.into());
-        let token = self.next;
-        self.next += 1;
+        let token = self.token();
         let client_request =
             request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, (self.salts)());
         let is_granted = match &request.author {
@@ -212,6 +219,7 @@ impl<B> ClientRequests<B> {
         if let Some(asked) = self.changes.remove(&token) {
             return Some(self.told_about_members(now, replica, asked, &verdict.into()));
         }
+        self.upkeep_decided(now, token, verdict);
         if let Verdict::Readable = verdict {
             return self.readable(now, replica, token);
         }
@@ -237,6 +245,16 @@ impl<B> ClientRequests<B> {
             request.told(replica.chat(), &moment, verdict).map_err(|reason| Failure::new(service, reason));
         audit::tell(&request, &answer);
         Some(self.reply(now, replica, origin, answer, index))
+    }
+
+    /// Returns the signals to publish, each with its topic.
+    pub fn take_signals(&mut self) -> Vec<(ConversationTopic, Signal)> {
+        self.live.take_signals()
+    }
+
+    fn token(&mut self) -> RequestToken {
+        self.next += 1;
+        self.next - 1
     }
 
     fn ask_for_key(

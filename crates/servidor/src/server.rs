@@ -192,6 +192,8 @@ impl<N: Net> Server<N> {
                 tracing::info!("stopping");
                 stopping = Some(Instant::now() + grace);
                 self.probes.stopping();
+                self.requests.save_markers(self.clocks.now(), &mut self.replica);
+                self.handle_outputs();
                 self.replica.handle(self.clocks.now(), Input::Stop);
                 continue;
             }
@@ -228,6 +230,7 @@ impl<N: Net> Server<N> {
             self.replica.handle(now, Input::Tick);
         }
         self.handle_outputs();
+        self.keep_up();
         if let Some(failure) = self.contradiction.take() {
             return Err(failure);
         }

@@ -1,11 +1,12 @@
 //! Checks the names and texts in every incoming message, from any sender.
 
 use papo_core::chat::operation::{Field, Login};
+use papo_core::chat::query::Query;
 use papo_core::chat::{Operation, PasswordHash};
 use papo_core::log::{Name, NameKind, NameRef, Text};
 use thiserror::Error;
 
-use crate::limits::HASH_BYTES;
+use crate::limits::{EMOJI_BYTES, HASH_BYTES};
 use crate::names::{self, NameError};
 use crate::text::{self, TextError};
 
@@ -26,6 +27,9 @@ pub enum BadPart {
     /// A password hash is not one of argon2id.
     #[error("not an argon2id hash")]
     Hash,
+    /// A reaction is not one emoji.
+    #[error("a reaction is one emoji, or its :shortcode:")]
+    Emoji,
 }
 
 impl BadPart {
@@ -35,6 +39,7 @@ impl BadPart {
             Self::Name { error, .. } => error.reason(),
             Self::Text(error) => error.reason(),
             Self::Hash => "hash",
+            Self::Emoji => "emoji",
         }
     }
 
@@ -44,6 +49,7 @@ impl BadPart {
             Self::Name { kind, error } => error.description(*kind),
             Self::Text(error) => error.description(),
             Self::Hash => "A senha importada não é um hash de argon2id.".to_owned(),
+            Self::Emoji => "Uma reação é um emoji, ou o seu :código:.".to_owned(),
         }
     }
 }
@@ -64,6 +70,22 @@ pub enum Origin {
 /// # Errors
 /// Returns the first field that is not valid.
 pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPart> {
+    if let Some((_, mentions)) = operation.handler_mut().mentions_mut().filter(|_| origin != Origin::Backup) {
+        mentions.0.clear();
+    }
+    match operation {
+        // A backup may have an emoji that this release does not know.
+        Operation::React(react)
+            if origin == Origin::Backup && (1..=EMOJI_BYTES).contains(&react.emoji.len()) => {}
+        Operation::React(react) => {
+            papo_markup::emoji(&react.emoji).ok_or(BadPart::Emoji)?.clone_into(&mut react.emoji)
+        }
+        Operation::RenameChannel(rename) if origin != Origin::Backup => {
+            let name = takes(NameKind::Channel, rename.title.as_str().unwrap_or_default())?;
+            (rename.title, rename.name) = (name.display.as_str().into(), Some(name.into()));
+        }
+        _ => {}
+    }
     for field in operation.fields_mut() {
         match field {
             Field::ExistingName(kind, _, name) => *name = NameRef::ByName(refers(kind, name.display())?),
@@ -89,6 +111,17 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     // The log stores fields by position, so a grant needs a hash before it.
     if let Operation::Login(Login { hash: hash @ None, grant: Some(_) }) = operation {
         *hash = Some(PasswordHash::ERASED);
+    }
+    Ok(())
+}
+
+/// Checks all names of a query, and sets their keys.
+///
+/// # Errors
+/// Returns the first name that is not valid.
+pub fn query(query: &mut Query) -> Result<(), BadPart> {
+    for (kind, name) in query.handler_mut().names_mut() {
+        *name = refers(kind, name.display())?.into();
     }
     Ok(())
 }

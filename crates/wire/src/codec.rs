@@ -1,11 +1,11 @@
 //! Messages of clients: MessagePack maps of the shape `{"service": ..., "data": {..., "timestamp": ..., "clock": ...}}`.
 
+pub(crate) use papo_core::clock::timestamp::optional as time;
 use papo_core::clock::{Lamport, WallTime};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Deserializer, Serialize};
 use thiserror::Error;
 
 use crate::limits::{self, Exceeded, Limits};
-use crate::timestamp;
 use crate::value::{FieldError, Map, Value};
 
 /// A message that cannot be read. It had no effect.
@@ -171,24 +171,6 @@ pub(crate) fn to_vec(value: &impl Serialize) -> Vec<u8> {
 pub(crate) fn clock<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Lamport, D::Error> {
     let clock = u64::deserialize(deserializer).ok().filter(|clock| *clock < Lamport::LIMIT);
     Ok(Lamport::new(clock.unwrap_or(0)))
-}
-
-/// The sender's time, as text. An unreadable time counts as not sent.
-pub(crate) mod time {
-    use super::{Deserialize, Deserializer, Serialize, Serializer, WallTime, timestamp};
-
-    pub(crate) fn serialize<S: Serializer>(
-        time: &Option<WallTime>,
-        serializer: S,
-    ) -> Result<S::Ok, S::Error> {
-        time.map(timestamp::format).serialize(serializer)
-    }
-
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
-        deserializer: D,
-    ) -> Result<Option<WallTime>, D::Error> {
-        Ok(<&str>::deserialize(deserializer).ok().and_then(timestamp::parse))
-    }
 }
 
 /// Whether a key can be left out, since a missing one reads as this value.

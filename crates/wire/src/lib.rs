@@ -4,7 +4,8 @@
 //! texts are validated in one place ([`check`]). The result is a value that is always valid. Outgoing messages are
 //! exactly what existing clients read, plus optional keys.
 //!
-//! The operations of the chat are defined in [`papo_core::chat::operation`]. Requests, replies and publications work with any of them.
+//! The operations of the chat are defined in [`papo_core::chat::operation`], and its reads in [`papo_core::chat::query`].
+//! Requests, replies and publications work with any of them.
 //!
 //! Read in this order:
 //!
@@ -15,7 +16,7 @@
 //! * [`referencia`] and [`peer`]: messages of the old system, to the referencia and between servidores.
 //! * [`admin`]: how operators list and change the members.
 //!
-//! Not done here: replicating the log (servidores have their own protocol for that), and sockets.
+//! Not done here: deciding who may make a request (`papo_access`), replicating the log (servidores have their own protocol for that), and sockets.
 
 pub mod admin;
 pub mod check;
@@ -35,11 +36,11 @@ mod secret;
 mod service;
 pub mod stamp;
 pub mod text;
-pub mod timestamp;
 pub mod topic;
 mod value;
 
 pub use msgpack::Malformed;
+pub use papo_core::clock::timestamp;
 pub use secret::Secret;
 pub use service::Service;
 pub use value::FieldError;

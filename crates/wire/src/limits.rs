@@ -1,5 +1,6 @@
 //! Limits on incoming messages, checked in one pass over the bytes before anything is built from them.
 
+pub use papo_core::chat::query::{PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS};
 use thiserror::Error;
 
 use crate::msgpack::{Malformed, Reader, Token};
@@ -16,6 +17,8 @@ pub const NAME_LETTERS: usize = 64;
 pub const NAME_BYTES: usize = 512;
 /// Longest text of a message, in bytes.
 pub const MESSAGE_BYTES: usize = 8192;
+/// Longest emoji of a reaction, in bytes.
+pub const EMOJI_BYTES: usize = 64;
 /// Longest request id, in bytes.
 pub const REQUEST_ID_BYTES: usize = 64;
 /// Longest password, in bytes.
@@ -24,12 +27,6 @@ pub const PASSWORD_BYTES: usize = 1024;
 pub const HASH_BYTES: usize = 256;
 /// Longest session token, in bytes.
 pub const SESSION_BYTES: usize = 1024;
-/// The most messages or records in one page.
-pub const PAGE_ITEMS: usize = 200;
-/// How many messages or records a page has when the request does not say.
-pub const PAGE_DEFAULT: usize = 50;
-/// Largest page, in bytes of its items, even if more was requested. It keeps replies below the 1 MiB that a bound socket accepts.
-pub const PAGE_BYTES: usize = 512 * 1024;
 
 /// How deep arrays and maps may be nested. A request needs three.
 pub const DEPTH: usize = 8;

@@ -1,6 +1,6 @@
 //! Publications, as subscribers receive them: exactly two frames, `[topic, payload]`.
 
-use papo_core::chat::{ConversationName, ConversationTopic, Delivery, Record};
+use papo_core::chat::{ConversationName, ConversationTopic, Delivery, Operation, Record, Signal};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Epoch, Index};
 use serde::{Deserialize, Serialize};
@@ -30,6 +30,8 @@ pub enum Publication {
     },
     /// The last index of a conversation, in case its publication was lost.
     Tip(Tip),
+    /// A signal, on the topic of tips. It has no `index`, so clients of earlier releases drop it.
+    Signal(ConversationTopic, Signal),
     /// There is a new coordinator.
     Coordinator(Announcement),
 }
@@ -108,23 +110,31 @@ struct AnnouncementKeys {
 impl Publication {
     /// Returns the publications for one delivery, each with its stamp for the proxy.
     ///
-    /// The proxy forwards each index only once, so the copy is stamped as unordered. Clients recognize it by its index.
+    /// Proxies of earlier releases forward each index only once, so the copy is stamped as unordered. Clients recognize it by its index.
     pub fn all_of(delivery: Delivery) -> Vec<(Self, Stamp)> {
-        let Delivery { record, topic, previous, copy } = delivery;
+        let Delivery { record, topic, previous, copy, aliases } = delivery;
         let kind = if record.operation.text().is_some() { Topic::Messages } else { Topic::Tips };
         let stamp = Stamp::Index(record.index);
         let copy = copy.map(|(topic, previous)| {
             (Self::Happened { topic: kind(topic), record: record.clone(), previous }, Stamp::Unordered)
         });
+        let under_alias = |topic: ConversationTopic| {
+            let mut record = record.clone();
+            if let Operation::SendToChannel(message) = &mut record.operation {
+                message.channel = topic.of.name().into();
+            }
+            (Self::Happened { topic: kind(topic), record, previous }, stamp)
+        };
+        let aliases: Vec<_> = aliases.into_iter().map(under_alias).collect();
         let first = (Self::Happened { topic: kind(topic), record, previous }, stamp);
-        [first].into_iter().chain(copy).collect()
+        [first].into_iter().chain(copy).chain(aliases).collect()
     }
 
     /// Returns the topic on which it is published.
     pub fn topic(&self) -> Topic {
         match self {
             Self::Happened { topic, .. } => topic.clone(),
-            Self::Tip(Tip { of, .. }) => Topic::Tips(of.clone()),
+            Self::Tip(Tip { of, .. }) | Self::Signal(of, _) => Topic::Tips(of.clone()),
             Self::Coordinator(_) => Topic::Servers,
         }
     }
@@ -144,6 +154,7 @@ impl Publication {
                 let (tip, stamps) = (TipKeys { index: *index }, Stamps::new(*time, *clock));
                 codec::to_vec(&Stamped { tip, stamps })
             }
+            Self::Signal(_, signal) => codec::to_vec(signal),
             Self::Coordinator(Announcement { coordinator, epoch, since, time, clock }) => {
                 let keys =
                     AnnouncementKeys { coordinator: coordinator.clone(), epoch: *epoch, since: *since };
@@ -163,6 +174,7 @@ impl Publication {
         let map = Map::parse(payload).ok_or(BadPublication::NotAMap)?;
         match topic {
             Topic::Tips(topic) if map.get("service").is_none() => last_index(&map, topic),
+            Topic::Tips(topic) if is_signal(&map) => Ok(Self::Signal(topic, map.read()?)),
             Topic::Messages(topic) => decode_record(&map, topic, Topic::Messages),
             Topic::Tips(topic) => decode_record(&map, topic, Topic::Tips),
             Topic::Servers => decode_announcement(payload),
@@ -193,6 +205,11 @@ fn decode_record(
         }
         None => last_index(map, topic)?,
     })
+}
+
+fn is_signal(map: &Map<'_>) -> bool {
+    let service = map.get("service").and_then(|service| <&str>::deserialize(service).ok());
+    service.is_some_and(|service| Signal::WIRE_NAMES.contains(&service))
 }
 
 fn last_index(map: &Map<'_>, of: ConversationTopic) -> Result<Publication, BadPublication> {

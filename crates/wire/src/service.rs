@@ -1,6 +1,8 @@
 use std::fmt;
 
 use papo_core::chat::Operation;
+use papo_core::chat::operation::SaveMarkers;
+use papo_core::chat::query::{Query, QueryReply};
 
 /// A service that clients can request, by its name on the wire: an [operation](Operation) of the chat, a read, or an import.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -30,22 +32,14 @@ impl Service {
     /// Creates an invitation.
     pub const INVITATION: Self = Self("invitation");
 
-    const READS: [Self; 9] = [
-        Self::USERS,
-        Self::CHANNELS,
-        Self::ABOUT,
-        Self::HISTORY,
-        Self::SYNC,
-        Self::STATUS,
-        Self::EXPORT,
-        Self::INVITATION,
-        Self::FEATURES,
-    ];
+    /// The services that concern the cluster or an operator, and write nothing.
+    const OTHER_READS: [Self; 4] = [Self::STATUS, Self::EXPORT, Self::INVITATION, Self::FEATURES];
 
     /// Returns all services.
     pub fn all() -> impl Iterator<Item = Self> {
-        let operations = Operation::WIRE_NAMES.iter().map(|name| Self(name));
-        operations.chain(Self::READS).chain([Self::IMPORT, Self::RESTORE])
+        let operations = Operation::WIRE_NAMES.iter().filter(|name| **name != SaveMarkers::WIRE_NAME);
+        let listed = operations.chain(Query::WIRE_NAMES).map(|name| Self(name));
+        listed.chain(Self::OTHER_READS).chain([Self::IMPORT, Self::RESTORE])
     }
 
     /// Its name on the wire; also a stable label for metrics.
@@ -61,17 +55,9 @@ impl Service {
     /// The cluster version from which on every servidor offers it.
     pub fn since_version(self) -> u32 {
         match self {
-            Self::USERS
-            | Self::CHANNELS
-            | Self::ABOUT
-            | Self::HISTORY
-            | Self::SYNC
-            | Self::STATUS
-            | Self::EXPORT
-            | Self::IMPORT
-            | Self::INVITATION => 1,
+            Self::STATUS | Self::EXPORT | Self::IMPORT | Self::INVITATION => 1,
             Self::FEATURES => 2,
-            Self(operation) => Operation::introduced_in(operation),
+            Self(name) => Query::introduced_in(name).unwrap_or_else(|| Operation::introduced_in(name)),
         }
     }
 
@@ -82,7 +68,21 @@ impl Service {
 
     /// Whether the service may change the replicated state. If such a request is not answered, it may or may not have taken effect.
     pub fn is_write(self) -> bool {
-        !Self::READS.contains(&self)
+        !Self::OTHER_READS.contains(&self) && !Query::WIRE_NAMES.contains(&self.0)
+    }
+
+    /// Whether it needs what only the coordinator knows outside the log.
+    pub fn is_live(self) -> bool {
+        Query::is_live(self.0)
+    }
+
+    pub(crate) const fn of_reply(reply: &QueryReply) -> Self {
+        Self(reply.wire_name())
+    }
+
+    /// The service that answers a query.
+    pub const fn of_query(query: &Query) -> Self {
+        Self(query.wire_name())
     }
 }
 

@@ -95,7 +95,7 @@ pub(crate) fn measure(system: &Cluster, bench: &Bench) -> Result<Pages, Failure>
     let request = |_: usize, n: u64| {
         let before = 100 + (n.wrapping_mul(2_654_435_761) % last.max(101));
         let page = PageRange::Before(before);
-        Request::new(Body::History { conversation: conversation.clone(), page, limit: 50 }).encode()
+        Request::new(Body::history(conversation.clone(), page, 50)).encode()
     };
     let is_page = |answer: &[u8]| {
         let reply = Reply::decode(answer).ok().and_then(|reply| reply.answer.ok());

@@ -70,8 +70,7 @@ pub(crate) fn measure(
 
 /// Returns a plain client's request to publish a message, without an id as in the old system.
 pub(crate) fn publish(user: &str, bytes: usize) -> Vec<u8> {
-    let operation =
-        Operation::from(SendToChannel { channel: CHANNEL.into(), message: "x".repeat(bytes).into() });
+    let operation = Operation::from(SendToChannel::new(CHANNEL.into(), "x".repeat(bytes).into()));
     let author = names::refer(user).ok();
     Request { author, ..Request::new(operation.into()) }.encode()
 }

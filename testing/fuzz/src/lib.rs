@@ -16,12 +16,14 @@ mod bomb;
 mod corruption;
 mod golden;
 pub mod samples;
+mod tables;
 pub mod values;
 
 pub use allocation::{Counting, peak_of};
 pub use bomb::bombs;
 pub use corruption::{Corruption, corrupted, corruptions};
 pub use golden::golden;
+pub use tables::{MemoryRows, MemoryTables};
 
 use proptest::test_runner::{Config, FileFailurePersistence};
 

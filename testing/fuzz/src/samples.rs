@@ -47,7 +47,13 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "channel": channel, "dst": user, "user": user, "message": text, "subject": text, "target": 1,
             "hash": "$argon2id$v=19$m=19456,t=2,p=1$c2Fs$aGFzaA",
         }),
-        json!({}),
+        json!({
+            // The first version's sample deletes entry 1.
+            "target": if service == "delete" { 1 } else { 2 }, "reply_to": 2, "thread": 3, "mentions": [user],
+            "emoji": "👍", "title": "Sala", "name": "Sala", "users": [user, "dora", "eva"],
+            "channel": if service == "group" { "grupo-1" } else { channel },
+            "markers": [{"channel": channel, "upto": 2, "users": [user]}],
+        }),
     ];
     let fields: Value =
         added[..version as usize].iter().filter_map(Value::as_object).flat_map(Clone::clone).collect();
@@ -87,7 +93,13 @@ fn system(version: u32) -> Vec<Payload> {
 pub fn restore_steps(time: WallTime) -> Vec<RestoreStep> {
     let reservations = [Reservation::Open, Reservation::Locked, Reservation::LockedAgain];
     let operation = operation("publish", "Geral", "", "de volta");
-    let record = RestoreStep::Record { operation, time, clock: Lamport::new(5), is_authenticated: true };
+    let record = RestoreStep::Record {
+        operation,
+        time,
+        clock: Lamport::new(5),
+        is_authenticated: true,
+        is_tracked: true,
+    };
     reservations.into_iter().map(RestoreStep::Reserve).chain([record]).collect()
 }
 
@@ -115,11 +127,18 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let restored = (1..).zip(restore_steps(TIME)).filter(|_| version >= 2).map(|(number, step)| {
         (Some(name("caio")), RequestId::Client(format!("passo-{number}")), Payload::Restore(step))
     });
-    let all = operators.into_iter().chain(people).chain(imported).chain(about_others).chain(restored);
-    // This deletes Ana's account, so it must come last.
-    let is_last =
-        |(_, _, payload): &(_, _, Payload)| matches!(payload, Payload::Chat(Operation::DeleteAccount(_)));
-    let (last, all): (Vec<_>, Vec<_>) = all.partition(is_last);
+    // A group needs more people.
+    let logins = ["dora", "eva"].into_iter().filter(|_| version >= 2).map(|user| {
+        (Some(name(user)), RequestId::Client(user.to_owned()), operation("login", "", "", "").into())
+    });
+    let purge = (version >= 2).then(|| operator(Payload::Purge { channel: 1, entries: vec![2, 3] }));
+    let all = operators.into_iter().chain(logins).chain(people).chain(imported).chain(about_others);
+    // These delete the channel and then Ana's account, so they must come last.
+    let is_last = |(_, _, payload): &(_, _, Payload)| {
+        matches!(payload, Payload::Chat(Operation::DeleteAccount(_) | Operation::DeleteChannel(_)))
+    };
+    let (mut last, all): (Vec<_>, Vec<_>) = all.chain(restored).chain(purge).partition(is_last);
+    last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {
         authenticated_user: author.is_some().then_some(7),
         author,

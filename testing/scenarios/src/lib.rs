@@ -81,12 +81,14 @@ impl Runner for Scenario {
             ("lose", [kind, to]) => cluster.lose = Some(((*kind).to_owned(), (*to).to_owned())),
             ("read", [server]) => self.ask(server, "read", ClientRequest::Read { min_index: 0 }),
             ("publish", [server, text]) => {
-                let publish = SendToChannel { channel: name("geral").into(), message: (*text).into() };
+                let publish = SendToChannel::new(name("geral").into(), (*text).into());
                 self.write(server, id, Operation::from(publish).into());
             }
             ("delete", [server, index]) => {
-                let delete =
-                    DeleteMessage { target: index.parse()?, channel: Some(name("geral").into()), dst: None };
+                let delete = DeleteMessage {
+                    channel: Some(name("geral").into()),
+                    ..DeleteMessage::new(index.parse()?)
+                };
                 self.write(server, id, Operation::from(delete).into());
             }
             ("admit", [server, new]) => {

@@ -46,7 +46,7 @@ impl Dispatcher {
             return self.place_behind(now, key, before);
         }
         let request = self.requests.get(key).expect("only open requests are placed");
-        let usual = if request.writes { self.links.coordinator() } else { None };
+        let usual = if request.writes || request.is_live { self.links.coordinator() } else { None };
         let usual = usual.filter(|link| self.links.takes(now, *link) && !request.excludes(*link));
         let excluded = |link| request.excludes(link);
         let chosen = usual.or_else(|| self.links.choose(now, Room::Any, excluded));

@@ -62,6 +62,11 @@ pub(crate) fn may_write(payload: &[u8]) -> bool {
     }
 }
 
+/// Returns whether a request with this payload is about read markers or presence.
+pub(crate) fn is_live(payload: &[u8]) -> bool {
+    service_of(payload).is_ok_and(Service::is_live)
+}
+
 /// Returns whether the answer may take long because of a password.
 pub(crate) fn may_hash(payload: &[u8]) -> bool {
     service_of(payload).is_ok_and(Service::may_hash)

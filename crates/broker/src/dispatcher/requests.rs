@@ -50,6 +50,8 @@ pub(crate) struct OpenRequest {
     pub(crate) payload: Vec<u8>,
     /// Whether the request may change the log.
     pub(crate) writes: bool,
+    /// Whether it reads or changes what only the coordinator knows outside the log.
+    pub(crate) is_live: bool,
     pub(crate) arrived: Instant,
     /// The lowest index that its answer must reflect.
     pub(crate) seen: Index,
@@ -163,9 +165,12 @@ impl Requests {
     pub(crate) fn open(&mut self, now: Instant, path: ReplyPath, payload: Vec<u8>) -> Key {
         self.counter += 1;
         self.bytes += cost(&path, &payload);
+        let writes = refusal::may_write(&payload);
+        let is_live = !writes && refusal::is_live(&payload);
         let request = OpenRequest {
             path,
-            writes: refusal::may_write(&payload),
+            writes,
+            is_live,
             payload,
             arrived: now,
             seen: 0,

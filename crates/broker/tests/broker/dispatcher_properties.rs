@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_broker::dispatcher::{Policy, Unsent};
+use papo_core::chat::query::Users;
 use papo_wire::envelope::{Ordered, State};
 use papo_wire::reply::Reason;
 use papo_wire::request::{Body, Request};
@@ -119,7 +120,7 @@ impl Witness {
         let payload = if write {
             publish(&number.to_string())
         } else {
-            Request { request_id: Some(number.to_string()), ..Request::new(Body::Users) }.encode()
+            Request { request_id: Some(number.to_string()), ..Request::new(Body::read(Users {})) }.encode()
         };
         let client = format!("client-{client}");
         let (tries, at) = (BTreeMap::new(), self.harness.now);

@@ -193,7 +193,7 @@ fn a_port_in_use_is_reported() {
 
 /// The payload of a write.
 fn publish(message: &str) -> Vec<u8> {
-    let operation = SendToChannel { channel: "geral".into(), message: message.into() };
+    let operation = SendToChannel::new("geral".into(), message.into());
     Request { author: names::refer("ana").ok(), ..Request::new(Operation::from(operation).into()) }.encode()
 }
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 use papo_broker::dispatcher::{Action, Dispatcher, Policy, Unsent};
 use papo_core::chat::Operation;
 use papo_core::chat::operation::SendToChannel;
+use papo_core::chat::query::Users;
 use papo_core::clock::{Instant, Now, WallTime};
 use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, Ticket, ToBroker, ToServidor};
 use papo_wire::names;
@@ -272,13 +273,13 @@ impl Harness {
 
 /// The payload of a write.
 pub(crate) fn publish(message: &str) -> Vec<u8> {
-    let operation = SendToChannel { channel: "geral".into(), message: message.into() };
+    let operation = SendToChannel::new("geral".into(), message.into());
     Request { author: names::refer("ana").ok(), ..Request::new(Operation::from(operation).into()) }.encode()
 }
 
 /// The payload of a read.
 pub(crate) fn users() -> Vec<u8> {
-    Request::new(Body::Users).encode()
+    Request::new(Body::read(Users {})).encode()
 }
 
 fn text(bytes: &[u8]) -> String {

@@ -157,6 +157,11 @@ impl<N: Net> Driver<N> {
                     self.with(id, |session| session.tip(now, &tip))?;
                 }
             }
+            Publication::Signal(_, signal) => {
+                for id in followers {
+                    self.with(id, |session| session.signalled(&signal))?;
+                }
+            }
             Publication::Coordinator(_) => {
                 let all: Vec<SessionId> = self.sessions.keys().copied().collect();
                 for (place, id) in (1..).zip(all) {

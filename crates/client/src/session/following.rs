@@ -190,7 +190,7 @@ impl Session {
         let Some(account) = &self.account else { return };
         let (since, at) = (account.stream.complete(), account.stream.complete_at());
         self.pulse.syncing();
-        let call = self.open(now, Purpose::Sync, Body::Sync { since, at, limit: PAGE_ITEMS }, None);
+        let call = self.open(now, Purpose::Sync, Body::sync(since, at, PAGE_ITEMS), None);
         self.account.as_mut().expect("looked at above").sync = Some(call);
     }
 

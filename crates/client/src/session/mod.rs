@@ -24,7 +24,7 @@ use std::time::Duration;
 pub use call::CallId;
 pub(crate) use call::Effect;
 use papo_core::chat::operation::OperationReply;
-use papo_core::chat::{ConversationName, ConversationTopic, Record};
+use papo_core::chat::{ConversationName, ConversationTopic, Record, Signal};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{Index, Name};
 use papo_wire::Service;
@@ -264,6 +264,14 @@ impl Session {
         self.seen = self.seen.max(tip.index);
         if account.stream.tip(&tip.of.of, tip.index) {
             self.catch_up(now);
+        }
+    }
+
+    /// Handles a signal on a subscribed topic.
+    pub fn signalled(&mut self, signal: &Signal) {
+        let Some(account) = &self.account else { return };
+        if !matches!(signal, Signal::Typing { user, .. } if *user == account.user.display) {
+            self.tell(Event::Signal(signal.clone()));
         }
     }
 

@@ -1,12 +1,13 @@
 use papo_core::chat::operation::{
     CreateChannel, Login, OperationReply, Requester, SendMessage, SendToChannel,
 };
+use papo_core::chat::query::{History, Query, Sync};
 use papo_core::chat::{
     CLUSTER_VERSION, ChatState, ConversationId, ConversationName, ConversationTopic, NameResolver, Operation,
     Outcome, Record, Refusal,
 };
 use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Name, NameKind, Payload, RequestId, Salt};
+use papo_core::log::{Bootstrap, ClusterId, Entry, Name, NameKind, NameRef, Payload, RequestId, Salt};
 use papo_transport::Frames;
 use papo_wire::names;
 use papo_wire::publication::Publication;
@@ -70,13 +71,13 @@ impl FakeChat {
 
     /// Sends a message to a channel, and returns what to publish.
     pub fn publish(&mut self, from: &str, channel: &str, text: &str) -> Frames {
-        let publish = SendToChannel { channel: name(channel).into(), message: text.into() };
+        let publish = SendToChannel::new(name(channel).into(), text.into());
         self.act(from, publish).expect("it is published")
     }
 
     /// Sends a private message, and returns what to publish.
     pub fn message(&mut self, from: &str, to: &str, text: &str) -> Frames {
-        let message = SendMessage { dst: name(to).into(), message: text.into() };
+        let message = SendMessage::new(name(to).into(), text.into());
         self.act(from, message).expect("it is published")
     }
 
@@ -155,20 +156,31 @@ impl FakeChat {
     fn read(&self, request: &Request) -> Result<Answer, Reason> {
         let me = request.author.clone().unwrap_or_default();
         match &request.body {
-            Body::Users => Ok(Answer::Users(self.state.users().map(str::to_owned).collect())),
-            Body::Channels => Ok(Answer::Channels(self.state.channels().map(str::to_owned).collect())),
-            Body::History { conversation, page, limit } => {
+            Body::Read(Query::Users(_)) => Ok(Answer::Users(self.state.users().map(str::to_owned).collect())),
+            Body::Read(Query::Channels(_)) => {
+                Ok(Answer::Channels(self.state.channels().map(str::to_owned).collect()))
+            }
+            Body::Read(Query::History(History { channel, with, after, before, limit })) => {
+                let name = |name: &Option<NameRef>| name.as_ref().and_then(NameRef::name).cloned();
+                let conversation =
+                    name(channel).map(Conversation::Channel).or(name(with).map(Conversation::With));
+                let conversation = &conversation.unwrap_or(Conversation::Inbox);
                 if let Conversation::Channel(channel) = conversation
                     && self.state.id_of(NameKind::Channel, channel).is_none()
                 {
                     return Err(Refusal::NoSuchChannel.into());
                 }
-                Ok(Answer::History(self.history(&me, conversation, page, *limit)))
+                Ok(Answer::History(self.history(
+                    &me,
+                    conversation,
+                    &PageRange::new(*after, *before),
+                    limit.get(),
+                )))
             }
-            Body::Sync { since, limit, .. } if self.is_proven(request) => {
-                Ok(Answer::Sync(self.page(&me, *since, *limit)))
+            Body::Read(Query::Sync(Sync { since, limit, .. })) if self.is_proven(request) => {
+                Ok(Answer::Sync(self.page(&me, *since, limit.get())))
             }
-            Body::Sync { .. } => Err(Reason::InvalidSession),
+            Body::Read(Query::Sync(_)) => Err(Reason::InvalidSession),
             _ => Err(Reason::UnknownService),
         }
     }

@@ -1,11 +1,12 @@
 use super::dedup_table::RecordedOutcome;
 use super::fingerprint::{ContentHash, RequestKey};
-use super::operation::{ApplyContext, ConversationRef, Operation, Requester};
+use super::operation::{ApplyContext, Operation, Requester};
 use super::outcome::{Outcome, Refusal};
 use super::record::{Delivery, Timeline, ViewUpdate};
 use super::sessions::SessionKey;
 use super::state::ChatState;
 use super::tips::ConversationId;
+use super::views::Change;
 use crate::log::{Entry, ErasableData, Index, NameRef, Payload};
 
 /// The result of applying one entry.
@@ -30,6 +31,15 @@ pub struct ApplyResult {
     pub delivery: Option<Box<Delivery>>,
     /// What to add to the store's views; `None` if it changed nothing in the chat.
     pub view_update: Option<ViewUpdate>,
+    /// Its own text, if it was refused and that must not stay on the disks.
+    pub discarded: Option<ErasableData>,
+}
+
+impl ApplyResult {
+    /// Everything that is erased from all disks now.
+    pub fn erasures(&self) -> impl Iterator<Item = ErasableData> {
+        self.view_update.iter().flat_map(|update| &update.erases).copied().chain(self.discarded)
+    }
 }
 
 impl ChatState {
@@ -65,17 +75,23 @@ impl ChatState {
             content_hash: ContentHash::UNKNOWN,
             delivery: None,
             view_update: None,
+            discarded: None,
         };
         if let Some(known) = key.and_then(|key| self.dedup_table.recall(key)) {
             let RecordedOutcome { index, outcome, content_hash } = known;
             return ApplyResult { outcome, retry_of: Some(index), content_hash, ..result };
         }
-        let context = ApplyContext::of(entry);
+        let context = self.context_of(entry);
         let operation = entry.payload.operation();
         let erases = operation.map(|operation| operation.handler().erases(self, context)).unwrap_or_default();
         let mut result = match self.carry_out(entry, context) {
             Ok(()) => self.accepted(entry, context, erases, result),
-            Err(refusal) => ApplyResult { outcome: Outcome::Refused(refusal), ..result },
+            Err(refusal) => {
+                self.changes.clear();
+                let is_erased = operation.is_some_and(|operation| operation.handler().is_erased_if_refused());
+                let discarded = is_erased.then_some(ErasableData::Text(entry.index));
+                ApplyResult { outcome: Outcome::Refused(refusal), discarded, ..result }
+            }
         };
         if let Some(key) = key {
             let mut content = self.with_names(&entry.payload, entry.index);
@@ -103,6 +119,15 @@ impl ChatState {
                 operation.handler().apply(self, context)?;
             }
             Payload::Restore(step) => self.restore(step, context)?,
+            Payload::Purge { channel, entries } => {
+                if !self.purging.contains(channel) {
+                    return Err(Refusal::NoSuchChannel);
+                }
+                if entries.is_empty() {
+                    self.purging.remove(channel);
+                }
+                self.note(Change::Purged { channel: *channel, entries: entries.clone() });
+            }
             // The voters belong to the log, not to this state.
             Payload::Noop | Payload::AddVoter(_) | Payload::RemoveVoter { .. } => {}
         }
@@ -130,13 +155,22 @@ impl ChatState {
         result: ApplyResult,
     ) -> ApplyResult {
         let index = entry.index;
+        let mut changes = std::mem::take(&mut self.changes);
+        if let Payload::Purge { entries, .. } = &entry.payload {
+            let erases = entries.iter().copied().map(ErasableData::Text).collect();
+            let view_update = Some(ViewUpdate { index, timelines: Vec::new(), erases, changes });
+            return ApplyResult { view_update, ..result };
+        }
         let Some(operation) = entry.payload.operation() else { return result };
-        let conversation = operation.handler().conversation().map(|conversation| match conversation {
-            ConversationRef::Channel(channel) => ConversationId::Channel(channel.id(index)),
-            ConversationRef::User(user) => ConversationId::User(user.id(index)),
-        });
+        let is_message = operation.text().is_some();
+        if context.is_imported && is_message {
+            let (time, clock) = entry.first_written();
+            changes.push(Change::Imported { micros: time.as_micros(), clock: clock.get() });
+        }
+        let conversation = operation.handler().conversation().map(|conversation| conversation.id(index));
         let timelines = conversation.map(|conversation| Timeline::of(context.author, conversation));
-        let view_update = Some(ViewUpdate { index, timelines: timelines.unwrap_or_default(), erases });
+        let view_update =
+            Some(ViewUpdate { index, timelines: timelines.unwrap_or_default(), erases, changes });
         let Some(conversation) = conversation else { return ApplyResult { view_update, ..result } };
         let previous = self.tips.advance(conversation, index);
         if context.is_imported {
@@ -148,7 +182,9 @@ impl ChatState {
         let copy = Some(own).filter(|own| is_sent && self.private_topics.is_private(*own));
         let copy = copy.map(|inbox| (self.topic(inbox), self.tips.advance(inbox, index)));
         let topic = self.topic(conversation);
-        let delivery = self.record(entry).map(|record| Box::new(Delivery { record, topic, previous, copy }));
+        let aliases = if is_message { self.alias_topics(conversation) } else { Vec::new() };
+        let delivery =
+            self.record(entry).map(|record| Box::new(Delivery { record, topic, previous, copy, aliases }));
         ApplyResult { delivery, view_update, ..result }
     }
 }

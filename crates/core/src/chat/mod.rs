@@ -4,7 +4,7 @@
 //! [`ChatState::apply`] applies the committed entries in order. All replicas apply the same entries and so
 //! reach the same results (Schneider 1990); [`ChatState::digest`] shows whether they did. A refusal is a
 //! result too: it is remembered under the request's id, and retries get it again. Two things are decided
-//! before an entry is appended: the ids of names, and who may delete a message.
+//! before an entry is appended: the ids of names, and what depends on an earlier message or on a text.
 //!
 //! The *desired* members are decided here ([`DesiredMembers`]), because changing them is a request like any
 //! other. The *voters* are not, because they belong to the log (see [`crate::voters`]).
@@ -12,9 +12,10 @@
 //! [`operation`] lists the operations, with one file for each. [`NameResolver`] replaces names by ids on the
 //! way into the log, and [`ChatState::record`] turns ids back into names for users. Messages are not kept
 //! here: [`ApplyResult`] contains each once, and the store reads them again from the log.
+//! [`views`] derives their present state, and [`query`] lists the reads.
 //!
 //! Out of scope: checking that names, ids and texts are well-formed, and that an author may use a name. Both
-//! happen where a request enters (`papo_wire`), the latter with [`ChatState::verify_session`].
+//! happen where a request enters (`papo_wire`, `papo_access`), the latter with [`ChatState::verify_session`].
 
 mod accounts;
 mod apply;
@@ -23,18 +24,22 @@ mod desired_members;
 mod digest;
 mod fingerprint;
 mod invitations;
+mod live;
 mod name_resolver;
 mod names;
 pub mod operation;
 mod outcome;
 mod permissions;
+pub mod query;
 mod record;
 mod restore;
+mod rights;
 mod sessions;
 mod state;
 mod table;
 mod tips;
 mod topic;
+pub mod views;
 
 #[cfg(test)]
 mod tests;
@@ -46,12 +51,14 @@ pub use desired_members::DesiredMembers;
 pub use digest::HistoryDigest;
 pub use fingerprint::{ContentHash, RequestKey};
 pub use invitations::{INVITATION_LIFETIME, Invitation, InvitationGrant};
+pub use live::{Live, Signal};
 pub use name_resolver::NameResolver;
 pub use operation::Operation;
 pub use outcome::{Outcome, Refusal};
 pub use permissions::ChannelInfo;
 pub use record::{ConversationName, Delivery, Record, Timeline, ViewUpdate};
 pub use restore::{Provenance, Reservation, RestoreStep};
+pub use rights::Rights;
 pub use sessions::{INVITATION_PREFIX, SessionClaims};
 pub use state::{CLUSTER_VERSION, ChatState};
 pub use tips::ConversationId;

@@ -31,12 +31,16 @@ impl NameResolver {
         });
         if let Some(operation) = payload.operation_mut() {
             self.resolve_operation(chat, index, operation, salt);
+            if let Some((_, mentions)) = operation.handler_mut().mentions_mut() {
+                // The account may have been deleted since the request arrived.
+                mentions.0.retain(|user| *user != NameRef::NONE);
+            }
         }
         (author, payload)
     }
 
     fn resolve_operation(&mut self, chat: &ChatState, index: Index, operation: &mut Operation, salt: Salt) {
-        for (field, number) in operation.fields_mut().into_iter().zip(1..) {
+        for (field, number) in operation.fields_mut().into_iter().zip((1..=u8::MAX).cycle()) {
             match field {
                 Field::Text(_, text) => *text = text.salted(salt.derive(number)),
                 Field::Hash(hash) => {

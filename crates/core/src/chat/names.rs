@@ -40,6 +40,12 @@ impl Names {
         self.by_id.insert(id, KnownName { display, key, listed: false });
     }
 
+    /// Records the name that the entry `id` introduces as another name of `of`.
+    pub(super) fn introduce_alias(&mut self, id: Index, name: &Text, of: Index) {
+        self.introduce(id, name);
+        self.spellings.values_mut().filter(|known| **known == id).for_each(|known| *known = of);
+    }
+
     /// Frees a name. A later user of the name gets another id.
     pub(super) fn release_name(&mut self, id: Index) {
         self.by_id.remove(&id);
@@ -47,7 +53,7 @@ impl Names {
         self.listed.retain(|listed| *listed != id);
     }
 
-    /// Whether the account of that user was deleted.
+    /// Whether that account or channel was deleted.
     pub(super) fn is_deleted(&self, id: Index) -> bool {
         id != 0 && !self.by_id.contains_key(&id)
     }

@@ -84,6 +84,15 @@ refusals! {
     /// The invitation was used already, or has expired.
     InvitationUsed = 14, "invitation_used", "Este convite já foi usado, ou venceu.",
         "This invitation was used already, or has expired.";
+    /// The channel is archived.
+    Archived = 15, "archived", "Este canal está arquivado: ninguém escreve nele.",
+        "This channel is archived: nobody can write in it.";
+    /// The message has as many reactions as allowed.
+    TooManyReactions = 16, "too_many_reactions", "Uma mensagem pode ter 1000 reações, com até 50 emojis diferentes.",
+        "A message can have 1000 reactions, with up to 50 different emoji.";
+    /// A group would have too few or too many people.
+    BadGroup = 17, "bad_group", "Uma conversa em grupo tem de 3 a 20 pessoas, contando você.",
+        "A group conversation has 3 to 20 people, including you.";
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";

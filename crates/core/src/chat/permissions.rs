@@ -7,17 +7,21 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::operation::ApplyContext;
+use super::operation::{ApplyContext, Subject};
 use super::outcome::Refusal;
 use super::state::ChatState;
 use super::tips::ConversationId;
+use super::views::Change;
 use crate::log::{Index, Name, NameKind, NameRef};
 
 /// A description of a channel. All names are display names.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChannelInfo {
-    /// Its name.
+    /// Its first name, which records and topics have.
     pub channel: String,
+    /// Its present name, if it was renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
     /// Its subject.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
@@ -27,6 +31,12 @@ pub struct ChannelInfo {
     /// Whether only members see it.
     #[serde(default)]
     pub private: bool,
+    /// Whether it is read-only.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub archived: bool,
+    /// Whether it is a private conversation of several people.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub group: bool,
     /// Its members, by id: in the order in which their names entered the log.
     pub users: Vec<String>,
 }
@@ -40,6 +50,14 @@ pub(super) struct ChannelAccess {
     pub(super) is_private: bool,
     /// Users who may neither join nor send messages until they are invited again.
     pub(super) banned: BTreeSet<Index>,
+    /// Nobody can write in it.
+    pub(super) is_archived: bool,
+    /// The members, if it is a group.
+    pub(super) group: Option<BTreeSet<Index>>,
+    /// The name that it was last given.
+    pub(super) title: Option<Subject>,
+    /// The entries that introduced its later names.
+    pub(super) aliases: Vec<Index>,
 }
 
 impl ChatState {
@@ -53,15 +71,53 @@ impl ChatState {
     pub fn may_moderate(&self, user: Index, channel: Index) -> bool {
         let is_owner =
             user != 0 && self.channel_access.get(&channel).is_some_and(|access| access.owner == user);
-        self.may_read(Some(user), channel) && (is_owner || self.accounts.is_admin(user))
+        self.may_read(Some(user), channel)
+            && !self.is_group(channel)
+            && (is_owner || self.accounts.is_admin(user))
     }
 
-    /// The display names of the channels that the user may see, in the order in which they were created.
+    /// Whether the conversation still exists, and the user may read it.
+    pub(super) fn may_open(&self, user: Index, conversation: ConversationId) -> bool {
+        match conversation {
+            ConversationId::Channel(id) => self.channels.is_listed(id) && self.may_read(Some(user), id),
+            ConversationId::User(other) => self.users.is_listed(other),
+        }
+    }
+
+    pub(super) fn is_group(&self, channel: Index) -> bool {
+        self.channel_access.get(&channel).is_some_and(|access| access.group.is_some())
+    }
+
+    pub(super) fn is_archived(&self, channel: Index) -> bool {
+        self.channel_access.get(&channel).is_some_and(|access| access.is_archived)
+    }
+
+    pub(super) fn is_banned(&self, user: Index, channel: Index) -> bool {
+        self.channel_access.get(&channel).is_some_and(|access| access.banned.contains(&user))
+    }
+
+    /// The present name of a channel, if it differs from its first one.
+    pub(super) fn title(&self, channel: Index) -> Option<&str> {
+        let title = &*self.channel_access.get(&channel)?.title.as_ref()?.text;
+        (!title.is_empty() && title != self.channels.display(channel)).then_some(title)
+    }
+
+    pub(super) fn members(&self, channel: Index) -> impl Iterator<Item = Index> {
+        self.channel_members.iter().filter(move |(_, joined)| *joined == channel).map(|(user, _)| *user)
+    }
+
+    /// The channels that the user has joined, oldest first.
+    pub(super) fn channels_of(&self, user: Index) -> impl Iterator<Item = Index> {
+        self.channel_members.range((user, 0)..=(user, Index::MAX)).map(|(_, channel)| *channel)
+    }
+
+    /// The present names of the channels that the user may see, without groups, in the order in which they were created.
     /// `None` is an anonymous client.
     pub fn visible_channels(&self, user: Option<&Name>) -> impl Iterator<Item = &str> {
         let user = user.and_then(|user| self.id_of(NameKind::User, user));
         let visible = self.channels.listed().filter(move |channel| self.may_read(user, *channel));
-        visible.map(|channel| self.channels.display(channel))
+        let named = visible.filter(|channel| !self.is_group(*channel));
+        named.map(|channel| self.title(channel).unwrap_or_else(|| self.channels.display(channel)))
     }
 
     /// Describes a channel; `None` if it does not exist or the user may not see it.
@@ -70,13 +126,15 @@ impl ChatState {
         let channel = self.channels.find(channel).filter(|channel| self.may_read(user, *channel))?;
         let access = self.channel_access.get(&channel);
         let owner = access.map(|access| access.owner).filter(|owner| *owner != 0);
-        let members = self.channel_members.iter().filter(|(_, joined)| *joined == channel);
         Some(ChannelInfo {
             channel: self.channels.display(channel).to_owned(),
+            title: self.title(channel).map(str::to_owned),
+            archived: self.is_archived(channel),
+            group: self.is_group(channel),
             subject: self.subjects.get(&channel).map(|subject| subject.text.to_string()),
             owner: owner.map(|owner| self.users.display(owner).to_owned()),
             private: access.is_some_and(|access| access.is_private),
-            users: members.map(|(member, _)| self.users.display(*member).to_owned()).collect(),
+            users: self.members(channel).map(|member| self.users.display(member).to_owned()).collect(),
         })
     }
 
@@ -96,9 +154,13 @@ impl ChatState {
         if !self.may_read(user, channel) {
             return Err(Refusal::NoSuchChannel);
         }
-        let access = self.channel_access.get(&channel);
-        let is_banned = access.is_some_and(|access| access.banned.contains(&context.author));
-        if is_banned { Err(Refusal::Banned) } else { Ok(channel) }
+        if self.is_banned(context.author, channel) { Err(Refusal::Banned) } else { Ok(channel) }
+    }
+
+    /// Returns the id of the channel, if the author takes part in it and it is not archived.
+    pub(super) fn require_writer(&self, context: ApplyContext, channel: &NameRef) -> Result<Index, Refusal> {
+        let channel = self.require_participant(context, channel)?;
+        if self.is_archived(channel) && !context.is_imported { Err(Refusal::Archived) } else { Ok(channel) }
     }
 
     /// Returns the id of the channel, if the author moderates it.
@@ -115,6 +177,21 @@ impl ChatState {
         }
     }
 
+    pub(super) fn add_member(&mut self, user: Index, channel: Index) {
+        if self.channel_members.insert((user, channel)) {
+            self.note(Change::Joined { user, channel });
+        }
+    }
+
+    /// Makes somebody else a member, ends their ban, and lets their devices know.
+    pub(super) fn admit(&mut self, user: Index, channel: Index, index: Index) {
+        self.add_member(user, channel);
+        self.private_topics.notify(ConversationId::User(user), index);
+        if let Some(access) = self.channel_access.get_mut(&channel) {
+            access.banned.remove(&user);
+        }
+    }
+
     /// Ends the membership of a user. A private channel gets a new topic, and a new owner if its owner
     /// leaves.
     pub(super) fn leave(&mut self, user: Index, channel: Index, index: Index) {
@@ -124,6 +201,9 @@ impl ChatState {
             return;
         };
         self.private_topics.change(ConversationId::Channel(channel), index);
+        if let Some(group) = &mut access.group {
+            group.remove(&user);
+        }
         if access.owner == user {
             let next = self.channel_members.iter().find(|(_, joined)| *joined == channel);
             access.owner = next.map_or(0, |(member, _)| *member);

@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 use super::operation::{ConversationRef, Operation};
 use super::tips::ConversationId;
 use super::topic::ConversationTopic;
+use super::views::Change;
 use crate::clock::{Lamport, WallTime};
 use crate::log::{ErasableData, Index};
 
@@ -27,6 +28,16 @@ impl Record {
     /// The text of the message; `None` if this is not a message or the text was erased.
     pub fn text(&self) -> Option<&str> {
         self.operation.text()?.as_str()
+    }
+
+    /// The root of the thread, if this is a reply.
+    pub fn thread(&self) -> Option<Index> {
+        self.operation.extensions()?.reply_to
+    }
+
+    /// Names a message for ever: a restore changes its index, but not its time and clock.
+    pub fn link(&self) -> String {
+        format!("{:x}-{:x}", self.clock.get(), self.time.as_micros())
     }
 
     /// The conversation that shows it, if any.
@@ -67,6 +78,8 @@ pub struct Delivery {
     /// The author's own inbox, if a copy goes there for the author's other devices, with the index of the
     /// previous record there.
     pub copy: Option<(ConversationTopic, Index)>,
+    /// The topics of the later names of a renamed channel, which get the message too.
+    pub aliases: Vec<ConversationTopic>,
 }
 
 /// A sequence of records that can be read in pages. It is the key of the view that the store derives from the
@@ -87,6 +100,23 @@ impl Timeline {
         Self::Pair(one.min(other), one.max(other))
     }
 
+    /// The timeline of a conversation of `user`.
+    pub fn between(user: Index, conversation: ConversationId) -> Self {
+        match conversation {
+            ConversationId::Channel(channel) => Self::Channel(channel),
+            ConversationId::User(other) => Self::pair(user, other),
+        }
+    }
+
+    /// The reverse of [`Timeline::between`].
+    pub(super) fn seen_by(self, user: Index) -> ConversationId {
+        match self {
+            Self::Channel(channel) => ConversationId::Channel(channel),
+            Self::Pair(one, other) => ConversationId::User(if one == user { other } else { one }),
+            Self::Inbox(owner) => ConversationId::User(owner),
+        }
+    }
+
     /// The timelines that show what `author` does in `conversation`: one for a channel, three for another
     /// user, two for a note to oneself.
     pub(super) fn of(author: Index, conversation: ConversationId) -> Vec<Self> {
@@ -101,12 +131,14 @@ impl Timeline {
 }
 
 /// What the views of the store need to know about one accepted operation.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ViewUpdate {
     /// The index of its entry in the log.
     pub index: Index,
-    /// The timelines it is part of.
+    /// The timelines it is part of. The first is that of its conversation.
     pub timelines: Vec<Timeline>,
     /// Data that must not be shown any more, and is erased from all disks.
     pub erases: Vec<ErasableData>,
+    /// What it changes in the present state of messages, and in what people have read.
+    pub changes: Vec<Change>,
 }

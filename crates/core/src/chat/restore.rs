@@ -10,7 +10,7 @@ use super::outcome::Refusal;
 use super::record::Record;
 use super::state::ChatState;
 use crate::clock::{Lamport, WallTime};
-use crate::log::{Entry, Index, Payload};
+use crate::log::{Entry, Index, NameKind, NameRef, Payload};
 
 /// One step of restoring a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -27,6 +27,8 @@ pub enum RestoreStep {
         clock: Lamport,
         /// Whether its author was authenticated then.
         is_authenticated: bool,
+        /// Whether its chat had read markers then.
+        is_tracked: bool,
     },
 }
 
@@ -53,24 +55,44 @@ pub struct Provenance {
     /// Whether the entry was itself restored from a backup.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub restored: bool,
+    /// Whether the chat had read markers when it was written. If not, it counts as read.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub tracked: bool,
 }
 
 impl ChatState {
-    /// Returns an accepted operation as it is exported.
+    /// Returns an accepted operation as it is exported; `None` for those of deleted channels.
+    ///
+    /// The deletion itself is exported, because earlier pages of the same export may hold the channel.
     pub fn exported(&self, entry: &Entry) -> Option<(Record, Provenance)> {
+        let entry = &mut entry.clone();
+        let index = entry.index;
+        let is_gone = |channel: &NameRef| self.channels.is_deleted(channel.id(index));
+        match entry.payload.operation_mut()? {
+            Operation::DeleteChannel(_) => {}
+            Operation::SaveMarkers(batch) => {
+                batch.markers.retain(|marker| !marker.channel.as_ref().is_some_and(is_gone));
+                batch.markers.first()?;
+            }
+            operation => {
+                let mut names = operation.fields_mut().into_iter().filter_map(Field::into_name);
+                if names.any(|(kind, name)| kind == NameKind::Channel && is_gone(name)) {
+                    return None;
+                }
+            }
+        }
         let mut record = self.record(entry)?;
         // A login that is repeated under its id is answered with the session, so the id is as secret as a password.
         if entry.payload.gives_a_session() {
             record.request_id = None;
         }
-        let context = ApplyContext::of(entry);
+        let context = self.context_of(entry);
         let mut operation = entry.payload.operation()?.clone();
         let names = operation.fields_mut().into_iter().filter_map(Field::into_name);
         let ids = [context.author].into_iter().chain(names.map(|(_, name)| name.id(entry.index))).collect();
-        Some((
-            record,
-            Provenance { ids, authenticated: context.is_authenticated, restored: context.is_restored },
-        ))
+        let ApplyContext { is_authenticated: authenticated, is_restored: restored, is_tracked, .. } = context;
+        let tracked = is_tracked && record.operation.text().is_some();
+        Some((record, Provenance { ids, authenticated, restored, tracked }))
     }
 
     pub(super) fn restore(&mut self, step: &RestoreStep, context: ApplyContext) -> Result<(), Refusal> {
@@ -92,21 +114,24 @@ impl ChatState {
             }
         }
     }
-}
 
-impl ApplyContext {
-    pub(super) fn of(entry: &Entry) -> Self {
-        let (is_authenticated, is_imported, is_restored) = match &entry.payload {
-            Payload::Restore(RestoreStep::Record { is_authenticated, .. }) => (*is_authenticated, true, true),
-            Payload::Imported { .. } => (true, true, false),
-            _ => (entry.is_authenticated, false, false),
-        };
-        Self {
+    pub(super) fn context_of(&self, entry: &Entry) -> ApplyContext {
+        let native = ApplyContext {
             index: entry.index,
             author: entry.author.id(entry.index),
-            is_authenticated,
-            is_imported,
-            is_restored,
+            is_authenticated: entry.is_authenticated,
+            is_imported: false,
+            is_restored: false,
+            is_tracked: self.tracked_since.is_some_and(|since| entry.index > since),
+        };
+        match entry.payload {
+            Payload::Restore(RestoreStep::Record { is_authenticated, is_tracked, .. }) => {
+                ApplyContext { is_authenticated, is_imported: true, is_restored: true, is_tracked, ..native }
+            }
+            Payload::Imported { .. } => {
+                ApplyContext { is_authenticated: true, is_imported: true, is_tracked: false, ..native }
+            }
+            _ => native,
         }
     }
 }

@@ -11,10 +11,10 @@ use super::names::Names;
 use super::operation::{Field, Operation, Subject};
 use super::permissions::ChannelAccess;
 use super::record::Record;
-use super::restore::RestoreStep;
 use super::sessions::{SessionClaims, SessionKey};
 use super::tips::{ConversationId, Tips};
 use super::topic::PrivateTopics;
+use super::views::Change;
 use crate::clock::{Lamport, WallTime};
 use crate::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, NameRef, Payload, RequestId};
 
@@ -42,6 +42,15 @@ pub struct ChatState {
     /// The subjects of channels.
     pub(super) subjects: BTreeMap<Index, Subject>,
     pub(super) channel_access: BTreeMap<Index, ChannelAccess>,
+    /// Deleted channels whose texts are not all erased yet.
+    pub(super) purging: BTreeSet<Index>,
+    /// For each edited message, the entry that holds its text; `None` for a deleted message. The views know this too, but
+    /// only applying can decide what the second of two simultaneous edits erases.
+    pub(super) revisions: BTreeMap<Index, Option<Index>>,
+    /// The entry that put cluster version 2 in force, and with it mentions and read markers.
+    pub(super) tracked_since: Option<Index>,
+    /// What the entry that is being applied changes in the views. Empty between entries.
+    pub(super) changes: Vec<Change>,
     pub(super) private_topics: PrivateTopics,
     pub(super) invitations: UsedInvitations,
     pub(super) tips: Tips,
@@ -85,6 +94,10 @@ impl ChatState {
             channel_members: BTreeSet::new(),
             subjects: BTreeMap::new(),
             channel_access: BTreeMap::new(),
+            purging: BTreeSet::new(),
+            revisions: BTreeMap::new(),
+            tracked_since: None,
+            changes: Vec::new(),
             private_topics: PrivateTopics::default(),
             invitations: UsedInvitations::default(),
             tips: Tips::default(),
@@ -157,9 +170,27 @@ impl ChatState {
     /// The channels that the user has joined, oldest first, each with its id and its display name; none for
     /// an unknown user.
     pub fn joined(&self, user: &Name) -> impl Iterator<Item = (Index, &str)> {
-        let user = self.users.find(user);
-        let joined = user.map(|user| self.channel_members.range((user, 0)..=(user, Index::MAX)));
-        joined.into_iter().flatten().map(|(_, channel)| (*channel, self.channels.display(*channel)))
+        let joined = self.users.find(user).into_iter().flat_map(|user| self.channels_of(user));
+        joined.map(|channel| (channel, self.channels.display(channel)))
+    }
+
+    /// A deleted channel whose texts are not all erased yet, if there is one.
+    pub fn channel_to_purge(&self) -> Option<Index> {
+        self.purging.first().copied()
+    }
+
+    /// The edit that holds the text of a message, if it was edited and is not deleted.
+    pub(super) fn revision(&self, message: Index) -> Option<Index> {
+        self.revisions.get(&message).copied().flatten()
+    }
+
+    pub(super) fn is_deleted_message(&self, message: Index) -> bool {
+        self.revisions.get(&message) == Some(&None)
+    }
+
+    /// Notes what the entry that is being applied changes in the views.
+    pub(super) fn note(&mut self, change: Change) {
+        self.changes.push(change);
     }
 
     /// The index of the last event in that conversation, 0 for none.
@@ -170,11 +201,7 @@ impl ChatState {
     /// Returns the operation in an entry, with names; `None` if there is none. Only a
     /// [`ViewUpdate`](super::ViewUpdate) shows that it was accepted.
     pub fn record(&self, entry: &Entry) -> Option<Record> {
-        let (time, clock) = match &entry.payload {
-            Payload::Imported { time, clock, .. }
-            | Payload::Restore(RestoreStep::Record { time, clock, .. }) => (*time, *clock),
-            _ => (entry.time, entry.lamport),
-        };
+        let (time, clock) = entry.first_written();
         let request_id = match &entry.request_id {
             Some(RequestId::Client(id)) => Some(id.clone()),
             _ => None,
@@ -298,5 +325,8 @@ impl ChatState {
             "the log needs cluster version {version}, and this build supports {CLUSTER_VERSION} at most"
         );
         self.cluster_version = self.cluster_version.max(version);
+        if version >= 2 {
+            self.tracked_since.get_or_insert(self.last_applied + 1);
+        }
     }
 }

@@ -34,6 +34,12 @@ impl Tips {
         previous
     }
 
+    pub(super) fn remove(&mut self, conversation: ConversationId) {
+        if let Some(tip) = self.tips.remove(&conversation) {
+            self.recent.remove(&(tip, conversation));
+        }
+    }
+
     /// The last event in `conversation`, 0 for none.
     pub(super) fn tip(&self, conversation: ConversationId) -> Index {
         self.tips.get(&conversation).copied().unwrap_or(0)

@@ -125,6 +125,10 @@ impl PrivateTopics {
         self.topic_set_at.insert(of, index);
     }
 
+    pub(super) fn drop_notices(&mut self, of: ConversationId) {
+        self.notices.retain(|notice| notice.of != of);
+    }
+
     /// Asks all devices of a user to send a `sync` request, because the user's channels changed.
     pub(super) fn notify_devices(&mut self, user: Index, index: Index) {
         // On a public inbox, every client would see it.
@@ -153,6 +157,15 @@ impl ChatState {
     /// The current topic of that conversation.
     pub fn topic(&self, of: ConversationId) -> ConversationTopic {
         self.topic_set_at(of, self.private_topics.topic_set_at.get(&of).copied())
+    }
+
+    /// The topics of the later names of a public channel. Clients that take a channel's name for its topic subscribe to these.
+    pub(super) fn alias_topics(&self, of: ConversationId) -> Vec<ConversationTopic> {
+        let ConversationId::Channel(channel) = of else { return Vec::new() };
+        let access = self.channel_access.get(&channel).filter(|access| !access.is_private);
+        let names =
+            access.into_iter().flat_map(|access| &access.aliases).map(|id| self.channels.display(*id));
+        names.map(|name| ConversationTopic::public(ConversationName::Channel(name.to_owned()))).collect()
     }
 
     /// The topic that the conversation got at the entry `index`; its public topic for `None`.

@@ -11,6 +11,7 @@ mod agreed;
 mod cristian;
 mod instant;
 mod lamport;
+pub mod timestamp;
 mod wall;
 
 pub use agreed::{AgreedClock, MAX_DISAGREEMENT, median};

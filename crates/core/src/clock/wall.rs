@@ -24,6 +24,11 @@ impl WallTime {
         self.0
     }
 
+    /// Microseconds since the Unix epoch, which is what backups keep of a time; 0 before it.
+    pub fn as_micros(self) -> u64 {
+        u64::try_from(self.0 / 1000).unwrap_or(0)
+    }
+
     /// `self` moved by `nanos`, which may be negative; saturates at the ends of the range.
     #[must_use]
     pub const fn shifted(self, nanos: i64) -> Self {

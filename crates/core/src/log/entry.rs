@@ -1,6 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{EntryPlaintexts, NameRef, Payload, Text};
+use crate::chat::RestoreStep;
 use crate::chat::operation::Field;
 use crate::clock::{Lamport, WallTime};
 
@@ -50,12 +51,14 @@ pub enum ErasableData {
     Text(Index),
     /// The name that this entry introduces for its author.
     Name(Index),
+    /// The name that this entry introduces for a channel.
+    ChannelName(Index),
 }
 
 impl ErasableData {
     /// The index of the entry that holds the data.
     pub const fn index(self) -> Index {
-        let (Self::Text(index) | Self::Name(index)) = self;
+        let (Self::Text(index) | Self::Name(index) | Self::ChannelName(index)) = self;
         index
     }
 }
@@ -64,6 +67,15 @@ impl Entry {
     /// Identifies the entry in every log.
     pub fn position(&self) -> Position {
         Position { epoch: self.epoch, index: self.index }
+    }
+
+    /// The time and the Lamport clock that it had in the chat where it was first written.
+    pub fn first_written(&self) -> (WallTime, Lamport) {
+        match self.payload {
+            Payload::Imported { time, clock, .. }
+            | Payload::Restore(RestoreStep::Record { time, clock, .. }) => (time, clock),
+            _ => (self.time, self.lamport),
+        }
     }
 
     /// Removes the plaintexts of all texts and returns them. Digests and checksums cover the rest, which
@@ -92,6 +104,13 @@ impl Entry {
             ErasableData::Name(_) => {
                 if let NameRef::New(name) = &mut self.author {
                     name.erase();
+                }
+            }
+            ErasableData::ChannelName(_) => {
+                for field in self.payload.operation_mut().into_iter().flat_map(|it| it.fields_mut()) {
+                    if let Field::NewName(_, _, NameRef::New(name)) = field {
+                        name.erase();
+                    }
                 }
             }
         }

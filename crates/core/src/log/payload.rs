@@ -1,6 +1,6 @@
 use serde::{Deserialize, Serialize};
 
-use super::{SaltedPlaintext, Text};
+use super::{Index, SaltedPlaintext, Text};
 use crate::chat::operation::Field;
 use crate::chat::{Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
@@ -56,6 +56,13 @@ pub enum Payload {
     },
     /// A step of restoring a backup.
     Restore(RestoreStep),
+    /// Erases some of the texts of a deleted channel. The coordinator finds them in its views, a few at a time.
+    Purge {
+        /// The id of the channel.
+        channel: Index,
+        /// The entries; none when all are erased.
+        entries: Vec<Index>,
+    },
 }
 
 impl Payload {
@@ -95,7 +102,7 @@ impl Payload {
         })
     }
 
-    /// Whether clients or operators can request it. Only the system itself appends the others.
+    /// Whether it can be requested. Only the coordinator itself appends the others.
     pub fn is_requestable(&self) -> bool {
         matches!(
             self,
@@ -105,13 +112,14 @@ impl Payload {
                 | Self::Chat(_)
                 | Self::Imported { .. }
                 | Self::Restore(_)
+                | Self::Purge { .. }
         )
     }
 
     /// The cluster version that it needs. It is not appended until all voters support that version, because
     /// an older build could not even read it.
     pub fn required_version(&self) -> u32 {
-        let own = if matches!(self, Self::Restore(_)) { 2 } else { 0 };
+        let own = if matches!(self, Self::Restore(_) | Self::Purge { .. }) { 2 } else { 0 };
         self.operation().map_or(0, |operation| operation.handler().since_version()).max(own)
     }
 
@@ -126,7 +134,10 @@ impl Payload {
 
     /// The approximate size in memory and on the wire, in bytes.
     pub(crate) fn approximate_size(&self) -> usize {
-        256 + self.operation().and_then(Operation::text).map_or(0, Text::len)
+        256 + match self.operation() {
+            Some(Operation::EditMessage(edit)) => edit.message.len(),
+            operation => operation.and_then(Operation::text).map_or(0, Text::len),
+        }
     }
 }
 

@@ -265,8 +265,7 @@ mod tests {
     #[test]
     fn slice_omits_erased_text() {
         let mut log = log(&[1]);
-        let message =
-            SendMessage { dst: NameRef::NONE, message: Text::from("segredo").salted(Salt([7; 16])) };
+        let message = SendMessage::new(NameRef::NONE, Text::from("segredo").salted(Salt([7; 16])));
         let sent = Arc::new(Entry { payload: Payload::Chat(message.into()), ..Entry::clone(&entry(2, 1)) });
         log.append(Arc::clone(&sent));
         let bytes = log.bytes_in_memory();

@@ -84,7 +84,7 @@ mod tests {
     use crate::log::{Payload, RequestId, Salt};
 
     fn write(counter: u64, letters: usize) -> WriteRequest {
-        let message = SendMessage { dst: "bruno".into(), message: "o".repeat(letters).into() };
+        let message = SendMessage::new("bruno".into(), "o".repeat(letters).into());
         WriteRequest {
             authenticated_user: None,
             author: None,

@@ -133,12 +133,12 @@ impl SharedState {
             let answers: Vec<_> = answers.collect();
             self.answer_all(answers);
         }
+        for erased in applied.erasures() {
+            self.log.erase(erased);
+            self.persist(now, DiskWrite::Erase(erased));
+        }
         if let Some(delivery) = applied.delivery {
             self.publishing.enqueue(delivery);
-        }
-        for erased in applied.view_update.iter().flat_map(|update| &update.erases) {
-            self.log.erase(*erased);
-            self.persist(now, DiskWrite::Erase(*erased));
         }
         self.pending_view_updates.extend(applied.view_update);
     }

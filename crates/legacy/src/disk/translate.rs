@@ -147,14 +147,12 @@ impl Translator {
                 let channel = self.channels.register(channel, |name| self.chat.channel(name).is_none())?;
                 (self.author(author), CreateChannel { channel: channel.into(), private: false }.into())
             }
-            OldOperation::Publish { channel, user, message } => (
-                self.author(&user),
-                SendToChannel { channel: self.channel(&channel)?, message: message.into() }.into(),
-            ),
-            OldOperation::Message { src, dst, message } => (
-                self.author(&src),
-                SendMessage { dst: self.users.find(&dst)?.into(), message: message.into() }.into(),
-            ),
+            OldOperation::Publish { channel, user, message } => {
+                (self.author(&user), SendToChannel::new(self.channel(&channel)?, message.into()).into())
+            }
+            OldOperation::Message { src, dst, message } => {
+                (self.author(&src), SendMessage::new(self.users.find(&dst)?.into(), message.into()).into())
+            }
             OldOperation::Join { user, channel } => {
                 (Some(self.users.find(&user)?), Join { channel: self.channel(&channel)? }.into())
             }

@@ -2,6 +2,7 @@ use std::fs;
 use std::sync::LazyLock;
 
 use papo_core::chat::ChatState;
+use papo_core::chat::query::Users;
 use papo_core::log::{Entry, Payload};
 use papo_fuzz::{corrupted, corruptions};
 use papo_wire::names;
@@ -21,7 +22,7 @@ fn token(user: &str) -> String {
 /// Returns whom a token proves, in a request that names `user`.
 fn proven(chat: &ChatState, user: &str, token: &str) -> Option<String> {
     let (author, session) = (names::refer(user).ok(), Some(token.to_owned()));
-    let mut request = Request { author, session, ..Request::new(Body::Users) };
+    let mut request = Request { author, session, ..Request::new(Body::read(Users {})) };
     sessions::exchange(chat, &mut request);
     Some(chat.owner(&chat.verify_session(&request.session?, chat.time())?).display)
 }

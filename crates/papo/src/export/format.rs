@@ -68,6 +68,9 @@ struct Line<'a> {
     author: Option<BTreeMap<&'static str, &'a str>>,
     #[serde(flatten)]
     fields: Fields<'a>,
+    /// Earlier releases take a group for a private channel. Without its line they would make a public one.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    private: bool,
     timestamp: String,
     clock: u64,
     index: Index,
@@ -106,6 +109,7 @@ impl<'a, S: Sink> Writer<'a, S> {
             (Some(OTHERS), Operation::Login(_)) => Some("password"),
             // The old system's files and keys already identify these.
             (Some(USERS | CHANNELS | MESSAGES), _) if !S::IS_STREAM => None,
+            (_, Operation::CreateGroup(_)) => Some("channel"),
             _ => Some(operation.wire_name()),
         };
         let author = Some(record.from.as_str()).filter(|author| !author.is_empty());
@@ -113,6 +117,7 @@ impl<'a, S: Sink> Writer<'a, S> {
             service,
             author: author.map(|author| BTreeMap::from([(operation.handler().author_key(), author)])),
             fields: operation.fields(),
+            private: matches!(operation, Operation::CreateGroup(_)),
             timestamp: timestamp::format(record.time),
             clock: record.clock.get(),
             index: record.index,
@@ -145,7 +150,8 @@ impl<'a, S: Sink> Writer<'a, S> {
         match &record.operation {
             Operation::Login(_) if self.listed.insert(record.from.clone()) => Some(USERS),
             Operation::Login(Login { hash, .. }) => hash.as_ref()?.as_str().map(|_| OTHERS),
-            Operation::CreateChannel(_) => Some(CHANNELS),
+            Operation::CreateChannel(_) | Operation::CreateGroup(_) => Some(CHANNELS),
+            operation if Operation::introduced_in(operation.wire_name()) > 1 => None,
             Operation::DeleteAccount(_)
             | Operation::DeleteMessage(_)
             | Operation::SetSubject(SetSubject { subject: None, .. }) => None,

@@ -129,6 +129,9 @@ pub(super) fn is_end(value: &Value) -> bool {
 fn saved(place: SourceLocation, value: &Value) -> Result<Saved, String> {
     let service = match (place.file, value["service"].as_str()) {
         (USERS, _) => Some("login"),
+        (CHANNELS, _) | (_, Some("channel")) if value.get("provenance").and(value.get("users")).is_some() => {
+            Some("group")
+        }
         (CHANNELS, _) => Some("channel"),
         (_, Some("password")) if value.get("grant").is_some() => Some("login"),
         (_, service) => service,

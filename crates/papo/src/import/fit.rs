@@ -3,7 +3,9 @@
 use std::collections::HashSet;
 
 use papo_core::chat::Operation;
-use papo_core::chat::operation::{CreateChannel, Field, Login, SetPassword};
+use papo_core::chat::operation::{
+    CreateChannel, Extensions, Field, Login, SendMessage, SendToChannel, SetPassword,
+};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Name, NameKind, Text};
 use papo_wire::check::{self, Origin};
@@ -65,6 +67,12 @@ impl Fitting {
                 | Operation::SetPassword(SetPassword { hash: None })
         ) {
             return Ok(Vec::new());
+        }
+        if let Operation::SendToChannel(SendToChannel { extensions, .. })
+        | Operation::SendMessage(SendMessage { extensions, .. }) = &mut operation
+        {
+            // Another system's keys of the same names refer to its own messages.
+            *extensions = Extensions::default();
         }
         let author = author.map(|name| self.names.give(NameKind::User, &name));
         if let (Operation::Login(_), Some(author)) = (&operation, &author) {
@@ -156,8 +164,7 @@ mod tests {
 
     #[test]
     fn a_renamed_user_or_channel_is_renamed_everywhere() {
-        let said =
-            |author: &str, dst: &str| old(author, SendMessage { dst: dst.into(), message: "oi".into() });
+        let said = |author: &str, dst: &str| old(author, SendMessage::new(dst.into(), "oi".into()));
         assert_eq!(
             become_of([
                 old("Ana", Login::default()),
@@ -176,8 +183,8 @@ mod tests {
 
     #[test]
     fn unlisted_users_and_channels_are_created_once() {
-        let publish = || old("ana", SendToChannel { channel: "random".into(), message: "oi".into() });
-        let message = old("ana", SendMessage { dst: "zeca".into(), message: "oi".into() });
+        let publish = || old("ana", SendToChannel::new("random".into(), "oi".into()));
+        let message = old("ana", SendMessage::new("zeca".into(), "oi".into()));
         assert_eq!(
             become_of([publish(), publish(), message]),
             [
@@ -193,7 +200,7 @@ mod tests {
     #[test]
     fn a_text_over_the_limit_is_split() {
         for text in ["x".repeat(20_000), "ação ".repeat(3_000), format!("a {}", "ç".repeat(8_192))] {
-            let publish = SendToChannel { channel: "geral".into(), message: text.as_str().into() };
+            let publish = SendToChannel::new("geral".into(), text.as_str().into());
             let fitted = Fitting::default().fit_record(old("ana", publish)).expect("it fits");
             let pieces: Vec<&str> =
                 fitted.iter().filter_map(|import| import.operation.text()?.as_str()).collect();
@@ -206,7 +213,7 @@ mod tests {
 
     #[test]
     fn erased_messages_are_not_imported() {
-        let erased = SendToChannel { channel: "geral".into(), message: Text::Erased([0; 16]) };
+        let erased = SendToChannel::new("geral".into(), Text::Erased([0; 16]));
         assert_eq!(become_of([old("ana", erased)]), [r#"nobody channel {"channel":"geral"}"#]);
     }
 }

@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     fn said(user: &str, channel: &str, clock: u64) -> Import {
-        let operation = SendToChannel { channel: channel.into(), message: "oi".into() }.into();
+        let operation = SendToChannel::new(channel.into(), "oi".into()).into();
         let author = Some(Name { display: user.to_owned(), key: user.to_owned() });
         Import { author, operation, time: WallTime::UNIX_EPOCH, clock: Lamport::new(clock) }
     }

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use papo_core::chat::operation::{CreateChannel, Login};
+use papo_core::chat::operation::{Ban, CreateChannel, CreateGroup, Login, RenameChannel};
 use papo_core::chat::{Operation, Provenance, Record};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::Index;
@@ -31,8 +31,10 @@ pub(super) struct Known {
     /// By [`Id::at`], the records that were imported under an id of their content, as earlier releases restored backups.
     imported: HashMap<Id, Index>,
     pub(super) logins: BTreeMap<Index, KnownLogin>,
-    /// Whether each channel is private, by the key of its name.
+    /// By the key of each name of a channel, whether no channel of a backup may be merged with it.
     pub(super) channels: HashMap<String, bool>,
+    /// When each user's password was last set or the user expelled, by the key of the name.
+    access_changed: HashMap<String, (WallTime, Lamport)>,
     /// The index of its last record.
     pub(super) last: Index,
 }
@@ -40,7 +42,7 @@ pub(super) struct Known {
 impl Known {
     pub(super) fn read(chat: &mut impl Chat) -> Result<Self, Failure> {
         let mut known = Self::default();
-        known.last = each_record(chat, |record, provenance| {
+        known.last = each_record(chat, 0, |record, provenance| {
             known.add(record, provenance);
             Ok(())
         })?;
@@ -54,6 +56,10 @@ impl Known {
         if id.is_some() && !provenance.is_some_and(|provenance| provenance.restored) {
             self.imported.insert(at, index);
         }
+        if let Some(user) = changes_access_of(&record.operation, &record.from) {
+            let last = self.access_changed.entry(names::key(user)).or_default();
+            *last = (record.time, record.clock).max(*last);
+        }
         match &record.operation {
             Operation::Login(Login { grant, .. }) => {
                 self.indices.insert(login_id(&record.from, record.time, record.clock), index);
@@ -63,8 +69,21 @@ impl Known {
             Operation::CreateChannel(CreateChannel { channel, private, .. }) => {
                 self.channels.insert(names::key(channel.display()), *private);
             }
+            Operation::CreateGroup(CreateGroup { channel: Some(channel), .. }) => {
+                self.channels.insert(names::key(channel.display()), true);
+            }
+            Operation::RenameChannel(RenameChannel { name: Some(name), .. }) => {
+                self.channels.entry(names::key(name.display())).or_insert(true);
+            }
             _ => {}
         }
+    }
+
+    /// Whether a record of a backup sets a password or expels somebody, and the chat has a later decision about that user.
+    pub(super) fn is_outdated(&self, Saved { old, .. }: &Saved) -> bool {
+        let user = changes_access_of(&old.operation, old.author.as_deref().unwrap_or_default());
+        let last = user.and_then(|user| self.access_changed.get(&names::key(user)));
+        last.is_some_and(|last| *last > (old.time, old.clock))
     }
 
     /// The index of the record that was imported under `id`, or written here at that time.
@@ -82,6 +101,15 @@ impl Known {
         let imported =
             || self.imported.get(&Id::at(time, clock)).filter(|_| saved.id.is_none() && clock.get() > 0);
         self.find(Id::of_saved(saved), time, clock).or_else(|| login().or_else(imported).copied())
+    }
+}
+
+/// The user whose password the operation sets, or whom it expels.
+fn changes_access_of<'a>(operation: &'a Operation, author: &'a str) -> Option<&'a str> {
+    match operation {
+        Operation::Login(Login { hash: Some(_), .. }) | Operation::SetPassword(_) => Some(author),
+        Operation::Ban(Ban { user, channel: None }) => Some(user.display()),
+        _ => None,
     }
 }
 

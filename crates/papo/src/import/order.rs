@@ -98,7 +98,7 @@ mod tests {
         let name = |name: String| papo_wire::names::refer(&name).expect("a name");
         let items = records.iter().enumerate().map(|(number, (user, channel))| {
             let channel = name(format!("c{channel}")).into();
-            let operation = SendToChannel { channel, message: number.to_string().as_str().into() }.into();
+            let operation = SendToChannel::new(channel, number.to_string().as_str().into()).into();
             let (author, clock) = (Some(name(format!("u{user}"))), Lamport::new(0));
             let import = Import { author, operation, time: WallTime::UNIX_EPOCH, clock };
             let place = SourceLocation { file: "messages.jsonl", unit: Unit::Line, number };

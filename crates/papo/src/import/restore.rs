@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use papo_core::chat::operation::{Ban, DeleteAccount, Field, Leave};
 use papo_core::chat::{Operation, Refusal, RestoreStep};
-use papo_core::log::{Index, Name, NameKind};
+use papo_core::log::{Index, Name, NameKind, NameRef};
 use papo_service::Failure;
 use papo_wire::reply::{Reason, Reply};
 use papo_wire::request::{Body, Request};
@@ -26,7 +26,7 @@ use super::order::{Groups, Waiting};
 use super::source::Source;
 use super::{Tally, stopped};
 use crate::ask::Chat;
-use survey::{Party, Survey};
+use survey::{Party, PartyId, Survey};
 
 /// What backups of the first format do not say.
 const LACKING: &str = "This backup is from an earlier release, or lacks its end. It does not hold:
@@ -41,6 +41,7 @@ pub(super) struct Original {
     /// Its index in the backup; 0 if the restore has added it.
     index: Index,
     is_authenticated: bool,
+    is_tracked: bool,
 }
 
 /// A backup that was compared with the chat, and can be restored into it.
@@ -102,11 +103,11 @@ impl<'a> Restore<'a> {
                 // A deletion needs a key, and this one would change nothing that people see.
                 None if !has_keys && matches!(&saved.old.operation, Operation::DeleteMessage(it) if self.survey.erased.contains(&it.target)) => None,
                 None => {
- let obsolete = &tallies[saved.place.file].obsolete;
- let waiting = self.translate(saved);
- obsolete.update(|count| count + u64::from(waiting.is_none()));
- waiting
-}
+                    let obsolete = &tallies[saved.place.file].obsolete;
+                    let waiting = self.translate(saved);
+                    obsolete.update(|count| count + u64::from(waiting.is_none()));
+                    waiting
+                }
             };
             own.into_iter().chain(leaving)
         });
@@ -119,9 +120,8 @@ impl<'a> Restore<'a> {
                 }
                 is_resolved
             });
-            let requests = group
-                .iter()
-                .map(|waiting| request(&waiting.import, waiting.id, waiting.original.is_authenticated));
+            let requests =
+                group.iter().map(|waiting| request(&waiting.import, waiting.id, &waiting.original));
             for (reply, Waiting { place, import, original, .. }) in
                 chat.replies(requests.collect()).into_iter().zip(group)
             {
@@ -158,7 +158,11 @@ impl<'a> Restore<'a> {
             let exists = kind == NameKind::Channel && self.known.channels.contains_key(&party.name.key);
             if !party.is_listed && !exists && (party.is_referred_to || party.is_deleted) {
                 let id = Id::of(&("introduce", &party.name.key));
-                require(chat, party, request(&introduction(kind, party.name.clone()), id, false))?;
+                require(
+                    chat,
+                    party,
+                    request(&introduction(kind, party.name.clone()), id, &Original::default()),
+                )?;
             }
         }
         Ok(())
@@ -171,17 +175,25 @@ impl<'a> Restore<'a> {
         let Saved { place, mut old, index, provenance, .. } = saved;
         let is_lifted = matches!(old.operation, Operation::Ban(Ban { channel: None, .. }))
             && parties[&named[0]].expelled_at != Some(index);
-        if is_lifted || self.survey.is_void(&old.operation) {
+        if is_lifted || self.survey.outdated.contains(&index) || self.survey.is_void(&old.operation) {
             return None;
         }
-        for ((_, name), id) in old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(named)
+        // A channel that was deleted during the export is partly in the backup.
+        let is_gone = |id: &PartyId| id.0 == NameKind::Channel && parties[id].has_deletion;
+        for ((_, name), id) in old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(&named)
         {
-            *name = parties[&id].name.clone().into();
+            *name = if is_gone(id) { NameRef::NONE } else { parties[id].name.clone().into() };
+        }
+        match &mut old.operation {
+            Operation::SaveMarkers(batch) => batch.markers.retain(|it| it.channel != Some(NameRef::NONE)),
+            _ if named.iter().any(is_gone) => return None,
+            _ => {}
         }
         let author = author.map(|id| parties[&id].name.clone());
         let import = Import { author, operation: old.operation, time: old.time, clock: old.clock };
+        let is_tracked = provenance.as_ref().is_some_and(|provenance| provenance.tracked);
         let is_authenticated = provenance.is_none_or(|provenance| provenance.authenticated);
-        Some(Waiting { place, id, import, original: Original { index, is_authenticated } })
+        Some(Waiting { place, id, import, original: Original { index, is_authenticated, is_tracked } })
     }
 
     /// If the backup does not say when an account was deleted, it leaves each private channel after its last trace there.
@@ -206,7 +218,8 @@ impl<'a> Restore<'a> {
         for party in self.survey.parties.values().filter(|party| awaits_deletion(party)) {
             let operation = DeleteAccount::default().into();
             let import = Import { operation, ..introduction(NameKind::User, party.name.clone()) };
-            require(chat, party, request(&import, Id::of(&("forget", &party.name.key)), true))?;
+            let original = Original { is_authenticated: true, ..Original::default() };
+            require(chat, party, request(&import, Id::of(&("forget", &party.name.key)), &original))?;
         }
         Ok(())
     }
@@ -258,9 +271,10 @@ fn resolve_references(operation: &mut Operation, indices: &HashMap<Index, Index>
     references.all(|index| indices.get(index).map(|new| *index = *new).is_some())
 }
 
-fn request(import: &Import, id: Id, is_authenticated: bool) -> Request {
+fn request(import: &Import, id: Id, original: &Original) -> Request {
+    let Original { is_authenticated, is_tracked, .. } = *original;
     let Import { author, operation, time, clock } = import.clone();
-    let body = Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated });
+    let body = Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated, is_tracked });
     Request { author, request_id: Some(id.to_string()), ..Request::new(body) }
 }
 

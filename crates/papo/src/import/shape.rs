@@ -1,6 +1,6 @@
 //! Parses a record in all the shapes in which old systems wrote it.
 
-use papo_core::chat::operation::{CreateChannel, Login};
+use papo_core::chat::operation::{CreateChannel, Login, Requester};
 use papo_core::chat::{Operation, PasswordHash};
 use papo_core::clock::{Lamport, WallTime};
 use papo_wire::timestamp;
@@ -58,7 +58,10 @@ pub(super) fn any_operation(service: Option<&str>, value: &Value) -> Result<Old,
         Operation::read(service, Value::Object(data.clone())).map_err(|error| error.to_string())?;
     let operation = operation.ok_or_else(|| format!("there is no service `{service}`"))?;
     let author = first_text(data, &[operation.handler().author_key(), "src", "user"]);
-    if author.is_none() && !matches!(operation, Operation::CreateChannel(_)) {
+    if author.is_none()
+        && !matches!(operation, Operation::CreateChannel(_))
+        && operation.handler().requester() != Requester::Servidor
+    {
         return Err("it has no author (`user`)".to_owned());
     }
     Ok(old(Some(data), author.as_deref(), operation))

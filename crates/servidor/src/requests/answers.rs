@@ -1,5 +1,6 @@
 //! Builds the answers that clients get: pages of history, exports, and the status of this servidor.
 
+use papo_core::chat::query::SyncTopics;
 use papo_core::chat::{CLUSTER_VERSION, ChatState, Record};
 use papo_core::clock::Now;
 use papo_core::log::Index;
@@ -8,7 +9,7 @@ use papo_store::{Records, Since, TimelinePage};
 use papo_wire::reply::{
     Answer, ExportPage, HistoryPage, MemberStatus, Message, PeerStatus, Status, SyncPage, fitting, size_bound,
 };
-use papo_wire::request::{PageRange, SyncTopics};
+use papo_wire::request::PageRange;
 use papo_wire::timestamp;
 
 use super::About;
@@ -47,6 +48,12 @@ pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: Sync
     let known = since.entries.partition_point(|entry| entry.index <= applied);
     let records = since.entries[..known].iter().filter_map(|entry| chat.record(entry));
     let mut messages: Vec<Message> = records.map(|record| Message { record, previous: None }).collect();
+    if chat.cluster_version() < 2 {
+        // The log holds no mentions yet.
+        messages
+            .iter_mut()
+            .for_each(|message| papo_access::find_mentions(chat, &mut message.record.operation));
+    }
     let mut more = since.more || known < since.entries.len();
     let mut upto = since.up_to.min(applied);
     let fits = fitting(messages.iter().map(|message| size_bound(&message.record)));
@@ -162,7 +169,7 @@ mod tests {
 
     fn said(message: &str) -> Operation {
         let geral = Name { display: "geral".to_owned(), key: "geral".to_owned() };
-        SendToChannel { channel: geral.into(), message: message.into() }.into()
+        SendToChannel::new(geral.into(), message.into()).into()
     }
 
     #[test]

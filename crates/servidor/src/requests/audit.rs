@@ -16,6 +16,8 @@ pub(super) fn tell(request: &Request, answer: &Result<Answer, Failure>) {
             | Operation::Logout(_)
             | Operation::InviteToChannel(_)
             | Operation::Ban(_)
+            | Operation::TransferChannel(_)
+            | Operation::DeleteChannel(_)
             | Operation::DeleteAccount(_),
         )
         | Body::Invitation { .. } => true,

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use papo_access::Received;
 use papo_core::clock::Now;
 use papo_core::log::RequestId;
 use papo_core::replica::Replica;
@@ -74,11 +75,10 @@ impl<B> ClientRequests<B> {
             let failure = Failure::explained(service, Reason::BadRequest, "Escreva pelo broker.");
             return Some(self.reply(now, replica, origin, Err(failure), None));
         }
-        let token = self.next;
-        self.next += 1;
+        let token = self.token();
         let fallback = RequestId::Broker { incarnation: 0, counter: 0 };
         let deadline = now.instant + PATIENCE;
-        self.pending.insert(token, Pending::new(origin, request, fallback, deadline));
+        self.pending.insert(token, Pending::new(origin, Received(request), fallback, deadline));
         self.readable(now, replica, token)
     }
 }

@@ -50,8 +50,7 @@ impl<B> ClientRequests<B> {
             AdminRequest::Change { request_id, change } => (request_id, change),
         };
         tracing::info!(?change, request_id, "an operator asks for a change of the members");
-        let token = self.next;
-        self.next += 1;
+        let token = self.token();
         self.changes.insert(token, PendingChange { envelope, service });
         let write = Box::new(WriteRequest {
             author: None,

@@ -7,12 +7,12 @@ use std::time::Duration;
 use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier};
 use argon2::{Argon2, Params};
+use papo_access::Checked;
 use papo_core::chat::Password;
 use papo_core::clock::Instant;
 use papo_core::log::Salt;
 use papo_core::replica::RequestToken;
 use papo_wire::Secret;
-use papo_wire::request::Checked;
 
 /// How many jobs the thread has at a time: one in progress, and the next one.
 pub(super) const AT_A_TIME: usize = 2;

@@ -3,13 +3,17 @@
 
 use std::time::Duration;
 
+use papo_access::{Step, find_mentions};
+use papo_core::chat::Refusal;
+use papo_core::chat::query::{Asker, Plan};
 use papo_core::clock::Now;
-use papo_core::log::Index;
+use papo_core::log::Entry;
 use papo_core::replica::{self, ClientRequest, Input, Replica, RequestToken};
-use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
+use papo_store::{PageQuery, RecordsQuery, SinceQuery};
 use papo_wire::reply::{Answer, Failure, Reason};
-use papo_wire::request::{BadRequest, PageRange, Step, SyncTopics};
+use papo_wire::request::{BadRequest, Body};
 
+use super::lookup::{Found, Lookup, Material, Read, ReadDone};
 use super::passwords::{Made, Work};
 use super::queue::Next;
 use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers, audit};
@@ -18,99 +22,6 @@ use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers,
 pub(super) const AT_A_TIME: usize = 64;
 /// How many more may wait. Beyond that, another servidor answers sooner.
 pub(super) const WAITING: usize = 1024;
-
-/// The history, as the store or a simulator provides it. Each method calls `reply` with the result, at once or later.
-pub trait Views {
-    /// Reads a page of a conversation.
-    fn page(&self, query: PageQuery, reply: impl FnOnce(Result<TimelinePage, ReadError>) + Send + 'static);
-    /// Reads what was said after an index.
-    fn since(&self, query: SinceQuery, reply: impl FnOnce(Result<Since, ReadError>) + Send + 'static);
-    /// Reads records of the log.
-    fn records(&self, query: RecordsQuery, reply: impl FnOnce(Result<Records, ReadError>) + Send + 'static);
-}
-
-impl Views for papo_store::Views {
-    fn page(&self, query: PageQuery, reply: impl FnOnce(Result<TimelinePage, ReadError>) + Send + 'static) {
-        self.page(query, reply);
-    }
-
-    fn since(&self, query: SinceQuery, reply: impl FnOnce(Result<Since, ReadError>) + Send + 'static) {
-        self.since(query, reply);
-    }
-
-    fn records(&self, query: RecordsQuery, reply: impl FnOnce(Result<Records, ReadError>) + Send + 'static) {
-        self.records(query, reply);
-    }
-}
-
-/// A read from the disk that a request waits for.
-#[derive(Debug)]
-pub struct Lookup {
-    token: RequestToken,
-    read: Read,
-}
-
-#[derive(Debug)]
-enum Read {
-    Page {
-        query: PageQuery,
-        asked: PageRange,
-    },
-    Since {
-        query: SinceQuery,
-        applied: Index,
-        topics: SyncTopics,
-    },
-    Records(RecordsQuery),
-    /// The entry that a write refers to.
-    About(Index),
-}
-
-/// The result of a [`Lookup`].
-#[derive(Debug)]
-pub struct ReadDone {
-    token: RequestToken,
-    found: Result<Found, ReadError>,
-}
-
-#[derive(Debug)]
-enum Found {
-    Page {
-        page: TimelinePage,
-        asked: PageRange,
-    },
-    /// Messages of the channels that the user followed when `applied` was the last applied index.
-    Since {
-        since: Since,
-        applied: Index,
-        topics: SyncTopics,
-    },
-    Records(Records),
-    About(Records),
-}
-
-impl Lookup {
-    /// Starts the read. `done` gets the result.
-    pub fn run(self, views: &impl Views, done: impl FnOnce(ReadDone) + Send + 'static) {
-        let token = self.token;
-        let reply = move |found| done(ReadDone { token, found });
-        match self.read {
-            Read::Page { query, asked } => {
-                views.page(query, move |found| reply(found.map(|page| Found::Page { page, asked })));
-            }
-            Read::Since { query, applied, topics } => views.since(query, move |found| {
-                reply(found.map(|since| Found::Since { since, applied, topics }));
-            }),
-            Read::Records(query) => {
-                views.records(query, move |found| reply(found.map(Found::Records)));
-            }
-            Read::About(index) => {
-                let query = RecordsQuery { after: index.saturating_sub(1), limit: 1 };
-                views.records(query, move |found| reply(found.map(Found::About)));
-            }
-        }
-    }
-}
 
 /// A job that another thread does for a request.
 #[derive(Debug)]
@@ -156,7 +67,13 @@ impl<B> ClientRequests<B> {
         let exchanged = papo_legacy::sessions::exchange(replica.chat(), request);
         let answer = match request.step(replica.chat(), &moment) {
             Ok(Step::Order) => return self.order(now, replica, token),
-            Ok(Step::LookUp(index)) => return self.queue_up(now, replica, token, Read::About(index)),
+            Ok(Step::LookUp(index)) => {
+                let Body::Write(operation) = request.body.clone() else {
+                    unreachable!("only writes have a target")
+                };
+                let read = Read::Target { index, operation, author: request.authenticated_user.unwrap_or(0) };
+                return self.queue_up(now, replica, token, read);
+            }
             Ok(Step::Check { password, tried }) => {
                 return self.work_on(now, replica, token, Work::Check { password, tried });
             }
@@ -164,15 +81,12 @@ impl<B> ClientRequests<B> {
                 let work = Work::Make { password, salt: (self.salts)() };
                 return self.work_on(now, replica, token, work);
             }
-            Ok(Step::Page { timeline, page: asked, limit }) => {
-                let (after, before) = asked.bounds();
-                let query = PageQuery { timeline, before, after, limit };
-                return self.queue_up(now, replica, token, Read::Page { query, asked });
-            }
-            Ok(Step::Since { timelines, topics, since, at, limit }) => {
-                let query = SinceQuery { timelines, since, at, limit };
-                let read = Read::Since { query, applied: replica.chat().last_applied(), topics };
-                return self.queue_up(now, replica, token, read);
+            Ok(Step::Query(query)) => {
+                let (chat, user) = (replica.chat(), request.authenticated_user);
+                match query.handler().plan(Asker { chat, live: &mut self.live, now: now.instant, user }) {
+                    Ok(plan) => return self.follow(now, replica, token, plan),
+                    Err(refusal) => Err(refusal.into()),
+                }
             }
             Ok(Step::Records { after, limit }) => {
                 return self.queue_up(now, replica, token, Read::Records(RecordsQuery { after, limit }));
@@ -184,10 +98,37 @@ impl<B> ClientRequests<B> {
         self.answer(now, replica, token, answer)
     }
 
+    fn follow(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        token: RequestToken,
+        plan: Plan,
+    ) -> Option<Outgoing<B>> {
+        let read = match plan {
+            Plan::Reply(reply) => return self.answer(now, replica, token, Ok(reply.into())),
+            Plan::AfterMarkers(reply) => {
+                self.upkeep.answer_after_markers(token, reply);
+                return None;
+            }
+            Plan::Read(read) => Read::Tables(read),
+            Plan::Page { timeline, page: asked, limit } => {
+                let (after, before) = asked.bounds();
+                Read::Page { query: PageQuery { timeline, before, after, limit }, asked }
+            }
+            Plan::Since { timelines, topics, since, at, limit } => {
+                let query = SinceQuery { timelines, since, at, limit };
+                Read::Since { query, applied: replica.chat().last_applied(), topics }
+            }
+        };
+        self.queue_up(now, replica, token, read)
+    }
+
     /// Has the core order a write that has passed all checks.
     fn order(&mut self, now: Now, replica: &mut Replica, token: RequestToken) -> Option<Outgoing<B>> {
         let Pending { request, fallback, deadline, .. } = self.pending.get(&token)?;
-        let write = request.write_request(fallback, (self.salts)()).expect("only writes are ordered");
+        let write =
+            request.write_request(replica.chat(), fallback, (self.salts)()).expect("only writes are ordered");
         let (deadline, request) = (*deadline, ClientRequest::Write(Box::new(write)));
         replica.handle(now, Input::Request(replica::ReplicaRequest { token, deadline, request }));
         None
@@ -289,22 +230,33 @@ impl<B> ClientRequests<B> {
 
     fn read_done(&mut self, now: Now, replica: &mut Replica, done: ReadDone) -> Option<Outgoing<B>> {
         self.reads.finished();
-        if let Ok(Found::About(records)) = &done.found {
-            return self.authorize(now, replica, done.token, records);
-        }
+        let found = match done.found {
+            Ok(Found::Target(entry, limits)) => {
+                return self.authorize(now, replica, done.token, entry.as_deref(), limits);
+            }
+            Ok(Found::Purge(channel, entries)) => {
+                self.purge(now, replica, channel, entries);
+                return None;
+            }
+            Ok(Found::Answer(found)) => Ok(found),
+            Err(error) => Err(error),
+        };
         let pending = self.pending.remove(&done.token)?;
         // The first password may have been set while the disk was read.
         if pending.request.lacks_key(replica.chat()) {
             return Some(self.ask_for_key(now, replica, pending.origin, &pending.request));
         }
         let service = pending.request.service();
-        let (answer, index) = match done.found {
-            Ok(Found::Page { page, asked }) => (answers::history(replica.chat(), &page, asked), page.applied),
-            Ok(Found::Since { since, applied, topics }) => {
-                (answers::sync(replica.chat(), &since, applied, topics), applied)
+        let chat = replica.chat();
+        let (answer, index) = match found {
+            Ok(Material::Page { page, asked }) => (Ok(answers::history(chat, &page, asked)), page.applied),
+            Ok(Material::Since { since, applied, topics }) => {
+                (Ok(answers::sync(chat, &since, applied, topics)), applied)
             }
-            Ok(Found::Records(records) | Found::About(records)) => {
-                (answers::export(replica.chat(), &records), records.applied)
+            Ok(Material::Records(records)) => (Ok(answers::export(chat, &records)), records.applied),
+            Ok(Material::Tables(finish, applied)) => {
+                let reply = finish.run(chat, &|record| find_mentions(chat, &mut record.operation));
+                (reply.map(Answer::from).map_err(|refusal| Failure::new(service, refusal.into())), applied)
             }
             // Only this disk is full or broken, so another servidor may answer.
             Err(error) => {
@@ -313,7 +265,6 @@ impl<B> ClientRequests<B> {
                 return self.elsewhere(now, replica, pending.origin, service, false);
             }
         };
-        let answer = Ok(answer);
         audit::tell(&pending.request, &answer);
         Some(self.reply(now, replica, pending.origin, answer, Some(index)))
     }
@@ -324,12 +275,16 @@ impl<B> ClientRequests<B> {
         now: Now,
         replica: &mut Replica,
         token: RequestToken,
-        records: &Records,
+        entry: Option<&Entry>,
+        limits: Result<(), Refusal>,
     ) -> Option<Outgoing<B>> {
-        let request = &mut self.pending.get_mut(&token)?.request;
-        match request.authorize(replica.chat(), records.entries.first()) {
-            Ok(()) => self.order(now, replica, token),
-            Err(refusal) => self.answer(now, replica, token, Err(refusal.into())),
+        let Pending { request, fallback, .. } = self.pending.get_mut(&token)?;
+        let Err(refusal) = request.authorize(replica.chat(), entry).and(limits) else {
+            return self.order(now, replica, token);
+        };
+        match request.earlier_verdict(replica.chat(), fallback) {
+            Some(verdict) => self.decided(now, replica, token, verdict),
+            None => self.answer(now, replica, token, Err(refusal.into())),
         }
     }
 
@@ -348,7 +303,7 @@ impl<B> ClientRequests<B> {
         Some(self.reply(now, replica, origin, answer, None))
     }
 
-    fn answer(
+    pub(super) fn answer(
         &mut self,
         now: Now,
         replica: &Replica,

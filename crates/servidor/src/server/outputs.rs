@@ -19,6 +19,17 @@ impl<N: Net> Server<N> {
         }
     }
 
+    /// Starts the servidor's own writes, and publishes signals.
+    pub(super) fn keep_up(&mut self) {
+        for answer in self.requests.keep_up(self.clocks.now(), &mut self.replica) {
+            self.send_answer(Some(answer));
+        }
+        self.handle_outputs();
+        for (topic, signal) in self.requests.take_signals() {
+            self.proxies.signal(&mut self.net, topic, signal);
+        }
+    }
+
     fn handle_output(&mut self, output: Output) {
         match output {
             Output::Send { to, message } => {
@@ -42,7 +53,11 @@ impl<N: Net> Server<N> {
                 self.send_answer(answer);
             }
             Output::UpdateViews { updates, applied } => self.indexing.add(updates, applied),
-            Output::Publish(delivery) => {
+            Output::Publish(mut delivery) => {
+                if self.replica.chat().cluster_version() < 2 {
+                    // The log holds no mentions yet.
+                    papo_access::find_mentions(self.replica.chat(), &mut delivery.record.operation);
+                }
                 self.metrics.published.inc();
                 self.proxies.publish(&mut self.net, *delivery);
             }

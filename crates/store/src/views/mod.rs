@@ -1,7 +1,8 @@
 //! `views.db`: indices of the chat, in the orders in which people read it.
 //!
 //! The log holds everything in one order. A page of one channel's history needs the entries of that channel only. So these tables hold the
-//! indices of the messages of each timeline. The messages themselves stay in the log.
+//! indices of the messages of each timeline. The messages themselves stay in the log. The core decides what the rows
+//! mean ([`papo_core::chat::views`]).
 //!
 //! The views are a separate database, for three reasons:
 //!
@@ -25,6 +26,7 @@ use std::sync::mpsc::{Sender, sync_channel};
 use std::thread::JoinHandle;
 
 use papo_core::chat::ViewUpdate;
+use papo_core::chat::views::Tables;
 use papo_core::log::Index;
 
 use crate::error::ReadError;
@@ -81,6 +83,17 @@ impl Views {
         reply: impl FnOnce(Result<Records, ReadError>) + Send + 'static,
     ) {
         self.send(Job::Records(query, Box::new(reply)));
+    }
+
+    /// Reads whatever `read` needs of the tables.
+    pub fn tables<T>(
+        &self,
+        read: impl FnOnce(&dyn Tables) -> T + Send + 'static,
+        reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
+    ) {
+        self.send(Job::Tables(Box::new(move |thread| {
+            reply(thread.and_then(|thread| thread.answer(|reading| reading.tables(read))));
+        })));
     }
 
     /// Waits until everything submitted before is done. A long replay needs this, or the updates that wait to be indexed would fill the

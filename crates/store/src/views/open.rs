@@ -15,17 +15,20 @@ use crate::meta::{self, Key};
 use crate::sqlite::{self, Durability};
 
 /// The version of the tables. There are no migrations: tables of another version are deleted.
-const SCHEMA: u32 = 1;
+const SCHEMA: u32 = 2;
 
 const STATE: Key<State> = Key::new("state");
 
 const TABLES: &str = "
-    CREATE TABLE timelines (
+    CREATE TABLE lists (
+        kind INTEGER NOT NULL,
         one INTEGER NOT NULL,
         other INTEGER NOT NULL,
         idx INTEGER NOT NULL,
+        value INTEGER NOT NULL,
+        emoji TEXT,
         crc INTEGER NOT NULL,
-        PRIMARY KEY (one, other, idx)
+        PRIMARY KEY (kind, one, other, idx)
     ) STRICT, WITHOUT ROWID;
     CREATE TABLE records (idx INTEGER PRIMARY KEY, crc INTEGER NOT NULL) STRICT;";
 

@@ -1,13 +1,16 @@
 //! Reading the views.
 
+use std::cell::OnceCell;
 use std::collections::VecDeque;
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
 use papo_core::chat::Timeline;
+use papo_core::chat::views::{List, Order, Row, Rows, Tables, present};
 use papo_core::log::{Entry, ErasableData, Index};
 use rusqlite::{Connection, params};
 
-use super::index::{self, Key};
+use super::index::{self, Lists};
 use super::query::{PageQuery, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
 use crate::disk_error::DiskError;
 use crate::error::ReadError;
@@ -112,36 +115,31 @@ impl ReadContext<'_> {
     }
 
     fn oldest(&self, timeline: Timeline, range: Between, count: usize) -> Result<Vec<Index>, DiskError> {
-        self.part(
-            "SELECT idx, crc FROM timelines WHERE one = ?1 AND other = ?2 AND idx > ?3 AND idx < ?4
-             ORDER BY idx LIMIT ?5",
-            timeline,
-            range,
-            count,
-        )
+        self.part(Order::Ascending, timeline, range, count)
     }
 
     fn newest(&self, timeline: Timeline, range: Between, count: usize) -> Result<Vec<Index>, DiskError> {
-        self.part(
-            "SELECT idx, crc FROM timelines WHERE one = ?1 AND other = ?2 AND idx > ?3 AND idx < ?4
-             ORDER BY idx DESC LIMIT ?5",
-            timeline,
-            range,
-            count,
-        )
+        self.part(Order::Descending, timeline, range, count)
     }
 
     fn part(
         &self,
-        sql: &str,
+        order: Order,
         timeline: Timeline,
         Between(after, before): Between,
         count: usize,
     ) -> Result<Vec<Index>, DiskError> {
-        let key = Key::from(timeline);
-        let mut statement = self.connection.prepare_cached(sql)?;
-        let rows = statement.query(params![key.0, key.1, signed(after), signed(before), limit(count)])?;
-        checked(rows, |index| index::timeline_checksum(key, index))
+        let (lists, mut indices) = (Lists::new(self.connection), Vec::new());
+        lists.scan(
+            List::Timeline(timeline),
+            after.saturating_add(1)..=before.saturating_sub(1),
+            order,
+            &mut |row| {
+                indices.push(row.index);
+                indices.len() < count
+            },
+        );
+        lists.finish().map(|()| indices)
     }
 
     /// Returns the entries at up to `limit` of the indices, the index up to which that is complete, and whether there are more.
@@ -158,11 +156,22 @@ impl ReadContext<'_> {
     }
 
     fn entries(&self, indices: &[Index]) -> Result<Vec<Entry>, ReadError> {
-        indices
+        let mut entries: Vec<Entry> = indices
             .iter()
             .map(|&index| self.entry(index))
             .collect::<Result<_, _>>()
-            .map_err(|error| ReadError::new(self.log.path(), &error))
+            .map_err(|error| ReadError::new(self.log.path(), &error))?;
+        self.tables(|tables| entries.iter_mut().for_each(|entry| present(tables, entry)))?;
+        Ok(entries)
+    }
+
+    /// Lets the core read the lists and the log. Its result is discarded if either failed.
+    pub(super) fn tables<T>(&self, read: impl FnOnce(&dyn Tables) -> T) -> Result<T, ReadError> {
+        let tables =
+            OpenTables { context: self, lists: Lists::new(self.connection), log_error: OnceCell::new() };
+        let found = read(&tables);
+        self.explain(tables.lists.finish())?;
+        tables.log_error.get().map_or(Ok(found), |error| Err(ReadError::new(self.log.path(), error)))
     }
 
     fn entry(&self, index: Index) -> Result<Entry, DiskError> {
@@ -177,13 +186,44 @@ impl ReadContext<'_> {
     }
 }
 
+struct OpenTables<'a> {
+    context: &'a ReadContext<'a>,
+    lists: Lists<'a>,
+    log_error: OnceCell<DiskError>,
+}
+
+impl Rows for OpenTables<'_> {
+    fn scan(
+        &self,
+        list: List,
+        range: RangeInclusive<Index>,
+        order: Order,
+        each: &mut dyn FnMut(Row) -> bool,
+    ) {
+        self.lists.scan(list, range, order, each);
+    }
+}
+
+impl Tables for OpenTables<'_> {
+    fn applied(&self) -> Index {
+        self.context.applied
+    }
+
+    fn entry(&self, index: Index) -> Option<Entry> {
+        if !(1..=self.context.applied).contains(&index) {
+            return None;
+        }
+        self.context.entry(index).map_err(|error| self.log_error.set(error)).ok()
+    }
+}
+
 /// Reads and checks the indices in rows of `idx, crc`.
 fn checked(mut rows: rusqlite::Rows<'_>, checksum: impl Fn(Index) -> u32) -> Result<Vec<Index>, DiskError> {
     let mut indices = Vec::new();
     while let Some(row) = rows.next()? {
         let (index, crc): (Index, u32) = (row.get(0)?, row.get(1)?);
         if checksum(index) != crc {
-            return Err(DiskError::damaged(format!("the row of entry {index} is not what was written")));
+            return Err(index::damaged(index));
         }
         indices.push(index);
     }

@@ -27,12 +27,16 @@ const RETRY: Duration = Duration::from_millis(200);
 /// Receives the answer.
 pub(super) type Reply<T> = Box<dyn FnOnce(Result<T, ReadError>) + Send>;
 
+/// Reads and replies. It gets an error instead of the thread if the store is closed.
+pub(super) type TablesJob = Box<dyn FnOnce(Result<&mut ViewsThread, ReadError>) + Send>;
+
 /// A request to the thread.
 pub(super) enum Job {
     Index { updates: Vec<ViewUpdate>, applied: Index },
     Page(PageQuery, Reply<TimelinePage>),
     Since(SinceQuery, Reply<Since>),
     Records(RecordsQuery, Reply<Records>),
+    Tables(TablesJob),
     Settle(SyncSender<()>),
 }
 
@@ -44,6 +48,7 @@ impl Job {
             Self::Page(_, reply) => reply(Err(ReadError::Stopped)),
             Self::Since(_, reply) => reply(Err(ReadError::Stopped)),
             Self::Records(_, reply) => reply(Err(ReadError::Stopped)),
+            Self::Tables(job) => job(Err(ReadError::Stopped)),
         }
     }
 }
@@ -127,6 +132,7 @@ impl ViewsThread {
             Job::Page(query, reply) => reply(self.answer(|reading| reading.page(&query))),
             Job::Since(query, reply) => reply(self.answer(|reading| reading.since(&query))),
             Job::Records(query, reply) => reply(self.answer(|reading| reading.records(query))),
+            Job::Tables(job) => job(Ok(self)),
             Job::Settle(done) => {
                 if let Err(error) = self.save() {
                     self.give_up(&error);
@@ -138,7 +144,7 @@ impl ViewsThread {
     }
 
     /// Answers from views that include everything submitted so far. What a full disk has no room for is indexed for this read only.
-    fn answer<T>(
+    pub(super) fn answer<T>(
         &mut self,
         read: impl FnOnce(&ReadContext<'_>) -> Result<T, ReadError>,
     ) -> Result<T, ReadError> {

@@ -104,7 +104,7 @@ pub(crate) mod test_support {
             time: WallTime::UNIX_EPOCH,
             author: NameRef::NONE,
             request_id: None,
-            payload: Payload::Chat(SendToChannel { channel: NameRef::NONE, message }.into()),
+            payload: Payload::Chat(SendToChannel::new(NameRef::NONE, message).into()),
         }
     }
 

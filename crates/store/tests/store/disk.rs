@@ -147,7 +147,7 @@ fn views_on_a_full_disk_still_answer_and_are_completed_later() {
         ask(|reply| started.running.views.page(query, reply))
     };
     disk.fill();
-    let update = |index| ViewUpdate { index, timelines: vec![timeline], erases: Vec::new() };
+    let update = |index| ViewUpdate { index, timelines: vec![timeline], ..ViewUpdate::default() };
     started.running.views.index((1..=messages).map(update).collect(), messages);
     assert_eq!(page().unwrap().entries, [entry(1, messages)]);
     disk.make_room();

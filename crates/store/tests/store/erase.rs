@@ -125,7 +125,7 @@ fn erased_text_cannot_be_read_once_the_erasure_is_applied() {
     let started = open(dir.path());
     store(&started, 1, 0, LAST);
     let timeline = Timeline::Channel(1);
-    let update = |index| ViewUpdate { index, timelines: vec![timeline], erases: Vec::new() };
+    let update = |index| ViewUpdate { index, timelines: vec![timeline], ..ViewUpdate::default() };
     let views = &started.running.views;
     views.index((1..LAST).map(update).collect(), LAST - 1);
     let page = || {
@@ -134,7 +134,7 @@ fn erased_text_cannot_be_read_once_the_erasure_is_applied() {
     };
     assert!(page().into_iter().eq((1..LAST).map(|index| written(1, index))));
     let erases =
-        |index| ViewUpdate { index: LAST, timelines: Vec::new(), erases: vec![ErasableData::Text(index)] };
+        |index| ViewUpdate { index: LAST, erases: vec![ErasableData::Text(index)], ..ViewUpdate::default() };
     views.index(ERASED.map(erases).to_vec(), LAST);
     let expected = || (1..LAST).map(|index| left(1, index));
     assert!(page().into_iter().eq(expected()));

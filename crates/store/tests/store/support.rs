@@ -25,7 +25,7 @@ pub(crate) fn sized_entry(epoch: Epoch, index: Index, size: usize) -> Entry {
     let message = format!("message {index} of epoch {epoch} ");
     let size = size.max(message.len());
     let message = kept(epoch, index, &message.repeat(size.div_ceil(message.len()))[..size]);
-    let publish = SendToChannel { channel: NameRef::ById(1 + index % 5), message };
+    let publish = SendToChannel::new(NameRef::ById(1 + index % 5), message);
     said(epoch, index, Operation::from(publish).into())
 }
 

@@ -26,8 +26,8 @@ fn speak(index: Index) -> Entry {
     let message = kept(1, index, &format!("message {index}"));
     let operation: Operation = match index % 5 {
         0 => return said(1, index, Payload::Noop),
-        1 | 2 => SendMessage { dst: NameRef::ById(recipient(index)), message }.into(),
-        _ => SendToChannel { channel: NameRef::ById(channel(index)), message }.into(),
+        1 | 2 => SendMessage::new(NameRef::ById(recipient(index)), message).into(),
+        _ => SendToChannel::new(NameRef::ById(channel(index)), message).into(),
     };
     Entry { author: NameRef::ById(author(index)), ..said(1, index, operation.into()) }
 }
@@ -56,7 +56,7 @@ fn update(index: Index) -> Option<ViewUpdate> {
         }
         _ => vec![Timeline::Channel(channel(index))],
     };
-    Some(ViewUpdate { index, timelines, erases: Vec::new() })
+    Some(ViewUpdate { index, timelines, ..ViewUpdate::default() })
 }
 
 fn updates(range: impl IntoIterator<Item = Index>) -> Vec<ViewUpdate> {

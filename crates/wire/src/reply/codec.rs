@@ -1,6 +1,7 @@
 use std::time::Duration;
 
 use papo_core::chat::operation::OperationReply;
+use papo_core::chat::query::QueryReply;
 use papo_core::chat::{ChannelInfo, ConversationName, ConversationTopic, Provenance};
 use papo_core::log::Index;
 use serde::{Deserialize, Serialize};
@@ -85,6 +86,11 @@ enum Body<'a> {
         status: &'a str,
         #[serde(flatten)]
         fields: &'a Features,
+    },
+    Read {
+        status: &'a str,
+        #[serde(flatten)]
+        fields: &'a QueryReply,
     },
     Failure(Refused<'a>),
 }
@@ -182,6 +188,7 @@ impl<'a> Body<'a> {
                 let entries = entries.iter().map(WithKind::new).collect();
                 Self::Export { status: OK, entries, provenance, more: *more, upto: *upto }
             }
+            Answer::Read(reply) => Self::Read { status: OK, fields: reply },
             Answer::Features(features) => Self::Features { status: OK, fields: features },
             Answer::Status(status) => Self::Status { status: OK, fields: status, wanted: &status.desired },
         }
@@ -270,21 +277,10 @@ impl PageData {
 
 fn answer(service: Service, opened: &Opened<'_>) -> Result<Answer, BadReply> {
     #[derive(Deserialize)]
-    struct Users {
-        users: Vec<String>,
-    }
-    #[derive(Deserialize)]
-    struct Channels {
-        channels: Vec<String>,
-    }
-    #[derive(Deserialize)]
     struct Invitation {
         invitation: Secret,
     }
     Ok(match service {
-        Service::USERS => Answer::Users(opened.read::<Users>()?.users),
-        Service::CHANNELS => Answer::Channels(opened.read::<Channels>()?.channels),
-        Service::ABOUT => Answer::About(Box::new(opened.read()?)),
         Service::HISTORY => {
             let page: PageData = opened.read()?;
             Answer::History(HistoryPage { messages: messages(opened)?, more: page.more })
@@ -311,7 +307,10 @@ fn answer(service: Service, opened: &Opened<'_>) -> Result<Answer, BadReply> {
         Service::INVITATION => Answer::Invitation(opened.read::<Invitation>()?.invitation),
         Service::FEATURES => Answer::Features(opened.read()?),
         Service::STATUS => Answer::Status(Box::new(opened.read()?)),
-        operation => Answer::Done(operation, opened.read()?),
+        service => match QueryReply::read(service.as_str(), opened.data()?)? {
+            Some(reply) => reply.into(),
+            None => Answer::Done(service, opened.read()?),
+        },
     })
 }
 

@@ -17,6 +17,7 @@ pub use status::{MemberStatus, PeerStatus, Role, Status};
 
 use papo_core::chat::ChannelInfo;
 use papo_core::chat::operation::OperationReply;
+use papo_core::chat::query::QueryReply;
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::Index;
 
@@ -58,6 +59,20 @@ pub enum Answer {
     Export(ExportPage),
     /// An invitation.
     Invitation(Secret),
+    /// The reply to any other query.
+    Read(QueryReply),
+}
+
+/// The reads of the first releases have variants of their own, which programs match.
+impl From<QueryReply> for Answer {
+    fn from(reply: QueryReply) -> Self {
+        match reply {
+            QueryReply::Users(names) => Self::Users(names.users),
+            QueryReply::Channels(names) => Self::Channels(names.channels),
+            QueryReply::About(about) => Self::About(about),
+            reply => Self::Read(reply),
+        }
+    }
 }
 
 impl Reply {
@@ -84,6 +99,7 @@ impl Answer {
             Self::Status(_) => Service::STATUS,
             Self::Export(_) => Service::EXPORT,
             Self::Invitation(_) => Service::INVITATION,
+            Self::Read(reply) => Service::of_reply(reply),
         }
     }
 }

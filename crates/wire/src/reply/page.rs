@@ -70,8 +70,9 @@ const OVERHEAD: usize = 512;
 
 /// Returns an upper bound for the size of a record on the wire, in bytes. It keeps pages below [`PAGE_BYTES`].
 pub fn size_bound(record: &Record) -> usize {
-    let said = record.operation.text().map(Text::len);
-    // Other records than messages are rare, so encoding them only to measure them is acceptable.
+    let is_plain = record.operation.extensions().is_some_and(|extensions| extensions.mentions.is_empty());
+    let said = record.operation.text().filter(|_| is_plain).map(Text::len);
+    // Other records than plain messages are rare, so encoding them only to measure them is acceptable.
     OVERHEAD + said.unwrap_or_else(|| codec::to_vec(&record.operation.fields()).len())
 }
 

@@ -1,3 +1,4 @@
+use papo_core::chat::query::{History, Limit, PageRange, Query, Sync};
 use papo_core::chat::{Operation, RestoreStep};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Index, Name, Payload};
@@ -20,34 +21,8 @@ pub enum Body {
     },
     /// Carry out one step of restoring a backup.
     Restore(RestoreStep),
-    /// List the users.
-    Users,
-    /// List the channels.
-    Channels,
-    /// Describe a channel.
-    About {
-        /// The channel.
-        channel: Name,
-    },
-    /// Read a page of a conversation.
-    History {
-        /// The conversation.
-        conversation: Conversation,
-        /// The page.
-        page: PageRange,
-        /// The most records to return, 1 to 200.
-        limit: usize,
-    },
-    /// Read everything that the author missed, in private and in the channels they follow.
-    Sync {
-        /// The last index that the client has. Only records after it are returned.
-        since: Index,
-        /// When the client had everything up to `since`. If the log was restored from a backup later, this shows how
-        /// much of it is still the same.
-        at: Option<WallTime>,
-        /// The most records to return, 1 to 200.
-        limit: usize,
-    },
+    /// Answer a query.
+    Read(Query),
     /// Report the status of the cluster.
     Status,
     /// List what the cluster supports.
@@ -79,47 +54,28 @@ pub enum Conversation {
     Inbox,
 }
 
-/// Which page of a conversation to read. Every page is in ascending order, and the bounds are exclusive.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum PageRange {
-    /// The last messages.
-    Newest,
-    /// The last messages before an index: reading backwards.
-    Before(Index),
-    /// The first messages after an index: reading on.
-    After(Index),
-    /// The first messages after `after` and before `before`, to fill a gap.
-    Between {
-        /// The message before the gap.
-        after: Index,
-        /// The message after the gap.
-        before: Index,
-    },
-}
-
-impl PageRange {
-    /// Returns the page after one index and before another, if these are given.
-    pub fn new(after: Option<Index>, before: Option<Index>) -> Self {
-        match (after, before) {
-            (None, None) => Self::Newest,
-            (None, Some(before)) => Self::Before(before),
-            (Some(after), None) => Self::After(after),
-            (Some(after), Some(before)) => Self::Between { after, before },
-        }
-    }
-
-    /// Returns the indices that [`PageRange::new`] was given.
-    pub fn bounds(self) -> (Option<Index>, Option<Index>) {
-        match self {
-            Self::Newest => (None, None),
-            Self::Before(before) => (None, Some(before)),
-            Self::After(after) => (Some(after), None),
-            Self::Between { after, before } => (Some(after), Some(before)),
-        }
-    }
-}
-
 impl Body {
+    /// The request for a query.
+    pub fn read(query: impl Into<Query>) -> Self {
+        Self::Read(query.into())
+    }
+
+    /// The request for a page of a conversation.
+    pub fn history(conversation: Conversation, page: PageRange, limit: usize) -> Self {
+        let (channel, with) = match conversation {
+            Conversation::Channel(channel) => (Some(channel.into()), None),
+            Conversation::With(user) => (None, Some(user.into())),
+            Conversation::Inbox => (None, None),
+        };
+        let (after, before) = page.bounds();
+        Self::read(History { channel, with, after, before, limit: Limit::new(limit) })
+    }
+
+    /// The request for what the author missed.
+    pub fn sync(since: Index, at: Option<WallTime>, limit: usize) -> Self {
+        Self::read(Sync { since, at, limit: Limit::new(limit) })
+    }
+
     /// Returns what is written to the log, or `None` for a request that only reads.
     pub fn payload(&self) -> Option<Payload> {
         match self.clone() {
@@ -141,11 +97,7 @@ impl Body {
             Self::Write(operation) => operation.into(),
             Self::Import { .. } => Service::IMPORT,
             Self::Restore(_) => Service::RESTORE,
-            Self::Users => Service::USERS,
-            Self::Channels => Service::CHANNELS,
-            Self::About { .. } => Service::ABOUT,
-            Self::History { .. } => Service::HISTORY,
-            Self::Sync { .. } => Service::SYNC,
+            Self::Read(query) => Service::of_query(query),
             Self::Features => Service::FEATURES,
             Self::Status => Service::STATUS,
             Self::Export { .. } => Service::EXPORT,

@@ -1,13 +1,13 @@
 use papo_core::chat::operation::Requester;
+use papo_core::chat::query::{Audience, BadKey, Limit, Query};
 use papo_core::chat::{Operation, Reservation, RestoreStep};
-use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name, NameKind};
 use serde::Deserialize;
 
-use super::{BadRequest, Body, Conversation, Flaw, PageRange, Request};
+use super::{BadRequest, Body, Flaw, Request};
 use crate::check::{self, Origin};
 use crate::codec::{BadMessage, Opened, Stamps};
-use crate::limits::{Limits, PAGE_DEFAULT, PAGE_ITEMS, PASSWORD_BYTES, SESSION_BYTES};
+use crate::limits::{Limits, PASSWORD_BYTES, SESSION_BYTES};
 use crate::record::Authors;
 use crate::text;
 use crate::value::{FieldError, Map};
@@ -113,8 +113,10 @@ fn author(body: &Body, said: Authors<'_>, has_session: bool) -> Result<Option<Na
     let needed = match body {
         Body::Write(operation) if operation.handler().requester() == Requester::Anybody => None,
         Body::Write(operation) => Some(operation.handler().author_key()),
-        Body::Sync { .. }
-        | Body::History { conversation: Conversation::With(_) | Conversation::Inbox, .. } => Some("user"),
+        // Later reads are refused for the missing session instead.
+        Body::Read(query) if body.service().since_version() == 1 => {
+            (query.handler().audience() == Audience::Authenticated).then_some("user")
+        }
         _ => None,
     };
     match (said, needed) {
@@ -128,12 +130,6 @@ fn author(body: &Body, said: Authors<'_>, has_session: bool) -> Result<Option<Na
 
 fn body(service: Service, opened: &Opened<'_>) -> Result<Body, Flaw> {
     Ok(match service {
-        Service::USERS => Body::Users,
-        Service::CHANNELS => Body::Channels,
-        Service::ABOUT => {
-            let About { channel } = opened.read()?;
-            Body::About { channel: check::refers(NameKind::Channel, channel)? }
-        }
         Service::FEATURES => Body::Features,
         Service::STATUS => Body::Status,
         Service::INVITATION => {
@@ -141,17 +137,25 @@ fn body(service: Service, opened: &Opened<'_>) -> Result<Body, Flaw> {
             let user = guest.map(|user| check::takes(NameKind::User, user)).transpose()?;
             Body::Invitation { user, is_admin: admin }
         }
-        Service::HISTORY => history(&opened.read()?)?,
-        Service::SYNC => {
-            let Sync { since, at, limit } = opened.read()?;
-            Body::Sync { since, at, limit: page_limit(limit) }
-        }
         Service::EXPORT => {
             let Export { after, limit } = opened.read()?;
-            Body::Export { after, limit: page_limit(limit) }
+            Body::Export { after, limit: limit.get() }
         }
-        operation => Body::Write(read_operation(operation.as_str(), opened.data()?, Origin::Here)?),
+        service => listed(service, opened.data()?)?,
     })
+}
+
+/// Reads a query or an operation.
+fn listed(service: Service, fields: &Map<'_>) -> Result<Body, Flaw> {
+    let Some(mut query) = Query::read(service.as_str(), fields)? else {
+        return Ok(Body::Write(read_operation(service.as_str(), fields, Origin::Here)?));
+    };
+    query.handler().check().map_err(|bad| match bad {
+        BadKey::Missing(key) => FieldError::Missing(key.to_owned()),
+        BadKey::Range(key) => FieldError::Range(key.to_owned()),
+    })?;
+    check::query(&mut query)?;
+    Ok(Body::Read(query))
 }
 
 fn read_operation(service: &str, fields: &Map<'_>, origin: Origin) -> Result<Operation, Flaw> {
@@ -159,19 +163,6 @@ fn read_operation(service: &str, fields: &Map<'_>, origin: Origin) -> Result<Ope
     let mut operation = Operation::read(service, fields)?.ok_or_else(unknown)?;
     check::operation(&mut operation, origin)?;
     Ok(operation)
-}
-
-#[derive(Deserialize)]
-struct About<'a> {
-    channel: &'a str,
-}
-
-#[derive(Deserialize)]
-struct Sync {
-    since: Index,
-    #[serde(default, with = "crate::codec::time")]
-    at: Option<WallTime>,
-    limit: Option<u64>,
 }
 
 #[derive(Default, Deserialize)]
@@ -186,31 +177,7 @@ struct Invitation<'a> {
 #[serde(default)]
 struct Export {
     after: Index,
-    limit: Option<u64>,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct History<'a> {
-    channel: Option<&'a str>,
-    with: Option<&'a str>,
-    after: Option<Index>,
-    before: Option<Index>,
-    limit: Option<u64>,
-}
-
-fn history(asked: &History<'_>) -> Result<Body, Flaw> {
-    let conversation = match (asked.channel, asked.with) {
-        (Some(channel), _) => Conversation::Channel(check::refers(NameKind::Channel, channel)?),
-        (None, Some(with)) => Conversation::With(check::refers(NameKind::User, with)?),
-        (None, None) => Conversation::Inbox,
-    };
-    let page = PageRange::new(asked.after, asked.before);
-    Ok(Body::History { conversation, page, limit: page_limit(asked.limit) })
-}
-
-fn page_limit(limit: Option<u64>) -> usize {
-    limit.map_or(PAGE_DEFAULT, |limit| usize::try_from(limit).unwrap_or(usize::MAX).clamp(1, PAGE_ITEMS))
+    limit: Limit,
 }
 
 /// Reads a step of a restore, and its author.
@@ -222,8 +189,10 @@ fn restore(opened: &Opened<'_>) -> Result<(Option<Name>, Body), Flaw> {
         locked: bool,
         again: bool,
         authenticated: bool,
+        tracked: bool,
     }
-    let Restore { reserve, locked, again, authenticated } = opened.read()?;
+    let Restore { reserve, locked, again, authenticated: is_authenticated, tracked: is_tracked } =
+        opened.read()?;
     if let Some(name) = reserve {
         let reservation = match (locked, again) {
             (false, _) => Reservation::Open,
@@ -237,10 +206,7 @@ fn restore(opened: &Opened<'_>) -> Result<(Option<Name>, Body), Flaw> {
     }
     let (author, operation, stamps) = import(opened, Origin::Backup)?;
     let (time, clock) = (stamps.time(), stamps.clock);
-    Ok((
-        author,
-        Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated: authenticated }),
-    ))
+    Ok((author, Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated, is_tracked })))
 }
 
 /// Reads an imported record: its author and its operation.
@@ -248,8 +214,8 @@ fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operatio
     let record = opened.data()?.get("record").ok_or_else(|| missing("record"))?;
     let fields = &record.map().map_err(|_| FieldError::Type("record".to_owned()))?;
     let service = crate::legacy::service_of(fields)?;
-    let operation = read_operation(service, fields, origin)?;
-    if origin == Origin::Elsewhere && operation.handler().target_entry().is_some() {
+    let mut operation = read_operation(service, fields, origin)?;
+    if origin == Origin::Elsewhere && !operation.handler_mut().references_mut().is_empty() {
         // It refers to an entry of another log.
         return Err(FieldError::Range("service".to_owned()).into());
     }
@@ -260,7 +226,9 @@ fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operatio
         name => check::takes(NameKind::User, name),
     });
     let author = author.transpose()?;
-    if author.is_none() && operation.handler().requester() != Requester::Anybody {
+    if author.is_none()
+        && matches!(operation.handler().requester(), Requester::Named | Requester::Authenticated)
+    {
         return Err(missing(operation.handler().author_key()));
     }
     Ok((author, operation, fields.read()?))

@@ -1,9 +1,10 @@
 use papo_core::chat::operation::Fields;
+use papo_core::chat::query::Query;
 use papo_core::chat::{Reservation, RestoreStep};
 use papo_core::clock::{Lamport, WallTime};
 use serde::Serialize;
 
-use super::{Body, Conversation, Request};
+use super::{Body, Request};
 use crate::Secret;
 use crate::codec::{self, Stamps};
 use crate::record::Author;
@@ -15,10 +16,14 @@ struct Data<'a> {
     author: Option<Author<'a>>,
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
     operation: Option<Fields<'a>>,
+    #[serde(flatten, skip_serializing_if = "Option::is_none")]
+    query: Option<&'a Query>,
     #[serde(skip_serializing_if = "Option::is_none")]
     record: Option<Record<'a>>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     authenticated: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    tracked: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     reserve: Option<&'a str>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -26,17 +31,7 @@ struct Data<'a> {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     again: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
-    channel: Option<&'a str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    with: Option<&'a str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    since: Option<u64>,
-    #[serde(with = "codec::time", skip_serializing_if = "Option::is_none")]
-    at: Option<WallTime>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     after: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    before: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     limit: Option<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -101,8 +96,8 @@ impl Request {
             ..Data::default()
         };
         match &self.body {
-            Body::Users | Body::Channels | Body::Status | Body::Features => data,
-            Body::About { channel } => Data { channel: Some(&channel.display), ..data },
+            Body::Status | Body::Features => data,
+            Body::Read(query) => Data { query: Some(query), ..data },
             Body::Write(operation) => {
                 let author = author.map(|author| Author::of(operation, author));
                 Data { author, operation: Some(operation.fields()), ..data }
@@ -116,23 +111,13 @@ impl Request {
             | Body::Restore(RestoreStep::Record { operation, time, clock, .. }) => {
                 let authenticated =
                     matches!(self.body, Body::Restore(RestoreStep::Record { is_authenticated: true, .. }));
+                let tracked =
+                    matches!(self.body, Body::Restore(RestoreStep::Record { is_tracked: true, .. }));
                 let (service, fields) = (operation.wire_name(), operation.fields());
                 let stamps = Stamps::new(*time, *clock);
                 let by = author.map(|author| Author::of(operation, author));
                 let record = Record { service, author: by, fields, stamps };
-                Data { author: None, record: Some(record), authenticated, ..data }
-            }
-            Body::History { conversation, page, limit } => {
-                let (channel, with) = match conversation {
-                    Conversation::Channel(channel) => (Some(channel.display.as_str()), None),
-                    Conversation::With(user) => (None, Some(user.display.as_str())),
-                    Conversation::Inbox => (None, None),
-                };
-                let (after, before) = page.bounds();
-                Data { channel, with, after, before, limit: Some(*limit), ..data }
-            }
-            Body::Sync { since, at, limit } => {
-                Data { since: Some(*since), at: *at, limit: Some(*limit), ..data }
+                Data { author: None, record: Some(record), authenticated, tracked, ..data }
             }
             Body::Invitation { user, is_admin } => {
                 let guest = user.as_ref().map(|name| name.display.as_str());

@@ -11,14 +11,12 @@ mod bad;
 mod body;
 mod decode;
 mod encode;
-mod enter;
-mod serve;
 
 pub use access::{Access, Registration, Sender};
 pub use bad::{BadRequest, Flaw};
-pub use body::{Body, Conversation, PageRange};
+pub use body::{Body, Conversation};
 pub use decode::service_of;
-pub use serve::{Checked, Moment, Step, SyncTopics};
+pub use papo_core::chat::query::PageRange;
 
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Index, Name};

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use papo_core::chat::operation::OperationReply;
+use papo_core::chat::query::{About, Channels, Users};
 use papo_core::chat::{
     CLUSTER_VERSION, ChannelInfo, ChatState, ConversationName, ConversationTopic, Delivery, Operation, Record,
 };
@@ -78,17 +79,17 @@ fn operations() -> impl Iterator<Item = (String, Operation)> {
 
 fn asked() -> Vec<(String, Request)> {
     let geral = || Conversation::Channel(name("geral"));
-    let history = |conversation, page, limit| Body::History { conversation, page, limit };
+    let history = Body::history;
     let reads = [
-        ("users", Body::Users),
-        ("channels", Body::Channels),
-        ("about", Body::About { channel: name("geral") }),
+        ("users", Body::read(Users {})),
+        ("channels", Body::read(Channels {})),
+        ("about", Body::read(About { channel: name("geral").into() })),
         ("history", history(geral(), PageRange::Newest, 50)),
         ("history-after", history(geral(), PageRange::After(7), 1)),
         ("history-before", history(Conversation::With(name("bia")), PageRange::Before(9), 200)),
         ("history-mailbox", history(Conversation::Inbox, PageRange::Newest, 200)),
         ("history-between", history(geral(), PageRange::Between { after: 1, before: 9 }, 200)),
-        ("sync", Body::Sync { since: 12, at: Some(TIME), limit: 200 }),
+        ("sync", Body::sync(12, Some(TIME), 200)),
         ("status", Body::Status),
         ("features", Body::Features),
         ("invitation", Body::Invitation { user: Some(name("bia")), is_admin: true }),
@@ -193,6 +194,7 @@ fn answered() -> Vec<(String, Reply)> {
                 owner: Some(text("Ana")),
                 private: true,
                 users: vec![text("Ana"), text("bia")],
+                ..ChannelInfo::default()
             })),
         ),
         ("history", Answer::History(HistoryPage { messages: messages(), more: true })),
@@ -249,7 +251,7 @@ fn published() -> Vec<(String, Publication)> {
         operations().zip((1..=CLUSTER_VERSION).flat_map(records)).filter_map(|((label, _), record)| {
             let topic = ConversationTopic::public(record.conversation()?);
             let copy = Some((private(ConversationName::User(text("Ana"))), 2));
-            let all = Publication::all_of(Delivery { record, topic, previous: 3, copy });
+            let all = Publication::all_of(Delivery { record, topic, previous: 3, copy, aliases: Vec::new() });
             Some(
                 [label.clone(), format!("{label}-copy")].into_iter().zip(all.into_iter().map(|(one, _)| one)),
             )

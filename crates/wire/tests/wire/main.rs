@@ -9,7 +9,6 @@ mod old_clients_ask;
 mod old_clients_read;
 mod round_trips;
 mod values;
-mod versions;
 
 #[global_allocator]
 static ALLOCATOR: papo_fuzz::Counting = papo_fuzz::Counting;

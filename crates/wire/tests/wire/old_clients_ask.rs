@@ -3,6 +3,7 @@
 
 use papo_core::chat::Operation;
 use papo_core::chat::operation::Login;
+use papo_core::chat::query::{Channels, Users};
 use papo_core::clock::{Lamport, WallTime};
 use papo_fuzz::samples::operation;
 use papo_wire::Service;
@@ -89,12 +90,12 @@ fn lists_can_be_requested_with_or_without_data() {
         b"\x81\xa7service\xa5users",
         b"\x82\xa7service\xa5users\xa4data\x82\xa9timestamp\xba2025-11-03T21:14:07.123456\xa5clock\x09",
     ] {
-        assert_eq!(Request::decode(bytes).map(|request| request.body), Ok(Body::Users));
+        assert_eq!(Request::decode(bytes).map(|request| request.body), Ok(Body::read(Users {})));
         assert_eq!(service_of(bytes), Ok(Service::USERS));
     }
     assert_eq!(
         Request::decode(b"\x82\xa7service\xa8channels\xa4data\x80").map(|request| request.body),
-        Ok(Body::Channels)
+        Ok(Body::read(Channels {}))
     );
 }
 
@@ -102,7 +103,7 @@ fn lists_can_be_requested_with_or_without_data() {
 fn unknown_keys_of_any_type_are_ignored() {
     let bytes = b"\x84\xa7version\xc3\x05\x06\xa7service\xa5users\xa4data\x84\
         \xa4mood\x93\x01\x81\xa1a\xc0\xa2ok\xc0\xa5stuff\xd6\xff\0\0\0\0\x92\x01\x02\x03\xc2";
-    assert_eq!(Request::decode(bytes).map(|request| request.body), Ok(Body::Users));
+    assert_eq!(Request::decode(bytes).map(|request| request.body), Ok(Body::read(Users {})));
 }
 
 #[test]

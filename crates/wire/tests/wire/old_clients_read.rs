@@ -137,7 +137,7 @@ fn record(operation: Operation) -> Record {
 /// A record, as it is published.
 fn published(record: Record, previous: u64) -> (Vec<u8>, Vec<u8>) {
     let topic = ConversationTopic::public(record.conversation().expect("it has a place"));
-    let all = Publication::all_of(Delivery { record, topic, previous, copy: None });
+    let all = Publication::all_of(Delivery { record, topic, previous, copy: None, aliases: Vec::new() });
     all[0].0.encode()
 }
 

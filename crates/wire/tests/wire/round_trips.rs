@@ -68,6 +68,7 @@ fn done() -> impl Strategy<Value = Answer> {
                 admin,
                 cluster: word(),
                 channel: word(),
+                title: None,
                 subject: word(),
                 topic: None,
                 inbox: None,
@@ -85,7 +86,14 @@ fn answer() -> impl Strategy<Value = Answer> {
         (0..4u32).prop_map(|version| Answer::Features(papo_wire::reply::Features::at(version))),
         (name(), option::of(message()), option::of(name()), any::<bool>(), vec(name(), 0..40)).prop_map(
             |(channel, subject, owner, private, users)| {
-                Answer::About(Box::new(ChannelInfo { channel, subject, owner, private, users }))
+                Answer::About(Box::new(ChannelInfo {
+                    channel,
+                    subject,
+                    owner,
+                    private,
+                    users,
+                    ..ChannelInfo::default()
+                }))
             }
         ),
         (vec(paged(), 0..20), any::<bool>())
@@ -133,7 +141,7 @@ pub(crate) fn publication() -> impl Strategy<Value = Publication> {
     prop_oneof![
         (record(), any::<u64>(), secret()).prop_filter_map("nobody sees it", |(record, previous, secret)| {
             let topic = ConversationTopic { of: record.conversation()?, secret };
-            let delivery = Delivery { record, topic, previous, copy: None };
+            let delivery = Delivery { record, topic, previous, copy: None, aliases: Vec::new() };
             Publication::all_of(delivery).pop().map(|(publication, _)| publication)
         }),
         (topic(), any::<u64>(), time(), clock()).prop_map(|(of, index, time, clock)| Publication::Tip(Tip {

@@ -1,6 +1,7 @@
 //! Strategies for values that could cross the wire.
 
 use papo_core::chat::operation::Field;
+use papo_core::chat::query::{About, Channels, Users};
 use papo_core::chat::{ConversationName, Operation, Record};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Name, NameKind, NameRef};
@@ -106,19 +107,15 @@ fn conversation() -> impl Strategy<Value = Conversation> {
 fn body() -> impl Strategy<Value = Body> {
     let limit = 1..=200_usize;
     prop_oneof![
-        1 => Just(Body::Users),
-        1 => Just(Body::Channels),
-        1 => checked().prop_map(|channel| Body::About { channel }),
+        1 => Just(Body::read(Users {})),
+        1 => Just(Body::read(Channels {})),
+        1 => checked().prop_map(|channel| Body::read(About { channel: channel.into() })),
         8 => asked().prop_map(Body::Write),
         4 => (asked().prop_filter("about something here", |it| it.handler().target_entry().is_none()), time(), clock())
             .prop_map(|(operation, time, clock)| Body::Import { operation, time, clock }),
-        2 => (conversation(), page(), limit.clone()).prop_map(|(conversation, page, limit)| Body::History {
-            conversation,
-            page,
-            limit
-        }),
+        2 => (conversation(), page(), limit.clone()).prop_map(|(conversation, page, limit)| Body::history(conversation, page, limit)),
         1 => (any::<u64>(), option::of(time()), limit.clone())
-            .prop_map(|(since, at, limit)| Body::Sync { since, at, limit }),
+            .prop_map(|(since, at, limit)| Body::sync(since, at, limit)),
         1 => Just(Body::Status),
         1 => Just(Body::Features),
         1 => (any::<u64>(), limit).prop_map(|(after, limit)| Body::Export { after, limit }),

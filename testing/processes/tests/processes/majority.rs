@@ -80,7 +80,7 @@ fn writes_stored_by_one_of_three_are_not_acknowledged() {
 }
 
 fn said(n: usize) -> Act {
-    Act::new("ana", SendToChannel { channel: "geral".into(), message: format!("mensagem {n}").into() })
+    Act::new("ana", SendToChannel::new("geral".into(), format!("mensagem {n}").into()))
 }
 
 /// Sends a request once, and records the result.

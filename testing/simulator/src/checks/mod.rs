@@ -96,8 +96,8 @@ mod testing {
 
     /// Returns a message in a channel that follows the message `previous`.
     pub(super) fn said(index: Index, previous: Index) -> Delivery {
-        let record = record(index, "ana", SendToChannel { channel: "geral".into(), message: "oi".into() });
+        let record = record(index, "ana", SendToChannel::new("geral".into(), "oi".into()));
         let topic = ConversationTopic::public(ConversationName::Channel("geral".to_owned()));
-        Delivery { record, topic, previous, copy: None }
+        Delivery { record, topic, previous, copy: None, aliases: Vec::new() }
     }
 }

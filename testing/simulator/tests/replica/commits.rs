@@ -26,8 +26,7 @@ fn the_last_index_of_a_topic_reveals_a_lost_publication() {
     let create = Operation::from(CreateChannel { private: false, channel: "geral".into() });
     let create = cluster.write(0, "ana", "r1", create, S);
     cluster.carried_out(create);
-    let say =
-        |message: &str| Operation::from(SendToChannel { channel: "geral".into(), message: message.into() });
+    let say = |message: &str| Operation::from(SendToChannel::new("geral".into(), message.into()));
     let said = cluster.write(1, "ana", "r2", say("one"), S);
     cluster.carried_out(said);
     let said = cluster.write(1, "ana", "r3", say("two"), S);
@@ -61,7 +60,7 @@ fn a_reused_request_id_is_never_answered_with_success() {
         let mut cluster = Cluster::founded(3, seed);
         cluster.logged_in(2, "ana");
         let tokens = ["one", "two"].into_iter().enumerate().map(|(node, message)| {
-            let said = Operation::from(SendMessage { dst: "ana".into(), message: message.into() });
+            let said = Operation::from(SendMessage::new("ana".into(), message.into()));
             cluster.write(node, "ana", "r1", said, 2 * S)
         });
         let tokens: Vec<_> = tokens.collect();

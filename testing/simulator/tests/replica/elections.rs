@@ -193,7 +193,7 @@ fn an_entry_of_an_older_epoch_is_not_committed_by_counting() {
     cluster.partition(&[]);
     // The entry is so large that the answer to a catch-up has no room for another one.
     let large = "o".repeat(600 << 10);
-    let said = Operation::from(SendMessage { dst: "ana".into(), message: large.into() });
+    let said = Operation::from(SendMessage::new("ana".into(), large.into()));
     cluster.write(a, "ana", "r1", said, S);
     let contested = cluster.reference_log.last() + 1;
     cluster

@@ -139,12 +139,8 @@ fn long_log(cluster: &Cluster, length: u64) -> Vec<Arc<Entry>> {
             }
             _ => {
                 let message = format!("message {index}").into();
-                write_request(
-                    "ana",
-                    "r3",
-                    Operation::from(SendToChannel { channel: "geral".into(), message }),
-                )
-                .payload
+                write_request("ana", "r3", Operation::from(SendToChannel::new("geral".into(), message)))
+                    .payload
             }
         };
         let (author, payload) = names.resolve(&chat, index, None, payload, Salt([0; 16]));

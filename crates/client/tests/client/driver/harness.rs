@@ -46,7 +46,7 @@ impl Harness {
     }
 
     pub(crate) fn publish(&mut self, session: SessionId, channel: &str, text: &str) -> RequestId {
-        self.handle.ask(session, SendToChannel { channel: channel.into(), message: text.into() })
+        self.handle.ask(session, SendToChannel::new(channel.into(), text.into()))
     }
 
     pub(crate) fn answer(&mut self, request: &RequestId) -> Answered {

@@ -14,7 +14,7 @@ fn two_users_exchange_messages() {
     assert!(matches!(harness.answer(&request).outcome, RequestOutcome::Stored(_)));
     assert_eq!(harness.messages(bia, 1), ["bom dia"]);
     assert_eq!(harness.messages(ana, 1), ["bom dia"]);
-    let private = SendMessage { dst: "ana".into(), message: "oi".into() };
+    let private = SendMessage::new("ana".into(), "oi".into());
     let request = harness.handle.ask(bia, private);
     assert!(matches!(harness.answer(&request).outcome, RequestOutcome::Stored(_)));
     assert_eq!(harness.messages(ana, 1), ["oi"]);

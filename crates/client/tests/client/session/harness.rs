@@ -11,6 +11,7 @@ use papo_client::{
     Shown,
 };
 use papo_core::chat::ConversationTopic;
+use papo_core::chat::query::{Query, Sync};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_wire::Service;
 use papo_wire::publication::Tip;
@@ -189,7 +190,7 @@ impl Harness {
 
     pub(crate) fn syncs(&self) -> Vec<u64> {
         let since = self.sent.iter().filter_map(|sent| match &sent.request.body {
-            Body::Sync { since, .. } => Some(*since),
+            Body::Read(Query::Sync(Sync { since, .. })) => Some(*since),
             _ => None,
         });
         since.collect()
@@ -236,11 +237,11 @@ pub(crate) fn topics(channels: Vec<String>) -> Vec<ConversationTopic> {
 }
 
 pub(crate) fn publish(channel: &str, text: &str) -> SendToChannel {
-    SendToChannel { channel: channel.into(), message: text.into() }
+    SendToChannel::new(channel.into(), text.into())
 }
 
 pub(crate) fn message(to: &str, text: &str) -> SendMessage {
-    SendMessage { dst: to.into(), message: text.into() }
+    SendMessage::new(to.into(), text.into())
 }
 
 pub(crate) fn join(channel: &str) -> Join {

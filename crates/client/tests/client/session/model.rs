@@ -6,6 +6,7 @@ use std::sync::Arc;
 use papo_client::operation::OperationReply;
 use papo_client::session::CallId;
 use papo_client::{ConversationName, Operation, Record};
+use papo_core::chat::query::{Query, Sync};
 use papo_core::clock::{Lamport, WallTime};
 use papo_wire::reply::{Answer, Failure, Message, Reason, Reply, SyncPage};
 use papo_wire::request::{Body, Request};
@@ -87,7 +88,7 @@ impl Chat {
                 Ok(Answer::Done(request.service(), done))
             }
             _ if request.seen > self.index() => Err(Failure::new(request.service(), Reason::Ahead)),
-            Body::Sync { since, .. } => Ok(Answer::Sync(self.page(*since, index))),
+            Body::Read(Query::Sync(Sync { since, .. })) => Ok(Answer::Sync(self.page(*since, index))),
             other => panic!("the model has no {other:?}"),
         };
         (Reply { time: WallTime::UNIX_EPOCH, clock: Lamport::new(index), index, answer }, published)

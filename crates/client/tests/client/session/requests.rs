@@ -22,7 +22,7 @@ fn an_unanswered_request_is_sent_again_byte_for_byte() {
 #[test]
 fn an_own_deletion_is_recognized_when_the_chat_adds_its_channel() {
     let mut harness = Harness::joined();
-    let asked = DeleteMessage { target: 15, channel: None, dst: None };
+    let asked = DeleteMessage::new(15);
     harness.ask("one", Ask::from(Operation::from(asked.clone())));
     let mut record = in_channel(21, "geral");
     record.from = "ana".to_owned();

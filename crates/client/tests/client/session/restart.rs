@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use papo_client::{Ask, Event, Saved, SessionOptions};
 use papo_core::chat::ConversationName;
+use papo_core::chat::query::{Query, Sync};
 use papo_wire::reply::{Answer, Reason, SyncPage};
 use papo_wire::request::Body;
 
@@ -70,7 +71,7 @@ fn a_restored_history_is_shown_from_the_end_of_the_backup() {
     let mut harness = Harness::new();
     harness.ask("login", come_back());
     harness.answer_last(40, welcome("token"));
-    let Body::Sync { since: 20, at: Some(_), .. } = harness.last().request.body else {
+    let Body::Read(Query::Sync(Sync { since: 20, at: Some(_), .. })) = harness.last().request.body else {
         panic!("{:?}", harness.last().request)
     };
     let Answer::Sync(new) = page(40, vec![in_channel(12, "geral"), in_channel(24, "geral")], geral()) else {

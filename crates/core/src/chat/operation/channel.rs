@@ -50,7 +50,7 @@ impl OperationHandler for CreateChannel {
             chat.channel_access.insert(channel, access);
         }
         if self.private {
-            chat.channel_members.insert((context.author, channel));
+            chat.add_member(context.author, channel);
             chat.private_topics.change(ConversationId::Channel(channel), context.index);
         }
         Ok(())

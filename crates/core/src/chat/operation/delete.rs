@@ -1,14 +1,15 @@
 use serde::{Deserialize, Serialize};
 
-use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester, target};
 use crate::chat::names::Names;
+use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef};
 
 /// Deletes a message: the author's own, or any in a channel that the author moderates. Its text is erased
 /// from every disk. Users still see that there was a message.
 ///
-/// Deleting it twice is allowed.
+/// Deleting it twice is allowed, except for a reply: clients count the deletions in a thread.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct DeleteMessage {
     /// The index of the message.
@@ -17,11 +18,21 @@ pub struct DeleteMessage {
     pub channel: Option<NameRef>,
     /// The recipient of a private message. Set by the servidor; a client's value is ignored.
     pub dst: Option<NameRef>,
+    /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub thread: Option<Index>,
+}
+
+impl DeleteMessage {
+    /// The request, without what the servidor sets.
+    pub const fn new(target: Index) -> Self {
+        Self { target, channel: None, dst: None, thread: None }
+    }
 }
 
 impl OperationHandler for DeleteMessage {
     fn since_version(&self) -> u32 {
-        1
+        if self.thread.is_some() { 2 } else { 1 }
     }
 
     fn requester(&self) -> Requester {
@@ -29,14 +40,11 @@ impl OperationHandler for DeleteMessage {
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let channel = self.channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
-        let dst = self.dst.as_mut().map(|name| Field::ExistingName(NameKind::User, "dst", name));
-        channel.into_iter().chain(dst).collect()
+        target::fields(&mut self.channel, &mut self.dst)
     }
 
     fn conversation(&self) -> Option<ConversationRef<'_>> {
-        let channel = self.channel.as_ref().map(ConversationRef::Channel);
-        channel.or_else(|| self.dst.as_ref().map(ConversationRef::User))
+        target::conversation(self.channel.as_ref(), self.dst.as_ref())
     }
 
     fn target_entry(&self) -> Option<Index> {
@@ -44,7 +52,7 @@ impl OperationHandler for DeleteMessage {
     }
 
     fn references_mut(&mut self) -> Vec<&mut Index> {
-        vec![&mut self.target]
+        [&mut self.target].into_iter().chain(&mut self.thread).collect()
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -65,12 +73,12 @@ impl OperationHandler for DeleteMessage {
                 return Err(Refusal::Denied);
             }
         }
-        (self.channel, self.dst) = (channel, dst);
+        (self.channel, self.dst, self.thread) = (channel, dst, entry.thread());
         Ok(())
     }
 
-    fn erases(&self, _: &ChatState, _: ApplyContext) -> Vec<ErasableData> {
-        vec![ErasableData::Text(self.target)]
+    fn erases(&self, chat: &ChatState, _: ApplyContext) -> Vec<ErasableData> {
+        [self.target].into_iter().chain(chat.revision(self.target)).map(ErasableData::Text).collect()
     }
 
     fn apply(&self, chat: &mut ChatState, _: ApplyContext) -> Result<(), Refusal> {
@@ -78,6 +86,12 @@ impl OperationHandler for DeleteMessage {
             name.as_ref().map_or(Ok(()), |name| names.require(name, Refusal::NoSuchMessage))
         };
         is_there(&chat.channels, &self.channel)?;
-        is_there(&chat.users, &self.dst)
+        is_there(&chat.users, &self.dst)?;
+        if self.thread.is_some() {
+            target::require_present(chat, self.target)?;
+        }
+        chat.revisions.insert(self.target, None);
+        chat.note(Change::Deleted { message: self.target, thread: self.thread });
+        Ok(())
     }
 }

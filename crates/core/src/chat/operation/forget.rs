@@ -52,9 +52,7 @@ impl OperationHandler for DeleteAccount {
         if !context.is_restored && (context.is_imported || !is_allowed) {
             return Err(Refusal::Denied);
         }
-        let joined = chat.channel_members.range((user, 0)..=(user, Index::MAX));
-        let joined: Vec<Index> = joined.map(|(_, channel)| *channel).collect();
-        for channel in joined {
+        for channel in chat.channels_of(user).collect::<Vec<_>>() {
             chat.leave(user, channel, context.index);
         }
         // Public channels get no new owner.

@@ -1,7 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
-use crate::chat::{ChatState, ConversationId, Refusal};
+use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Makes a user a member of a channel. Also ends a ban.
@@ -40,12 +40,7 @@ impl OperationHandler for InviteToChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_moderator(context, &self.channel)?;
         chat.users.require(&self.user, Refusal::NoSuchUser)?;
-        let user = self.user.id(context.index);
-        chat.channel_members.insert((user, channel));
-        chat.private_topics.notify(ConversationId::User(user), context.index);
-        if let Some(access) = chat.channel_access.get_mut(&channel) {
-            access.banned.remove(&user);
-        }
+        chat.admit(self.user.id(context.index), channel, context.index);
         Ok(())
     }
 }

@@ -1,29 +1,33 @@
-use serde::{Deserialize, Serialize};
-
-use super::{ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester};
-use crate::chat::{ChatState, Refusal};
-use crate::log::{Name, NameKind, NameRef, Text};
+use super::extensions::message_encoding;
+use super::{ApplyContext, ConversationRef, Extensions, Field, Mentions, OperationHandler, OperationReply, Requester};
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef, Text};
 
 /// Sends a private message.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SendMessage {
     /// The recipient.
     pub dst: NameRef,
     /// The text.
     pub message: Text,
+    /// The optional keys.
+    pub extensions: Extensions,
 }
+
+message_encoding!(SendMessage, dst);
 
 impl OperationHandler for SendMessage {
     fn since_version(&self) -> u32 {
-        1
+        self.extensions.since_version()
     }
 
     fn requester(&self) -> Requester {
-        Requester::Named
+        self.extensions.requester()
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        vec![Field::ExistingName(NameKind::User, "dst", &mut self.dst), Field::Text("message", &mut self.message)]
+        let fields = [Field::ExistingName(NameKind::User, "dst", &mut self.dst), Field::Text("message", &mut self.message)];
+        fields.into_iter().chain(self.extensions.mentions.fields_mut()).collect()
     }
 
     fn author_key(&self) -> &'static str {
@@ -34,12 +38,29 @@ impl OperationHandler for SendMessage {
         Some(&self.message)
     }
 
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions)> {
+        Some((&self.message, &mut self.extensions.mentions))
+    }
+
     fn conversation(&self) -> Option<ConversationRef<'_>> {
         Some(ConversationRef::User(&self.dst))
     }
 
-    fn apply(&self, chat: &mut ChatState, _: ApplyContext) -> Result<(), Refusal> {
-        chat.users.require(&self.dst, Refusal::NoSuchRecipient)
+    fn target_entry(&self) -> Option<Index> {
+        self.extensions.reply_to
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        self.extensions.reply_to.iter_mut().collect()
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        self.extensions.authorize(chat, author, ConversationRef::User(&self.dst), entry)
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.users.require(&self.dst, Refusal::NoSuchRecipient)?;
+        self.extensions.apply(chat, context)
     }
 
     fn answer(&self, _: &ChatState, _: &Name) -> OperationReply {

@@ -8,6 +8,9 @@
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
 //! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
 
+mod extensions;
+mod target;
+
 use std::borrow::Cow;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -20,7 +23,8 @@ use super::sessions::SessionClaims;
 use super::state::{CLUSTER_VERSION, ChatState};
 use super::tips::ConversationId;
 use super::topic::ConversationTopic;
-use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Text};
+use super::views::Rows;
+use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Salt, Text};
 
 operations! {
     "login" login::Login,
@@ -36,7 +40,19 @@ operations! {
     "invite" invite::InviteToChannel,
     "remove" remove::Ban,
     "forget" forget::DeleteAccount,
+    "edit" edit::EditMessage,
+    "react" react::React,
+    "pin" pin::Pin,
+    "rename" rename::RenameChannel,
+    "archive" archive::ArchiveChannel,
+    "unarchive" unarchive::UnarchiveChannel,
+    "transfer" transfer::TransferChannel,
+    "delete_channel" delete_channel::DeleteChannel,
+    "group" group::CreateGroup,
+    "markers" markers::SaveMarkers,
 }
+pub use extensions::{Extensions, Mentions};
+pub use markers::Marker;
 pub(super) use subject::Subject;
 
 /// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
@@ -67,6 +83,11 @@ pub trait OperationHandler {
         None
     }
 
+    /// Its text and the users whom that mentions, if it can mention anybody.
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions)> {
+        None
+    }
+
     /// The conversation that shows it. Operations without one appear in exports only.
     fn conversation(&self) -> Option<ConversationRef<'_>> {
         None
@@ -79,6 +100,9 @@ pub trait OperationHandler {
 
     /// Copies fields from the session that authenticated the author.
     fn use_session(&mut self, _session: &SessionClaims) {}
+
+    /// Sets fields from the random salt of its request, because applying must draw nothing.
+    fn use_random(&mut self, _salt: Salt) {}
 
     /// The earlier entry that it refers to. That entry is looked up before this one is appended.
     fn target_entry(&self) -> Option<Index> {
@@ -100,6 +124,20 @@ pub trait OperationHandler {
     /// The reason for the refusal.
     fn authorize(&mut self, _chat: &ChatState, _author: &Name, _entry: &Record) -> Result<(), Refusal> {
         Ok(())
+    }
+
+    /// Checks limits that only the views know, when the referenced entry is looked up. Requests that arrive together can
+    /// exceed them a little.
+    ///
+    /// # Errors
+    /// The reason for the refusal.
+    fn check_limits(&self, _rows: &dyn Rows, _author: Index) -> Result<(), Refusal> {
+        Ok(())
+    }
+
+    /// Whether a refusal erases its text, because that is a version of a message which may be deleted.
+    fn is_erased_if_refused(&self) -> bool {
+        false
     }
 
     /// Data that is erased from all disks once this is applied. Called just before that.
@@ -132,6 +170,8 @@ pub enum Requester {
     Named,
     /// A user who is authenticated by a session.
     Authenticated,
+    /// No client: servidores write it themselves.
+    Servidor,
 }
 
 /// A field of an operation that is a name or a text.
@@ -168,6 +208,16 @@ pub enum ConversationRef<'a> {
     User(&'a NameRef),
 }
 
+impl ConversationRef<'_> {
+    /// Its id, where `index` is the entry that holds it.
+    pub(super) fn id(self, index: Index) -> ConversationId {
+        match self {
+            Self::Channel(channel) => ConversationId::Channel(channel.id(index)),
+            Self::User(user) => ConversationId::User(user.id(index)),
+        }
+    }
+}
+
 /// The entry that applies an operation, and its author.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ApplyContext {
@@ -181,6 +231,8 @@ pub struct ApplyContext {
     pub is_imported: bool,
     /// Whether it was imported from a backup. Then it was allowed, whatever it does.
     pub is_restored: bool,
+    /// Whether it was written in a chat that had read markers. Older and imported messages count as read.
+    pub is_tracked: bool,
 }
 
 /// The reply to the author of an operation that has taken effect: the keys of the reply's `data`.
@@ -208,6 +260,9 @@ pub struct OperationReply {
     /// The display name of the channel. The author may have spelled it differently.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
+    /// The present name of that channel, if it was renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
     /// The subject of that channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
@@ -229,6 +284,7 @@ impl Default for OperationReply {
             admin: false,
             cluster: None,
             channel: None,
+            title: None,
             subject: None,
             topic: None,
             inbox: None,
@@ -254,6 +310,7 @@ impl OperationReply {
         };
         Self {
             channel: Some(chat.channels.display(id).to_owned()),
+            title: chat.title(id).map(str::to_owned),
             subject: chat.subjects.get(&id).map(|subject| subject.text.to_string()),
             topic: Some(Box::new(chat.topic(ConversationId::Channel(id)))),
             ..Self::default()
@@ -276,6 +333,15 @@ impl Operation {
     /// The text of the message, if this is one.
     pub fn text(&self) -> Option<&Text> {
         self.handler().text()
+    }
+
+    /// The optional keys of the message, if this is one.
+    pub fn extensions(&self) -> Option<&Extensions> {
+        match self {
+            Self::SendToChannel(SendToChannel { extensions, .. })
+            | Self::SendMessage(SendMessage { extensions, .. }) => Some(extensions),
+            _ => None,
+        }
     }
 
     /// See [`OperationHandler::fields_mut`].

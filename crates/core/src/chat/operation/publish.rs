@@ -1,44 +1,63 @@
-use serde::{Deserialize, Serialize};
-
-use super::{ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester};
-use crate::chat::{ChatState, Refusal};
-use crate::log::{Name, NameKind, NameRef, Text};
+use super::extensions::message_encoding;
+use super::{ApplyContext, ConversationRef, Extensions, Field, Mentions, OperationHandler, OperationReply, Requester};
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef, Text};
 
 /// Sends a message to a channel.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SendToChannel {
     /// Must exist and be visible to the author.
     pub channel: NameRef,
     /// The text.
     pub message: Text,
+    /// The optional keys.
+    pub extensions: Extensions,
 }
+
+message_encoding!(SendToChannel, channel);
 
 impl OperationHandler for SendToChannel {
     fn since_version(&self) -> u32 {
-        1
+        self.extensions.since_version()
     }
 
     fn requester(&self) -> Requester {
-        Requester::Named
+        self.extensions.requester()
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        vec![
-            Field::ExistingName(NameKind::Channel, "channel", &mut self.channel),
-            Field::Text("message", &mut self.message),
-        ]
+        let fields = [Field::ExistingName(NameKind::Channel, "channel", &mut self.channel),
+            Field::Text("message", &mut self.message)];
+        fields.into_iter().chain(self.extensions.mentions.fields_mut()).collect()
     }
 
     fn text(&self) -> Option<&Text> {
         Some(&self.message)
     }
 
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions)> {
+        Some((&self.message, &mut self.extensions.mentions))
+    }
+
     fn conversation(&self) -> Option<ConversationRef<'_>> {
         Some(ConversationRef::Channel(&self.channel))
     }
 
+    fn target_entry(&self) -> Option<Index> {
+        self.extensions.reply_to
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        self.extensions.reply_to.iter_mut().collect()
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        self.extensions.authorize(chat, author, ConversationRef::Channel(&self.channel), entry)
+    }
+
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.require_participant(context, &self.channel).map(drop)
+        chat.require_writer(context, &self.channel)?;
+        self.extensions.apply(chat, context)
     }
 
     fn answer(&self, _: &ChatState, _: &Name) -> OperationReply {

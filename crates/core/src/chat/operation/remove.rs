@@ -54,7 +54,7 @@ impl OperationHandler for Ban {
         let user = self.user.id(context.index);
         let Some(channel) = channel else {
             let is_allowed = chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
-if !is_allowed && !context.is_restored {
+            if !is_allowed && !context.is_restored {
                 return Err(Refusal::Denied);
             }
             chat.accounts.disable(user, context.index);

@@ -6,12 +6,18 @@ use super::{ApplyContext, ConversationRef, Field, OperationHandler, OperationRep
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Text};
 
-/// The subject of a channel.
+/// The subject or the title of a channel.
 #[derive(Clone, Debug)]
 pub(in crate::chat) struct Subject {
     /// The entry that set it.
     set: Index,
     pub(in crate::chat) text: Arc<str>,
+}
+
+impl Subject {
+    pub(super) fn new(set: Index, text: &Text) -> Self {
+        Self { set, text: text.as_str().unwrap_or_default().into() }
+    }
 }
 
 /// Compares the entries only: a replica that learned the log later lacks a text that was replaced since.
@@ -59,12 +65,9 @@ impl OperationHandler for SetSubject {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_participant(context, &self.channel)?;
+        let channel = chat.require_writer(context, &self.channel)?;
         match &self.subject {
-            Some(text) => {
-                let text = text.as_str().unwrap_or_default().into();
-                chat.subjects.insert(channel, Subject { set: context.index, text })
-            }
+            Some(text) => chat.subjects.insert(channel, Subject::new(context.index, text)),
             None => chat.subjects.remove(&channel),
         };
         Ok(())

@@ -12,7 +12,7 @@ fn deleting(ana: Operation, author: &str) -> Result<DeleteMessage, Refusal> {
     chat.apply("", None, channel("geral"));
     chat.apply("ana", None, ana);
     let last = chat.log.last().expect("just written");
-    let mut delete = DeleteMessage { target: last.index, channel: None, dst: None };
+    let mut delete = DeleteMessage::new(last.index);
     let record = chat.state.record(last).expect("it is an operation");
     delete.authorize(&chat.state, &name(author), &record)?;
     Ok(delete)

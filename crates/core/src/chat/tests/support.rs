@@ -169,11 +169,11 @@ pub(super) fn channel(channel: &str) -> Operation {
 }
 
 pub(super) fn publish(channel: &str, message: &str) -> Operation {
-    SendToChannel { channel: name(channel).into(), message: message.into() }.into()
+    SendToChannel::new(name(channel).into(), message.into()).into()
 }
 
 pub(super) fn message(dst: &str, message: &str) -> Operation {
-    SendMessage { dst: name(dst).into(), message: message.into() }.into()
+    SendMessage::new(name(dst).into(), message.into()).into()
 }
 
 pub(super) fn join(channel: &str) -> Operation {

@@ -17,7 +17,7 @@ fn ask(alone: &mut Alone, id: &str, operation: impl Into<Operation>) -> Answer {
 }
 
 fn publish(channel: Name, message: &str) -> SendToChannel {
-    SendToChannel { channel: channel.into(), message: message.into() }
+    SendToChannel::new(channel.into(), message.into())
 }
 
 /// A chat with the channel `Obras`.

@@ -387,5 +387,5 @@ fn name(name: &str) -> Name {
 
 /// A message in the channel.
 pub(crate) fn said(message: &str) -> SendToChannel {
-    SendToChannel { channel: name("geral").into(), message: message.into() }
+    SendToChannel::new(name("geral").into(), message.into())
 }

@@ -57,6 +57,8 @@ pub(super) struct Survey {
     pub(super) referenced: HashSet<Index>,
     /// The messages that arrive without their text.
     pub(super) erased: HashSet<Index>,
+    /// The passwords and expulsions that a later one in the chat has replaced.
+    pub(super) outdated: HashSet<Index>,
     /// For each private channel and deleted account, the last record that names both.
     pub(super) last_seen: BTreeMap<(PartyId, PartyId), Index>,
     pub(super) names: Names,
@@ -117,6 +119,19 @@ impl Survey {
             self.erased.insert(saved.index);
         }
         let Some(subject) = named.first().copied().or(author) else { return };
+        // Only for an account that the chat has from the same backups: another of that name is a clash.
+        if here.is_none() && !self.party(subject).known_at.is_empty() && known.is_outdated(&saved) {
+            self.outdated.insert(saved.index);
+            return;
+        }
+        if let (Operation::RenameChannel(_), [channel, name]) = (&saved.old.operation, &named[..])
+            && name != channel
+        {
+            // The rename introduces the name, and no channel of this chat may have it.
+            let name = self.party(*name);
+            (name.is_listed, name.is_private) = (true, true);
+            name.known_at.extend(here);
+        }
         let subject = self.party(subject);
         let gives_rights = match &saved.old.operation {
             Operation::Login(Login { hash, .. }) | Operation::SetPassword(SetPassword { hash }) => {
@@ -140,10 +155,27 @@ impl Survey {
                 (subject.is_deleted, subject.has_deletion) = (true, true);
                 true
             }
-            operation => matches!(operation, Operation::SendMessage(_)),
+            Operation::CreateGroup(_) => {
+                (subject.is_listed, subject.is_private) = (true, true);
+                subject.known_at.extend(here);
+                true
+            }
+            Operation::DeleteChannel(_) => {
+                (subject.has_deletion, subject.is_pending) = (true, false);
+                return;
+            }
+            // They name the readers of unrelated conversations, and give nobody anything.
+            Operation::SaveMarkers(_) => {
+                named.iter().for_each(|id| self.party(*id).is_pending |= here.is_none());
+                return;
+            }
+            operation => matches!(operation, Operation::SendMessage(_) | Operation::TransferChannel(_)),
         };
-        let private =
-            named.iter().find(|id| id.0 == NameKind::Channel && self.parties[id].is_private).copied();
+        let private = named
+            .iter()
+            .find(|id| id.0 == NameKind::Channel)
+            .filter(|id| self.parties[id].is_private)
+            .copied();
         // These give nobody anything, and some are left out, so a chat may lack them for ever.
         let is_removal = matches!(
             saved.old.operation,

@@ -218,6 +218,7 @@ impl Cluster {
                 session.delivered(now, &Arc::new(record), previous);
             }
             Publication::Tip(tip) => session.tip(now, &tip),
+            Publication::Signal(_, signal) => session.signalled(&signal),
             Publication::Coordinator(_) => {}
         }
         self.person_acts(person);

@@ -1,11 +1,14 @@
 //! Clients' requests at the servidores: the real request handling, reading from a simulated disk.
 
+use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 use std::sync::mpsc;
 
 use papo_core::chat::ViewUpdate;
+use papo_core::chat::views::{self, List, Order, Row, Rows, Tables};
 use papo_core::log::{Entry, Index};
 use papo_core::replica::{Answer, RequestToken};
+use papo_fuzz::MemoryRows;
 use papo_servidor::metrics::Metrics;
 use papo_servidor::requests::{About, ClientRequests, Cost, Job, JobDone, Outgoing, Views};
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
@@ -239,6 +242,43 @@ impl Views for Node {
         let (entries, more, up_to) = self.limited(|update| update.index > query.after, query.limit);
         reply(Ok(Records { entries, up_to, more, applied: self.shown }));
     }
+
+    fn tables<T>(
+        &self,
+        read: impl FnOnce(&dyn Tables) -> T + Send + 'static,
+        reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
+    ) {
+        let mut rows = MemoryRows::default();
+        self.views.iter().for_each(|update| views::index(&mut rows, update));
+        reply(Ok(read(&NodeTables { node: self, rows })));
+    }
+}
+
+struct NodeTables<'a> {
+    node: &'a Node,
+    rows: MemoryRows,
+}
+
+impl Rows for NodeTables<'_> {
+    fn scan(
+        &self,
+        list: List,
+        range: RangeInclusive<Index>,
+        order: Order,
+        each: &mut dyn FnMut(Row) -> bool,
+    ) {
+        self.rows.scan(list, range, order, each);
+    }
+}
+
+impl Tables for NodeTables<'_> {
+    fn applied(&self) -> Index {
+        self.node.shown
+    }
+
+    fn entry(&self, index: Index) -> Option<Entry> {
+        (1..=self.node.shown).contains(&index).then(|| self.node.entry(index))
+    }
 }
 
 impl Node {
@@ -254,11 +294,12 @@ impl Node {
     /// Returns the wanted entries in order, without what was erased, even if it is still on the disk.
     fn entries(&self, wanted: impl Fn(&ViewUpdate) -> bool) -> Vec<Entry> {
         let wanted = self.views.iter().filter(|update| wanted(update)).map(|update| update.index);
-        let entries = wanted.map(|index| {
-            let mut entry = Entry::clone(&self.disk.content.log[at(index)]);
-            self.views.iter().flat_map(|update| &update.erases).for_each(|what| entry.erase(*what));
-            entry
-        });
-        entries.collect()
+        wanted.map(|index| self.entry(index)).collect()
+    }
+
+    fn entry(&self, index: Index) -> Entry {
+        let mut entry = Entry::clone(&self.disk.content.log[at(index)]);
+        self.views.iter().flat_map(|update| &update.erases).for_each(|what| entry.erase(*what));
+        entry
     }
 }

@@ -3,6 +3,7 @@
 
 use papo_client::operation::Join;
 use papo_core::chat::Record;
+use papo_core::chat::query::{Channels, Users};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{ErasableData, Name};
 use papo_transport::Frames;
@@ -101,11 +102,11 @@ impl Cluster {
         let body = match self.rng.u8(..8) {
             0 => Body::Status,
             1 => Body::Export { after: one, limit },
-            2 => Body::Users,
-            3 => Body::Channels,
+            2 => Body::read(Users {}),
+            3 => Body::read(Channels {}),
             4 => return self.with_session(Body::Write(Join { channel: channel().into() }.into())).encode(),
-            5 => return self.with_session(Body::Sync { since: 0, at: None, limit }).encode(),
-            _ => Body::History { conversation: Conversation::Channel(channel()), page, limit },
+            5 => return self.with_session(Body::sync(0, None, limit)).encode(),
+            _ => Body::history(Conversation::Channel(channel()), page, limit),
         };
         Request::new(body).encode()
     }
@@ -148,6 +149,8 @@ impl Cluster {
             told.iter().find(of).is_some_and(|record| match what {
                 ErasableData::Text(_) => record.text().is_some(),
                 ErasableData::Name(_) => record.from != Name::DELETED_USER,
+                // No record of a deleted channel is shown.
+                ErasableData::ChannelName(_) => true,
             })
         });
     }

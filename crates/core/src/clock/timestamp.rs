@@ -4,7 +4,8 @@ use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::fmt::temporal::DateTimePrinter;
 use jiff::tz::TimeZone;
-use papo_core::clock::WallTime;
+
+use super::WallTime;
 
 const NANOS_PER_MICRO: i64 = 1_000;
 
@@ -39,6 +40,24 @@ pub fn format(time: WallTime) -> String {
     let time = Timestamp::from_nanosecond(i128::from(time.as_nanos())).expect("64 bits of nanoseconds fit");
     PRINTER.print_timestamp(&time, &mut text).expect("writing into a String cannot fail");
     text
+}
+
+/// An optional time as text, for `#[serde(with)]`. An unreadable time counts as not sent.
+#[allow(clippy::missing_errors_doc, reason = "the errors are serde's")]
+pub mod optional {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+    use super::WallTime;
+
+    /// Writes the time, if there is one.
+    pub fn serialize<S: Serializer>(time: &Option<WallTime>, serializer: S) -> Result<S::Ok, S::Error> {
+        time.map(super::format).serialize(serializer)
+    }
+
+    /// Reads a time.
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<WallTime>, D::Error> {
+        Ok(<&str>::deserialize(deserializer).ok().and_then(super::parse))
+    }
 }
 
 #[cfg(test)]

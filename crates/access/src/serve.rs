@@ -1,18 +1,19 @@
-//! Decides what a servidor does with a request, as far as that depends on the state of the chat. The real servidor and
-//! the simulated one share this code.
+//! The steps from the arrival of a request to its answer.
 
 use papo_core::chat::operation::{OperationHandler, OperationReply, Requester};
+use papo_core::chat::query::{Audience, Query};
 use papo_core::chat::{
-    ChatState, ConversationId, ConversationTopic, INVITATION_LIFETIME, Invitation, Operation, Outcome,
-    Password, Refusal, SessionClaims, Timeline,
+    ChatState, INVITATION_LIFETIME, Invitation, Operation, Outcome, Password, Refusal, RequestKey,
+    SessionClaims,
 };
 use papo_core::clock::WallTime;
-use papo_core::log::{Entry, Index, Name, NameKind, RequestId, Salt};
+use papo_core::log::{Entry, Index, Name, NameKind, Payload, RequestId, Salt};
 use papo_core::replica::{Answer as Verdict, ClientRequest, WriteRequest};
+use papo_wire::Secret;
+use papo_wire::reply::{Answer, Features, Reason};
+use papo_wire::request::{Body, Registration, Sender};
 
-use super::{Body, Conversation, PageRange, Registration, Request, Sender};
-use crate::Secret;
-use crate::reply::{Answer, Features, Reason};
+use crate::{Received, find_mentions};
 
 /// What a decision depends on, besides the state of the chat.
 #[derive(Clone, Copy, Debug)]
@@ -34,15 +35,6 @@ pub struct Checked {
     pub right: Option<usize>,
 }
 
-/// The topics to which the devices of a user subscribe.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SyncTopics {
-    /// The topics of channels.
-    pub channels: Vec<ConversationTopic>,
-    /// The topic of the user's private messages.
-    pub inbox: ConversationTopic,
-}
-
 /// The next step for a request, once everything that its author has seen is applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
@@ -50,39 +42,19 @@ pub enum Step {
     Answer(Answer),
     /// Submit the write, to be ordered in the log.
     Order,
-    /// Find out which of these passwords is right, then call [`Request::step`] again.
+    /// Find out which of these passwords is right, then call [`Received::step`] again.
     Check {
         /// The current password.
         password: Password,
         /// The passwords to try.
         tried: Vec<Secret>,
     },
-    /// Hash this password, pass the result to [`Request::hashed`], then call [`Request::step`] again.
+    /// Hash this password, pass the result to [`Received::hashed`], then call [`Received::step`] again.
     Hash(Secret),
-    /// Look up the entry that the write refers to, then call [`Request::authorize`].
+    /// Look up the entry that the write refers to, then call [`Received::authorize`].
     LookUp(Index),
-    /// Read a page of messages.
-    Page {
-        /// The timeline to read.
-        timeline: Timeline,
-        /// The page to read.
-        page: PageRange,
-        /// The most messages to return.
-        limit: usize,
-    },
-    /// Read what the author missed, as [`Body::Sync`] describes.
-    Since {
-        /// The timelines to read.
-        timelines: Vec<Timeline>,
-        /// The topics on which they are published.
-        topics: SyncTopics,
-        /// Only messages after this index are returned.
-        since: Index,
-        /// When the client had everything up to `since`.
-        at: Option<WallTime>,
-        /// The most messages to return.
-        limit: usize,
-    },
+    /// Answer the query, whose sender may ask it.
+    Query(Query),
     /// Read records of the whole log.
     Records {
         /// Only records after this index are returned.
@@ -94,7 +66,7 @@ pub enum Step {
     Status,
 }
 
-impl Request {
+impl Received {
     /// Returns what to ask the core. A write that needs no more checks against the state is ordered at once.
     ///
     /// `now` is the agreed time, or `None` while sessions cannot be checked. `seen` is the highest index that the
@@ -114,7 +86,7 @@ impl Request {
         // The client may also have seen the end of an upgrade that is not applied here yet.
         let is_supported =
             |write: &WriteRequest| write.payload.required_version() <= chat.cluster_version().max(1);
-        match self.write_request(fallback, salt).filter(|write| is_settled && is_supported(write)) {
+        match is_settled.then(|| self.write_request(chat, fallback, salt)).flatten().filter(is_supported) {
             Some(write) => ClientRequest::Write(Box::new(write)),
             None => {
                 let valid_from = self.session.as_deref().and_then(|session| chat.session_valid_from(session));
@@ -137,11 +109,28 @@ impl Request {
     }
 
     /// Returns the write to order, or `None` for a request that only reads.
-    pub fn write_request(&self, fallback: &RequestId, salt: Salt) -> Option<WriteRequest> {
-        let payload = self.body.payload()?;
-        let request_id = self.request_id.clone().map_or_else(|| fallback.clone(), RequestId::Client);
+    pub fn write_request(&self, chat: &ChatState, fallback: &RequestId, salt: Salt) -> Option<WriteRequest> {
+        let mut payload = self.body.payload()?;
+        if let Payload::Chat(operation) = &mut payload {
+            // Releases before version 2 could not read a message with mentions.
+            if chat.cluster_version() >= 2 {
+                find_mentions(chat, operation);
+            }
+            operation.handler_mut().use_random(salt);
+        }
+        let request_id = self.id(fallback);
         let (author, authenticated_user) = (self.author.clone(), self.authenticated_user);
         Some(WriteRequest { author, authenticated_user, request_id, payload, lamport: self.clock, salt })
+    }
+
+    fn id(&self, fallback: &RequestId) -> RequestId {
+        self.request_id.clone().map_or_else(|| fallback.clone(), RequestId::Client)
+    }
+
+    /// The answer that an earlier attempt of this write got. Its target may have been deleted since, or its author removed.
+    pub fn earlier_verdict(&self, chat: &ChatState, fallback: &RequestId) -> Option<Verdict> {
+        let earlier = chat.recall(&RequestKey::of_user(self.authenticated_user?, &self.id(fallback)))?;
+        Some(Verdict::Written { outcome: earlier.outcome, index: earlier.index })
     }
 
     /// Returns the next step. Everything that the author has seen must be applied before.
@@ -161,17 +150,17 @@ impl Request {
         Ok(match &self.body {
             Body::Write(operation) => operation.handler().target_entry().map_or(Step::Order, Step::LookUp),
             Body::Import { .. } | Body::Restore(_) => Step::Order,
-            Body::Users => Step::Answer(Answer::Users(chat.users().map(str::to_owned).collect())),
-            Body::Channels => {
-                let reader = self.proof(chat, at.now).map(|session| chat.owner(&session));
-                let channels = chat.visible_channels(reader.as_ref()).map(str::to_owned);
-                Step::Answer(Answer::Channels(channels.collect()))
-            }
-            Body::About { channel } => {
-                let channel = &channel.clone();
-                let reader = self.proof(chat, at.now).map(|session| chat.owner(&session));
-                let about = chat.channel_info(reader.as_ref(), channel);
-                Step::Answer(Answer::About(Box::new(about.ok_or(Refusal::NoSuchChannel)?)))
+            Body::Read(query) => {
+                let query = query.clone();
+                if self.service().is_live() && self.service().since_version() > chat.cluster_version() {
+                    return Err(Reason::UpgradeUnfinished);
+                }
+                if query.handler().audience() == Audience::Tools && self.access.sender == Sender::Client {
+                    return Err(Refusal::Denied.into());
+                }
+                // A query that needs no session may still show more with one.
+                self.proof(chat, at.now);
+                Step::Query(query)
             }
             Body::Invitation { user, is_admin } => {
                 let invitation = Invitation {
@@ -182,32 +171,6 @@ impl Request {
                 };
                 let invitation = chat.sign_invitation(&invitation).ok_or(Reason::Unavailable)?;
                 Step::Answer(Answer::Invitation(invitation.into()))
-            }
-            &Body::History { conversation: Conversation::Channel(ref channel), page, limit } => {
-                let channel = chat.id_of(NameKind::Channel, channel);
-                let channel = channel.filter(|channel| chat.may_read(self.authenticated_user, *channel));
-                let timeline = Timeline::Channel(channel.ok_or(Refusal::NoSuchChannel)?);
-                Step::Page { timeline, page, limit }
-            }
-            &Body::History { conversation: Conversation::With(ref user), page, limit } => {
-                let id_of = |user| chat.user(user).and(chat.id_of(NameKind::User, user));
-                let both = id_of(&self.author()).zip(id_of(user)).ok_or(Refusal::NoSuchUser)?;
-                Step::Page { timeline: Timeline::pair(both.0, both.1), page, limit }
-            }
-            &Body::History { conversation: Conversation::Inbox, page, limit } => {
-                let user = chat.id_of(NameKind::User, &self.author()).ok_or(Refusal::NoSuchUser)?;
-                Step::Page { timeline: Timeline::Inbox(user), page, limit }
-            }
-            &Body::Sync { since, at, limit } => {
-                let author = self.author();
-                let joined = chat.joined(&author).map(|(channel, _)| channel);
-                let (mut timelines, channels): (Vec<_>, _) = joined
-                    .map(|channel| (Timeline::Channel(channel), chat.topic(ConversationId::Channel(channel))))
-                    .unzip();
-                let user = chat.id_of(NameKind::User, &author).ok_or(Refusal::NoSuchUser)?;
-                timelines.push(Timeline::Inbox(user));
-                let inbox = chat.topic(ConversationId::User(user));
-                Step::Since { timelines, topics: SyncTopics { channels, inbox }, since, at, limit }
             }
             &Body::Export { after, limit } => Step::Records { after, limit },
             Body::Features => Step::Answer(Answer::Features(Features::at(chat.cluster_version()))),
@@ -247,7 +210,7 @@ impl Request {
         })
     }
 
-    pub(super) fn done(&self, chat: &ChatState, at: &Moment) -> Answer {
+    pub(crate) fn done(&self, chat: &ChatState, at: &Moment) -> Answer {
         let author = self.author();
         let mut done =
             self.handler().map_or_else(OperationReply::default, |handler| handler.answer(chat, &author));
@@ -271,7 +234,7 @@ impl Request {
         }
     }
 
-    pub(super) fn author(&self) -> Name {
+    pub(crate) fn author(&self) -> Name {
         self.author.clone().unwrap_or_default()
     }
 
@@ -283,21 +246,24 @@ impl Request {
             Body::Status | Body::Features => false,
             Body::Invitation { .. } => self.access.sender != Sender::Operator,
             _ if !is_trusted => true,
-            Body::History { conversation: Conversation::Channel(channel), .. } => {
-                let channel = chat.id_of(NameKind::Channel, channel);
-                channel.is_some_and(|channel| !chat.may_read(None, channel))
-            }
+            Body::Read(query) => match query.handler().audience() {
+                Audience::Anybody | Audience::Tools => false,
+                Audience::Authenticated => true,
+                Audience::ReadersOf(channel) => {
+                    let channel = channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
+                    channel.is_some_and(|channel| !chat.may_read(None, channel))
+                }
+            },
             Body::Write(operation) => {
                 let is_private = operation.handler().requester() == Requester::Authenticated;
                 is_private || self.session.is_some() || chat.password(&self.author()).is_some()
             }
-            Body::Sync { .. }
-            | Body::History { conversation: Conversation::With(_) | Conversation::Inbox, .. } => true,
-            _ => false,
+            // These need a key instead.
+            Body::Import { .. } | Body::Restore(_) | Body::Export { .. } => false,
         }
     }
 
-    /// Refuses a request whose author [must be proven](Request::takes_proof) and is not.
+    /// Refuses a request whose author [must be proven](Received::takes_proof) and is not.
     fn prove(&mut self, chat: &ChatState, now: WallTime) -> Result<(), Reason> {
         if self.takes_proof(chat) {
             let session = self.proof(chat, now).ok_or(Reason::InvalidSession)?;
@@ -318,13 +284,13 @@ impl Request {
     }
 
     /// Whether the session of the request belongs to a deleted account.
-    pub(super) fn is_of_deleted_account(&self, chat: &ChatState) -> bool {
+    pub(crate) fn is_of_deleted_account(&self, chat: &ChatState) -> bool {
         self.session.as_deref().is_some_and(|session| chat.is_of_deleted_account(session))
     }
 
     /// Returns the session of the request, if it is valid and belongs to the author. If the request names no author,
     /// the session's user becomes the author.
-    pub(super) fn proof(&mut self, chat: &ChatState, now: WallTime) -> Option<SessionClaims> {
+    pub(crate) fn proof(&mut self, chat: &ChatState, now: WallTime) -> Option<SessionClaims> {
         let session = chat.verify_session(self.session.as_deref()?, now)?;
         let author = self.author.get_or_insert_with(|| chat.owner(&session));
         self.authenticated_user = Some(session.user()).filter(|_| chat.owns(author, &session));

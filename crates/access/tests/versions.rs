@@ -1,10 +1,12 @@
 //! What clients learn while an upgrade is unfinished.
 
+use papo_access::{Moment, Received, Step};
+use papo_core::chat::operation::SaveMarkers;
 use papo_core::chat::{CLUSTER_VERSION, ChatState, Operation};
 use papo_core::replica;
 use papo_fuzz::samples::{TIME, entries, operation};
 use papo_wire::reply::{Answer, Reason};
-use papo_wire::request::{Body, Moment, Request, Sender, Step};
+use papo_wire::request::{Body, Request, Sender};
 
 const MOMENT: Moment = Moment { now: TIME, random: 0, checked: None };
 
@@ -19,12 +21,12 @@ fn chat(version: u32) -> ChatState {
 #[test]
 fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
     for version in 1..=CLUSTER_VERSION {
-        let mut request = Request::new(Body::Features);
+        let mut request = Received(Request::new(Body::Features));
         request.access.sender = Sender::Client;
         let step = request.step(&chat(version), &MOMENT);
         let Ok(Step::Answer(Answer::Features(features))) = step else { panic!("{step:?}") };
         assert_eq!((features.cluster_version, features.supported_version), (version, CLUSTER_VERSION));
-        for service in Operation::WIRE_NAMES {
+        for service in Operation::WIRE_NAMES.iter().filter(|name| **name != SaveMarkers::WIRE_NAME) {
             let needed = operation(service, "geral", "bia", "oi").handler().since_version();
             assert_eq!(features.offers(service), needed <= version, "{service} in version {version}");
         }
@@ -33,7 +35,7 @@ fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
 
 #[test]
 fn a_write_that_needs_a_newer_version_is_not_retried_unless_the_servidor_is_starting() {
-    let request = Request::new(Body::Write(operation("publish", "geral", "bia", "oi")));
+    let request = Received(Request::new(Body::Write(operation("publish", "geral", "bia", "oi"))));
     let reason = |chat| {
         request.told(&chat, &MOMENT, replica::Answer::UnsupportedByCluster).expect_err("it is refused")
     };

@@ -1,6 +1,6 @@
 //! Registration, login, and changes of passwords.
 //!
-//! Checking and hashing passwords is slow, so the caller does it ([`Step::Check`], [`Step::Hash`]) and then calls [`Request::step`] again.
+//! Checking and hashing passwords is slow, so the caller does it ([`Step::Check`], [`Step::Hash`]) and then calls [`Received::step`] again.
 //!
 //! **No login returns a session for a name with a password before that password was checked.** This includes a first
 //! login that lost the race for its name, and a retry with the same request id.
@@ -12,12 +12,12 @@ use papo_core::chat::operation::Field;
 use papo_core::chat::{ChatState, InvitationGrant, Operation, Password, PasswordHash, Refusal};
 use papo_core::clock::WallTime;
 use papo_core::log::{Name, NameKind};
+use papo_wire::reply::Reason;
+use papo_wire::request::{Access, Body, Registration, Sender};
 
-use super::serve::{Moment, Step};
-use super::{Access, Body, Registration, Request, Sender};
-use crate::reply::Reason;
+use crate::{Moment, Received, Step};
 
-impl Request {
+impl Received {
     /// Whether this is a login to a name with a password. Then the password must be checked, whatever the log decided.
     pub fn is_to_be_checked(&self, chat: &ChatState) -> bool {
         let takes_a_name = matches!(self.body, Body::Write(Operation::Login(_)));
@@ -41,7 +41,7 @@ impl Request {
         })
     }
 
-    pub(super) fn enter(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+    pub(crate) fn enter(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         if self.is_of_deleted_account(chat) {
             // If a user deletes their account, their other devices must not create it again on their own.
             return Err(Reason::InvalidSession);
@@ -121,14 +121,14 @@ impl Request {
     }
 
     /// Whether the log alone decides about this login.
-    pub(super) fn takes_free_name(&self) -> bool {
+    pub(crate) fn takes_free_name(&self) -> bool {
         let proofs = [&self.password, &self.invitation];
         let has_proof = self.session.is_some() || proofs.into_iter().any(Option::is_some);
         let Access { sender, registration } = self.access;
         !has_proof && sender != Sender::Client && registration == Registration::Open
     }
 
-    pub(super) fn change_password(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+    pub(crate) fn change_password(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let new = self.new.clone().ok_or(Reason::BadRequest)?;
         // Hashing takes a while. The author must still be allowed to set the password after it.
         let is_hashed = self.hash().is_some_and(|hash| hash.is_some());

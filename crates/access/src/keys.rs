@@ -1,0 +1,37 @@
+//! Which exports and imports need an operator's key.
+
+use papo_core::chat::{ChatState, Operation, RestoreStep};
+use papo_core::log::{Name, NameRef};
+use papo_wire::request::{Body, Sender};
+
+use crate::Received;
+
+impl Received {
+    /// Whether it restores a deletion, an edit or an expulsion, with which a stranger could remove what is here. A restore
+    /// may delete the accounts that it has made for deleted ones.
+    fn restores_a_removal(&self) -> bool {
+        let Body::Restore(RestoreStep::Record { operation, .. }) = &self.body else { return false };
+        match operation {
+            Operation::DeleteAccount(deletion) => {
+                let user = deletion.user.as_ref().map_or(self.author.as_ref(), NameRef::name);
+                !user.is_some_and(|user| user.display.starts_with(Name::DELETED_USER))
+            }
+            Operation::Ban(ban) => ban.channel.is_none(),
+            operation => matches!(operation, Operation::DeleteMessage(_) | Operation::EditMessage(_)),
+        }
+    }
+
+    /// Whether this is an export or import that needs an operator's key, and the sender has none.
+    pub fn lacks_key(&self, chat: &ChatState) -> bool {
+        self.body.needs_trust()
+            && match self.access.sender {
+                Sender::Client => true,
+                Sender::OpenClient => {
+                    chat.has_had_private_data()
+                        || self.body.imports_private_data()
+                        || self.restores_a_removal()
+                }
+                Sender::Trusted | Sender::Operator => false,
+            }
+    }
+}

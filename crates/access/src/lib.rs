@@ -1,0 +1,34 @@
+//! Who may make a request, and what a servidor does with it, as far as that depends on the state of the chat.
+//!
+//! Each operation and each query states who may request it. This crate enforces that, with sessions, passwords, invitations
+//! and keys. It does no I/O, so the real servidor and the simulated one share it.
+
+mod enter;
+mod keys;
+mod mentions;
+mod serve;
+
+pub use mentions::find_mentions;
+pub use serve::{Checked, Moment, Step};
+
+use std::ops::{Deref, DerefMut};
+
+use papo_wire::request::Request;
+
+/// A request that a servidor has received, and has not answered yet.
+#[derive(Debug)]
+pub struct Received(pub Request);
+
+impl Deref for Received {
+    type Target = Request;
+
+    fn deref(&self) -> &Request {
+        &self.0
+    }
+}
+
+impl DerefMut for Received {
+    fn deref_mut(&mut self) -> &mut Request {
+        &mut self.0
+    }
+}

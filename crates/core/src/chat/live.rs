@@ -1,0 +1,160 @@
+//! What a servidor knows outside the log: who is online, and read markers that are not logged yet.
+//!
+//! Brokers send the requests that use this to the coordinator, so it is in one place. A crash loses it. Presence returns
+//! with the next heartbeats, and markers fall back to the last ones in the log.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::operation::{Marker, SaveMarkers};
+use super::{ChatState, ConversationId, ConversationTopic};
+use crate::clock::Instant;
+use crate::log::{Index, NameRef};
+
+/// How long a user is online after a `presence` request. Clients send one every 10 s, so one may be lost.
+const ONLINE: Duration = Duration::from_secs(25);
+
+/// The most names in one [`SaveMarkers`], so that it fits into a request when a backup is restored.
+const NAMES_PER_BATCH: usize = 100;
+
+/// Something that is published but not logged. It may be lost, or arrive twice.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "service", rename_all = "snake_case")]
+pub enum Signal {
+    /// The receiver has read something, perhaps on another device.
+    Read {
+        /// The channel, if it is in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The other person of a private conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// The root of the thread, if only that was read.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        thread: Option<Index>,
+        /// The last index that was read.
+        upto: Index,
+    },
+    /// Somebody is typing.
+    Typing {
+        /// Who.
+        user: String,
+        /// The channel; `None` in a private conversation with the receiver.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The root of the thread, if it is a reply.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        thread: Option<Index>,
+    },
+}
+
+impl Signal {
+    /// The values of `service` that signals have.
+    pub const WIRE_NAMES: [&str; 2] = ["read", "typing"];
+}
+
+/// A conversation as its reader sees it, and one of its threads.
+pub(super) type Place = (ConversationId, Option<Index>);
+
+/// The state outside the log.
+#[derive(Debug, Default)]
+pub struct Live {
+    /// The markers of each user that the log may lack.
+    markers: BTreeMap<Index, BTreeMap<Place, Index>>,
+    /// The markers that were handed out for logging, as they were then.
+    saving: Vec<(Index, Place, Index)>,
+    count: usize,
+    online_until: BTreeMap<Index, Instant>,
+    signals: Vec<(ConversationTopic, Signal)>,
+}
+
+impl Live {
+    /// Advances a marker.
+    pub(super) fn mark(&mut self, user: Index, place: Place, upto: Index) {
+        let marker = self.markers.entry(user).or_default().entry(place).or_insert_with(|| {
+            self.count += 1;
+            upto
+        });
+        *marker = upto.max(*marker);
+    }
+
+    pub(super) fn markers_of(&self, user: Index) -> BTreeMap<Place, Index> {
+        self.markers.get(&user).cloned().unwrap_or_default()
+    }
+
+    /// The number of markers that the log may lack.
+    pub const fn unsaved_markers(&self) -> usize {
+        self.count
+    }
+
+    /// Returns the operations that log all markers. They stay here until [`Live::saved`], so that no answer lacks them.
+    pub fn save(&mut self, chat: &ChatState) -> Vec<SaveMarkers> {
+        let of_user = |(user, markers): (&Index, &BTreeMap<Place, Index>)| {
+            markers.iter().map(|(place, upto)| (*user, *place, *upto)).collect::<Vec<_>>()
+        };
+        self.saving = self.markers.iter().flat_map(of_user).collect();
+        self.saving.sort_unstable_by_key(|&(user, place, upto)| (place, upto, user));
+        let user = |id| NameRef::from(chat.users.name(id));
+        let is_shared = |one: &(Index, Place, Index), other: &(Index, Place, Index)| {
+            matches!(one.1.0, ConversationId::Channel(_)) && (one.1, one.2) == (other.1, other.2)
+        };
+        let (mut batches, mut names) = (Vec::<SaveMarkers>::new(), NAMES_PER_BATCH);
+        for readers in self.saving.chunk_by(is_shared).flat_map(|readers| readers.chunks(NAMES_PER_BATCH - 1))
+        {
+            let (_, (conversation, thread), upto) = readers[0];
+            let (channel, with) = match conversation {
+                ConversationId::Channel(id) if chat.channels.is_listed(id) => {
+                    (Some(chat.channels.name(id).into()), None)
+                }
+                ConversationId::User(id) if chat.users.is_listed(id) => (None, Some(user(id))),
+                _ => continue,
+            };
+            let users = readers.iter().map(|reader| reader.0).filter(|id| chat.users.is_listed(*id));
+            let marker = Marker { channel, with, thread, upto, users: users.map(user).collect() };
+            names += 1 + marker.users.len();
+            match batches.last_mut() {
+                Some(batch) if names <= NAMES_PER_BATCH => batch.markers.push(marker),
+                _ => {
+                    names = 1 + marker.users.len();
+                    batches.push(SaveMarkers { markers: vec![marker] });
+                }
+            }
+        }
+        batches
+    }
+
+    /// Forgets the markers of the last [`Live::save`], which are applied now, unless they have advanced since.
+    pub fn saved(&mut self) {
+        for (user, place, upto) in std::mem::take(&mut self.saving) {
+            if let Some(markers) =
+                self.markers.get_mut(&user).filter(|markers| markers.get(&place) == Some(&upto))
+            {
+                markers.remove(&place);
+                self.count -= 1;
+            }
+        }
+        self.markers.retain(|_, markers| !markers.is_empty());
+    }
+
+    pub(super) fn heartbeat(&mut self, user: Index, now: Instant) {
+        self.online_until.insert(user, now + ONLINE);
+    }
+
+    pub(super) fn is_online(&self, user: Index, now: Instant) -> bool {
+        self.online_until.get(&user).is_some_and(|until| *until > now)
+    }
+
+    /// Publishes a signal in a channel, or to the devices of a user. An inbox whose topic everybody can guess gets none.
+    pub(super) fn signal(&mut self, chat: &ChatState, to: ConversationId, signal: Signal) {
+        if matches!(to, ConversationId::Channel(_)) || chat.private_topics.is_private(to) {
+            self.signals.push((chat.topic(to), signal));
+        }
+    }
+
+    /// Returns the signals to publish, each with its topic.
+    pub fn take_signals(&mut self) -> Vec<(ConversationTopic, Signal)> {
+        std::mem::take(&mut self.signals)
+    }
+}

@@ -1,0 +1,58 @@
+use serde::{Deserialize, Serialize};
+
+use super::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, ConversationId, Refusal};
+use crate::log::{ErasableData, Index, NameKind, NameRef};
+
+/// Deletes a channel. Its names are erased at once, and are free again. Its texts are erased by the entries that follow
+/// ([`Payload::Purge`](crate::log::Payload::Purge)), because only the views know where they are.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct DeleteChannel {
+    /// The channel, which the author moderates.
+    pub channel: NameRef,
+}
+
+/// The entries that introduced the names of a channel.
+fn names_of(chat: &ChatState, channel: Index) -> Vec<Index> {
+    let aliases = chat.channel_access.get(&channel).map_or(&[][..], |access| &access.aliases);
+    [&[channel], aliases].concat()
+}
+
+impl OperationHandler for DeleteChannel {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
+    }
+
+    fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
+        names_of(chat, self.channel.id(context.index)).into_iter().map(ErasableData::ChannelName).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_moderator(context, &self.channel)?;
+        // An import must not delete channels of this chat, and backups hold nothing of deleted ones.
+        if context.is_imported {
+            return Err(Refusal::Denied);
+        }
+        for user in chat.members(channel).collect::<Vec<_>>() {
+            chat.channel_members.remove(&(user, channel));
+            chat.private_topics.notify(ConversationId::User(user), context.index);
+        }
+        for name in names_of(chat, channel) {
+            chat.channels.release_name(name);
+        }
+        chat.channel_access.remove(&channel);
+        chat.subjects.remove(&channel);
+        chat.tips.remove(ConversationId::Channel(channel));
+        chat.private_topics.drop_notices(ConversationId::Channel(channel));
+        chat.purging.insert(channel);
+        Ok(())
+    }
+}

@@ -1,0 +1,86 @@
+use serde::{Deserialize, Serialize};
+
+use super::{ApplyContext, ConversationRef, Field, Mentions, OperationHandler, Requester, target};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{ErasableData, Index, Name, NameRef, Text};
+
+/// Replaces the text of the author's own message. The earlier text is erased from every disk.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct EditMessage {
+    /// The index of the message.
+    pub target: Index,
+    /// The new text.
+    pub message: Text,
+    /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
+    pub dst: Option<NameRef>,
+    /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
+    pub thread: Option<Index>,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    pub mentions: Mentions,
+}
+
+impl EditMessage {
+    /// The request, without what the servidor sets.
+    pub fn new(target: Index, message: Text) -> Self {
+        Self { target, message, channel: None, dst: None, thread: None, mentions: Mentions::default() }
+    }
+}
+
+impl OperationHandler for EditMessage {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let mut fields = target::fields(&mut self.channel, &mut self.dst);
+        fields.push(Field::Text("message", &mut self.message));
+        fields.extend(self.mentions.fields_mut());
+        fields
+    }
+
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions)> {
+        Some((&self.message, &mut self.mentions))
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        target::conversation(self.channel.as_ref(), self.dst.as_ref())
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        Some(self.target)
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        [&mut self.target].into_iter().chain(&mut self.thread).collect()
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        (self.channel, self.dst) = target::locate(chat, author, entry)?;
+        self.thread = entry.thread();
+        if chat.user(author) == Some(&entry.from) { Ok(()) } else { Err(Refusal::Denied) }
+    }
+
+    fn erases(&self, chat: &ChatState, _: ApplyContext) -> Vec<ErasableData> {
+        vec![ErasableData::Text(chat.revision(self.target).unwrap_or(self.target))]
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        target::require_changeable(chat, context, self.target, self.conversation())?;
+        chat.revisions.insert(self.target, Some(context.index));
+        let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids());
+        chat.note(Change::Edited { message, author: context.author, thread, mentions });
+        Ok(())
+    }
+}

@@ -1,0 +1,172 @@
+//! The optional keys of a message.
+//!
+//! The log stores the fields of an operation by position, so only the last one can be absent. That one is a map, to which
+//! later versions add keys. Clients see its keys beside the others.
+
+use std::hash::{Hash, Hasher};
+
+use serde::ser::SerializeMap;
+use serde::{Deserialize, Serialize, Serializer};
+
+use super::{ApplyContext, ConversationRef, Field, Requester, target};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef};
+
+/// The users whom a text mentions. The servidor finds them when the request arrives, because replicas may lack the text.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Mentions(pub Vec<NameRef>);
+
+/// Hashes nothing: a retry is the same request, even if one of the names was registered meanwhile.
+impl Hash for Mentions {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl Mentions {
+    /// Whether nobody is mentioned.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn fields_mut(&mut self) -> impl Iterator<Item = Field<'_>> {
+        self.0.iter_mut().map(|user| Field::ExistingName(NameKind::User, "mentions", user))
+    }
+
+    pub(super) fn ids(&self) -> Vec<Index> {
+        self.0.iter().map(|user| user.id(0)).collect()
+    }
+}
+
+/// What a message has besides its conversation and its text.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize)]
+#[serde(default)]
+pub struct Extensions {
+    /// The first message of its thread, if it is a reply. A client may name any message of the thread.
+    pub reply_to: Option<Index>,
+    /// Set by the servidor; a client's value is ignored.
+    pub mentions: Mentions,
+}
+
+impl Serialize for Extensions {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut map = serializer.serialize_map(Some(self.len()))?;
+        if let Some(root) = &self.reply_to {
+            map.serialize_entry("reply_to", root)?;
+        }
+        if !self.mentions.is_empty() {
+            map.serialize_entry("mentions", &self.mentions)?;
+        }
+        map.end()
+    }
+}
+
+impl Extensions {
+    /// Those of a reply to that message.
+    pub fn reply(to: Index) -> Self {
+        Self { reply_to: Some(to), ..Self::default() }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        usize::from(self.reply_to.is_some()) + usize::from(!self.mentions.is_empty())
+    }
+
+    pub(super) fn since_version(&self) -> u32 {
+        if self.len() == 0 { 1 } else { 2 }
+    }
+
+    pub(super) fn requester(&self) -> Requester {
+        if self.reply_to.is_some() { Requester::Authenticated } else { Requester::Named }
+    }
+
+    /// Checks that the message which is answered is in the same conversation, and replaces it by the root of its thread.
+    pub(super) fn authorize(
+        &mut self,
+        chat: &ChatState,
+        author: &Name,
+        conversation: ConversationRef<'_>,
+        answered: &Record,
+    ) -> Result<(), Refusal> {
+        let (channel, dst) = target::locate(chat, author, answered)?;
+        let (kind, theirs, ours) = match conversation {
+            ConversationRef::Channel(ours) => (NameKind::Channel, channel, ours),
+            ConversationRef::User(ours) => (NameKind::User, dst, ours),
+        };
+        let id = |name: &NameRef| chat.id_of(kind, name.name()?);
+        let is_same = theirs.is_some_and(|theirs| id(&theirs) == id(ours));
+        if !is_same || chat.is_deleted_message(answered.index) {
+            return Err(Refusal::NoSuchMessage);
+        }
+        self.reply_to = Some(answered.thread().unwrap_or(answered.index));
+        Ok(())
+    }
+
+    pub(super) fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        if let Some(root) = self.reply_to {
+            target::require_present(chat, root)?;
+        }
+        let ApplyContext { author, is_tracked, .. } = context;
+        chat.note(Change::Posted {
+            author,
+            thread: self.reply_to,
+            mentions: self.mentions.ids(),
+            is_tracked,
+        });
+        Ok(())
+    }
+}
+
+/// Implements the constructor and both encodings of a message, whose conversation is under the key `$to`.
+macro_rules! message_encoding {
+    ($Operation:ident, $to:ident) => {
+        impl $Operation {
+            /// A message without extensions.
+            pub fn new($to: NameRef, message: Text) -> Self {
+                Self { $to, message, extensions: Extensions::default() }
+            }
+        }
+
+        impl serde::Serialize for $Operation {
+            fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                #[derive(serde::Serialize)]
+                struct Flat<'a> {
+                    $to: &'a NameRef,
+                    message: &'a Text,
+                    #[serde(flatten)]
+                    extensions: &'a Extensions,
+                }
+                let Self { $to, message, extensions } = self;
+                if serializer.is_human_readable() {
+                    Flat { $to, message, extensions }.serialize(serializer)
+                } else if extensions.len() == 0 {
+                    ($to, message).serialize(serializer)
+                } else {
+                    ($to, message, extensions).serialize(serializer)
+                }
+            }
+        }
+
+        impl<'de> serde::Deserialize<'de> for $Operation {
+            fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                // `flatten` would read the values of unknown keys too, and refuse those that it cannot represent.
+                #[derive(serde::Deserialize)]
+                struct Flat {
+                    $to: NameRef,
+                    message: Text,
+                    reply_to: Option<Index>,
+                    #[serde(default)]
+                    mentions: Mentions,
+                }
+                #[derive(serde::Deserialize)]
+                struct Stored(NameRef, Text, #[serde(default)] Extensions);
+                if deserializer.is_human_readable() {
+                    let Flat { $to, message, reply_to, mentions } = Flat::deserialize(deserializer)?;
+                    return Ok(Self { $to, message, extensions: Extensions { reply_to, mentions } });
+                }
+                let Stored($to, message, extensions) = Stored::deserialize(deserializer)?;
+                Ok(Self { $to, message, extensions })
+            }
+        }
+    };
+}
+pub(super) use message_encoding;

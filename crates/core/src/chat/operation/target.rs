@@ -1,0 +1,63 @@
+//! What the operations on an earlier message have in common. Each names the message's conversation, by `channel` or `dst`.
+
+use super::{ApplyContext, ConversationRef, Field};
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef};
+
+/// Returns the channel of a message, or the other person of its private conversation.
+///
+/// A message that the user may not read is answered as if it did not exist.
+pub(super) fn locate(
+    chat: &ChatState,
+    user: &Name,
+    message: &Record,
+) -> Result<(Option<NameRef>, Option<NameRef>), Refusal> {
+    let conversation = message.operation.text().and(message.operation.handler().conversation());
+    let me = chat.user(user);
+    let found = match conversation {
+        Some(ConversationRef::Channel(channel)) => {
+            // A deleted channel has a placeholder without a key.
+            let name = channel.name().filter(|name| !name.key.is_empty());
+            let id = name.and_then(|name| chat.id_of(NameKind::Channel, name));
+            let may_read = id.is_some_and(|id| chat.may_read(chat.id_of(NameKind::User, user), id));
+            may_read.then(|| (Some(channel.clone()), None))
+        }
+        Some(ConversationRef::User(dst)) if me == Some(&message.from) => Some((None, Some(dst.clone()))),
+        Some(ConversationRef::User(dst)) if me == Some(dst.display()) => {
+            Some((None, Some(message.from.as_str().into())))
+        }
+        _ => None,
+    };
+    found.ok_or(Refusal::NoSuchMessage)
+}
+
+pub(super) fn fields<'a>(channel: &'a mut Option<NameRef>, dst: &'a mut Option<NameRef>) -> Vec<Field<'a>> {
+    let channel = channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
+    let dst = dst.as_mut().map(|name| Field::ExistingName(NameKind::User, "dst", name));
+    channel.into_iter().chain(dst).collect()
+}
+
+pub(super) fn conversation<'a>(
+    channel: Option<&'a NameRef>,
+    dst: Option<&'a NameRef>,
+) -> Option<ConversationRef<'a>> {
+    channel.map(ConversationRef::Channel).or_else(|| dst.map(ConversationRef::User))
+}
+
+pub(super) fn require_present(chat: &ChatState, message: Index) -> Result<(), Refusal> {
+    if chat.is_deleted_message(message) { Err(Refusal::NoSuchMessage) } else { Ok(()) }
+}
+
+/// Checks that the message is not deleted, and that the author may write in its conversation.
+pub(super) fn require_changeable(
+    chat: &ChatState,
+    context: ApplyContext,
+    message: Index,
+    conversation: Option<ConversationRef<'_>>,
+) -> Result<(), Refusal> {
+    require_present(chat, message)?;
+    match conversation.ok_or(Refusal::NoSuchMessage)? {
+        ConversationRef::Channel(channel) => chat.require_writer(context, channel).map(drop),
+        ConversationRef::User(user) => chat.users.require(user, Refusal::NoSuchRecipient),
+    }
+}

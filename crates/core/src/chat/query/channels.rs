@@ -1,0 +1,26 @@
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::Refusal;
+
+/// Lists the channels that the asker may see.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Channels {}
+
+/// Channels, without groups.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChannelNames {
+    /// Their present names, in the order in which they were created.
+    pub channels: Vec<String>,
+}
+
+impl QueryHandler for Channels {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Anybody
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let channels = asker.chat.visible_channels(asker.name().as_ref()).map(str::to_owned).collect();
+        Ok(Plan::Reply(QueryReply::Channels(Box::new(ChannelNames { channels }))))
+    }
+}

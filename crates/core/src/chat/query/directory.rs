@@ -1,0 +1,68 @@
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::Refusal;
+
+/// Describes all channels and groups that the asker may see.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Directory {}
+
+/// Channels and groups.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChannelDirectory {
+    /// In the order in which they were created.
+    pub channels: Vec<ChannelEntry>,
+}
+
+/// One channel of the directory.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChannelEntry {
+    /// Its first name, which records and topics have.
+    pub channel: String,
+    /// Its present name, if it was renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The beginning of its subject.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
+    /// Whether only members see it.
+    pub private: bool,
+    /// Whether it is read-only.
+    pub archived: bool,
+    /// Whether it is a private conversation of several people.
+    pub group: bool,
+    /// Whether the asker is a member.
+    pub joined: bool,
+    /// The members, if it is a group.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub users: Vec<String>,
+}
+
+/// Whole subjects would let a hundred channels exceed the size of a reply.
+const SUBJECT_BYTES: usize = 200;
+
+impl QueryHandler for Directory {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, user) = (asker.chat, asker.user()?);
+        let entry = |id| {
+            let subject = chat.subjects.get(&id).map(|subject| &*subject.text);
+            let group = chat.channel_access.get(&id).and_then(|access| access.group.as_ref());
+            ChannelEntry {
+                channel: chat.channels.display(id).to_owned(),
+                title: chat.title(id).map(str::to_owned),
+                subject: subject.map(|text| text[..text.floor_char_boundary(SUBJECT_BYTES)].to_owned()),
+                private: !chat.may_read(None, id),
+                archived: chat.is_archived(id),
+                group: group.is_some(),
+                joined: chat.channel_members.contains(&(user, id)),
+                users: group.into_iter().flatten().map(|user| chat.users.display(*user).to_owned()).collect(),
+            }
+        };
+        let channels = chat.channels.listed().filter(|id| chat.may_read(Some(user), *id)).map(entry).collect();
+        Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels }))))
+    }
+}

@@ -1,0 +1,155 @@
+mod find;
+mod show;
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply, conversation_names, require_conversation};
+use crate::chat::{Refusal, Rights};
+use crate::log::{Index, NameKind, NameRef};
+
+/// Reads a page of messages as they are now: the newest ones, unless a key says otherwise.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Messages {
+    /// The channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation, if there is no channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<NameRef>,
+    /// Only the replies to this message. Otherwise replies are left out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub thread: Option<Index>,
+    /// Only pinned messages, including replies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub pinned: bool,
+    /// The first messages after this index.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after: Option<Index>,
+    /// The last messages before this index.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub before: Option<Index>,
+    /// The messages on both sides of this index.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub around: Option<Index>,
+    /// The messages around the one with this link, in its conversation or thread. It replaces all keys above.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub link: Option<String>,
+    /// The most messages to return.
+    #[serde(default)]
+    pub limit: Limit,
+}
+
+/// A page of messages.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MessagePage {
+    /// The first name of the channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// Its present name, if it was renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The other person of a private conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    /// Ascending by index. A deleted message is among them only while it has replies.
+    pub messages: Vec<PresentMessage>,
+    /// The first message of the thread, if the page is of one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub root: Option<PresentMessage>,
+    /// What else happened in the stretch that the page covers.
+    pub events: Vec<ChannelEvent>,
+    /// Whether there are older messages.
+    pub older: bool,
+    /// Whether there are newer messages.
+    pub newer: bool,
+    /// `newer` if the page was read forwards, otherwise `older`.
+    pub more: bool,
+    /// The index of the message with the link that was asked for.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub found: Option<Index>,
+    /// What the asker may do here.
+    pub may: Rights,
+}
+
+/// A message as it is now.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PresentMessage {
+    /// Its index.
+    pub index: Index,
+    /// Its author.
+    pub user: String,
+    /// Its text; `None` if it is deleted.
+    pub message: Option<String>,
+    /// When it was written.
+    pub timestamp: String,
+    /// See [`Record::link`](crate::chat::Record::link).
+    pub link: String,
+    /// The request id, by which its author recognises it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub request_id: Option<String>,
+    /// When it was last edited.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edited: Option<String>,
+    /// The root of its thread, if it is a reply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reply_to: Option<Index>,
+    /// The users whom it mentions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mentions: Vec<String>,
+    /// The users who reacted with each emoji, in the order in which they did.
+    pub reactions: BTreeMap<String, Vec<String>>,
+    /// The number of its replies.
+    pub replies: u64,
+    /// Whether it is pinned.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub pinned: bool,
+}
+
+/// Something that happened to a channel.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChannelEvent {
+    /// Its index.
+    pub index: Index,
+    /// When it happened.
+    pub timestamp: String,
+    /// The name of the operation.
+    pub service: String,
+    /// Its author.
+    pub by: String,
+    /// The users and texts of the operation, by their keys. Erased texts are left out.
+    #[serde(flatten)]
+    pub details: BTreeMap<String, String>,
+}
+
+impl QueryHandler for Messages {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        conversation_names(&mut self.channel, &mut self.with)
+    }
+
+    fn check(&self) -> Result<(), BadKey> {
+        if self.link.is_some() { Ok(()) } else { require_conversation(self.channel.as_ref(), self.with.as_ref()) }
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (user, query) = (asker.user()?, self.clone());
+        let conversation = match self.link {
+            Some(_) => None,
+            None => Some(asker.conversation(self.channel.as_ref(), self.with.as_ref())?),
+        };
+        Ok(Plan::read(
+            move |tables| find::page(tables, user, conversation, query),
+            move |found, chat, find_mentions| {
+                // A link may lead anywhere, and the asker may have been removed while the disk was read.
+                let found = found.filter(|found| chat.may_open(user, found.conversation));
+                let page = show::page(chat, user, found.ok_or(Refusal::NoSuchMessage)?, find_mentions);
+                Ok(QueryReply::Messages(Box::new(page)))
+            },
+        ))
+    }
+}

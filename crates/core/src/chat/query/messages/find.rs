@@ -1,0 +1,179 @@
+//! Finds the entries of a page of messages in the views.
+
+use std::ops::RangeInclusive;
+
+use super::Messages;
+use crate::chat::operation::ConversationRef;
+use crate::chat::views::{ALL, List, Order, Row, RowKind, Tables, present};
+use crate::chat::{ConversationId, Timeline};
+use crate::log::{Entry, Index};
+
+/// The most events on each side of a page's starting point.
+const MAX_EVENTS: usize = 100;
+
+/// A message and what belongs to it, with ids instead of names.
+pub(super) struct Stored {
+    /// With its present text.
+    pub(super) entry: Entry,
+    pub(super) last_edit: Option<Entry>,
+    pub(super) reactions: Vec<Row>,
+    pub(super) replies: u64,
+    pub(super) is_pinned: bool,
+}
+
+/// The messages on one side of a page's starting point, the nearest first.
+pub(super) struct Side {
+    pub(super) messages: Vec<Stored>,
+    pub(super) events: Vec<Entry>,
+    /// Whether there are more beyond them.
+    pub(super) more: bool,
+}
+
+pub(super) struct Found {
+    pub(super) conversation: ConversationId,
+    pub(super) older: Side,
+    pub(super) newer: Side,
+    pub(super) is_forwards: bool,
+    pub(super) root: Option<Stored>,
+    pub(super) linked: Option<Index>,
+}
+
+/// Returns `None` if the thread or the linked message is not there.
+pub(super) fn page(
+    tables: &dyn Tables,
+    user: Index,
+    conversation: Option<ConversationId>,
+    query: Messages,
+) -> Option<Found> {
+    let (conversation, query, linked) = match conversation {
+        Some(conversation) => (conversation, query, None),
+        None => {
+            let entry = linked(tables, query.link.as_deref()?)?;
+            let thread = entry.payload.operation()?.extensions()?.reply_to;
+            let around = Some(entry.index);
+            (conversation_of(&entry, user)?, Messages { thread, around, limit: query.limit, ..Messages::default() }, around)
+        }
+    };
+    let finder = Finder { tables, timeline: Timeline::between(user, conversation) };
+    let (list, root) = match query.thread {
+        Some(root) => (List::Thread(root), finder.root(root)?),
+        None if query.pinned => (List::Pins(finder.timeline), None),
+        None => (List::Timeline(finder.timeline), None),
+    };
+    if let Some(linked) = linked {
+        tables.get(list, linked).filter(|value| RowKind::of(*value).is_shown())?;
+    }
+    let (limit, end) = (query.limit.get(), *ALL.end());
+    let last = query.before.map_or(end, |before| before.saturating_sub(1).min(end));
+    // The last index of the older side, and how many messages each side may have.
+    let (split, older, newer) = match (query.around, query.after) {
+        (Some(around), _) => (around.min(end), limit, limit),
+        (None, Some(after)) => (after.min(end), 0, limit),
+        (None, None) => (last, limit, 0),
+    };
+    let is_forwards = older == 0;
+    let mut older = finder.scan(list, 0..=split, Order::Descending, older);
+    let mut newer = finder.scan(list, split + 1..=if is_forwards { last } else { end }, Order::Ascending, newer);
+    // Each side gets half of the page, and what the other does not need.
+    newer.cut(limit - older.messages.len().min(limit.div_ceil(2)));
+    older.cut(limit - newer.messages.len());
+    let (older, newer) = (finder.load(older), finder.load(newer));
+    Some(Found { conversation, older, newer, is_forwards, root, linked })
+}
+
+/// The entry with this [link](crate::chat::Record::link).
+fn linked(tables: &dyn Tables, link: &str) -> Option<Entry> {
+    let number = |hex| u64::from_str_radix(hex, 16).ok().filter(|number| ALL.contains(number));
+    let (clock, micros) = link.split_once('-')?;
+    let (clock, micros) = (number(clock)?, number(micros)?);
+    if let Some(row) = tables.all(List::Imported(micros)).into_iter().find(|row| row.value == clock) {
+        return tables.entry(row.index);
+    }
+    // Lamport clocks grow along the log.
+    let (mut low, mut high) = (1, tables.applied());
+    while low < high {
+        let middle = low.midpoint(high);
+        if tables.entry(middle)?.lamport.get() < clock { low = middle + 1 } else { high = middle }
+    }
+    tables.entry(low).filter(|entry| entry.lamport.get() == clock && entry.time.as_micros() == micros)
+}
+
+/// The conversation of an entry as `user` sees it; `None` for a private one of others.
+fn conversation_of(entry: &Entry, user: Index) -> Option<ConversationId> {
+    let author = entry.author.id(entry.index);
+    match entry.payload.operation()?.handler().conversation()? {
+        ConversationRef::Channel(channel) => Some(ConversationId::Channel(channel.id(0))),
+        ConversationRef::User(dst) if author == user => Some(ConversationId::User(dst.id(0))),
+        ConversationRef::User(dst) => (dst.id(0) == user).then_some(ConversationId::User(author)),
+    }
+}
+
+/// A [`Side`] before its entries are read.
+#[derive(Default)]
+struct Indices {
+    messages: Vec<Index>,
+    events: Vec<Index>,
+    more: bool,
+}
+
+impl Indices {
+    fn cut(&mut self, count: usize) {
+        self.more |= self.messages.len() > count;
+        self.messages.truncate(count);
+    }
+}
+
+struct Finder<'a> {
+    tables: &'a dyn Tables,
+    timeline: Timeline,
+}
+
+impl Finder<'_> {
+    /// `None` if it never began a thread here, `Some(None)` if it is deleted and has no replies left.
+    fn root(&self, root: Index) -> Option<Option<Stored>> {
+        let root = root.min(*ALL.end());
+        if RowKind::of(self.tables.get(List::Timeline(self.timeline), root)?).is_shown() {
+            return Some(self.stored(root));
+        }
+        (self.tables.get(List::Revisions, root) == Some(0)).then_some(None)
+    }
+
+    fn scan(&self, list: List, range: RangeInclusive<Index>, order: Order, count: usize) -> Indices {
+        let mut found = Indices::default();
+        self.tables.scan(list, range, order, &mut |row| {
+            match RowKind::of(row.value) {
+                kind if kind.is_shown() && found.messages.len() == count => found.more = true,
+                kind if kind.is_shown() => found.messages.push(row.index),
+                RowKind::Event if count > 0 && found.events.len() < MAX_EVENTS => found.events.push(row.index),
+                _ => {}
+            }
+            !found.more
+        });
+        found
+    }
+
+    fn load(&self, Indices { messages, events, more }: Indices) -> Side {
+        let messages = messages.into_iter().filter_map(|index| self.stored(index)).collect();
+        Side { messages, events: events.into_iter().filter_map(|index| self.tables.entry(index)).collect(), more }
+    }
+
+    fn stored(&self, index: Index) -> Option<Stored> {
+        let tables = self.tables;
+        let mut entry = tables.entry(index)?;
+        let is_erased = entry.payload.operation()?.text()?.as_str().is_none();
+        let edit = is_erased.then(|| tables.get(List::Revisions, index)).flatten().filter(|edit| *edit != 0);
+        present(tables, &mut entry);
+        let mut replies = 0;
+        tables.scan(List::Thread(index), ALL, Order::Ascending, &mut |_| {
+            replies += 1;
+            true
+        });
+        Some(Stored {
+            entry,
+            last_edit: edit.and_then(|edit| tables.entry(edit)),
+            reactions: tables.all(List::Reactions(index)),
+            replies,
+            is_pinned: tables.get(List::Pins(self.timeline), index).is_some(),
+        })
+    }
+}

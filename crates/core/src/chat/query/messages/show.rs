@@ -1,0 +1,102 @@
+//! Turns the entries of a page into its reply: ids become names, and a page that is too long is cut.
+
+use std::collections::BTreeMap;
+
+use super::find::{Found, Side, Stored};
+use super::{ChannelEvent, MessagePage, PresentMessage};
+use crate::chat::operation::{Field, Operation};
+use crate::chat::query::PAGE_BYTES;
+use crate::chat::{ChatState, Record};
+use crate::clock::timestamp;
+use crate::log::{Entry, Index, NameKind};
+
+/// Upper bound for the keys, numbers and times of one message, in bytes.
+const OVERHEAD: usize = 384;
+
+pub(super) fn page(chat: &ChatState, user: Index, found: Found, find_mentions: &dyn Fn(&mut Record)) -> MessagePage {
+    let Found { conversation, older, newer, is_forwards, root, linked } = found;
+    let show = |stored: &Stored| message(chat, stored, find_mentions);
+    let sides = usize::from(!older.messages.is_empty()) + usize::from(!newer.messages.is_empty());
+    let side = |Side { messages, events, mut more }: Side| {
+        let (mut shown, mut bytes, mut reach) = (Vec::new(), 0, None);
+        for message in messages.iter().filter_map(show) {
+            bytes += size(&message);
+            if bytes > PAGE_BYTES / sides && !shown.is_empty() {
+                more = true;
+                break;
+            }
+            reach = Some(message.index);
+            shown.push(message);
+        }
+        (shown, events, more, reach)
+    };
+    let (mut messages, older_events, older, first) = side(older);
+    let (later, newer_events, newer, last) = side(newer);
+    messages.reverse();
+    messages.extend(later);
+    // Events beyond the last message of a side belong to the next page.
+    let older_events = older_events.iter().rev().filter(|event| !older || first.is_some_and(|it| it < event.index));
+    let newer_events = newer_events.iter().filter(|event| !newer || last.is_some_and(|it| event.index < it));
+    let (channel, with) = chat.conversation_keys(conversation);
+    MessagePage {
+        channel,
+        title: chat.conversation_title(conversation),
+        with,
+        messages,
+        root: root.as_ref().and_then(show),
+        events: older_events.chain(newer_events).filter_map(|entry| event(chat, entry)).collect(),
+        older,
+        newer,
+        more: if is_forwards { newer } else { older },
+        found: linked,
+        may: chat.rights(user, conversation),
+    }
+}
+
+fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record)) -> Option<PresentMessage> {
+    let mut record = chat.record(&stored.entry)?;
+    if !chat.context_of(&stored.entry).is_tracked {
+        find_mentions(&mut record);
+    }
+    let edit = stored.last_edit.as_ref().and_then(|edit| chat.record(edit));
+    let mentions = match (&edit, record.text()) {
+        (_, None) => &[][..],
+        (Some(Record { operation: Operation::EditMessage(edit), .. }), _) => &edit.mentions.0,
+        _ => &record.operation.extensions()?.mentions.0,
+    };
+    let mut reactions: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for row in &stored.reactions {
+        reactions.entry(row.emoji.clone()?).or_default().push(chat.users.display(row.value).to_owned());
+    }
+    Some(PresentMessage {
+        index: record.index,
+        message: record.text().map(str::to_owned),
+        timestamp: timestamp::format(record.time),
+        link: record.link(),
+        edited: edit.as_ref().map(|edit| timestamp::format(edit.time)),
+        reply_to: record.thread(),
+        mentions: mentions.iter().map(|user| user.display().to_owned()).collect(),
+        reactions,
+        replies: stored.replies,
+        pinned: stored.is_pinned,
+        user: record.from,
+        request_id: record.request_id,
+    })
+}
+
+fn size(message: &PresentMessage) -> usize {
+    let reactions = message.reactions.iter().flat_map(|(emoji, users)| users.iter().chain([emoji]));
+    let texts = reactions.chain(&message.mentions).chain(&message.message).chain([&message.user]);
+    OVERHEAD + texts.map(|text| text.len() + 3).sum::<usize>()
+}
+
+fn event(chat: &ChatState, entry: &Entry) -> Option<ChannelEvent> {
+    let Record { index, time, from, mut operation, .. } = chat.record(entry)?;
+    let service = operation.wire_name().to_owned();
+    let details = operation.fields_mut().into_iter().filter_map(|field| match field {
+        Field::ExistingName(NameKind::User, key, user) => Some((key.to_owned(), user.display().to_owned())),
+        Field::Text(key, text) => Some((key.to_owned(), text.as_str()?.to_owned())),
+        _ => None,
+    });
+    Some(ChannelEvent { index, timestamp: timestamp::format(time), service, by: from, details: details.collect() })
+}

@@ -1,0 +1,200 @@
+//! **The one list of the reads of the chat**, and of the other requests that write nothing to the log.
+//!
+//! A query is one type in one file of this folder. The file defines its keys, who may ask, its reply, and how that is
+//! found. The wire, the servidor, the client library and the gateway work with [`Query`], whatever is in the list.
+
+mod page;
+mod plan;
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+pub use self::directory::{ChannelDirectory, ChannelEntry};
+pub use self::messages::{ChannelEvent, MessagePage, PresentMessage};
+pub use self::page::{Limit, PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS, PageRange};
+pub use self::plan::{Asker, Finish, Plan, SyncTopics, TableRead};
+pub use self::presence::Online;
+pub use self::unread::{UnreadConversation, UnreadCounts, UnreadThread};
+pub use self::{channels::ChannelNames, users::UserNames};
+use super::{ChannelInfo, Refusal};
+use crate::log::{NameKind, NameRef};
+
+// The name on the wire, the cluster version from which on every servidor offers it, the query, and its reply.
+queries! {
+    "users" 1 users::Users => UserNames,
+    "channels" 1 channels::Channels => ChannelNames,
+    "about" 1 about::About => ChannelInfo,
+    "history" 1 history::History,
+    "sync" 1 sync::Sync,
+    "messages" 2 messages::Messages => MessagePage,
+    "directory" 2 directory::Directory => ChannelDirectory,
+    "unread" 2 unread::Unread => UnreadCounts,
+    "read" 2 read::MarkRead => Done,
+    "typing" 2 typing::Typing => Done,
+    "presence" 2 presence::Presence => Online,
+    "save_markers" 2 save_markers::SaveMarkersNow => Done,
+}
+
+/// Handles one kind of query.
+pub trait QueryHandler {
+    /// Who may ask. In mode `strict`, clients need a session for every query.
+    fn audience(&self) -> Audience<'_>;
+
+    /// Its fields that are names. They are checked where a request enters.
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        Vec::new()
+    }
+
+    /// Checks what the types of its fields do not.
+    ///
+    /// # Errors
+    /// The key that is wrong.
+    fn check(&self) -> Result<(), BadKey> {
+        Ok(())
+    }
+
+    /// Decides how it is answered.
+    ///
+    /// # Errors
+    /// The reason for the refusal. What the asker may not see is refused as if it did not exist.
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal>;
+}
+
+/// Who may ask a query.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Audience<'a> {
+    /// Any client. With a session, it may see more.
+    Anybody,
+    /// Any client if this channel is public, otherwise a user with a session.
+    ReadersOf(&'a NameRef),
+    /// A user who is authenticated by a session.
+    Authenticated,
+    /// Operators' tools, but no client of a chat in mode `strict`.
+    Tools,
+}
+
+/// A key of a query that cannot be used.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BadKey {
+    /// It is needed, but missing.
+    Missing(&'static str),
+    /// Its value is out of range.
+    Range(&'static str),
+}
+
+/// A reply without keys.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Done {}
+
+impl Query {
+    /// Whether the query with this name uses the [state outside the log](super::Live). That is kept by the coordinator, and
+    /// only once an upgrade is finished.
+    pub fn is_live(wire_name: &str) -> bool {
+        matches!(wire_name, "unread" | "read" | "typing" | "presence" | "save_markers")
+    }
+}
+
+/// The names in the keys `channel` and `with`. If both are present, only the channel counts.
+fn conversation_names<'a>(
+    channel: &'a mut Option<NameRef>,
+    with: &'a mut Option<NameRef>,
+) -> Vec<(NameKind, &'a mut NameRef)> {
+    let channel = channel.as_mut().map(|name| (NameKind::Channel, name));
+    channel.or_else(|| with.as_mut().map(|name| (NameKind::User, name))).into_iter().collect()
+}
+
+fn require_conversation(channel: Option<&NameRef>, with: Option<&NameRef>) -> Result<(), BadKey> {
+    channel.or(with).map(drop).ok_or(BadKey::Missing("channel"))
+}
+
+/// Defines the list: the enums of queries and of replies, and what depends on their names on the wire. Queries without a
+/// reply of their own are answered with a page of records.
+macro_rules! queries {
+    ($($wire_name:literal $version:literal $module:ident::$Query:ident $(=> $Reply:ident)?),* $(,)?) => {
+        $(mod $module; pub use $module::$Query;)*
+
+        /// A query. It is encoded as its keys alone.
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        #[allow(missing_docs, reason = "each query is documented where it is defined")]
+        pub enum Query {
+            $($Query($Query),)*
+        }
+
+        /// The reply to a query. It is encoded as its keys alone.
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        #[allow(missing_docs, reason = "each reply is documented where it is defined")]
+        pub enum QueryReply {
+            $($($Query(Box<$Reply>),)?)*
+        }
+
+        impl Query {
+            /// The names of all queries on the wire.
+            pub const WIRE_NAMES: &[&'static str] = &[$($wire_name),*];
+
+            /// The cluster version that introduced the query with this name; `None` if there is none.
+            pub fn introduced_in(wire_name: &str) -> Option<u32> {
+                [$(($wire_name, $version)),*].into_iter().find(|(name, _)| *name == wire_name).map(|(_, it)| it)
+            }
+
+            /// Its name on the wire.
+            pub const fn wire_name(&self) -> &'static str {
+                match self { $(Self::$Query(_) => $wire_name,)* }
+            }
+
+            /// Its handler.
+            pub fn handler(&self) -> &dyn QueryHandler {
+                match self { $(Self::$Query(query) => query,)* }
+            }
+
+            /// Its handler, to change its fields.
+            pub fn handler_mut(&mut self) -> &mut dyn QueryHandler {
+                match self { $(Self::$Query(query) => query,)* }
+            }
+
+            /// Reads the keys of the query with this name, and ignores other keys. `None` if there is no such query.
+            ///
+            /// # Errors
+            /// If a key is missing or has the wrong type.
+            pub fn read<'de, D: Deserializer<'de>>(wire_name: &str, keys: D) -> Result<Option<Self>, D::Error> {
+                match wire_name {
+                    $($wire_name => $Query::deserialize(keys).map(|query| Some(Self::$Query(query))),)*
+                    _ => Ok(None),
+                }
+            }
+        }
+
+        impl QueryReply {
+            /// The name of its query on the wire.
+            pub const fn wire_name(&self) -> &'static str {
+                match self { $($(Self::$Query(reply) => { let _: &Box<$Reply> = reply; $wire_name })?)* }
+            }
+
+            /// Reads the reply to the query with this name. `None` if it has no reply of its own.
+            ///
+            /// # Errors
+            /// If a key is missing or has the wrong type.
+            pub fn read<'de, D: Deserializer<'de>>(wire_name: &str, keys: D) -> Result<Option<Self>, D::Error> {
+                match wire_name {
+                    $($($wire_name => $Reply::deserialize(keys).map(|reply| Some(Self::$Query(Box::new(reply)))),)?)*
+                    _ => Ok(None),
+                }
+            }
+        }
+
+        impl Serialize for Query {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                match self { $(Self::$Query(query) => query.serialize(serializer),)* }
+            }
+        }
+
+        impl Serialize for QueryReply {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                match self { $($(Self::$Query(reply) => $Reply::serialize(reply, serializer),)?)* }
+            }
+        }
+
+        $(impl From<$Query> for Query {
+            fn from(query: $Query) -> Self { Self::$Query(query) }
+        })*
+    };
+}
+use queries;

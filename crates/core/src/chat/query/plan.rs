@@ -1,0 +1,158 @@
+//! How a query is answered: from the state at once, or from the views by another thread.
+
+use std::fmt;
+
+use super::{PageRange, QueryReply};
+use crate::chat::views::Tables;
+use crate::chat::{ChatState, ConversationId, ConversationTopic, Live, Record, Refusal, Timeline};
+use crate::clock::{Instant, WallTime};
+use crate::log::{Index, Name, NameKind, NameRef};
+
+/// Who asks a query, and what the servidor knows.
+#[derive(Debug)]
+pub struct Asker<'a> {
+    /// The state, which includes everything that the asker has seen.
+    pub chat: &'a ChatState,
+    /// The state outside the log.
+    pub live: &'a mut Live,
+    /// The servidor's monotonic time.
+    pub now: Instant,
+    /// The id of the user, if a session has proved it.
+    pub user: Option<Index>,
+}
+
+impl Asker<'_> {
+    pub(super) fn user(&self) -> Result<Index, Refusal> {
+        self.user.ok_or(Refusal::NotAuthenticated)
+    }
+
+    pub(super) fn name(&self) -> Option<Name> {
+        self.user.map(|user| self.chat.users.name(user))
+    }
+
+    /// The channel or the private conversation, if the asker may read it.
+    pub(super) fn conversation(
+        &self,
+        channel: Option<&NameRef>,
+        with: Option<&NameRef>,
+    ) -> Result<ConversationId, Refusal> {
+        let chat = self.chat;
+        if let Some(channel) = channel {
+            let id = channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
+            let id = id.filter(|id| chat.may_read(self.user, *id));
+            return id.map(ConversationId::Channel).ok_or(Refusal::NoSuchChannel);
+        }
+        let other = with.and_then(|with| chat.users.find_listed(with.name()?));
+        other.map(ConversationId::User).ok_or(Refusal::NoSuchUser)
+    }
+}
+
+impl ChatState {
+    /// The values of the keys `channel` and `with` for a conversation.
+    pub(super) fn conversation_keys(&self, of: ConversationId) -> (Option<String>, Option<String>) {
+        match of {
+            ConversationId::Channel(channel) => (Some(self.channels.display(channel).to_owned()), None),
+            ConversationId::User(user) => (None, Some(self.users.display(user).to_owned())),
+        }
+    }
+
+    pub(super) fn conversation_title(&self, of: ConversationId) -> Option<String> {
+        let ConversationId::Channel(channel) = of else { return None };
+        self.title(channel).map(str::to_owned)
+    }
+}
+
+/// The topics to which the devices of a user subscribe.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SyncTopics {
+    /// The topics of channels.
+    pub channels: Vec<ConversationTopic>,
+    /// The topic of the user's private messages.
+    pub inbox: ConversationTopic,
+}
+
+/// What a servidor does to answer a query.
+#[derive(Debug)]
+pub enum Plan {
+    /// Send this reply.
+    Reply(QueryReply),
+    /// Read the views.
+    Read(TableRead),
+    /// Send this reply once the read markers that are known now are in the log.
+    AfterMarkers(QueryReply),
+    /// Read a page of records.
+    Page {
+        /// The timeline to read.
+        timeline: Timeline,
+        /// The page to read.
+        page: PageRange,
+        /// The most records to return.
+        limit: usize,
+    },
+    /// Read what the asker missed, as [`Sync`](super::Sync) describes.
+    Since {
+        /// The timelines to read.
+        timelines: Vec<Timeline>,
+        /// The topics on which they are published.
+        topics: SyncTopics,
+        /// Only records after this index are returned.
+        since: Index,
+        /// When the client had everything up to `since`.
+        at: Option<WallTime>,
+        /// The most records to return.
+        limit: usize,
+    },
+}
+
+/// Sets the mentions of a message that was written before the log held them.
+type FindMentions<'a> = &'a dyn Fn(&mut Record);
+type ReadFn = dyn FnOnce(&dyn Tables) -> Finish + Send;
+type FinishFn = dyn FnOnce(&ChatState, FindMentions<'_>) -> Result<QueryReply, Refusal> + Send;
+
+/// The first half of an answer, for the thread that has the views.
+pub struct TableRead(Box<ReadFn>);
+
+/// The second half of an answer, for the thread that has the names.
+pub struct Finish(Box<FinishFn>);
+
+impl Plan {
+    /// Reads the views with `read`, and makes the reply from its result with `finish`.
+    pub(super) fn read<T: Send + 'static>(
+        read: impl FnOnce(&dyn Tables) -> T + Send + 'static,
+        finish: impl FnOnce(T, &ChatState, FindMentions<'_>) -> Result<QueryReply, Refusal> + Send + 'static,
+    ) -> Self {
+        Self::Read(TableRead(Box::new(move |tables| {
+            let found = read(tables);
+            Finish(Box::new(move |chat, find_mentions| finish(found, chat, find_mentions)))
+        })))
+    }
+}
+
+impl TableRead {
+    /// Reads what the reply needs.
+    pub fn run(self, tables: &dyn Tables) -> Finish {
+        self.0(tables)
+    }
+}
+
+impl Finish {
+    /// Makes the reply. `find_mentions` is called for messages that were written before the log held mentions.
+    ///
+    /// # Errors
+    /// The reason for the refusal.
+    pub fn run(self, chat: &ChatState, find_mentions: FindMentions<'_>) -> Result<QueryReply, Refusal> {
+        self.0(chat, find_mentions)
+    }
+}
+
+impl fmt::Debug for TableRead {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("TableRead(..)")
+    }
+}
+
+impl fmt::Debug for Finish {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Finish(..)")
+    }
+}

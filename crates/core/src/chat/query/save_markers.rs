@@ -1,0 +1,18 @@
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::Refusal;
+
+/// Has all read markers logged now, so that a backup holds them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SaveMarkersNow {}
+
+impl QueryHandler for SaveMarkersNow {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Tools
+    }
+
+    fn plan(&self, _: Asker<'_>) -> Result<Plan, Refusal> {
+        Ok(Plan::AfterMarkers(QueryReply::SaveMarkersNow(Box::default())))
+    }
+}

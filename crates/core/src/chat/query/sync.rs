@@ -1,0 +1,36 @@
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, Limit, Plan, QueryHandler, SyncTopics};
+use crate::chat::{ConversationId, Refusal, Timeline};
+use crate::clock::{WallTime, timestamp};
+use crate::log::Index;
+
+/// Reads everything that the asker missed, in private and in the channels they follow.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sync {
+    /// The last index that the client has. Only records after it are returned.
+    pub since: Index,
+    /// When the client had everything up to `since`. If the log was restored from a backup later, this shows how much of it
+    /// is still the same.
+    #[serde(default, with = "timestamp::optional", skip_serializing_if = "Option::is_none")]
+    pub at: Option<WallTime>,
+    /// The most records to return.
+    #[serde(default)]
+    pub limit: Limit,
+}
+
+impl QueryHandler for Sync {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, user) = (asker.chat, asker.user()?);
+        let joined = chat.channels_of(user);
+        let (mut timelines, channels): (Vec<_>, _) =
+            joined.map(|id| (Timeline::Channel(id), chat.topic(ConversationId::Channel(id)))).unzip();
+        timelines.push(Timeline::Inbox(user));
+        let topics = SyncTopics { channels, inbox: chat.topic(ConversationId::User(user)) };
+        Ok(Plan::Since { timelines, topics, since: self.since, at: self.at, limit: self.limit.get() })
+    }
+}

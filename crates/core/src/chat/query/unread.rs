@@ -1,0 +1,148 @@
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::live::Place;
+use crate::chat::views::{ALL, List, Order, RowKind, Tables};
+use crate::chat::{ConversationId, Refusal, Timeline};
+use crate::log::Index;
+
+/// Counts what the asker has not read, in their channels and private conversations.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Unread {}
+
+impl Unread {
+    /// Counts stop here.
+    pub const MAX_COUNT: u64 = 1000;
+}
+
+/// How many of the newest records of a conversation are looked at. Replies, reactions and the asker's own messages are not
+/// counted, so [`Unread::MAX_COUNT`] alone does not bound the work.
+const MAX_ROWS: usize = 10_000;
+
+/// What is unread.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UnreadCounts {
+    /// All channels that the asker has joined, then all their private conversations.
+    pub conversations: Vec<UnreadConversation>,
+}
+
+/// What is unread in one conversation.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UnreadConversation {
+    /// The first name of the channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// Its present name, if it was renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The other person of a private conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    /// The messages of others after the marker, without replies.
+    pub unread: u64,
+    /// How many of them mention the asker.
+    pub mentions: u64,
+    /// The marker: everything up to this index is read.
+    pub upto: Index,
+    /// The newest message, or 0.
+    pub last: Index,
+    /// The threads in which the asker took part, and which have unread replies.
+    pub threads: Vec<UnreadThread>,
+}
+
+/// What is unread in one thread.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UnreadThread {
+    /// Its root.
+    pub thread: Index,
+    /// The replies of others after its marker.
+    pub unread: u64,
+    /// How many of them mention the asker.
+    pub mentions: u64,
+}
+
+impl QueryHandler for Unread {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let user = asker.user()?;
+        let channels: Vec<_> = asker.chat.channels_of(user).map(ConversationId::Channel).collect();
+        let unsaved = asker.live.markers_of(user);
+        let read = move |tables: &dyn Tables| -> Vec<_> {
+            let partners = tables.all(List::Partners(user)).into_iter().map(|row| ConversationId::User(row.index));
+            let reader = Reader { tables, user, unsaved };
+            channels.into_iter().chain(partners).map(|of| (of, reader.count(of))).collect()
+        };
+        Ok(Plan::read(read, move |counted, chat, _| {
+            let readable = counted.into_iter().filter(|(of, _)| chat.may_open(user, *of));
+            let conversations = readable.map(|(of, counts)| {
+                let (channel, with) = chat.conversation_keys(of);
+                UnreadConversation { channel, title: chat.conversation_title(of), with, ..counts }
+            });
+            Ok(QueryReply::Unread(Box::new(UnreadCounts { conversations: conversations.collect() })))
+        }))
+    }
+}
+
+struct Reader<'a> {
+    tables: &'a dyn Tables,
+    user: Index,
+    unsaved: BTreeMap<Place, Index>,
+}
+
+impl Reader<'_> {
+    fn marker(&self, of: ConversationId, thread: Option<Index>) -> Index {
+        let saved = self.tables.get(List::Markers(self.user, of), thread.unwrap_or(0));
+        saved.max(self.unsaved.get(&(of, thread)).copied()).unwrap_or(0)
+    }
+
+    fn count(&self, of: ConversationId) -> UnreadConversation {
+        let joined = match of {
+            ConversationId::Channel(channel) => self.tables.get(List::Joined(self.user), channel),
+            ConversationId::User(_) => None,
+        };
+        let upto = self.marker(of, None).max(joined.unwrap_or(0));
+        let mut counts = UnreadConversation { upto, threads: self.threads(of), ..Default::default() };
+        let mut rows = 0;
+        self.tables.scan(List::Timeline(Timeline::between(self.user, of)), ALL, Order::Descending, &mut |row| {
+            rows += 1;
+            if let RowKind::Message { author, is_tracked } = RowKind::of(row.value) {
+                counts.last = counts.last.max(row.index);
+                if !is_tracked || row.index <= upto {
+                    counts.upto = upto.max(row.index);
+                    return false;
+                }
+                counts.unread += u64::from(author != self.user);
+            }
+            counts.unread < Unread::MAX_COUNT && rows < MAX_ROWS
+        });
+        if counts.unread > 0 {
+            let newer = counts.upto + 1..=*ALL.end();
+            self.tables.scan(List::Mentions(self.user, of), newer, Order::Descending, &mut |_| {
+                counts.mentions += 1;
+                counts.mentions < counts.unread
+            });
+        }
+        counts
+    }
+
+    fn threads(&self, of: ConversationId) -> Vec<UnreadThread> {
+        let (mut threads, mut rows) = (BTreeMap::new(), 0);
+        self.tables.scan(List::Replies(self.user, of), ALL, Order::Descending, &mut |row| {
+            let thread = row.value / 2;
+            let first = || (self.marker(of, Some(thread)), UnreadThread { thread, ..UnreadThread::default() });
+            let (upto, counts) = threads.entry(thread).or_insert_with(first);
+            if row.index > *upto {
+                counts.unread += 1;
+                counts.mentions += row.value % 2;
+            }
+            rows += 1;
+            rows < Unread::MAX_COUNT
+        });
+        threads.into_values().map(|(_, counts)| counts).filter(|counts| counts.unread > 0).collect()
+    }
+}

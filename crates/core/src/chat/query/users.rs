@@ -1,0 +1,26 @@
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::Refusal;
+
+/// Lists the users.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Users {}
+
+/// All users.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UserNames {
+    /// Their names, in the order of their first login.
+    pub users: Vec<String>,
+}
+
+impl QueryHandler for Users {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Anybody
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let users = asker.chat.users().map(str::to_owned).collect();
+        Ok(Plan::Reply(QueryReply::Users(Box::new(UserNames { users }))))
+    }
+}

@@ -1,0 +1,57 @@
+//! What a person may do in a conversation, so that clients need no rules of their own.
+
+use serde::{Deserialize, Serialize};
+
+use super::{ChatState, ConversationId, Operation};
+use crate::log::Index;
+
+/// Operations by their names on the wire. `post` and `reply` stand for `publish` or `message`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Rights {
+    /// What the person may do to their own messages.
+    pub own: Vec<String>,
+    /// What they may do to the messages of others.
+    pub others: Vec<String>,
+    /// What they may do to the conversation.
+    pub here: Vec<String>,
+}
+
+impl ChatState {
+    /// What `user` may do in a conversation that they may read.
+    pub fn rights(&self, user: Index, conversation: ConversationId) -> Rights {
+        let (writes, is_channel, moderates, manages, is_archived) = match conversation {
+            ConversationId::User(_) => (true, false, false, false, false),
+            ConversationId::Channel(channel) => {
+                let (takes_part, is_archived) = (!self.is_banned(user, channel), self.is_archived(channel));
+                let moderates = self.may_moderate(user, channel);
+                (takes_part && !is_archived, true, moderates, moderates && takes_part, is_archived)
+            }
+        };
+        let allowed = |rights: &[(&str, bool)]| {
+            let is_known = |name| name == "post" || Operation::introduced_in(name) <= self.cluster_version;
+            let allowed = rights.iter().filter(|(name, is_allowed)| *is_allowed && is_known(*name));
+            allowed.map(|(name, _)| (*name).to_owned()).collect()
+        };
+        let on_message = |may_edit, may_delete| {
+            allowed(&[
+                ("edit", may_edit),
+                ("delete", may_delete),
+                ("react", writes),
+                ("pin", writes),
+                ("reply", writes),
+            ])
+        };
+        let here = allowed(&[
+            ("post", writes),
+            ("subject", writes && is_channel),
+            ("invite", manages),
+            ("remove", manages),
+            ("rename", manages),
+            ("archive", manages && !is_archived),
+            ("unarchive", manages && is_archived),
+            ("transfer", manages),
+            ("delete_channel", manages),
+        ]);
+        Rights { own: on_message(writes, true), others: on_message(false, moderates), here }
+    }
+}

@@ -1,0 +1,198 @@
+//! The present state of messages, and what each person has read: lists of rows that are derived from the log.
+//!
+//! They grow with the history, so they are not part of [`ChatState`](super::ChatState). The store keeps them on disk, and
+//! tests keep them in memory. Both only provide sorted lists: [`index`] decides what is written, and the
+//! [queries](super::query) what is read. No row holds a name or a text, so erasing concerns only the log.
+
+mod present;
+mod update;
+
+use std::ops::RangeInclusive;
+
+pub use present::{present, was_accepted};
+pub use update::{Change, index};
+
+use super::{ConversationId, Timeline};
+use crate::log::{Entry, Index};
+
+/// Every index that a row can have.
+pub const ALL: RangeInclusive<Index> = 0..=i64::MAX as Index;
+
+/// A list of rows, sorted by their index. A conversation is named as its reader sees it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum List {
+    /// The records of a timeline, each with its [`RowKind`].
+    Timeline(Timeline),
+    /// The replies to a message that are not deleted, each with its [`RowKind`].
+    Thread(Index),
+    /// The pinned messages of a conversation.
+    Pins(Timeline),
+    /// The reactions to a message: the entry, the user and the emoji.
+    Reactions(Index),
+    /// Edited messages, each with the entry that holds its text; 0 for a deleted message.
+    Revisions,
+    /// The users who took part in a thread.
+    Followers(Index),
+    /// The users who have a row for a message in [`List::Mentions`] or [`List::Replies`].
+    Notified(Index),
+    /// The messages outside threads that mention a user.
+    Mentions(Index, ConversationId),
+    /// The unread replies in the threads that a user follows. The value is twice the root, plus one for a mention.
+    Replies(Index, ConversationId),
+    /// How far a user has read: the conversation at index 0, and each thread at its root.
+    Markers(Index, ConversationId),
+    /// The channels of a user, each with the entry by which they last joined it.
+    Joined(Index),
+    /// The people with whom a user has a private conversation.
+    Partners(Index),
+    /// The imported messages that were first written in this microsecond, each with its Lamport clock of then.
+    Imported(u64),
+}
+
+impl List {
+    /// Three numbers that no other list has.
+    pub fn key(self) -> (u8, u64, u64) {
+        let of_timeline = |first, timeline| match timeline {
+            Timeline::Channel(channel) => (first, channel, 0),
+            Timeline::Pair(one, other) => (first + 1, one, other),
+            Timeline::Inbox(user) => (first + 2, user, 0),
+        };
+        let of_reader = |first, user, conversation| match conversation {
+            ConversationId::Channel(channel) => (first, user, channel),
+            ConversationId::User(other) => (first + 1, user, other),
+        };
+        match self {
+            Self::Timeline(timeline) => of_timeline(0, timeline),
+            Self::Pins(timeline) => of_timeline(3, timeline),
+            Self::Mentions(user, conversation) => of_reader(6, user, conversation),
+            Self::Replies(user, conversation) => of_reader(8, user, conversation),
+            Self::Markers(user, conversation) => of_reader(10, user, conversation),
+            Self::Thread(root) => (12, root, 0),
+            Self::Reactions(message) => (13, message, 0),
+            Self::Revisions => (14, 0, 0),
+            Self::Followers(root) => (15, root, 0),
+            Self::Notified(message) => (16, message, 0),
+            Self::Joined(user) => (17, user, 0),
+            Self::Partners(user) => (18, user, 0),
+            Self::Imported(micros) => (19, micros, 0),
+        }
+    }
+}
+
+/// One row of a [`List`], which says what the fields mean.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Row {
+    /// Its place in the list.
+    pub index: Index,
+    /// A number below 2^63.
+    pub value: u64,
+    /// The emoji of a reaction.
+    pub emoji: Option<String>,
+}
+
+impl Row {
+    pub(super) const fn new(index: Index, value: u64) -> Self {
+        Self { index, value, emoji: None }
+    }
+}
+
+/// What a row of a timeline stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RowKind {
+    /// A reply, a deleted message, or an operation that changes a message.
+    Hidden,
+    /// Something that happened to the channel.
+    Event,
+    /// A deleted message that still has replies.
+    DeletedRoot,
+    /// A message.
+    Message {
+        /// The id of its author.
+        author: Index,
+        /// Whether it can be unread: see [`ApplyContext::is_tracked`](super::operation::ApplyContext::is_tracked).
+        is_tracked: bool,
+    },
+}
+
+impl RowKind {
+    pub(super) const fn value(self) -> u64 {
+        match self {
+            Self::Hidden => 0,
+            Self::Event => 1,
+            Self::DeletedRoot => 2,
+            Self::Message { author, is_tracked } => 4 + 2 * author + is_tracked as u64,
+        }
+    }
+
+    pub(super) const fn of(value: u64) -> Self {
+        match value {
+            0 | 3 => Self::Hidden,
+            1 => Self::Event,
+            2 => Self::DeletedRoot,
+            _ => Self::Message { author: (value - 4) / 2, is_tracked: value % 2 == 1 },
+        }
+    }
+
+    /// Whether people see it as a message.
+    pub(super) const fn is_shown(self) -> bool {
+        matches!(self, Self::Message { .. } | Self::DeletedRoot)
+    }
+}
+
+/// The direction of a scan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// The lowest index first.
+    Ascending,
+    /// The highest index first.
+    Descending,
+}
+
+/// Reads the lists. A store that fails returns nothing more, and discards what its caller made of that.
+pub trait Rows {
+    /// Passes the rows in the range to `each`, until that returns false.
+    fn scan(&self, list: List, range: RangeInclusive<Index>, order: Order, each: &mut dyn FnMut(Row) -> bool);
+
+    /// The first row in the range.
+    fn first(&self, list: List, range: RangeInclusive<Index>, order: Order) -> Option<Row> {
+        let mut first = None;
+        self.scan(list, range, order, &mut |row| {
+            first = Some(row);
+            false
+        });
+        first
+    }
+
+    /// The value of the row at `index`.
+    fn get(&self, list: List, index: Index) -> Option<u64> {
+        self.first(list, index..=index, Order::Ascending).map(|row| row.value)
+    }
+
+    /// All rows of a list, ascending.
+    fn all(&self, list: List) -> Vec<Row> {
+        let mut rows = Vec::new();
+        self.scan(list, ALL, Order::Ascending, &mut |row| {
+            rows.push(row);
+            true
+        });
+        rows
+    }
+}
+
+/// Changes the lists.
+pub trait RowsMut: Rows {
+    /// Adds a row, or replaces the one with its index.
+    fn put(&mut self, list: List, row: Row);
+
+    /// Removes the rows in the range.
+    fn remove(&mut self, list: List, range: RangeInclusive<Index>);
+}
+
+/// The lists, and the log that they are derived from.
+pub trait Tables: Rows {
+    /// The index up to which the lists are complete.
+    fn applied(&self) -> Index;
+
+    /// An applied entry, without what was erased since.
+    fn entry(&self, index: Index) -> Option<Entry>;
+}

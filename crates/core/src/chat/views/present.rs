@@ -1,0 +1,61 @@
+//! Entries as history and backups show them.
+
+use super::{List, Order, RowKind, Tables};
+use crate::chat::operation::{Field, Marker, Operation};
+use crate::chat::{ConversationId, Timeline};
+use crate::log::{Entry, Index, NameRef, Text};
+
+/// Brings an entry up to date: an edited message gets its present text, and replaced read markers are dropped.
+pub fn present(tables: &dyn Tables, entry: &mut Entry) {
+    let index = entry.index;
+    match entry.payload.operation_mut() {
+        Some(Operation::SaveMarkers(batch)) => batch.markers.retain_mut(|marker| is_current(tables, marker)),
+        // An edit erases the text that it replaces, so other messages need no lookup.
+        Some(operation) if operation.text().is_some_and(|text| text.as_str().is_none()) => {
+            let edit = tables.get(List::Revisions, index).filter(|edit| *edit != 0);
+            let mut edit = edit.and_then(|edit| tables.entry(edit));
+            let edited = edit.as_mut().and_then(|edit| text_of(edit.payload.operation_mut()?));
+            if let (Some(text), Some(edited)) = (text_of(operation), edited) {
+                std::mem::swap(text, edited);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Whether an entry is part of a conversation. The log also holds those that were refused.
+pub fn was_accepted(tables: &dyn Tables, entry: &Entry) -> bool {
+    let conversation = entry.payload.operation().and_then(|operation| operation.handler().conversation());
+    conversation.is_some_and(|conversation| {
+        let timeline = Timeline::between(entry.author.id(entry.index), conversation.id(entry.index));
+        tables.get(List::Timeline(timeline), entry.index).is_some()
+    })
+}
+
+fn text_of(operation: &mut Operation) -> Option<&mut Text> {
+    operation.fields_mut().into_iter().find_map(|field| match field {
+        Field::Text(_, text) => Some(text),
+        _ => None,
+    })
+}
+
+/// Keeps the users whose marker this still is. Moves it back to a message, because a restore can translate only those.
+fn is_current(tables: &dyn Tables, marker: &mut Marker) -> bool {
+    let Some(conversation) = marker.conversation() else { return false };
+    let (place, upto) = (marker.thread.unwrap_or(0), marker.upto);
+    let has_it = |user: &NameRef| tables.get(List::Markers(user.id(0), conversation), place) == Some(upto);
+    marker.users.retain(has_it);
+    let last = marker.users.first().and_then(|user| last_message(tables, user.id(0), conversation, marker));
+    marker.upto = last.unwrap_or(upto);
+    last.is_some()
+}
+
+fn last_message(tables: &dyn Tables, user: Index, of: ConversationId, marker: &Marker) -> Option<Index> {
+    let list = marker.thread.map_or(List::Timeline(Timeline::between(user, of)), List::Thread);
+    let mut last = None;
+    tables.scan(list, 0..=marker.upto, Order::Descending, &mut |row| {
+        last = RowKind::of(row.value).is_shown().then_some(row.index);
+        last.is_none()
+    });
+    last
+}

@@ -1,0 +1,160 @@
+//! The reads from the disk that requests wait for.
+
+use papo_core::chat::query::{Finish, PageRange, SyncTopics, TableRead};
+use papo_core::chat::views::{ALL, List, Order, Tables, was_accepted};
+use papo_core::chat::{Operation, Refusal, Timeline};
+use papo_core::log::{Entry, Index};
+use papo_core::replica::RequestToken;
+use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
+
+/// How many texts of a deleted channel one entry erases. Messages wait for the disk meanwhile.
+const PURGE_BATCH: usize = 256;
+
+/// The history, as the store or a simulator provides it. Each method calls `reply` with the result, at once or later.
+pub trait Views {
+    /// Reads a page of a conversation.
+    fn page(&self, query: PageQuery, reply: impl FnOnce(Result<TimelinePage, ReadError>) + Send + 'static);
+    /// Reads what was said after an index.
+    fn since(&self, query: SinceQuery, reply: impl FnOnce(Result<Since, ReadError>) + Send + 'static);
+    /// Reads records of the log.
+    fn records(&self, query: RecordsQuery, reply: impl FnOnce(Result<Records, ReadError>) + Send + 'static);
+    /// Reads whatever `read` needs of the tables.
+    fn tables<T>(
+        &self,
+        read: impl FnOnce(&dyn Tables) -> T + Send + 'static,
+        reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
+    );
+}
+
+impl Views for papo_store::Views {
+    fn page(&self, query: PageQuery, reply: impl FnOnce(Result<TimelinePage, ReadError>) + Send + 'static) {
+        self.page(query, reply);
+    }
+
+    fn since(&self, query: SinceQuery, reply: impl FnOnce(Result<Since, ReadError>) + Send + 'static) {
+        self.since(query, reply);
+    }
+
+    fn records(&self, query: RecordsQuery, reply: impl FnOnce(Result<Records, ReadError>) + Send + 'static) {
+        self.records(query, reply);
+    }
+
+    fn tables<T>(
+        &self,
+        read: impl FnOnce(&dyn Tables) -> T + Send + 'static,
+        reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
+    ) {
+        self.tables(read, reply);
+    }
+}
+
+/// A read from the disk that a request waits for.
+#[derive(Debug)]
+pub struct Lookup {
+    pub(super) token: RequestToken,
+    pub(super) read: Read,
+}
+
+#[derive(Debug)]
+pub(super) enum Read {
+    Page {
+        query: PageQuery,
+        asked: PageRange,
+    },
+    Since {
+        query: SinceQuery,
+        applied: Index,
+        topics: SyncTopics,
+    },
+    Records(RecordsQuery),
+    Tables(TableRead),
+    /// The entry that a write refers to.
+    Target {
+        index: Index,
+        operation: Operation,
+        author: Index,
+    },
+    /// The oldest entries of a deleted channel that are not erased yet.
+    Purge(Index),
+}
+
+/// The result of a [`Lookup`].
+#[derive(Debug)]
+pub struct ReadDone {
+    pub(super) token: RequestToken,
+    pub(super) found: Result<Found, ReadError>,
+}
+
+#[derive(Debug)]
+pub(super) enum Found {
+    Answer(Material),
+    /// The entry that a write refers to, and whether the write is within its limits.
+    Target(Option<Box<Entry>>, Result<(), Refusal>),
+    Purge(Index, Vec<Index>),
+}
+
+/// What an answer is made of.
+#[derive(Debug)]
+pub(super) enum Material {
+    Page {
+        page: TimelinePage,
+        asked: PageRange,
+    },
+    /// Messages of the channels that the user followed when `applied` was the last applied index.
+    Since {
+        since: Since,
+        applied: Index,
+        topics: SyncTopics,
+    },
+    Records(Records),
+    /// With the index up to which the tables were complete.
+    Tables(Finish, Index),
+}
+
+impl Lookup {
+    /// Starts the read. `done` gets the result.
+    pub fn run(self, views: &impl Views, done: impl FnOnce(ReadDone) + Send + 'static) {
+        let token = self.token;
+        let reply = move |found| done(ReadDone { token, found });
+        match self.read {
+            Read::Page { query, asked } => {
+                views.page(query, move |found| {
+                    reply(found.map(|page| Found::Answer(Material::Page { page, asked })))
+                });
+            }
+            Read::Since { query, applied, topics } => views.since(query, move |found| {
+                reply(found.map(|since| Found::Answer(Material::Since { since, applied, topics })));
+            }),
+            Read::Records(query) => {
+                views.records(query, move |found| reply(found.map(Material::Records).map(Found::Answer)));
+            }
+            Read::Tables(read) => views.tables(
+                move |tables| Found::Answer(Material::Tables(read.run(tables), tables.applied())),
+                reply,
+            ),
+            Read::Target { index, operation, author } => views.tables(
+                move |tables| {
+                    let entry = tables.entry(index).filter(|entry| was_accepted(tables, entry));
+                    Found::Target(entry.map(Box::new), operation.handler().check_limits(tables, author))
+                },
+                reply,
+            ),
+            Read::Purge(channel) => views.tables(
+                move |tables| {
+                    let mut entries = Vec::new();
+                    tables.scan(
+                        List::Timeline(Timeline::Channel(channel)),
+                        ALL,
+                        Order::Ascending,
+                        &mut |row| {
+                            entries.push(row.index);
+                            entries.len() < PURGE_BATCH
+                        },
+                    );
+                    Found::Purge(channel, entries)
+                },
+                reply,
+            ),
+        }
+    }
+}

@@ -1,0 +1,143 @@
+//! The writes that a servidor makes by itself: batches of read markers, and the erasure of deleted channels.
+//!
+//! They go through the core like any write, so they reach whoever coordinates.
+
+use std::time::Duration;
+
+use papo_core::chat::query::QueryReply;
+use papo_core::chat::{Operation, Outcome};
+use papo_core::clock::{Instant, Now};
+use papo_core::log::{Index, Payload, RequestId, Salt};
+use papo_core::replica::{
+    Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken, WriteRequest,
+};
+use papo_wire::reply::Reason;
+
+use super::direct::PATIENCE;
+use super::lookup::{Lookup, Read};
+use super::{ClientRequests, Outgoing};
+
+/// How long the coordinator collects markers. In that time most people read a channel several times, and only the last
+/// marker is logged.
+const MARKER_INTERVAL: Duration = Duration::from_mins(5);
+/// This many markers are logged at once, which bounds their memory.
+const MANY_MARKERS: usize = 20_000;
+/// The pause after a failure, and the time for which another servidor than the coordinator keeps markers.
+const SOON: Duration = Duration::from_secs(1);
+
+/// The progress of both kinds of write.
+#[derive(Debug, Default)]
+pub(super) struct Upkeep {
+    /// Since when there are markers that no batch has.
+    unsaved_since: Option<Instant>,
+    /// The batches that are on their way, and whether one has failed.
+    batches: Vec<RequestToken>,
+    has_failed: bool,
+    /// Requests that wait for the next batches, and for those on their way.
+    next: Vec<(RequestToken, QueryReply)>,
+    current: Vec<(RequestToken, QueryReply)>,
+    /// The read or the write with which a channel is being purged, and its deadline.
+    purge: Option<(RequestToken, Instant)>,
+    paused_until: Instant,
+}
+
+impl Upkeep {
+    pub(super) fn answer_after_markers(&mut self, token: RequestToken, reply: QueryReply) {
+        self.next.push((token, reply));
+    }
+}
+
+impl<B> ClientRequests<B> {
+    /// Starts the writes that are due, and answers the requests that waited for them. Call it at least once a second.
+    pub fn keep_up(&mut self, now: Now, replica: &mut Replica) -> Vec<Outgoing<B>> {
+        let mut answers = self.finish_markers(now, replica);
+        if now.instant < self.upkeep.paused_until {
+            return answers;
+        }
+        let unsaved = self.live.unsaved_markers();
+        let since = (unsaved > 0).then(|| *self.upkeep.unsaved_since.get_or_insert(now.instant));
+        let interval = if replica.coordinates() { MARKER_INTERVAL } else { SOON };
+        let is_due = since.is_some_and(|since| now.instant >= since + interval) || unsaved >= MANY_MARKERS;
+        if self.upkeep.batches.is_empty() && (is_due || !self.upkeep.next.is_empty()) {
+            self.save_markers(now, replica);
+            answers.extend(self.finish_markers(now, replica));
+        }
+        if let Some(channel) = replica.chat().channel_to_purge().filter(|_| replica.coordinates())
+            && self.upkeep.purge.is_none_or(|(_, deadline)| deadline < now.instant)
+        {
+            let (token, deadline) = (self.token(), now.instant + PATIENCE);
+            self.upkeep.purge = Some((token, deadline));
+            self.reads.add(deadline, Lookup { token, read: Read::Purge(channel) });
+        }
+        answers
+    }
+
+    /// Submits all markers that the log may lack. A servidor that is about to stop calls this.
+    pub fn save_markers(&mut self, now: Now, replica: &mut Replica) {
+        self.upkeep.unsaved_since = None;
+        self.upkeep.current.append(&mut self.upkeep.next);
+        for batch in self.live.save(replica.chat()) {
+            let token = self.submit(now, replica, Operation::from(batch).into());
+            self.upkeep.batches.push(token);
+        }
+        if self.upkeep.batches.is_empty() {
+            // All of them were of channels or accounts that are gone.
+            self.live.saved();
+        }
+    }
+
+    fn finish_markers(&mut self, now: Now, replica: &Replica) -> Vec<Outgoing<B>> {
+        if !self.upkeep.batches.is_empty() {
+            return Vec::new();
+        }
+        let has_failed = std::mem::take(&mut self.upkeep.has_failed);
+        let waiting = std::mem::take(&mut self.upkeep.current).into_iter();
+        let answers = waiting.filter_map(|(token, reply)| {
+            self.answer(
+                now,
+                replica,
+                token,
+                if has_failed { Err(Reason::Unavailable) } else { Ok(reply.into()) },
+            )
+        });
+        answers.collect()
+    }
+
+    /// Erases the oldest entries that the views still have of a deleted channel.
+    pub(super) fn purge(&mut self, now: Now, replica: &mut Replica, channel: Index, entries: Vec<Index>) {
+        let token = self.submit(now, replica, Payload::Purge { channel, entries });
+        self.upkeep.purge = Some((token, now.instant + PATIENCE));
+    }
+
+    /// Handles the core's answer to one of these writes. Other tokens are ignored.
+    pub(super) fn upkeep_decided(&mut self, now: Now, token: RequestToken, verdict: Verdict) {
+        let upkeep = &mut self.upkeep;
+        let is_done = matches!(verdict, Verdict::Written { outcome: Outcome::Done, .. });
+        if upkeep.purge.take_if(|(purge, _)| *purge == token).is_none() {
+            let Some(at) = upkeep.batches.iter().position(|batch| *batch == token) else { return };
+            upkeep.batches.swap_remove(at);
+            upkeep.has_failed |= !is_done;
+            if upkeep.batches.is_empty() && !upkeep.has_failed {
+                self.live.saved();
+            }
+        }
+        if !is_done {
+            upkeep.paused_until = now.instant + SOON;
+        }
+    }
+
+    fn submit(&mut self, now: Now, replica: &mut Replica, payload: Payload) -> RequestToken {
+        let Salt(random) = (self.salts)();
+        let write = Box::new(WriteRequest {
+            author: None,
+            authenticated_user: None,
+            request_id: RequestId::Operator(format!("{:016x}", u128::from_le_bytes(random) as u64)),
+            payload,
+            lamport: self.clock,
+            salt: (self.salts)(),
+        });
+        let (token, deadline, request) = (self.token(), now.instant + PATIENCE, ClientRequest::Write(write));
+        replica.handle(now, Input::Request(ReplicaRequest { token, deadline, request }));
+        token
+    }
+}
