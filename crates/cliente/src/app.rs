@@ -1,4 +1,5 @@
-//! The threads and their shared state: one reads input, one prints events, one handles signals.
+//! The threads and their shared state: one reads input, one prints events, one handles signals, and at a
+//! terminal one keeps the time.
 //!
 //! They share the [`Controller`] behind a lock. Output is printed under the same lock, so that it appears in the order of events.
 
@@ -31,6 +32,8 @@ const FOR_EVER: Duration = Duration::from_secs(10 * 365 * 24 * 3600);
 const FINAL_OUTPUT: Duration = Duration::from_secs(2);
 /// How long saving the state may take when the process is told to end.
 const PUT_AWAY: Duration = Duration::from_secs(1);
+/// How often the controller is told the time.
+const TICK: Duration = Duration::from_millis(250);
 /// The maximum number of events between two updates of the saved positions.
 const BATCH: usize = 256;
 
@@ -44,6 +47,8 @@ pub(crate) struct Shared {
     interrupted: Arc<AtomicBool>,
     screen: Screen,
     format: OutputFormat,
+    /// Who is typing, as it is shown behind the line.
+    typists: Mutex<Option<String>>,
 }
 
 /// Runs the client until the user leaves.
@@ -72,7 +77,7 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
     let format = if settings.json {
         OutputFormat::Json
     } else {
-        OutputFormat::Text(Text { paint, zone: jiff::tz::TimeZone::system() })
+        OutputFormat::Text(Text { paint, zone: jiff::tz::TimeZone::system(), terminal: at_terminal })
     };
     let screen = Screen::new();
     screen.start()?;
@@ -82,7 +87,11 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
         interrupted: Arc::default(),
         screen,
         format,
+        typists: Mutex::default(),
     });
+    if at_terminal {
+        keep_time(&shared)?;
+    }
     tell_events(&shared, events)?;
     hear_signals(&shared, guard, settings.stay)?;
 
@@ -112,6 +121,17 @@ fn tell_events(shared: &Arc<Shared>, events: Events) -> Result<(), Failure> {
     thread::Builder::new().name("events".to_owned()).spawn(move || {
         while let Some(first) = events.next() {
             shared.happened(first, &events);
+        }
+    })?;
+    Ok(())
+}
+
+fn keep_time(shared: &Arc<Shared>) -> Result<(), Failure> {
+    let shared = Arc::clone(shared);
+    thread::Builder::new().name("time".to_owned()).spawn(move || {
+        loop {
+            thread::sleep(TICK);
+            shared.with(|controller| controller.tick(Instant::now()));
         }
     })?;
     Ok(())
@@ -239,6 +259,7 @@ impl Shared {
                 _ => events.next_now().ok(),
             };
         }
+        controller.tick(Instant::now());
         controller.save();
         self.tell(&mut controller);
         drop(controller);
@@ -247,9 +268,15 @@ impl Shared {
 
     fn tell(&self, controller: &mut Controller<Handle>) {
         for notice in controller.notices() {
-            if let Some(text) = self.format.tell(&notice, controller.user()) {
+            if let Some(text) = self.format.tell(&notice, controller.user(), controller.known()) {
                 self.screen.print(urgency(&notice), &text);
             }
+        }
+        let typists = controller.typists();
+        let mut shown = self.typists.lock().unwrap_or_else(PoisonError::into_inner);
+        if *shown != typists {
+            *shown = typists;
+            self.screen.redraw();
         }
     }
 
@@ -267,6 +294,18 @@ impl Assistant for Shared {
     fn is_lost(&self) -> bool {
         self.lock().is_lost()
     }
+
+    fn typed(&self, line: &str) {
+        self.lock().typed(line);
+    }
+
+    fn status(&self) -> Option<String> {
+        self.lock().typists()
+    }
+
+    fn correction(&self) -> Option<String> {
+        self.lock().correction()
+    }
 }
 
 /// The results of a command are printed at once, and so are the reasons for delays.
@@ -276,6 +315,7 @@ fn urgency(notice: &Notice) -> Urgency {
         | Notice::Restored(_)
         | Notice::Unfollowed(_)
         | Notice::CaughtUp { .. }
+        | Notice::Unread(_)
         | Notice::Message { .. } => Urgency::InTurn,
         _ => Urgency::Now,
     }

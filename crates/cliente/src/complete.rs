@@ -3,27 +3,57 @@
 use papo_wire::names;
 
 use crate::command::{Command, OLDER, Takes, command, is_blank, offered, quoted, split_word};
+use crate::emoji;
 use crate::known::KnownNames;
 
 /// Returns where the word to complete begins, and its candidates. `open` says whether a channel is open, in which
-/// messages are not completed.
+/// commands need their slash.
 pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Vec<String>) {
-    if !line.contains(is_blank) {
-        return (0, commands(line, known, open));
-    }
     let (word, begun) = split_word(line);
+    let fields = command(word, open).map(|command| command.fields);
+    let last = line.rsplit(is_blank).next().unwrap_or(line);
+    let in_last = |fits| (line.len() - last.len(), fits);
+    let is_text = match fields {
+        Some([(_, Takes::User | Takes::Channel), _]) => begun.contains(is_blank),
+        Some(fields) => matches!(fields.last(), Some((_, Takes::Text))),
+        None => open,
+    };
+    match (fields.and_then(<[_]>::last), last.chars().next()) {
+        (_, Some(':')) if is_text => return in_last(shortcodes(last)),
+        (_, Some('@')) if is_text => return in_last(mentions(last, known)),
+        _ if !line.contains(is_blank) => return (0, commands(line, known, open)),
+        (Some((_, Takes::Emoji)), _) => return in_last(shortcodes(last)),
+        (Some((_, Takes::Users)), _) => return in_last(fitting(last, known.users.iter())),
+        _ => {}
+    }
     let start = line.len() - begun.len();
-    let takes = command(word, open).and_then(|command| command.fields.first()).map(|(_, takes)| *takes);
-    let (users, channels) = (known.users.iter(), known.channels.iter());
+    let takes = fields.and_then(<[_]>::first).map(|(_, takes)| *takes);
+    let users = known.users.iter();
+    let channels = known.channels.iter().filter(|channel| known.titles.is_present(channel));
     let fits = match takes {
         Some(Takes::User) => fitting(begun, users),
         Some(Takes::Channel) => fitting(begun, channels),
         Some(Takes::Conversation) => fitting(begun, channels.chain(users)),
         Some(Takes::History) => return history(line, start, channels.chain(users)),
         Some(Takes::Command) => fitting(begun, offered(&known.features).map(Command::name)),
-        Some(Takes::NewChannel | Takes::Text) | None => Vec::new(),
+        _ => Vec::new(),
     };
     (start, fits)
+}
+
+/// A candidate as it is listed: a shortcode with its emoji.
+pub(crate) fn listed(candidate: &str) -> String {
+    let emoji = papo_markup::emoji(candidate.trim_end());
+    emoji.map_or_else(|| candidate.to_owned(), |emoji| format!("{emoji} {candidate}"))
+}
+
+fn shortcodes(begun: &str) -> Vec<String> {
+    emoji::shortcodes(begun).into_iter().map(|shortcode| shortcode + " ").collect()
+}
+
+fn mentions(begun: &str, known: &KnownNames) -> Vec<String> {
+    let all = known.users.iter().map(|user| format!("@{user} "));
+    all.filter(|mention| names::key(mention).starts_with(&names::key(begun))).collect()
 }
 
 /// The names that begin with `begun`, quoted if necessary.
@@ -48,10 +78,12 @@ fn history<'a>(line: &str, start: usize, names: impl Iterator<Item = &'a str>) -
 /// The commands that begin with `line`. In a channel they get a slash.
 fn commands(line: &str, known: &KnownNames, open: bool) -> Vec<String> {
     let begun = line.trim_start_matches('/').to_lowercase();
-    let slash = if open || line.starts_with('/') { "/" } else { "" };
-    let mut fits: Vec<_> = offered(&known.features).map(Command::name).collect();
-    fits.sort_unstable();
-    fits.into_iter().filter(|word| word.starts_with(&begun)).map(|word| format!("{slash}{word} ")).collect()
+    let mut fits: Vec<_> =
+        offered(&known.features).filter(|command| command.name().starts_with(&begun)).collect();
+    fits.sort_unstable_by_key(|command| command.name());
+    let needs_slash = open || line.starts_with('/') || !fits.iter().all(|command| command.is_basic());
+    let slash = if needs_slash { "/" } else { "" };
+    fits.into_iter().map(|command| format!("{slash}{} ", command.name())).collect()
 }
 
 #[cfg(test)]
@@ -84,6 +116,25 @@ mod tests {
         assert_eq!(complete("historico @\"ana maria\" ").1, ["mais "]);
         assert_eq!(complete("historico ").1.last().map(String::as_str), Some("mais "));
         assert_eq!(complete("canal g").1, Vec::<String>::new(), "it is to be a new one");
+    }
+
+    #[test]
+    fn emoji_mentions_and_the_people_of_a_group_are_completed() {
+        let complete = |line| super::complete(line, &known(), true);
+        assert_eq!(complete("/reagir ^c tad"), (11, vec![":tada: ".to_owned()]));
+        assert_eq!(complete("parabéns :tad").1, [":tada: "]);
+        assert_eq!(complete("/msg bia :tad").1, [":tada: "]);
+        assert_eq!(listed(":tada: "), "🎉 :tada: ");
+        assert_eq!(complete("oi @an"), (3, vec!["@ana ".to_owned(), "@Ana Maria ".to_owned()]));
+        assert_eq!(complete("/grupo ana b"), (11, vec!["bia ".to_owned()]));
+    }
+
+    #[test]
+    fn a_renamed_channel_is_completed_by_its_title() {
+        let mut known = known();
+        known.channels.insert("xadrez");
+        known.titles.set("jogos", Some("xadrez"));
+        assert_eq!(super::complete("entrar ", &known, false).1, ["geral ", "xadrez "]);
     }
 
     #[test]

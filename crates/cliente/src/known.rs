@@ -1,9 +1,16 @@
-//! The names of the users and channels known so far.
+//! The users, channels and messages known so far.
+
+mod seen;
+mod titles;
 
 use std::collections::BTreeMap;
 
 use papo_client::Features;
 use papo_wire::names;
+
+use self::seen::Seen;
+pub(crate) use self::seen::SeenMessage;
+use self::titles::Titles;
 
 /// Names in their registered spelling, which can be looked up in any spelling.
 #[derive(Clone, Debug, Default)]
@@ -11,11 +18,13 @@ pub(crate) struct Names {
     by_key: BTreeMap<String, String>,
 }
 
-/// The known users, channels and services.
+/// The known users, channels, messages and services.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownNames {
     pub(crate) users: Names,
     pub(crate) channels: Names,
+    pub(crate) titles: Titles,
+    pub(crate) seen: Seen,
     pub(crate) features: Features,
 }
 

@@ -1,6 +1,6 @@
 //! The interactive terminal client.
 //!
-//! * `command`, `complete`: parse typed lines, and complete them. `known`: the names of users and channels.
+//! * `command`, `complete`: parse typed lines, and complete them. `known`: users, channels and the messages on the screen.
 //! * `controller`: the session's state, between the user and `papo-client`: who is logged in, the current channel, open requests.
 //! * `output`: formats events for people or programs, without control characters that could harm a terminal.
 //! * `terminal`: reads lines and prints output, so that arriving messages never disturb the line being typed.
@@ -14,6 +14,7 @@ mod app;
 mod command;
 mod complete;
 mod controller;
+mod emoji;
 mod known;
 mod language;
 mod output;

@@ -13,7 +13,11 @@ use crate::language::Language;
 /// typed. Each message you send is marked: … pending, ✓ stored on the disks of a majority, ✗ not sent, ? unknown (it
 /// may or may not be stored). When the connection is lost, the client says so, tries all brokers and proxies, and then
 /// shows what you missed, once and in order. Lines that begin with a slash are commands, and `/help` lists them; all
-/// other lines are sent to the current channel. Outside a channel, commands need no slash.
+/// other lines are sent to the current channel. Outside a channel, the basic commands need no slash.
+///
+/// Each message has a short name after its time, like ^c, for `/reply`, `/react`, `/edit` and others. Scripts name a message
+/// by its index, like ^1234. Up, right after sending a message, edits it. Only at a terminal are you online, and is what
+/// you are shown of the current channel marked as read.
 ///
 /// Without a terminal, the client reads the same commands, one per line, waits for the result of each, and prints plain
 /// lines. It exits at the end of its input, with code 1 if a command failed. With --stay it keeps printing messages
@@ -69,8 +73,8 @@ JSON events (--json): each has `event`, and
   joined, left        channel: its messages are shown from now on; no longer
   entered             channel: it is now the current channel
   message             index, channel or to, from, text (null if it was erased),
-                      timestamp, clock, missed (it is shown late), own, and
-                      request_id if it is known
+                      timestamp, clock, missed (it is shown late), own, link, and
+                      if present request_id, reply_to, mentions
   happened            another operation in a channel or in private: like message,
                       with service and its fields instead of text
   restored            index: a backup was put back; what was shown after index may be gone
@@ -78,10 +82,25 @@ JSON events (--json): each has `event`, and
   pending             request_id, service, channel or to, text: sent, not answered
   answer              request_id, service, index, outcome (stored, refused, unknown
                       or failed); reason and description unless stored; channel
-                      or to, and text, if it was a message
+                      or to, and text, if it was a message; title of a renamed channel
   users, channels     users; channels: lists of names
-  about               channel, subject, owner, private, users (its members)
+  about               channel, subject, owner, private, users (its members), and if
+                      present title, archived, group
   history             channel or with, messages (as above), more (older ones exist)
+  messages            a page of /messages, /thread or /open: channel or with, older,
+                      newer, events, may, root of a thread, and messages as they are
+                      now: index, user, message, timestamp, link, reactions, replies,
+                      and if present edited, reply_to, mentions
+  directory           channels: each with channel, title, subject, private, archived,
+                      group, joined, users
+  unread              conversations: each with channel or with, unread, mentions,
+                      upto, last, threads
+  read                channel or with, thread, upto: the account has read up to there
+  typing              user, channel (none if it is to you), thread
+                      (`read` and `typing` with a request_id only confirm a command)
+  presence            online: a list of names
+  link                index, link
+  emoji               emoji: each with emoji, name, shortcodes
   invitation          user (null if it is for anybody), invitation
   session_rejected    reason, description: the session is no longer valid
   error               text: a line that could not be executed

@@ -296,7 +296,7 @@ mod tests {
 
             #[test]
             fn no_input_line_causes_a_panic(line in any::<String>(), word in "/?[a-zç-]{0,12}", talking in any::<bool>()) {
-                for line in [line.clone(), format!("{word} {line}"), format!("{word} \"{line}")] {
+                for line in [line.clone(), format!("{word} {line}"), format!("{word} \"{line}"), format!("/reply ^{line}"), format!("/group {line}")] {
                     let _ = crate::command::parse(&line, talking, &crate::command::TALK);
                     let _ = crate::complete::complete(&line, &crate::known::KnownNames::default(), talking);
                 }

@@ -30,6 +30,8 @@ pub(super) struct Input {
     reader: Reader,
     /// The remaining lines of a paste.
     pasted: VecDeque<String>,
+    /// The text with which the next line begins.
+    draft: String,
 }
 
 enum Reader {
@@ -46,8 +48,15 @@ impl Input {
         paint: Paint,
         state: Option<StateDir>,
     ) -> Self {
-        let mut input =
-            Self { shared, settings, paint, state, reader: Reader::lines(false), pasted: VecDeque::new() };
+        let mut input = Self {
+            shared,
+            settings,
+            paint,
+            state,
+            reader: Reader::lines(false),
+            pasted: VecDeque::new(),
+            draft: String::new(),
+        };
         input.look_for_terminal();
         input
     }
@@ -164,6 +173,7 @@ impl Input {
 
     fn leave(&mut self) {
         self.pasted.clear();
+        self.shared.with(Controller::send_markers);
         self.shared.wait_for_words(FINAL_OUTPUT);
         self.shared.with(Controller::log_out);
     }
@@ -181,6 +191,7 @@ impl Input {
                 Line::Command(command) => {
                     let flow = self.shared.with(|controller| controller.command(&command));
                     self.wait();
+                    self.take_draft();
                     return flow;
                 }
                 Line::Ask(form) => {
@@ -192,6 +203,21 @@ impl Input {
                     };
                 }
             }
+        }
+    }
+
+    /// Keeps the text that a command wants in the next line. Only an editor can put it there.
+    fn take_draft(&mut self) {
+        match self.shared.with(Controller::draft) {
+            Some(draft) if self.is_editing() => self.draft = draft,
+            Some(_) => {
+                let text = say!(
+                    "Falta o novo texto: /editar [^ID] TEXTO",
+                    "The new text is missing: /edit [^ID] TEXT"
+                );
+                self.shared.with(|controller| controller.mistake(text));
+            }
+            None => {}
         }
     }
 
@@ -246,7 +272,9 @@ impl Input {
             return LineRead::Interrupted;
         }
         let read = match &mut self.reader {
-            Reader::Editor(editor) => editor.read(prompt, form, &is_shown_again),
+            Reader::Editor(editor) => {
+                editor.read(prompt, &std::mem::take(&mut self.draft), form, &is_shown_again)
+            }
             Reader::Lines { lines, prompt: shown } => {
                 if *shown {
                     self.shared.screen().prompt(prompt);
@@ -264,8 +292,10 @@ impl Input {
             if self.is_editing() {
                 self.reader = Reader::lines(false);
             }
+            self.shared.with(|controller| controller.set_interactive(false));
             return;
         }
+        self.shared.with(|controller| controller.set_interactive(true));
         if self.is_editing() {
             return;
         }

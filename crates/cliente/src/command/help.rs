@@ -2,12 +2,12 @@
 
 use papo_client::Features;
 
-use super::{COMMANDS, Command, command, offered};
+use super::{Command, SECTIONS, command};
 use crate::language::say;
 
 /// The help of one command, or of all that the cluster supports.
 pub(crate) fn help(about: &str, features: &Features) -> String {
-    command(about, false)
+    command(&format!("/{}", about.strip_prefix('/').unwrap_or(about)), false)
         .map_or_else(|| all(features), |command| format!("{}: {}", usage(command), command.help.said()))
 }
 
@@ -16,11 +16,16 @@ fn usage(command: &Command) -> String {
 }
 
 fn all(features: &Features) -> String {
-    let width = COMMANDS.iter().map(|command| usage(command).chars().count()).max().unwrap_or(0);
-    let mut text =
-        say!("Comandos (o que faltar é perguntado):\n", "Commands (missing arguments are asked for):\n");
-    for command in offered(features) {
-        text.push_str(&format!("  {:width$}  {}\n", usage(command), command.help.said()));
+    let width = super::all().map(|command| usage(command).chars().count()).max().unwrap_or(0);
+    let mut text = String::new();
+    for (heading, commands) in SECTIONS {
+        let offered = commands.iter().filter(|command| command.is_offered(features));
+        let lines: String = offered
+            .map(|command| format!("  {:width$}  {}\n", usage(command), command.help.said()))
+            .collect();
+        if !lines.is_empty() {
+            text += &format!("{}\n{lines}", heading.said());
+        }
     }
     text + &say!(
         "Num canal, o resto é conversa; fora dele, os comandos valem também sem a /.\n\
@@ -39,7 +44,7 @@ mod tests {
     #[test]
     fn every_command_has_help() {
         let help = |about| help(about, &Features::at(papo_core::chat::CLUSTER_VERSION));
-        for command in COMMANDS {
+        for command in crate::command::all() {
             let usage = usage(command);
             assert!(help(command.words[0]).starts_with(&usage), "{usage} has no help");
             assert!(help("").contains(&format!("\n  {usage} ")));

@@ -2,14 +2,14 @@
 
 use papo_client::{ConversationName, Record};
 
-use super::{Action, ConversationArgument, is_blank, words};
+use super::{ConversationArgument, is_blank, words};
 use crate::language::{Both, say};
 
 /// The default number of messages shown.
 const HISTORY: usize = 20;
 
 /// The maximum number of messages shown at once.
-const MOST_HISTORY: usize = 10_000;
+pub(crate) const MOST_HISTORY: usize = 10_000;
 
 /// The word that requests older messages than those already shown.
 pub(crate) const OLDER: Both = Both("mais", "more");
@@ -25,7 +25,16 @@ pub(crate) struct ReadHistory {
     pub(crate) more: bool,
 }
 
-pub(super) fn history(rest: &str) -> Result<Action, String> {
+/// Which messages to show.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct HistoryArguments {
+    pub(crate) of: ConversationArgument,
+    pub(crate) number: usize,
+    /// Whether to read the messages before those shown last, instead of the newest.
+    pub(crate) older: bool,
+}
+
+pub(super) fn arguments(rest: &str) -> Result<HistoryArguments, String> {
     let (before, last) = last_word(rest);
     let count = last.parse::<usize>().ok().filter(|number| *number > 0);
     let rest = if count.is_some() { before } else { rest };
@@ -38,8 +47,7 @@ pub(super) fn history(rest: &str) -> Result<Action, String> {
     let (before, last) = last_word(rest);
     let older = [OLDER.0, OLDER.1].contains(&last);
     let of = place(if older { before } else { rest });
-    let then = |_: &str, page| Ok(Action::Show(page));
-    Ok(Action::Read { of, number: count.unwrap_or(HISTORY), older, then })
+    Ok(HistoryArguments { of, number: count.unwrap_or(HISTORY), older })
 }
 
 /// Parses a conversation: `#channel`, `@user`, a name, or nothing for the current channel.
@@ -64,10 +72,8 @@ mod tests {
     use super::*;
 
     fn read(rest: &str) -> (ConversationArgument, usize, bool) {
-        match history(rest) {
-            Ok(Action::Read { of, number, older, .. }) => (of, number, older),
-            other => panic!("{rest:?} is {other:?}"),
-        }
+        let HistoryArguments { of, number, older } = arguments(rest).expect("they are valid");
+        (of, number, older)
     }
 
     fn named(name: &str) -> ConversationArgument {
@@ -101,6 +107,6 @@ mod tests {
     #[test]
     fn the_length_of_a_history_is_limited() {
         assert_eq!(read("10000").1, MOST_HISTORY);
-        assert!(history("geral 10001").is_err());
+        assert!(arguments("geral 10001").is_err());
     }
 }

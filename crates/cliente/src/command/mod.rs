@@ -1,10 +1,14 @@
 //! Parses input lines.
 //!
-//! [`table`] describes each command once. Commands may always begin with `/`. Outside a channel they also work without
-//! it. In a channel, lines without `/` are messages, except for a few commands whose names no sentence begins with.
+//! [`table`], [`messages`] and [`conversations`] describe each command once. Commands may always begin with `/`. Outside a
+//! channel, those of [`table`] also work without it. In a channel, lines without `/` are messages, except for a few commands
+//! whose names no sentence begins with.
 
+mod conversations;
 mod help;
 mod history;
+mod label;
+mod messages;
 mod table;
 mod words;
 
@@ -13,8 +17,10 @@ use papo_wire::limits::NAME_BYTES;
 use papo_wire::names;
 
 pub(crate) use self::help::help;
-pub(crate) use self::history::{OLDER, ReadHistory};
-pub(crate) use self::table::{Action, COMMANDS, LOGIN, TALK};
+pub(crate) use self::history::{HistoryArguments, MOST_HISTORY, OLDER, ReadHistory};
+pub(crate) use self::label::{Label, MessageArgument};
+pub(crate) use self::messages::{EDIT, MessageAction};
+pub(crate) use self::table::{Action, LOGIN, NOT_SENT, TALK};
 use self::words::{begins_with_slash, is_mark};
 pub(crate) use self::words::{is_blank, quoted, split_word};
 use crate::known::KnownNames;
@@ -23,6 +29,22 @@ use crate::language::{Both, Language, say};
 /// Commands that also work in a channel without `/`, since hardly any sentence begins with these words. Otherwise a
 /// forgotten `/` would publish a private message.
 const UNSAID: [&str; 4] = ["msg", "publicar", "publish", "sair-do-canal"];
+
+/// All commands, under their headings in the help.
+const SECTIONS: [(Both, &[Command]); 3] = [
+    (
+        Both("Comandos (o que faltar é perguntado):", "Commands (missing arguments are asked for):"),
+        table::COMMANDS,
+    ),
+    (
+        Both(
+            "Mensagens (sempre com a /; ^ID fica depois da hora, como ^c, e sem ele vale a última do canal):",
+            "Messages (always with the /; ^ID follows the time, like ^c, and without it the channel's last is meant):",
+        ),
+        messages::COMMANDS,
+    ),
+    (Both("Conversas (sempre com a /):", "Conversations (always with the /):"), conversations::COMMANDS),
+];
 
 /// The description of a command.
 #[derive(Debug)]
@@ -48,6 +70,13 @@ pub(crate) enum Takes {
     Channel,
     /// A name that does not exist yet.
     NewChannel,
+    /// A name that is neither completed nor respelled.
+    Name,
+    /// Several users.
+    Users,
+    /// A [`MessageArgument`]. Before other arguments, it may be left out unless it has a question.
+    Message,
+    Emoji,
     Text,
     /// A channel or a user.
     Conversation,
@@ -66,6 +95,8 @@ pub(crate) struct Here<'a> {
     pub(crate) user: Option<&'a str>,
     /// The current channel.
     pub(crate) channel: Option<&'a str>,
+    /// Its present name, if it was renamed.
+    pub(crate) title: Option<&'a str>,
 }
 
 /// The conversation that a command refers to.
@@ -152,26 +183,42 @@ fn is_quoted_command(line: &str) -> bool {
     let bare = bare.trim_start_matches(|c: char| !c.is_alphanumeric());
     let before = &line[..line.len() - bare.len()];
     let slash = if words::plain(before).ends_with('/') { "/" } else { "" };
-    !before.is_empty() && command(&format!("{slash}{}", split_word(bare).0), true).is_some()
+    let copied = command(&format!("{slash}{}", split_word(bare).0), true);
+    !before.is_empty() && copied.is_some_and(Command::is_basic)
+}
+
+/// Whether the line is a message so far, but may become a command that needs no `/`.
+pub(crate) fn may_become_a_command(line: &str) -> bool {
+    UNSAID.iter().any(|word| word.starts_with(&words::plain(line.trim_start_matches(is_blank))))
+}
+
+pub(crate) fn all() -> impl Iterator<Item = &'static Command> {
+    SECTIONS.into_iter().flat_map(|(_, commands)| commands)
 }
 
 /// The commands that the cluster supports. The others can still be typed, so that they are never sent as messages: the
 /// servidor refuses them, and says why.
 pub(crate) fn offered(features: &Features) -> impl Iterator<Item = &'static Command> {
-    COMMANDS.iter().filter(|command| command.service.is_none_or(|service| features.offers(service)))
+    all().filter(|command| command.is_offered(features))
 }
 
 /// Finds the command with this name. In a channel most commands need a `/`.
 pub(crate) fn command(word: &str, talking: bool) -> Option<&'static Command> {
     let key = words::plain(word);
     let name = key.strip_prefix('/').unwrap_or(&key);
-    let found = COMMANDS.iter().find(|command| command.words.iter().any(|word| names::key(word) == name));
-    found.filter(|_| !talking || begins_with_slash(word) || UNSAID.contains(&name))
+    let found = all().find(|command| command.words.iter().any(|word| names::key(word) == name));
+    found
+        .filter(|command| !talking && command.is_basic() || begins_with_slash(word) || UNSAID.contains(&name))
 }
 
 impl Here<'_> {
+    /// The named channel, or the current one if the name is empty.
+    fn channel_or<'a>(&'a self, named: &'a str) -> Result<&'a str, String> {
+        if named.is_empty() { self.channel() } else { Ok(named) }
+    }
+
     /// The current channel, or an error message if there is none.
-    fn channel(&self) -> Result<&str, String> {
+    pub(crate) fn channel(&self) -> Result<&str, String> {
         self.channel.ok_or_else(|| match self.user {
             None => LOG_IN_FIRST.said().to_owned(),
             Some(_) => say!(
@@ -191,10 +238,31 @@ impl Command {
         english.unwrap_or(&self.words[0])
     }
 
+    /// Whether it works without `/` outside a channel. The words of other commands may be names or texts in scripts.
+    pub(crate) fn is_basic(&self) -> bool {
+        table::COMMANDS.iter().any(|command| command.words == self.words)
+    }
+
+    fn is_offered(&self, features: &Features) -> bool {
+        self.service.is_none_or(|service| features.offers(service))
+    }
+
     fn read(&'static self, mut rest: &str) -> Line {
         let is_quoted = rest.starts_with(['"', '\'']);
         let unquoted = (self.fields.len() > 1 && !is_quoted).then(|| rest.to_owned());
         let mut given = Vec::new();
+        if let [(question, Takes::Message), _] = self.fields
+            && let (word, _) = split_word(rest)
+            && MessageArgument::parse(word).is_none()
+        {
+            // A mistyped name must not become part of the text of another message.
+            if *question != NONE && !word.is_empty()
+                || word.starts_with('^') && word.contains(char::is_alphanumeric)
+            {
+                return Line::Mistake(messages::no_message(word));
+            }
+            given.extend((*question == NONE).then(String::new));
+        }
         while let Some((_, takes)) = self.fields.get(given.len()).filter(|_| !rest.is_empty()) {
             let is_last = given.len() + 1 == self.fields.len();
             let (field, after) = if is_last { (takes.read(rest), "") } else { words::split_name(rest) };
@@ -215,8 +283,8 @@ impl Command {
 impl Takes {
     fn read(self, text: &str) -> String {
         match self {
-            Self::User | Self::Channel | Self::NewChannel => words::unquote(text),
-            Self::Text | Self::Conversation | Self::History | Self::Command => text.to_owned(),
+            Self::User | Self::Channel | Self::NewChannel | Self::Name => words::unquote(text),
+            _ => text.to_owned(),
         }
     }
 }
@@ -262,7 +330,7 @@ impl Form {
         let mut fields = given.iter().zip(self.command.fields).map(|(given, (_, takes))| match takes {
             Takes::User => known.users.meant(given, '@'),
             Takes::Channel | Takes::NewChannel => known.channels.meant(given, '#'),
-            Takes::Text | Takes::Conversation | Takes::History | Takes::Command => given.clone(),
+            _ => given.clone(),
         });
         let mut field = || fields.next().unwrap_or_default();
         (self.command.run)(here, &field(), &field())
@@ -273,7 +341,8 @@ impl Form {
         let text = self.unquoted.as_ref()?;
         let names = match self.command.fields.first()?.1 {
             Takes::User => &known.users,
-            _ => &known.channels,
+            Takes::Channel => &known.channels,
+            _ => return None,
         };
         let ends = text.char_indices().filter(|(at, c)| *at <= NAME_BYTES && is_blank(*c)).map(|(at, _)| at);
         ends.collect::<Vec<_>>().into_iter().rev().find_map(|end| {

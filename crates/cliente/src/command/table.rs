@@ -1,12 +1,16 @@
-//! **The list of all commands.** To add one, add an entry here. `output/text.rs` defines what other users see of it.
+//! The basic commands, which also work without `/`, and the actions of all commands.
+//!
+//! A new word here would change what scripts mean, so new commands go to `messages.rs` or `conversations.rs`.
+//! `output/records.rs` defines what other users see of them.
 
 use papo_client::operation::{
     Ban, DeleteAccount, DeleteMessage, InviteToChannel, Leave, Logout, SendMessage, SendToChannel, SetSubject,
 };
+use papo_client::query::{About, Query, Users};
 use papo_client::{ConversationName, Operation};
 
-use super::history::{ReadHistory, history, place};
-use super::{Command, ConversationArgument, Here, NONE, Takes};
+use super::history::{HistoryArguments, ReadHistory, arguments, place};
+use super::{Command, ConversationArgument, Here, MessageAction, MessageArgument, NONE, Takes};
 use crate::language::{Both, say};
 
 /// What a command does.
@@ -26,10 +30,22 @@ pub(crate) enum Action {
     Invite(Option<String>),
     /// Join a channel and make it the current one.
     Enter(String),
-    Users,
+    /// Enter the private conversation with these users.
+    Group(Vec<String>),
     Channels,
-    /// Show the members and the subject of a channel.
-    About(String),
+    /// Send a query, and show its reply.
+    Query(Query),
+    /// Show a conversation: to people as it is now, to scripts as a list of what happened.
+    History(HistoryArguments),
+    /// Show a conversation as it is now.
+    Messages(HistoryArguments),
+    /// Show the message with this link among its neighbours.
+    Open(String),
+    On(MessageArgument, MessageAction),
+    MarkRead(ConversationArgument),
+    Typing(ConversationArgument),
+    /// Search all emoji for these words.
+    Emoji(String),
     /// Read the latest messages of a conversation, and continue with them.
     Read {
         of: ConversationArgument,
@@ -43,6 +59,8 @@ pub(crate) enum Action {
     Help(String),
     Quit,
 }
+
+pub(crate) const NOT_SENT: Both = Both("a mensagem não foi", "the message was not sent");
 
 /// Handles names typed at the login prompt.
 pub(crate) const LOGIN: Command = Command {
@@ -64,8 +82,8 @@ pub(crate) const TALK: Command = Command {
     run: |here, text, _| Ok(publish(here.channel()?, text)),
 };
 
-/// All commands, in the order in which the help lists them.
-pub(crate) const COMMANDS: &[Command] = &[
+/// In the order in which the help lists them.
+pub(super) const COMMANDS: &[Command] = &[
     LOGIN,
     Command {
         words: &["senha", "password"],
@@ -146,7 +164,7 @@ pub(crate) const COMMANDS: &[Command] = &[
         usage: NONE,
         help: Both("mostra os usuários", "shows the users"),
         fields: &[],
-        run: |_, _, _| Ok(Action::Users),
+        run: |_, _, _| Ok(Action::Query(Users {}.into())),
     },
     Command {
         words: &["canais", "channels"],
@@ -232,7 +250,7 @@ pub(crate) const COMMANDS: &[Command] = &[
         help: Both("deixa de seguir um canal, ou o atual", "stops following a channel, or the current one"),
         fields: &[(NONE, Takes::Channel)],
         run: |here, channel, _| {
-            let channel = if channel.is_empty() { here.channel()? } else { channel };
+            let channel = here.channel_or(channel)?;
             Ok(Action::Do(
                 Leave { channel: channel.into() }.into(),
                 Both("não deu para sair do canal", "you could not leave the channel"),
@@ -254,12 +272,7 @@ pub(crate) const COMMANDS: &[Command] = &[
         usage: Both("USUÁRIO MENSAGEM", "USER MESSAGE"),
         help: Both("manda uma mensagem privada", "sends a private message"),
         fields: &[(Both("Para", "To"), Takes::User), (Both("Mensagem", "Message"), Takes::Text)],
-        run: |_, user, text| {
-            Ok(Action::Do(
-                SendMessage { dst: user.into(), message: text.into() }.into(),
-                Both("a mensagem não foi", "the message was not sent"),
-            ))
-        },
+        run: |_, user, text| Ok(Action::Do(SendMessage::new(user.into(), text.into()).into(), NOT_SENT)),
     },
     Command {
         words: &["assunto", "subject"],
@@ -284,13 +297,16 @@ pub(crate) const COMMANDS: &[Command] = &[
     Command {
         words: &["apagar", "delete"],
         service: Some("delete"),
-        usage: Both("[CANAL|USUÁRIO]", "[CHANNEL|USER]"),
+        usage: Both("[CANAL|USUÁRIO|^ID]", "[CHANNEL|USER|^ID]"),
         help: Both(
             "apaga a sua última mensagem daqui, ou de lá; outra vez, a anterior",
             "deletes your last message here, or there; again, the one before it",
         ),
         fields: &[(NONE, Takes::Conversation)],
         run: |_, of, _| {
+            if of.starts_with('^') {
+                return super::messages::on(of, MessageAction::Delete);
+            }
             Ok(Action::Read { of: place(of), number: DELETABLE, older: false, then: delete_last })
         },
     },
@@ -303,7 +319,7 @@ pub(crate) const COMMANDS: &[Command] = &[
             "shows the last N messages; with more, the ones before",
         ),
         fields: &[(NONE, Takes::History)],
-        run: |_, rest, _| history(rest),
+        run: |_, rest, _| arguments(rest).map(Action::History),
     },
     Command {
         words: &["ajuda", "help", "?"],
@@ -339,18 +355,15 @@ fn delete_last(me: &str, page: ReadHistory) -> Result<Action, String> {
         ConversationName::User(user) => (None, Some(user.as_str().into())),
     };
     Ok(Action::Do(
-        DeleteMessage { target, channel, dst }.into(),
+        DeleteMessage { channel, dst, ..DeleteMessage::new(target) }.into(),
         Both("a mensagem não foi apagada", "the message was not deleted"),
     ))
 }
 
 fn about(here: &Here<'_>, channel: &str) -> Result<Action, String> {
-    Ok(Action::About(if channel.is_empty() { here.channel()? } else { channel }.to_owned()))
+    Ok(Action::Query(About { channel: here.channel_or(channel)?.into() }.into()))
 }
 
 fn publish(channel: &str, text: &str) -> Action {
-    Action::Do(
-        SendToChannel { channel: channel.into(), message: text.into() }.into(),
-        Both("a mensagem não foi", "the message was not sent"),
-    )
+    Action::Do(SendToChannel::new(channel.into(), text.into()).into(), NOT_SENT)
 }

@@ -3,7 +3,7 @@ use papo_client::operation::{Leave, SendMessage, SendToChannel};
 
 use super::*;
 
-const OPEN: Here<'_> = Here { user: Some("ana"), channel: Some("geral") };
+const OPEN: Here<'_> = Here { user: Some("ana"), channel: Some("geral"), title: Some("praça") };
 
 /// The action for a line while `geral` is the current channel.
 fn said(line: &str) -> String {
@@ -28,11 +28,11 @@ fn done(operation: impl Into<Operation>) -> String {
 }
 
 fn publish(channel: &str, text: &str) -> String {
-    done(SendToChannel { channel: channel.into(), message: text.into() })
+    done(SendToChannel::new(channel.into(), text.into()))
 }
 
 fn message(to: &str, text: &str) -> String {
-    done(SendMessage { dst: to.into(), message: text.into() })
+    done(SendMessage::new(to.into(), text.into()))
 }
 
 #[test]
@@ -43,7 +43,7 @@ fn a_complete_command_fits_on_one_line() {
     assert_eq!(typed("canal geral"), r#"Create { channel: "geral", private: false }"#);
     assert_eq!(typed("entrar #geral"), r#"Enter("geral")"#);
     assert_eq!(typed("sair-do-canal geral"), done(Leave { channel: "geral".into() }));
-    assert_eq!(typed("listar"), "Users");
+    assert_eq!(typed("listar"), "Query(Users(Users))");
     assert_eq!(typed("CANAIS"), "Channels");
     assert_eq!(typed("sair"), "Quit");
     assert!(matches!(parse("sair agora", false, &TALK), Line::Mistake(_)));
@@ -195,8 +195,50 @@ fn a_command_typed_instead_of_an_answer_is_executed() {
 }
 
 #[test]
+fn new_command_words_keep_their_old_meaning_without_a_slash() {
+    for word in all().filter(|command| !command.is_basic()).flat_map(|command| command.words) {
+        assert_eq!(come_to(parse(word, false, &LOGIN), &OPEN), format!("Login({word:?})"));
+        for text in [format!("{word} ^a oi"), format!("- /{word}")] {
+            assert_eq!(said(&text), publish("geral", &text));
+        }
+    }
+}
+
+#[test]
+fn a_message_is_named_before_the_other_arguments() {
+    for (line, action) in [
+        ("/edit ^b bom  dia", r#"On(Label(Label(1)), Edit("bom  dia"))"#),
+        ("/editar ^_^ oi", r#"On(LastOwn, Edit("^_^ oi"))"#),
+        ("/edit", "On(LastOwn, Draft)"),
+        ("/reply ^12 @bia sim", r#"On(Index(12), Reply("@bia sim"))"#),
+        ("/react :tada:", r#"On(Last, React { emoji: "🎉", remove: false })"#),
+        ("/unreact ^a +1", r#"On(Label(Label(0)), React { emoji: "👍", remove: true })"#),
+        ("/delete ^a", "On(Label(Label(0)), Delete)"),
+        ("/open https://papo.example/#/m/1f-2e", r#"Open("1f-2e")"#),
+        ("/group @bia,caio \"ana maria\"", r#"Group(["bia", "caio", "ana maria"])"#),
+    ] {
+        assert_eq!(said(line), action);
+    }
+    for line in ["/reply segredo", "/edit ^a1 oi"] {
+        assert!(matches!(parse(line, true, &TALK), Line::Mistake(_)), "{line}");
+    }
+}
+
+#[test]
+fn a_channel_is_deleted_only_if_its_name_is_repeated() {
+    let run = |line: Line| match line {
+        Line::Command(form) => form.run(&OPEN, &KnownNames::default()),
+        other => panic!("{other:?}"),
+    };
+    let form = ask(parse("/delete-channel", true, &TALK));
+    for (name, is_deleted) in [("geral", true), ("#Praça", true), ("jogos", false), ("sim", false)] {
+        assert_eq!(run(form.clone().fill(name)).is_ok(), is_deleted, "{name}");
+    }
+}
+
+#[test]
 fn every_command_word_is_unique() {
-    let words: Vec<_> = COMMANDS.iter().flat_map(|command| command.words).collect();
+    let words: Vec<_> = all().flat_map(|command| command.words).collect();
     for (number, word) in words.iter().enumerate() {
         assert!(!words[..number].contains(word), "{word}");
     }

@@ -49,6 +49,22 @@ pub(super) fn split_name(line: &str) -> (String, &str) {
     (name.to_owned(), rest)
 }
 
+/// Splits a line into names. Outside quotes, commas separate them too, and an `@` before one is ignored.
+pub(super) fn split_names(mut line: &str) -> Vec<String> {
+    let mut names = Vec::new();
+    while !line.is_empty() {
+        let (name, rest) = split_name(line);
+        if line.starts_with(['"', '\'']) {
+            names.push(name);
+        } else {
+            let bare = name.split(',').map(|name| name.trim_start_matches('@'));
+            names.extend(bare.filter(|name| !name.is_empty()).map(str::to_owned));
+        }
+        line = rest;
+    }
+    names
+}
+
 /// Parses the whole line as one name, with or without quotes.
 pub(super) fn unquote(line: &str) -> String {
     match split_name(line) {

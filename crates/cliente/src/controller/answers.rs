@@ -1,10 +1,11 @@
 //! Handles the answers to requests.
 
-use papo_client::operation::DeleteAccount;
+use papo_client::operation::{DeleteAccount, OperationReply};
+use papo_client::query::QueryReply;
 use papo_client::{Answer, Answered, ConversationName, Operation, Reason, Record, Refusal, RequestOutcome};
 use papo_wire::names;
-use papo_wire::topic::key_of;
 
+use super::pages::Purpose;
 use super::pending::{HistoryQuery, Pending};
 use super::{Chat, Controller, Notice, Question};
 use crate::command::ReadHistory;
@@ -24,7 +25,7 @@ impl<C: Chat> Controller<C> {
         let was_busy = self.busy.as_ref() == Some(&answered.request);
         let other = if was_busy { None } else { self.busy.clone() };
         self.busy = None;
-        if let Some(pending) = self.ask_on(pending, &answered.outcome) {
+        if let Some(pending) = self.ask_on(pending, &answered) {
             self.tell(&pending, &answered);
             self.take_effect(pending, answered);
         }
@@ -35,7 +36,8 @@ impl<C: Chat> Controller<C> {
     }
 
     /// Sends the next request of the command, if it needs another one. Returns the command if it has ended.
-    fn ask_on(&mut self, pending: Pending, outcome: &RequestOutcome) -> Option<Pending> {
+    fn ask_on(&mut self, pending: Pending, answered: &Answered) -> Option<Pending> {
+        let outcome = &answered.outcome;
         let reason = outcome.failure().map(|failure| failure.reason);
         let absent = reason == Some(Refusal::NoSuchChannel.into());
         let next = match pending {
@@ -60,6 +62,22 @@ impl<C: Chat> Controller<C> {
                     return Some(Pending::History(reading));
                 }
             }
+            Pending::Page(mut reading) => match outcome {
+                RequestOutcome::Stored(Answer::Read(QueryReply::Messages(page))) => {
+                    if matches!(reading.purpose, Purpose::Show(_)) {
+                        self.notices.push(Notice::Reply(Box::new(answered.clone())));
+                    }
+                    if !reading.take(page) {
+                        return Some(Pending::Page(reading));
+                    }
+                    Pending::Page(reading)
+                }
+                _ if absent && std::mem::take(&mut reading.or_user) => {
+                    reading.query.with = reading.query.channel.take();
+                    Pending::Page(reading)
+                }
+                _ => return Some(Pending::Page(reading)),
+            },
             pending => return Some(pending),
         };
         self.request(next);
@@ -69,7 +87,7 @@ impl<C: Chat> Controller<C> {
     fn tell(&mut self, pending: &Pending, answered: &Answered) {
         let reason = answered.outcome.failure().map(|failure| failure.reason);
         let (own, hint) = match pending {
-            Pending::Users { tell: false } | Pending::Channels { tell: false } | Pending::Features => return,
+            pending if pending.is_quiet() => return,
             // The question for the password says what to do.
             Pending::Login(login) if !login.register && reason == Some(Reason::InvitationRequired) => {
                 self.failed = true;
@@ -87,7 +105,9 @@ impl<C: Chat> Controller<C> {
                 (None, Some(say!("para criar: /canal {channel}", "to create it: /channel {channel}")))
             }
             // The name may have been meant as a channel's or as a user's.
-            Pending::History(_) if reason == Some(Reason::Refused(Refusal::NoSuchUser)) => {
+            Pending::History(_) | Pending::Page(_)
+                if reason == Some(Reason::Refused(Refusal::NoSuchUser)) =>
+            {
                 (None, Some(say!("veja os nomes: /canais e /listar", "for the names: /channels and /users")))
             }
             _ => (None, None),
@@ -105,6 +125,20 @@ impl<C: Chat> Controller<C> {
         // Only names with a password have a secret inbox.
         if let (Some(me), RequestOutcome::Stored(Answer::Done(_, done))) = (&mut self.me, &answered.outcome) {
             me.has_password |= done.inbox.as_ref().is_some_and(|inbox| inbox.secret.is_some());
+        }
+        if let RequestOutcome::Stored(
+            Answer::Read(_) | Answer::Users(_) | Answer::Channels(_) | Answer::About(_),
+        ) = &answered.outcome
+        {
+            return self.replied(pending, answered);
+        }
+        if let RequestOutcome::Stored(Answer::Done(_, done)) = &answered.outcome {
+            if let Some(channel) = &done.channel {
+                self.learn_title(channel, done.title.as_deref());
+            }
+            if let Pending::Do(own, _) = &pending {
+                self.done(answered.index, own, done);
+            }
         }
         match (pending, answered.outcome) {
             (Pending::Login(login), RequestOutcome::Stored(_)) => {
@@ -163,26 +197,17 @@ impl<C: Chat> Controller<C> {
             (Pending::Enter { channel, created, .. }, RequestOutcome::Stored(Answer::Done(_, done))) => {
                 self.entered(done.channel.unwrap_or(channel), created);
             }
-            (Pending::Users { tell }, RequestOutcome::Stored(Answer::Users(users))) => {
-                users.iter().for_each(|user| self.known.users.insert(user));
-                if tell {
-                    self.notices.push(Notice::Users(users));
-                }
-            }
-            (Pending::Channels { tell }, RequestOutcome::Stored(Answer::Channels(all))) => {
-                all.iter().for_each(|channel| self.known.channels.insert(channel));
-                if tell {
-                    let following = self.me.iter().flat_map(|me| me.following.iter());
-                    let followed = following.map(str::to_owned).collect();
-                    self.notices.push(Notice::Channels { all, followed });
-                }
-            }
-            (Pending::Features, RequestOutcome::Stored(Answer::Features(features))) => {
+            (Pending::Features { .. }, RequestOutcome::Stored(Answer::Features(features))) => {
                 self.known.features = features;
+                self.ask_for_titles();
             }
-            (Pending::About(_), RequestOutcome::Stored(Answer::About(about))) => {
-                self.notices.push(Notice::About(about));
+            (Pending::Marker(place, upto), RequestOutcome::Unknown(_) | RequestOutcome::Failed(_)) => {
+                if let Some(me) = &mut self.me {
+                    me.markers.retry(place, upto);
+                }
             }
+            (Pending::Titles, _) => self.me.iter_mut().for_each(|me| me.lacks_titles = true),
+            (Pending::Page(reading), _) => drop(self.read_all(*reading)),
             (Pending::History(reading), RequestOutcome::Stored(_)) => {
                 let action = (reading.then)(self.user().unwrap_or_default(), reading.page);
                 self.carry_out(action);
@@ -193,10 +218,74 @@ impl<C: Chat> Controller<C> {
         }
     }
 
+    /// Called when an operation of the user is stored under this index.
+    fn done(&mut self, index: u64, own: &Record, done: &OperationReply) {
+        match (&own.operation, &done.channel) {
+            (Operation::CreateGroup(_), Some(channel)) => self.enter(channel.clone(), false),
+            // The session learns of it only a moment later, but the next prompt is now.
+            (Operation::DeleteChannel(delete), _) => {
+                let channel = delete.channel.display();
+                self.known.channels.remove(self.known.titles.renamed(channel).unwrap_or(channel));
+                self.known.channels.remove(channel);
+                if let Some(me) = &mut self.me {
+                    me.leave(channel);
+                }
+            }
+            _ => self.stored(index, own),
+        }
+    }
+
+    /// Handles the reply to a query.
+    fn replied(&mut self, pending: Pending, mut answered: Answered) {
+        let RequestOutcome::Stored(reply) = &mut answered.outcome else { return };
+        self.learn(reply);
+        let result = match (pending, &*reply) {
+            (Pending::Page(reading), _) => self.read_all(*reading),
+            (Pending::MarkAll { of, or_user }, Answer::Read(QueryReply::Unread(counts))) => {
+                self.mark_all(&of, or_user, counts, answered.index)
+            }
+            (Pending::UnreadAtLogin, Answer::Read(QueryReply::Unread(counts))) => {
+                return self.notices.push(Notice::Unread(counts.clone()));
+            }
+            (Pending::Query(_), reply) => {
+                if let Answer::Channels(all) = reply {
+                    let following = self.me.iter().flat_map(|me| me.following.iter());
+                    let followed = following.map(|name| self.known.titles.renamed(name).unwrap_or(name));
+                    let followed = followed.map(str::to_owned).collect();
+                    self.notices.push(Notice::Channels { all: all.clone(), followed });
+                }
+                return self.notices.push(Notice::Reply(Box::new(answered)));
+            }
+            _ => return self.ask_for_titles(),
+        };
+        if let Err(mistake) = result {
+            self.mistake(mistake);
+        }
+    }
+
+    /// Keeps the names that a reply contains.
+    fn learn(&mut self, reply: &mut Answer) {
+        match reply {
+            Answer::Users(all) => all.iter().for_each(|user| self.known.users.insert(user)),
+            Answer::Channels(all) => all.iter().for_each(|channel| self.known.channels.insert(channel)),
+            Answer::About(about) => self.learn_title(&about.channel, about.title.as_deref()),
+            Answer::Read(QueryReply::Directory(directory)) => {
+                let me = self.user().unwrap_or_default().to_owned();
+                for entry in &directory.channels {
+                    self.learn_title(&entry.channel, entry.title.as_deref());
+                    self.known.titles.learn_group(entry, &me);
+                }
+            }
+            Answer::Read(QueryReply::Unread(counts)) => self.learn_unread(counts),
+            _ => {}
+        }
+    }
+
     /// Shows messages, and remembers the oldest one, so that `mais` continues from there.
     pub(super) fn show(&mut self, page: ReadHistory) {
+        page.messages.iter().for_each(|record| self.note(record.index, record));
         if let Some(first) = page.messages.first() {
-            self.shown.insert(key_of(&page.of), first.index);
+            self.shown.insert(self.key_of(&page.of), first.index);
         }
         self.read_last = Some(page.of.clone());
         self.notices.push(Notice::History(page));

@@ -2,11 +2,14 @@
 
 use std::io;
 
+use papo_client::query::{Channels, Users};
 use papo_client::{Ask, Failure, RequestId, Saved};
 use papo_core::chat::INVITATION_PREFIX;
 use papo_wire::{Secret, names};
 
+use super::markers::Markers;
 use super::pending::{Login, Pending};
+use super::presence::Activity;
 use super::{Chat, Controller, Notice, Question};
 use crate::known::Names;
 use crate::language::say;
@@ -46,6 +49,16 @@ pub(super) struct Me {
     pub(super) catching_up: bool,
     /// Whether the name has a password.
     pub(super) has_password: bool,
+    /// Whether a channel is followed whose title has not been asked for.
+    pub(super) lacks_titles: bool,
+    /// Whether the unread counts were asked for after the login.
+    pub(super) knows_unread: bool,
+    /// The message that the user wrote last, unless they have entered a channel since.
+    pub(super) last_own: Option<u64>,
+    /// Whether the last line sent or edited that message.
+    pub(super) has_just_written: bool,
+    pub(super) markers: Markers,
+    pub(super) activity: Activity,
 }
 
 impl Me {
@@ -179,7 +192,9 @@ impl<C: Chat> Controller<C> {
 
     /// Saves the state, if it has changed.
     pub(crate) fn save(&mut self) {
-        if let Some(me) = self.me.as_mut().filter(|me| me.unwritten)
+        // Messages that are held back do not count as shown.
+        let is_shown = !self.is_holding_back();
+        if let Some(me) = self.me.as_mut().filter(|me| me.unwritten && is_shown)
             && let Err(error) = me.write()
         {
             me.file = None;
@@ -197,6 +212,9 @@ impl<C: Chat> Controller<C> {
         state.login = None;
         let file = login.file.take();
         let following = Names::default();
+        // They were another user's, or another chat's.
+        self.known.seen.clear();
+        self.known.titles = Default::default();
         self.me = Some(Me {
             name: user,
             following,
@@ -206,6 +224,12 @@ impl<C: Chat> Controller<C> {
             unwritten: true,
             catching_up: true,
             has_password: false,
+            lacks_titles: true,
+            knows_unread: false,
+            last_own: None,
+            has_just_written: false,
+            markers: Markers::default(),
+            activity: Activity::default(),
         });
     }
 
@@ -221,10 +245,10 @@ impl<C: Chat> Controller<C> {
         }
         self.known.users.insert(&user);
         self.notices.push(Notice::LoggedIn { user });
+        self.ask(Pending::Features { after_login: true });
         // These names are needed for completion.
-        self.ask_for_features();
-        self.ask(Pending::Users { tell: false });
-        self.ask(Pending::Channels { tell: false });
+        self.ask(Pending::Background(Users {}.into()));
+        self.ask(Pending::Background(Channels {}.into()));
         match self.options.channel.take() {
             Some(channel) => self.enter(channel, true),
             None => self.come_back_to_channel(),

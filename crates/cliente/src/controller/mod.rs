@@ -6,32 +6,41 @@
 
 mod answers;
 mod logins;
+mod markers;
+mod messages;
 mod notice;
+mod pages;
 mod pending;
+mod presence;
 #[cfg(test)]
 mod tests;
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
+use papo_client::operation::{CreateGroup, RenameChannel};
+use papo_client::query::{Channels, Directory};
 use papo_client::{
     Ask, ConversationName, Event, Handle, Operation, Record, RequestId, SessionId, SessionOptions, Shown,
 };
 use papo_core::clock::Lamport;
 use papo_wire::Secret;
-use papo_wire::topic::key_of;
 
 use self::logins::Me;
 pub(crate) use self::logins::is_invitation;
 pub(crate) use self::notice::Notice;
+pub(crate) use self::pages::PageKind;
+use self::pages::PageQuery;
 use self::pending::{HistoryQuery, Pending, is_speech};
 use crate::command::{
-    Action, COMMANDS, ConversationArgument, Form, Here, LOG_IN_FIRST, LOGIN, Line, ReadHistory, TALK, help,
-    offered, parse, pasted,
+    Action, ConversationArgument, Form, Here, HistoryArguments, LOG_IN_FIRST, LOGIN, Line, ReadHistory, TALK,
+    all, help, offered, parse, pasted,
 };
+use crate::emoji;
 use crate::known::KnownNames;
 use crate::language::{Both, say};
+use crate::output::clean;
 use crate::state::StateDir;
 
 /// The part of the client library that the controller uses. Tests replace it.
@@ -106,6 +115,12 @@ pub(crate) struct Controller<C: Chat> {
     unkept: bool,
     /// What to ask the user before the next prompt.
     question: Option<Question>,
+    /// The text with which the next line begins.
+    draft: Option<String>,
+    /// Whether a person is at the terminal. Only they are online, and read what is shown.
+    interactive: bool,
+    /// The time of the last tick.
+    now: Instant,
 }
 
 /// A question whose answer must not be echoed.
@@ -149,6 +164,22 @@ impl<C: Chat> Controller<C> {
             failed: false,
             unkept: false,
             question: None,
+            draft: None,
+            interactive: false,
+            now: Instant::now(),
+        }
+    }
+
+    pub(crate) fn set_interactive(&mut self, interactive: bool) {
+        self.interactive = interactive;
+    }
+
+    /// Does what depends on the time. Called after events, and several times a second at a terminal.
+    pub(crate) fn tick(&mut self, now: Instant) {
+        self.now = now;
+        if self.interactive && !self.is_holding_back() {
+            self.tick_markers();
+            self.tick_presence();
         }
     }
 
@@ -159,12 +190,22 @@ impl<C: Chat> Controller<C> {
 
     /// Takes the notices to print, in order.
     pub(crate) fn notices(&mut self) -> Vec<Notice> {
-        std::mem::take(&mut self.notices)
+        if self.is_holding_back() { Vec::new() } else { std::mem::take(&mut self.notices) }
+    }
+
+    /// Whether the titles of channels are on their way.
+    fn is_learning(&self) -> bool {
+        !self.is_lost() && self.pending.values().any(Pending::is_learning)
+    }
+
+    /// Whether notices and the prompt wait for titles, since a line that is printed cannot be corrected.
+    fn is_holding_back(&self) -> bool {
+        self.interactive && self.is_learning()
     }
 
     /// Whether the next prompt must wait for the result of a command.
     pub(crate) fn is_busy(&self) -> bool {
-        self.busy.is_some()
+        self.busy.is_some() || self.is_holding_back()
     }
 
     /// Stops waiting for the current command. If it is a message, it is shown as pending.
@@ -184,13 +225,10 @@ impl<C: Chat> Controller<C> {
 
     /// Whether a request of the user is unanswered, or missed messages are still being fetched.
     pub(crate) fn is_waiting(&self) -> bool {
-        let is_wanted = |pending: &Pending| {
-            !matches!(
-                pending,
-                Pending::Users { tell: false } | Pending::Channels { tell: false } | Pending::Features
-            )
-        };
-        self.me.as_ref().is_some_and(|me| me.catching_up) || self.pending.values().any(is_wanted)
+        self.me.as_ref().is_some_and(|me| me.catching_up)
+            || !self.pending.values().all(Pending::is_quiet)
+            || self.is_learning()
+            || self.is_marking() && !self.interactive
     }
 
     /// Called when missed messages were shown, or when the connection is lost.
@@ -200,9 +238,9 @@ impl<C: Chat> Controller<C> {
         }
     }
 
-    /// Whether a sent message is unanswered.
+    /// Whether a sent message or read marker is unanswered.
     pub(crate) fn is_speaking(&self) -> bool {
-        self.pending.values().any(Pending::is_speech)
+        self.pending.values().any(Pending::is_speech) || self.is_marking()
     }
 
     /// Whether any command has failed.
@@ -234,7 +272,10 @@ impl<C: Chat> Controller<C> {
         match (self.user(), self.channel()) {
             (None, _) => "login> ".to_owned(),
             (Some(user), None) => format!("{user}> "),
-            (Some(user), Some(channel)) => format!("{user}@#{channel}> "),
+            (Some(user), Some(channel)) => {
+                let channel = clean::line(&self.known.titles.shown(channel));
+                format!("{user}@{}> ", channel.strip_prefix('@').unwrap_or(&channel))
+            }
         }
     }
 
@@ -256,14 +297,16 @@ impl<C: Chat> Controller<C> {
 
     /// Whether the command sends a message, which is printed again with its status.
     pub(crate) fn is_said(&self, command: &Form) -> bool {
-        let speaks = |action| matches!(action, Action::Do(operation, _) if operation.text().is_some());
-        self.me.is_some() && self.action(command).is_ok_and(speaks)
+        self.me.is_some() && self.addressed(command).is_some()
     }
 
     /// Executes a command, or starts doing so.
     pub(crate) fn command(&mut self, command: &Form) -> Flow {
         if let Some(hint) = command.hint() {
             self.notices.push(Notice::Remark(hint));
+        }
+        if let Some(me) = &mut self.me {
+            me.has_just_written = false;
         }
         self.ask_for_features();
         let action = self.action(command);
@@ -272,46 +315,98 @@ impl<C: Chat> Controller<C> {
 
     /// Asks what the cluster supports, as long as a command is not offered: an upgrade may be finished at any time.
     fn ask_for_features(&mut self) {
-        let is_asked = || self.pending.values().any(|pending| matches!(pending, Pending::Features));
-        if offered(&self.known.features).count() < COMMANDS.len() && !is_asked() {
-            self.ask(Pending::Features);
+        let is_asked = || self.pending.values().any(|pending| matches!(pending, Pending::Features { .. }));
+        if offered(&self.known.features).count() < all().count() && !is_asked() {
+            self.ask(Pending::Features { after_login: false });
+        }
+    }
+
+    /// Asks what the followed channels are called, unless that is known or asked already.
+    fn ask_for_titles(&mut self) {
+        let can_ask =
+            self.known.features.offers("directory") && !self.pending.values().any(Pending::is_learning);
+        if let Some(me) = self.me.as_mut().filter(|me| can_ask && me.lacks_titles) {
+            me.lacks_titles = false;
+            self.ask(Pending::Titles);
+        }
+    }
+
+    fn context(&self) -> Here<'_> {
+        let channel = self.here.as_deref();
+        Here {
+            user: self.user(),
+            channel,
+            title: channel.and_then(|channel| self.known.titles.renamed(channel)),
         }
     }
 
     fn action(&self, command: &Form) -> Result<Action, String> {
-        command.run(&Here { user: self.user(), channel: self.here.as_deref() }, &self.known)
+        command.run(&self.context(), &self.known)
     }
 
     fn carry_out(&mut self, action: Result<Action, String>) -> Flow {
+        if matches!(action, Ok(Action::Quit)) {
+            return Flow::Quit;
+        }
+        if let Err(mistake) = action.and_then(|action| self.start(action)) {
+            self.mistake(mistake);
+        }
+        Flow::GoOn
+    }
+
+    fn start(&mut self, action: Action) -> Result<(), String> {
+        let can = |service| self.interactive && self.me.is_some() && self.known.features.offers(service);
         match action {
-            Ok(Action::Do(operation, failed)) => self.do_it(operation, failed),
-            Ok(Action::Login(user)) => {
+            Action::Do(operation, failed) => self.do_it(operation, failed),
+            Action::Login(user) => {
                 self.log_out();
                 self.log_in(&user);
             }
-            Ok(Action::SetPassword) if self.me.is_none() => self.mistake(LOG_IN_FIRST.said()),
-            Ok(Action::SetPassword) => self.question = Some(Question::NewPassword),
-            Ok(Action::Create { channel, private }) => {
-                self.request_as_user(Pending::Create { channel, private });
+            Action::SetPassword if self.me.is_none() => self.mistake(LOG_IN_FIRST.said()),
+            Action::SetPassword => self.question = Some(Question::NewPassword),
+            Action::Create { channel, private } => self.request_as_user(Pending::Create { channel, private }),
+            Action::Invite(user) => self.request_as_user(Pending::Invite(user)),
+            Action::Enter(channel) => {
+                let group = channel.strip_prefix('@').and_then(|people| self.known.titles.group(people));
+                self.enter(group.unwrap_or(&channel).to_owned(), false);
             }
-            Ok(Action::Invite(user)) => self.request_as_user(Pending::Invite(user)),
-            Ok(Action::Enter(channel)) => self.enter(channel, false),
-            Ok(Action::Users) => self.request(Pending::Users { tell: true }),
-            Ok(Action::Channels) => self.request(Pending::Channels { tell: true }),
-            Ok(Action::About(channel)) => self.request(Pending::About(channel)),
-            Ok(Action::Read { of, number, older, then }) => match self.place(of, older) {
-                Ok((of, or_user)) => {
-                    let page = ReadHistory { of, messages: Vec::new(), older, more: true };
-                    self.begin(HistoryQuery { page, number, or_user, before: None, then });
-                }
-                Err(mistake) => self.mistake(mistake),
-            },
-            Ok(Action::Show(page)) => self.show(page),
-            Ok(Action::Help(about)) => self.notices.push(Notice::Remark(help(&about, &self.known.features))),
-            Ok(Action::Quit) => return Flow::Quit,
-            Err(mistake) => self.mistake(mistake),
+            Action::Group(users) => {
+                let group = CreateGroup::new(users.iter().map(|user| user.as_str().into()).collect());
+                self.do_it(
+                    group.into(),
+                    Both("não deu para entrar no grupo", "you could not enter the group"),
+                );
+            }
+            // Only the directory has groups.
+            Action::Channels if can("directory") => self.request(Pending::Query(Directory {}.into())),
+            Action::Channels => self.request(Pending::Query(Channels {}.into())),
+            Action::Query(query) => self.request(Pending::Query(query)),
+            Action::History(arguments) if can("messages") => self.read_messages(arguments)?,
+            Action::History(HistoryArguments { of, number, older }) => {
+                self.start(Action::Read { of, number, older, then: |_, page| Ok(Action::Show(page)) })?;
+            }
+            Action::Read { of, number, older, then } => {
+                let (of, or_user) = self.place(of, older)?;
+                let page = ReadHistory { of, messages: Vec::new(), older, more: true };
+                self.begin(HistoryQuery { page, number, or_user, before: None, then });
+            }
+            Action::Show(page) => self.show(page),
+            Action::Messages(arguments) => self.read_messages(arguments)?,
+            Action::Open(link) => self.read_page(PageQuery::link(link)),
+            Action::On(message, action) => self.on_message(message, action)?,
+            Action::MarkRead(of) => {
+                let (of, or_user) = self.place(of, false)?;
+                self.request_as_user(Pending::MarkAll { of, or_user });
+            }
+            Action::Typing(of) => {
+                let (of, _) = self.place(of, false)?;
+                self.request_as_user(Pending::Query(presence::typing(&(of, None)).into()));
+            }
+            Action::Emoji(words) => self.notices.push(Notice::Emoji(emoji::search(&words))),
+            Action::Help(about) => self.notices.push(Notice::Remark(help(&about, &self.known.features))),
+            Action::Quit => {}
         }
-        Flow::GoOn
+        Ok(())
     }
 
     /// Reports an invalid line.
@@ -344,10 +439,12 @@ impl<C: Chat> Controller<C> {
                 self.known.channels.insert(&channel);
                 if let Some(me) = &mut self.me {
                     me.following.insert(&channel);
+                    me.lacks_titles = true;
                 }
                 self.notices.push(Notice::Following(channel));
                 // Wait until the login has been reported.
                 if !self.pending.values().any(|pending| matches!(pending, Pending::Login(_))) {
+                    self.ask_for_titles();
                     self.come_back_to_channel();
                 }
             }
@@ -359,9 +456,14 @@ impl<C: Chat> Controller<C> {
             }
             Event::Restored { upto } => {
                 self.shown.clear();
+                self.known.seen.clear();
+                if let Some(me) = &mut self.me {
+                    me.markers = Default::default();
+                }
                 self.notices.push(Notice::Restored(upto));
             }
             Event::Message(shown) => self.message(shown),
+            Event::Signal(signal) => self.signal(signal),
             Event::Answered(answered) => self.answered(answered),
             Event::CaughtUp { upto, missed } => {
                 self.caught_up();
@@ -378,9 +480,28 @@ impl<C: Chat> Controller<C> {
     }
 
     fn message(&mut self, shown: Shown) {
-        self.known.users.insert(&shown.record.from);
+        let record = &shown.record;
+        self.known.users.insert(&record.from);
+        self.note(record.index, record);
+        if let Operation::RenameChannel(RenameChannel { channel, title, .. }) = &record.operation
+            && let Some(title) = title.as_str()
+        {
+            self.learn_title(channel.display(), Some(title));
+        }
+        if let (Some(me), Some(_)) = (&mut self.me, record.operation.text()) {
+            let channel = matches!(shown.to, ConversationName::Channel(_)).then(|| shown.to.name());
+            me.activity.stopped_typing(&record.from, channel);
+            if channel.is_some() && channel == self.channel() {
+                self.mark(&shown.to, record.thread(), record.index);
+            }
+        }
         let settled = shown.own.as_ref().is_some_and(|request| self.doubtful.remove(request));
         self.notices.push(Notice::Message { shown, settled });
+    }
+
+    fn learn_title(&mut self, channel: &str, title: Option<&str>) {
+        self.known.titles.set(channel, title);
+        self.known.channels.insert(title.unwrap_or(channel));
     }
 
     fn enter(&mut self, channel: String, create: bool) {
@@ -396,20 +517,26 @@ impl<C: Chat> Controller<C> {
             me.state.channel = Some(channel.clone());
             me.is_open = true;
             me.unwritten = true;
+            me.last_own = None;
         }
+        self.mark_shown(&ConversationName::Channel(channel.clone()));
         self.notices.push(Notice::Entered { channel, created });
     }
 
-    fn do_it(&mut self, operation: Operation, failed: Both) {
-        let Some(me) = &self.me else { return self.mistake(LOG_IN_FIRST.said()) };
-        let own = Arc::new(Record {
+    /// The record that an operation of the user will become, as far as that is known.
+    fn own(&self, operation: Operation) -> Option<Record> {
+        Some(Record {
             index: 0,
             time: papo_service::wall_time(),
             clock: Lamport::default(),
-            from: me.name.clone(),
+            from: self.user()?.to_owned(),
             operation,
             request_id: None,
-        });
+        })
+    }
+
+    fn do_it(&mut self, operation: Operation, failed: Both) {
+        let Some(own) = self.own(operation).map(Arc::new) else { return self.mistake(LOG_IN_FIRST.said()) };
         let request = self.ask(Pending::Do(own.clone(), failed));
         self.busy = Some(request.clone());
         if is_speech(&own) {
@@ -423,6 +550,16 @@ impl<C: Chat> Controller<C> {
             (ConversationArgument::Here, Some(last)) if older => ConversationArgument::Exactly(last.clone()),
             (of, _) => of,
         };
+        let group = match &of {
+            ConversationArgument::Exactly(ConversationName::User(name))
+            | ConversationArgument::Named(name) => {
+                self.known.titles.group(name).filter(|_| self.known.users.find(name).is_none())
+            }
+            _ => None,
+        };
+        if let Some(group) = group {
+            return Ok((ConversationName::Channel(group.to_owned()), false));
+        }
         let (of, or_user) = match of {
             ConversationArgument::Here => match &self.here {
                 Some(channel) => (ConversationName::Channel(channel.clone()), false),
@@ -450,7 +587,7 @@ impl<C: Chat> Controller<C> {
     }
 
     fn begin(&mut self, reading: HistoryQuery) {
-        let shown = self.shown.get(&key_of(&reading.page.of)).copied();
+        let shown = self.shown.get(&self.key_of(&reading.page.of)).copied();
         let before = shown.filter(|_| reading.page.older);
         self.request(Pending::History(HistoryQuery { before, ..reading }));
     }

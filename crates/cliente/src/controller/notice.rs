@@ -1,8 +1,11 @@
 use std::sync::Arc;
 
-use papo_client::{Answered, ChannelInfo, Failure, Record, RequestId, Shown};
+use papo_client::query::{MessagePage, UnreadCounts};
+use papo_client::{Answered, ConversationName, Failure, Record, RequestId, Shown, Signal};
+use papo_markup::Emoji;
 use papo_wire::Secret;
 
+use super::PageKind;
 use crate::command::ReadHistory;
 use crate::language::Both;
 
@@ -63,13 +66,28 @@ pub(crate) enum Notice {
         failed: Both,
         hint: Option<String>,
     },
-    Users(Vec<String>),
+    Signal(Signal),
+    /// The reply to a query of the user. People are shown some replies by one of the next notices instead.
+    Reply(Box<Answered>),
     Channels {
         all: Vec<String>,
         followed: Vec<String>,
     },
-    About(Box<ChannelInfo>),
+    /// Messages as they are now, from one or more replies.
+    Page {
+        of: ConversationName,
+        page: Box<MessagePage>,
+        kind: PageKind,
+    },
+    /// What is unread after a login.
+    Unread(Box<UnreadCounts>),
     History(ReadHistory),
+    Link {
+        index: u64,
+        link: String,
+    },
+    /// The result of a search.
+    Emoji(Vec<Emoji>),
     /// An invitation that the user can pass on.
     Invitation {
         user: Option<String>,

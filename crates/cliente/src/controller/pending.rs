@@ -1,10 +1,12 @@
 use std::sync::Arc;
 
 use papo_client::operation::{CreateChannel, Join};
-use papo_client::{self as client, Ask, HistoryPage, Record, Saved};
+use papo_client::query::{Directory, PAGE_ITEMS, Query, Unread};
+use papo_client::{self as client, Ask, ConversationName, HistoryPage, Record, Saved};
 use papo_wire::Secret;
-use papo_wire::limits::PAGE_ITEMS;
 
+use super::markers::{Place, marker};
+use super::pages::PageQuery;
 use crate::command::{Action, ReadHistory};
 use crate::language::Both;
 use crate::state::{UserFile, UserState};
@@ -27,14 +29,25 @@ pub(super) enum Pending {
         create: bool,
         created: bool,
     },
-    Users {
-        tell: bool,
+    /// A query whose reply the user is shown.
+    Query(Query),
+    /// A query that the user did not ask for, and is told nothing of.
+    Background(Query),
+    Features {
+        after_login: bool,
     },
-    Channels {
-        tell: bool,
+    /// Learn what the user's channels are called.
+    Titles,
+    UnreadAtLogin,
+    /// Note that the user has read up to this index.
+    Marker(Place, u64),
+    /// Find the threads of a conversation that is to be marked as read.
+    MarkAll {
+        of: ConversationName,
+        /// Whether the name may also be a user's.
+        or_user: bool,
     },
-    Features,
-    About(String),
+    Page(Box<PageQuery>),
     History(HistoryQuery),
     SetPassword(Secret),
 }
@@ -89,10 +102,12 @@ impl Pending {
             }
             Self::Invite(user) => Ask::Invitation { user: user.clone() },
             Self::Enter { channel, .. } => Join { channel: channel.as_str().into() }.into(),
-            Self::Users { .. } => Ask::Users,
-            Self::Channels { .. } => Ask::Channels,
-            Self::Features => Ask::Features,
-            Self::About(channel) => Ask::About { channel: channel.clone() },
+            Self::Query(query) | Self::Background(query) => Ask::Read(query.clone()),
+            Self::Features { .. } => Ask::Features,
+            Self::Titles => Ask::Read(Directory {}.into()),
+            Self::UnreadAtLogin | Self::MarkAll { .. } => Ask::Read(Unread {}.into()),
+            Self::Marker(place, upto) => Ask::Read(marker(place, *upto).into()),
+            Self::Page(reading) => Ask::Read(reading.query.clone().into()),
             Self::History(reading) => reading.ask(),
             Self::SetPassword(new) => Ask::SetPassword(new.clone()),
         })
@@ -107,12 +122,25 @@ impl Pending {
             Self::Enter { .. } => Both("não deu para entrar no canal", "you could not join the channel"),
             Self::SetPassword(_) => Both("a senha não mudou", "the password did not change"),
             Self::Invite(_) => Both("não há convite", "there is no invitation"),
-            Self::Users { .. }
-            | Self::Channels { .. }
-            | Self::Features
-            | Self::About(_)
-            | Self::History(_) => Both("não deu", "that did not work"),
+            _ => Both("não deu", "that did not work"),
         }
+    }
+
+    /// Whether the user is told nothing of its outcome.
+    pub(super) const fn is_quiet(&self) -> bool {
+        matches!(
+            self,
+            Self::Background(_)
+                | Self::Features { .. }
+                | Self::Titles
+                | Self::UnreadAtLogin
+                | Self::Marker(..)
+        )
+    }
+
+    /// Whether its answer changes what is shown, and how.
+    pub(super) const fn is_learning(&self) -> bool {
+        matches!(self, Self::Features { after_login: true } | Self::Titles)
     }
 
     pub(super) fn is_speech(&self) -> bool {

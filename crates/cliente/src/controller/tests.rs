@@ -1,8 +1,15 @@
+mod conversations;
+mod messages;
+mod person;
+
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use papo_client::operation::{CreateChannel, Join, Leave, OperationReply, SendMessage, SendToChannel};
-use papo_client::{Answer, Answered, Failure, HistoryPage, Reason, Refusal, RequestOutcome, Saved, Service};
+use papo_client::query::QueryReply;
+use papo_client::{
+    Answer, Answered, Failure, Features, HistoryPage, Reason, Refusal, RequestOutcome, Saved, Service,
+};
 use papo_wire::reply::Message;
 
 use papo_core::clock::WallTime;
@@ -57,6 +64,7 @@ impl Harness {
         let mut harness = Self::new(Options::default());
         harness.enter("login ana");
         harness.welcome("token");
+        harness.answer_all("features", &Answer::Features(Features::default()));
         harness.tell(Event::Following { channel: "geral".to_owned(), after: 0 });
         harness.notes.asked.borrow_mut().clear();
         harness.controller.notices();
@@ -96,6 +104,14 @@ impl Harness {
         self.end(request, ask.service(), RequestOutcome::Stored(answer));
     }
 
+    /// Answers the open requests for a service.
+    fn answer_all(&mut self, service: &str, answer: &Answer) {
+        let asked = self.notes.asked.borrow().clone();
+        for (request, ask) in asked.into_iter().filter(|(_, ask)| ask.service().as_str() == service) {
+            self.end(request, ask.service(), RequestOutcome::Stored(answer.clone()));
+        }
+    }
+
     fn refuse(&mut self, reason: impl Into<Reason>) {
         let (request, ask) = self.last();
         let service = ask.service();
@@ -122,7 +138,7 @@ fn a_created_channel_is_entered() {
 fn a_channel_that_is_followed_already_is_entered_without_asking() {
     let mut harness = Harness::logged_in();
     harness.enter("entrar #GERAL");
-    assert!(harness.notes.asked.borrow().is_empty());
+    assert!(harness.notes.asked.borrow().iter().all(|(_, ask)| *ask == Ask::Features));
     assert_eq!(harness.controller.channel(), Some("geral"));
 }
 
@@ -140,7 +156,7 @@ fn names_are_found_in_any_spelling() {
     let mut harness = Harness::logged_in();
     harness.controller.known.users.insert("bia");
     harness.enter("msg @BIA oi");
-    assert_eq!(harness.last().1, SendMessage { dst: "bia".into(), message: "oi".into() }.into());
+    assert_eq!(harness.last().1, SendMessage::new("bia".into(), "oi".into()).into());
     harness.enter("historico Bia");
     assert!(
         matches!(harness.last().1, Ask::History { of: ConversationName::User(user), .. } if user == "bia")
@@ -210,7 +226,7 @@ fn record(index: u64, from: &str, text: &str) -> Record {
         time: WallTime::UNIX_EPOCH,
         clock: Lamport::new(index),
         from: from.to_owned(),
-        operation: SendToChannel { channel: "geral".into(), message: text.into() }.into(),
+        operation: SendToChannel::new("geral".into(), text.into()).into(),
         request_id: None,
     }
 }
@@ -310,7 +326,7 @@ fn a_command_may_use_the_latest_messages() {
     harness.controller.prompt();
     let then = |me: &str, page: ReadHistory| {
         let text = format!("{me} leu {}", page.messages[0].index);
-        Ok(Action::Do(SendToChannel { channel: "geral".into(), message: text.into() }.into(), Both("", "")))
+        Ok(Action::Do(SendToChannel::new("geral".into(), text.into()).into(), Both("", "")))
     };
     let _ = harness.controller.carry_out(Ok(Action::Read {
         of: ConversationArgument::Here,
@@ -319,10 +335,7 @@ fn a_command_may_use_the_latest_messages() {
         then,
     }));
     harness.answer(page(7..=7, true));
-    assert_eq!(
-        harness.last().1,
-        SendToChannel { channel: "geral".into(), message: "ana leu 7".into() }.into()
-    );
+    assert_eq!(harness.last().1, SendToChannel::new("geral".into(), "ana leu 7".into()).into());
     assert!(harness.controller.is_busy());
 }
 
@@ -385,7 +398,7 @@ fn a_line_is_interpreted_by_the_prompt_it_was_typed_at() {
         panic!("it is talk")
     };
     harness.controller.command(&line);
-    let said = SendToChannel { channel: "geral".into(), message: "login não funciona".into() };
+    let said = SendToChannel::new("geral".into(), "login não funciona".into());
     assert_eq!(harness.last().1, said.into());
     assert_eq!(harness.controller.prompt(), "ana> ");
 }
@@ -569,7 +582,7 @@ fn a_command_is_offered_once_the_cluster_supports_its_service() {
     harness.refuse(Reason::UnknownService);
     assert!(!harness.controller.has_failed(), "an old servidor is no mistake of the user");
     assert_eq!(offers(&mut harness), (false, 0));
-    harness.answer(Answer::Features(papo_client::Features::at(papo_core::chat::CLUSTER_VERSION)));
+    harness.answer(Answer::Features(Features::at(papo_core::chat::CLUSTER_VERSION)));
     assert_eq!(offers(&mut harness), (true, 1));
 }
 

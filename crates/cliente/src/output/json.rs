@@ -1,7 +1,8 @@
 //! JSON output, one object per line. `--help` describes the keys.
 
-use papo_client::json::{answer_keys, failure_keys, message, named, record_keys, said_keys};
-use papo_client::{ConversationName, Record};
+use papo_client::json::{answer, answer_keys, event, message, named, record_keys, said_keys, signal};
+use papo_client::{ConversationName, Event, Record};
+use papo_markup::Emoji;
 use serde_json::{Value, json};
 
 use super::clean;
@@ -10,21 +11,25 @@ use crate::controller::Notice;
 
 pub(super) fn tell(notice: &Notice) -> Option<String> {
     let object = match notice {
-        Notice::Connected { .. } => json!({ "event": "connected" }),
-        Notice::Lost { .. } => json!({ "event": "lost" }),
-        Notice::LoggedIn { user } => json!({ "event": "login", "user": user }),
-        Notice::LoggedOut { user } => json!({ "event": "logout", "user": user }),
-        Notice::Unavailable(why) => named("unavailable", failure_keys(why)),
-        Notice::SessionRejected(failure) => named("session_rejected", failure_keys(failure)),
-        Notice::Restored(index) => json!({ "event": "restored", "index": index }),
-        Notice::Following(channel) => json!({ "event": "joined", "channel": channel }),
-        Notice::Unfollowed(channel) => json!({ "event": "left", "channel": channel }),
-        Notice::Entered { channel, .. } => json!({ "event": "entered", "channel": channel }),
-        Notice::CaughtUp { index, missed, .. } => {
-            json!({ "event": "caught_up", "index": index, "missed": missed })
-        }
+        Notice::Connected { .. } => event(&Event::Connected),
+        Notice::Lost { .. } => event(&Event::Lost),
+        Notice::LoggedIn { user } => event(&Event::LoggedIn { user: user.clone() }),
+        Notice::Unavailable(why) => event(&Event::Unavailable(why.clone())),
+        Notice::SessionRejected(why) => event(&Event::SessionRejected(why.clone())),
+        Notice::Restored(upto) => event(&Event::Restored { upto: *upto }),
+        Notice::Following(channel) => event(&Event::Following { channel: channel.clone(), after: 0 }),
+        Notice::Unfollowed(channel) => event(&Event::Unfollowed { channel: channel.clone(), upto: 0 }),
+        Notice::CaughtUp { index, missed, .. } => event(&Event::CaughtUp { upto: *index, missed: *missed }),
         Notice::Message { shown, .. } => message(shown),
-        Notice::Pending { late: true, .. } | Notice::Remark(_) => return None,
+        Notice::Signal(received) => signal(received),
+        Notice::Reply(answered) => answer(answered),
+        Notice::LoggedOut { user } => json!({ "event": "logout", "user": user }),
+        Notice::Entered { channel, .. } => json!({ "event": "entered", "channel": channel }),
+        Notice::Pending { late: true, .. }
+        | Notice::Remark(_)
+        | Notice::Channels { .. }
+        | Notice::Page { .. }
+        | Notice::Unread(_) => return None,
         Notice::Pending { request, own, late: false } => {
             let mut keys = said_keys(own);
             keys.insert("request_id".to_owned(), request.as_str().into());
@@ -33,16 +38,16 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         }
         Notice::Answered { answered, own, .. } => {
             let said = own.as_deref().filter(|own: &&Record| own.operation.text().is_some());
-            let mut keys = said.map(said_keys).unwrap_or_default();
-            keys.extend(answer_keys(answered));
+            let mut keys = answer_keys(answered);
+            keys.extend(said.map(said_keys).unwrap_or_default());
             named("answer", keys)
         }
-        Notice::Users(users) => json!({ "event": "users", "users": users }),
-        Notice::Channels { all, .. } => json!({ "event": "channels", "channels": all }),
-        Notice::About(about) => match json!(about) {
-            Value::Object(keys) => named("about", keys),
-            other => unreachable!("it is an object: {other}"),
-        },
+        Notice::Link { index, link } => json!({ "event": "link", "index": index, "link": link }),
+        Notice::Emoji(found) => {
+            let keys =
+                |it: &Emoji| json!({ "emoji": it.emoji, "name": it.name, "shortcodes": it.shortcodes });
+            json!({ "event": "emoji", "emoji": found.iter().map(keys).collect::<Vec<_>>() })
+        }
         Notice::History(ReadHistory { of, messages, more, .. }) => {
             let (key, name) = match of {
                 ConversationName::Channel(channel) => ("channel", channel),
@@ -75,7 +80,7 @@ mod tests {
 
     #[test]
     fn every_event_is_one_line_with_its_type() {
-        let own = record("ana", SendMessage { dst: "bia".into(), message: "um\ndois\u{9b}".into() }).into();
+        let own = record("ana", SendMessage::new("bia".into(), "um\ndois\u{9b}".into())).into();
         let pending = Notice::Pending { request: RequestId::from("one"), own, late: false };
         let line = tell(&pending).expect("it is told");
         assert_eq!(
@@ -86,7 +91,7 @@ mod tests {
 
     #[test]
     fn an_erased_text_is_null() {
-        let erased = SendToChannel { channel: "geral".into(), message: Text::Erased([0; 16]) };
+        let erased = SendToChannel::new("geral".into(), Text::Erased([0; 16]));
         let told = object(&shown(record("bia", erased), ConversationName::Channel("geral".to_owned())));
         assert_eq!((&told["event"], &told["channel"]), (&"message".into(), &"geral".into()));
         assert_eq!(told.get("text"), Some(&Value::Null));

@@ -2,19 +2,17 @@
 
 pub(crate) mod clean;
 mod json;
+mod lists;
+mod markdown;
+mod pages;
 mod paint;
+mod records;
 mod text;
-
-use papo_client::Record;
 
 pub(crate) use self::paint::Paint;
 pub(crate) use self::text::Text;
 use crate::controller::Notice;
-
-/// Whether the record is a message rather than another operation.
-fn is_message(record: &Record) -> bool {
-    record.operation.text().is_some()
-}
+use crate::known::KnownNames;
 
 /// The output format.
 #[derive(Clone, Debug)]
@@ -25,9 +23,9 @@ pub(crate) enum OutputFormat {
 
 impl OutputFormat {
     /// Returns one or more lines without the final line break, or `None` if this format omits the notice.
-    pub(crate) fn tell(&self, notice: &Notice, me: Option<&str>) -> Option<String> {
+    pub(crate) fn tell(&self, notice: &Notice, me: Option<&str>, known: &KnownNames) -> Option<String> {
         match self {
-            Self::Text(text) => text.tell(notice, me),
+            Self::Text(text) => text.tell(notice, me, known),
             Self::Json => json::tell(notice),
         }
     }
@@ -35,7 +33,7 @@ impl OutputFormat {
 
 #[cfg(test)]
 mod tests {
-    use papo_client::{ConversationName, Shown};
+    use papo_client::{ConversationName, Record, Shown};
     use papo_core::clock::{Lamport, WallTime};
 
     use super::*;

@@ -4,6 +4,19 @@ pub(crate) struct Paint {
     on: bool,
 }
 
+/// A style of a part of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Style {
+    Bold,
+    Italic,
+    Underline,
+    Strike,
+    Code,
+    Mention,
+    /// A mention of the user.
+    Alert,
+}
+
 /// Colours for user names. They are distinct, and readable on dark and light backgrounds.
 const PEOPLE: [u8; 10] = [33, 37, 71, 99, 127, 130, 136, 160, 166, 208];
 
@@ -40,6 +53,20 @@ impl Paint {
         let sum = name.bytes().fold(5381_u32, |sum, byte| sum.wrapping_mul(33) ^ u32::from(byte));
         let colour = PEOPLE[sum as usize % PEOPLE.len()];
         self.with(&format!("38;5;{colour}"), text)
+    }
+
+    pub(crate) fn styled(self, styles: &[Style], text: &str) -> String {
+        let code = |style: &Style| match style {
+            Style::Bold => "1",
+            Style::Italic => "3",
+            Style::Underline => "4",
+            Style::Strike => "9",
+            Style::Code => "36",
+            Style::Mention => "1;34",
+            Style::Alert => "1;7",
+        };
+        let codes: Vec<_> = styles.iter().map(code).collect();
+        if codes.is_empty() { text.to_owned() } else { self.with(&codes.join(";"), text) }
     }
 
     fn with(self, code: &str, text: &str) -> String {

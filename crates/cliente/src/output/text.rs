@@ -1,42 +1,56 @@
 //! Text output for people.
 
-use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use papo_client::operation::{Ban, DeleteAccount, InviteToChannel, SetSubject};
+use papo_client::json::is_message;
 use papo_client::{
-    Answer, Answered, ChannelInfo, ConversationName, Failure, Operation, Reason, Record, Refusal,
-    RequestOutcome,
+    Answer, Answered, ChannelInfo, ConversationName, Failure, Reason, Record, Refusal, RequestOutcome,
 };
-use papo_core::clock::WallTime;
 
+use super::clean;
+use super::lists::kind;
 use super::paint::Paint;
-use super::{clean, is_message};
 use crate::command::{ReadHistory, quoted};
 use crate::controller::Notice;
+use crate::known::KnownNames;
 use crate::language::{Both, say};
 
 /// The prefix of every further line of a message.
-const INDENT: &str = "      │ ";
+pub(super) const INDENT: &str = "      │ ";
 
 /// The settings of text output.
 #[derive(Clone, Debug)]
 pub(crate) struct Text {
     pub(crate) paint: Paint,
     pub(crate) zone: TimeZone,
+    /// Whether a person reads it. Lines for scripts keep their form: no labels, and channels by their first names.
+    pub(crate) terminal: bool,
+}
+
+/// Formats notices for one user, with what is known at that moment.
+pub(super) struct Writer<'a> {
+    pub(super) text: &'a Text,
+    pub(super) me: Option<&'a str>,
+    pub(super) known: &'a KnownNames,
 }
 
 impl Text {
-    pub(super) fn tell(&self, notice: &Notice, me: Option<&str>) -> Option<String> {
+    pub(super) fn tell(&self, notice: &Notice, me: Option<&str>, known: &KnownNames) -> Option<String> {
+        Writer { text: self, me, known }.notice(notice)
+    }
+}
+
+impl Writer<'_> {
+    fn notice(&self, notice: &Notice) -> Option<String> {
         Some(match notice {
-            Notice::Connected { again: false } | Notice::Following(_) => return None,
+            Notice::Connected { again: false } | Notice::Following(_) | Notice::Signal(_) => return None,
             Notice::Connected { again: true } => self.remark(&say!("de volta ao chat", "connected again")),
             Notice::Lost { never_at: None } => {
-                self.paint.bad(&say!(
+                self.text.paint.bad(&say!(
                     "* sem conexão com o chat; tentando de novo…",
                     "* no connection to the chat; trying again…"
                 ))
             }
-            Notice::Lost { never_at: Some(brokers) } => self.paint.bad(&say!(
+            Notice::Lost { never_at: Some(brokers) } => self.text.paint.bad(&say!(
                 "* esperando pelo chat: ninguém responde em {brokers}. Ele já está no ar? O endereço (--broker) está certo?",
                 "* waiting for the chat: nobody answers at {brokers}. Is it running? Is the address (--broker) right?"
             )),
@@ -59,11 +73,11 @@ impl Text {
                 "the chat was restored from a backup: the latest messages above may no longer exist"
             )),
             Notice::Unfollowed(channel) => {
-                let channel = channel_name(channel);
+                let channel = self.channel(channel);
                 self.remark(&say!("você não segue mais {channel}", "you no longer follow {channel}"))
             }
             Notice::Entered { channel, created } => {
-                let channel = channel_name(channel);
+                let channel = self.channel(channel);
                 self.remark(&if *created {
                     say!("{channel} foi criado, e você está nele", "{channel} was created, and you are in it")
                 } else {
@@ -83,33 +97,42 @@ impl Text {
             )),
             Notice::Message { shown, settled: true } => {
                 let settled = say!("foi guardada, afinal", "was stored after all");
-                marked(&self.record(&shown.record, me)?, &self.paint.good("✓"), &settled)
+                marked(&self.record(&shown.record)?, &self.text.paint.good("✓"), &settled)
             }
             // It was already shown when it was answered.
             Notice::Message { shown, .. } if shown.own.is_some() => return None,
-            Notice::Message { shown, .. } => self.record(&shown.record, me)?,
+            Notice::Message { shown, .. } => self.record(&shown.record)?,
             Notice::Pending { late: false, .. } => return None,
             Notice::Pending { own, late: true, .. } => {
-                marked(&self.record(own, me)?, &self.paint.open("…"), "")
+                marked(&self.record(own)?, &self.text.paint.open("…"), "")
             }
             Notice::Answered { answered, own, failed, hint } => {
                 return self.answered(answered, own.as_deref(), failed.said(), hint.as_deref());
             }
-            Notice::Users(users) if users.is_empty() => self.remark(&say!("não há usuários", "there are no users")),
-            Notice::Users(users) => list(users.iter().map(|user| clean::line(user))),
-            Notice::Channels { all, .. } if all.is_empty() => {
-                self.remark(&say!(
-                    "não há canais; crie um: /canal CANAL",
-                    "there are no channels; create one: /channel CHANNEL"
-                ))
-            }
+            Notice::Channels { all, .. } if all.is_empty() => self.no_channels(),
             Notice::Channels { all, followed } => list(all.iter().map(|channel| {
                 let mark = if followed.contains(channel) { " ✓" } else { "" };
-                channel_name(channel) + mark
+                format!("#{}{mark}", clean::line(channel))
             })),
-            Notice::About(about) => self.about(about),
+            Notice::Reply(answered) => match &answered.outcome {
+                RequestOutcome::Stored(Answer::Users(users)) if users.is_empty() => {
+                    self.remark(&say!("não há usuários", "there are no users"))
+                }
+                RequestOutcome::Stored(Answer::Users(users)) => list(users.iter().map(|user| clean::line(user))),
+                RequestOutcome::Stored(Answer::About(about)) => self.about(about),
+                RequestOutcome::Stored(Answer::Read(reply)) => self.reply(reply)?,
+                _ => return None,
+            },
+            Notice::Page { of, page, kind } => self.present_page(of, page, *kind),
+            Notice::Unread(counts) => self.unread(counts)?,
+            Notice::Link { index, link } => {
+                let (message, link) = (self.quote(*index), clean::line(link));
+                let how = say!("o link de {message}, para /abrir:", "the link of {message}, for /open:");
+                format!("{}\n{link}", self.remark(&how))
+            }
+            Notice::Emoji(found) => self.emoji(found),
             Notice::History(page) if page.messages.is_empty() => self.nothing(&page.of, page.older),
-            Notice::History(page) => self.page(page, me),
+            Notice::History(page) => self.page(page),
             Notice::Invitation { user, invitation } => {
                 let whom = user.as_ref().map_or_else(|| say!("uma pessoa", "one person"), |user| clean::line(user));
                 let how = say!(
@@ -118,7 +141,7 @@ impl Text {
                 );
                 format!("{}\n{}", self.remark(&how), invitation.reveal())
             }
-            Notice::Mistake(text) => self.paint.bad(&format!("✗ {}", clean::lines(text, INDENT))),
+            Notice::Mistake(text) => self.text.paint.bad(&format!("✗ {}", clean::lines(text, INDENT))),
             Notice::Remark(text) => clean::lines(text, ""),
         })
     }
@@ -141,9 +164,14 @@ impl Text {
         }
         // A failed operation must not be shown as if it had happened.
         let own = own.filter(|own| why.is_none() || is_message(own));
-        let text = match (own.and_then(|own| self.record(own, Some(&own.from))), why) {
-            (Some(own), why) => marked(&own, &paint(self.paint, mark), &why.unwrap_or_default()),
-            (None, Some(why)) => paint(self.paint, &format!("{mark} {failed}: {why}")),
+        let own = own.and_then(|own| {
+            let index = if why.is_none() { answered.index } else { own.index };
+            // The user may have been logged out by it.
+            Writer { me: Some(&own.from), ..*self }.record(&Record { index, ..own.clone() })
+        });
+        let text = match (own, why) {
+            (Some(own), why) => marked(&own, &paint(self.text.paint, mark), &why.unwrap_or_default()),
+            (None, Some(why)) => paint(self.text.paint, &format!("{mark} {failed}: {why}")),
             (None, None) => return self.subject(answered),
         };
         let hint = hint.map(|hint| format!(" ({})", clean::line(hint))).unwrap_or_default();
@@ -155,16 +183,17 @@ impl Text {
         let RequestOutcome::Stored(Answer::Done(_, done)) = &answered.outcome else { return None };
         let channel = done.channel.as_deref().filter(|_| answered.service.as_str() == "join")?;
         let subject = done.subject.as_ref()?;
-        Some(self.remark(&format!("{}: {}", channel_name(channel), about(subject))))
+        Some(self.remark(&format!("{}: {}", self.channel(channel), about(subject))))
     }
 
-    fn about(&self, ChannelInfo { channel, subject, owner, private, users }: &ChannelInfo) -> String {
+    fn about(&self, info: &ChannelInfo) -> String {
+        let ChannelInfo { channel, subject, owner, users, .. } = info;
         let subject = match subject {
             Some(subject) => about(subject),
             None => say!("sem assunto; diga um: /assunto TEXTO", "no subject; set one: /subject TEXT"),
         };
-        let kind = if *private { Both(" (privado)", " (private)").said() } else { "" };
-        let head = self.remark(&format!("{}{kind}: {subject}", channel_name(channel)));
+        let kind = kind(info.private, info.group, info.archived);
+        let head = self.remark(&format!("{}{kind}: {subject}", self.channel(channel)));
         let people = users.iter().map(|user| {
             let is_owner = Some(user) == owner.as_ref();
             let role = Both(" (quem cuida do canal)", " (owner of the channel)");
@@ -173,115 +202,78 @@ impl Text {
         format!("{head}\n{}", list(people)).trim_end().to_owned()
     }
 
-    fn page(&self, ReadHistory { of, messages, more, .. }: &ReadHistory, me: Option<&str>) -> String {
+    fn page(&self, ReadHistory { of, messages, more, .. }: &ReadHistory) -> String {
         let mut lines = Vec::with_capacity(messages.len() + 2);
         if *more {
-            let of = typed(of);
+            let of = self.typed(of);
             lines.push(self.remark(&say!(
                 "(há mensagens mais antigas: /historico {of} mais)",
                 "(there are older messages: /history {of} more)"
             )));
         }
-        lines.extend(messages.iter().filter_map(|record| self.record(record, me)));
-        let place = place(of);
+        lines.extend(messages.iter().filter_map(|record| self.record(record)));
+        let place = self.place(of);
         lines.push(self.remark(&say!("até aqui: {place}", "up to here: {place}")));
         lines.join("\n")
     }
 
-    fn nothing(&self, of: &ConversationName, older: bool) -> String {
+    pub(super) fn nothing(&self, of: &ConversationName, older: bool) -> String {
         let what = if older {
             say!("não há mensagens mais antigas", "there are no older messages")
         } else {
             say!("nada foi dito ainda", "nothing has been said yet")
         };
-        self.remark(&format!("{what}: {}", place(of)))
+        self.remark(&format!("{what}: {}", self.place(of)))
     }
 
-    /// Formats a record: a message, or a sentence about another operation. Returns `None` for operations that are not shown.
-    fn record(&self, record: &Record, me: Option<&str>) -> Option<String> {
-        match &record.operation {
-            Operation::SendToChannel(_) | Operation::SendMessage(_) => self.message(record, me),
-            Operation::SetSubject(SetSubject { subject, .. }) => {
-                let subject = subject.as_ref().and_then(|subject| subject.as_str());
-                let subject = subject.map(|subject| clean::lines(subject, INDENT));
-                let what = match subject {
-                    Some(subject) => {
-                        say!("mudou o assunto para: {subject}", "changed the subject to: {subject}")
-                    }
-                    // There is no subject, or a later one has replaced it.
-                    None => say!("mudou o assunto", "changed the subject"),
-                };
-                Some(self.did(record, me, &what))
+    pub(super) fn no_channels(&self) -> String {
+        self.remark(&say!(
+            "não há canais; crie um: /canal CANAL",
+            "there are no channels; create one: /channel CHANNEL"
+        ))
+    }
+
+    /// A user, as part of a sentence.
+    pub(super) fn name(&self, user: &str) -> String {
+        if self.me == Some(user) { say!("você", "you") } else { clean::line(user) }
+    }
+
+    /// A channel: for people by its title, for scripts by its first name, which never changes.
+    pub(super) fn channel(&self, channel: &str) -> String {
+        clean::line(&if self.text.terminal {
+            self.known.titles.shown(channel)
+        } else {
+            format!("#{channel}")
+        })
+    }
+
+    /// A conversation, as part of a sentence.
+    pub(super) fn place(&self, of: &ConversationName) -> String {
+        match of {
+            ConversationName::Channel(channel) => self.channel(channel),
+            ConversationName::User(user) => {
+                let user = clean::line(user);
+                say!("a conversa com {user}", "the conversation with {user}")
             }
-            Operation::DeleteMessage(_) => {
-                Some(self.did(record, me, &say!("apagou uma mensagem", "deleted a message")))
-            }
-            Operation::InviteToChannel(InviteToChannel { user, .. }) => {
-                let user = clean::line(user.display());
-                Some(self.did(record, me, &say!("trouxe {user}", "invited {user}")))
-            }
-            Operation::Ban(Ban { user, .. }) => {
-                let user = clean::line(user.display());
-                Some(self.did(record, me, &say!("tirou {user}", "removed {user}")))
-            }
-            Operation::DeleteAccount(DeleteAccount { user: Some(user) }) => {
-                let user = clean::line(user.display());
-                Some(self.did(record, me, &say!("apagou a conta {user}", "deleted the account {user}")))
-            }
-            _ => None,
         }
     }
 
-    /// A sentence about another operation.
-    fn did(&self, record: &Record, me: Option<&str>, what: &str) -> String {
-        let who = name(&record.from, me);
-        match record.conversation() {
-            Some(ConversationName::Channel(channel)) => {
-                self.remark(&format!("{}: {who} {what}", channel_name(&channel)))
-            }
-            Some(of) if me == Some(record.from.as_str()) => {
-                self.remark(&format!("{}: {who} {what}", place(&of)))
-            }
-            _ => self.remark(&format!("{who} {what}")),
-        }
-    }
-
-    fn message(&self, record: &Record, me: Option<&str>) -> Option<String> {
-        let from = self.paint.person(&record.from, &clean::line(&record.from));
-        let head = match record.conversation()? {
+    /// A conversation, as an argument of a command.
+    pub(super) fn typed(&self, of: &ConversationName) -> String {
+        clean::line(&match of {
             ConversationName::Channel(channel) => {
-                format!("{} {from}", self.paint.dim(&channel_name(&channel)))
+                quoted(self.known.titles.renamed(channel).filter(|_| self.text.terminal).unwrap_or(channel))
             }
-            ConversationName::User(user) if me == Some(record.from.as_str()) => {
-                format!("{} → {}", name(&record.from, me), name(&user, me))
-            }
-            ConversationName::User(user) => format!("{from} → {}", name(&user, me)),
-        };
-        let text = match record.text() {
-            Some(text) => clean::lines(text, INDENT),
-            None => self.paint.dim(&say!("(mensagem apagada)", "(deleted message)")),
-        };
-        Some(format!("{} {head}: {text}", self.paint.dim(&self.time(record.time))))
+            ConversationName::User(user) => format!("@{}", quoted(user)),
+        })
     }
 
-    /// The time of day, with the date if it is not today.
-    fn time(&self, time: WallTime) -> String {
-        let Ok(timestamp) = Timestamp::from_nanosecond(i128::from(time.as_nanos())) else {
-            return String::new();
-        };
-        let local = timestamp.to_zoned(self.zone.clone());
-        let today = Timestamp::now().to_zoned(self.zone.clone()).date();
-        let shape =
-            if local.date() == today { "%H:%M" } else { Both("%d/%m/%Y %H:%M", "%Y-%m-%d %H:%M").said() };
-        local.strftime(shape).to_string()
-    }
-
-    fn remark(&self, text: &str) -> String {
-        self.paint.dim(&format!("* {text}"))
+    pub(super) fn remark(&self, text: &str) -> String {
+        self.text.paint.dim(&format!("* {text}"))
     }
 
     fn bad(&self, what: &str, failure: &Failure) -> String {
-        self.paint.bad(&format!("✗ {what}: {}", explanation(failure)))
+        self.text.paint.bad(&format!("✗ {what}: {}", explanation(failure)))
     }
 }
 
@@ -298,40 +290,12 @@ fn explanation(failure: &Failure) -> String {
     clean::line(&say!("{description}", "{english}"))
 }
 
-/// A user, as part of a sentence.
-fn name(user: &str, me: Option<&str>) -> String {
-    if me == Some(user) { say!("você", "you") } else { clean::line(user) }
-}
-
 fn about(subject: &str) -> String {
     let subject = clean::lines(subject, INDENT);
     say!("o assunto é: {subject}", "the subject is: {subject}")
 }
 
-/// A conversation, as part of a sentence.
-fn place(of: &ConversationName) -> String {
-    match of {
-        ConversationName::Channel(channel) => channel_name(channel),
-        ConversationName::User(user) => {
-            let user = clean::line(user);
-            say!("a conversa com {user}", "the conversation with {user}")
-        }
-    }
-}
-
-/// A conversation, as an argument of a command.
-fn typed(of: &ConversationName) -> String {
-    clean::line(&match of {
-        ConversationName::Channel(channel) => quoted(channel),
-        ConversationName::User(user) => format!("@{}", quoted(user)),
-    })
-}
-
-fn channel_name(channel: &str) -> String {
-    format!("#{}", clean::line(channel))
-}
-
-fn list(items: impl Iterator<Item = String>) -> String {
+pub(super) fn list(items: impl Iterator<Item = String>) -> String {
     items.map(|item| format!("  {item}")).collect::<Vec<_>>().join("\n")
 }
 
@@ -351,7 +315,7 @@ mod tests {
     use crate::output::tests::{record, shown};
 
     fn text() -> Text {
-        Text { paint: Paint::new(false, |_| None), zone: TimeZone::UTC }
+        Text { paint: Paint::new(false, |_| None), zone: TimeZone::UTC, terminal: false }
     }
 
     fn geral() -> ConversationName {
@@ -360,15 +324,21 @@ mod tests {
 
     /// What `ana` sees of a message from `bia` in `geral`.
     fn told(message: impl Into<Words>) -> String {
-        let publish = SendToChannel { channel: "geral".into(), message: message.into() };
-        text().tell(&shown(record("bia", publish), geral()), Some("ana")).expect("it is told")
+        let publish = SendToChannel::new("geral".into(), message.into());
+        text()
+            .tell(&shown(record("bia", publish), geral()), Some("ana"), &KnownNames::default())
+            .expect("it is told")
     }
 
     #[test]
     fn a_message_shows_its_time_channel_author_and_text() {
         assert_eq!(told("bom dia"), "03/11/2025 21:14 #geral bia: bom dia");
-        let private = record("bia", SendMessage { dst: "ana".into(), message: "oi".into() });
-        let told = text().tell(&shown(private, ConversationName::User("ana".to_owned())), Some("ana"));
+        let private = record("bia", SendMessage::new("ana".into(), "oi".into()));
+        let told = text().tell(
+            &shown(private, ConversationName::User("ana".to_owned())),
+            Some("ana"),
+            &KnownNames::default(),
+        );
         assert_eq!(told.as_deref(), Some("03/11/2025 21:14 bia → você: oi"));
     }
 
@@ -381,8 +351,9 @@ mod tests {
             owner: Some("bia".to_owned()),
             private: true,
             users,
+            ..ChannelInfo::default()
         };
-        let told = text().tell(&Notice::About(about.into()), Some("ana")).expect("it is told");
+        let told = Writer { text: &text(), me: Some("ana"), known: &KnownNames::default() }.about(&about);
         assert_eq!(told, "* #obras (privado): o assunto é: a ponte\n  ana\n  bia (quem cuida do canal)");
     }
 
@@ -394,7 +365,7 @@ mod tests {
     #[test]
     fn operations_without_a_sentence_are_not_shown() {
         let join = record("bia", Join { channel: "geral".into() });
-        assert_eq!(text().tell(&shown(join, geral()), Some("ana")), None);
+        assert_eq!(text().tell(&shown(join, geral()), Some("ana"), &KnownNames::default()), None);
     }
 
     #[test]
@@ -413,7 +384,7 @@ mod tests {
             failed: Both("não deu para sair", "you could not leave"),
             hint: None,
         };
-        text().tell(&notice, Some("ana"))
+        text().tell(&notice, Some("ana"), &KnownNames::default())
     }
 
     fn refused(reason: impl Into<Reason>) -> RequestOutcome {
@@ -422,12 +393,12 @@ mod tests {
 
     #[test]
     fn an_own_message_is_shown_once_with_its_status() {
-        let own = || record("ana", SendMessage { dst: "bia".into(), message: "oi".into() });
+        let own = || record("ana", SendMessage::new("bia".into(), "oi".into()));
         let mut delivered = shown(own(), ConversationName::User("bia".to_owned()));
         if let Notice::Message { shown, .. } = &mut delivered {
             shown.own = Some(RequestId::from("one"));
         }
-        assert_eq!(text().tell(&delivered, Some("ana")), None);
+        assert_eq!(text().tell(&delivered, Some("ana"), &KnownNames::default()), None);
         let stored =
             RequestOutcome::Stored(Answer::Done(Service::from(&own().operation), OperationReply::default()));
         for (outcome, expected) in [

@@ -1,13 +1,13 @@
 use std::borrow::Cow;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::io::stdout;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use rustix::termios::tcgetwinsize;
-use rustyline::completion::Completer;
+use rustyline::completion::{Completer, Pair};
 use rustyline::error::ReadlineError;
-use rustyline::highlight::Highlighter;
+use rustyline::highlight::{CmdKind, Highlighter};
 use rustyline::hint::Hinter;
 use rustyline::history::FileHistory;
 use rustyline::validate::{ValidationContext, ValidationResult, Validator};
@@ -18,6 +18,7 @@ use rustyline::{
 
 use super::resize::Typed;
 use super::{LineRead, NOT_UTF8, Screen};
+use crate::complete::listed;
 use crate::output::Paint;
 
 /// The number of lines kept in the history.
@@ -29,6 +30,12 @@ pub(crate) trait Assistant: Send + Sync {
     fn complete(&self, line: &str) -> (usize, Vec<String>);
     /// Whether the chat has stopped answering.
     fn is_lost(&self) -> bool;
+    /// The user has changed the line.
+    fn typed(&self, line: &str);
+    /// A short text to show behind the line, if there is room.
+    fn status(&self) -> Option<String>;
+    /// What Up puts into an empty line, before it goes through the history.
+    fn correction(&self) -> Option<String>;
 }
 
 /// A line editor on this process's terminal.
@@ -53,15 +60,22 @@ impl LineEditor {
             .max_history_size(HISTORY)?
             .history_ignore_space(false)
             .completion_type(CompletionType::List)
-            .color_mode(if paint.is_on() { ColorMode::Enabled } else { ColorMode::Disabled })
+            // The highlighter also draws the status. `Paint` decides about colours.
+            .color_mode(ColorMode::Forced)
             .build();
         let mut editor = Editor::with_config(config)?;
+        let correct = Box::new(Correcting { assistant: Arc::clone(&assistant) });
+        editor.bind_sequence(KeyEvent(KeyCode::Up, Modifiers::NONE), EventHandler::Conditional(correct));
         editor.set_helper(Some(Help {
             screen: screen.clone(),
             assistant,
             paint,
             prompt: String::new(),
             columns: Cell::default(),
+            form: false,
+            line: RefCell::default(),
+            has_status: Cell::default(),
+            is_ended: Cell::default(),
         }));
         for key in ['c', 'd'] {
             let leave = Box::new(Leaving { screen: screen.clone(), only_empty: key == 'd' });
@@ -80,17 +94,22 @@ impl LineEditor {
     }
 
     /// Reads a line. A line of a `form` is not added to the history. A line that `is_shown_again` is erased from the screen.
+    /// The line begins as `draft`.
     pub(crate) fn read(
         &mut self,
         prompt: &str,
+        draft: &str,
         form: bool,
         is_shown_again: &dyn Fn(&str) -> bool,
     ) -> LineRead {
         if let Some(help) = self.editor.helper_mut() {
             prompt.clone_into(&mut help.prompt);
             help.columns.set(columns());
+            help.form = form;
+            help.line.take();
+            help.is_ended.set(false);
         }
-        let read = self.editor.readline(prompt);
+        let read = self.editor.readline_with_initial(prompt, (draft, ""));
         if let Ok(line) = &read
             && is_shown_again(line)
             && self.is_one_row(&[prompt, line])
@@ -150,6 +169,13 @@ struct Help {
     prompt: String,
     /// The width of the window when the line was last drawn.
     columns: Cell<usize>,
+    /// Whether the line answers a question.
+    form: bool,
+    /// The line when it was last drawn.
+    line: RefCell<String>,
+    /// Whether the status is on the screen.
+    has_status: Cell<bool>,
+    is_ended: Cell<bool>,
 }
 
 /// The width of the window.
@@ -160,10 +186,12 @@ fn columns() -> usize {
 impl Helper for Help {}
 
 impl Completer for Help {
-    type Candidate = String;
+    type Candidate = Pair;
 
-    fn complete(&self, line: &str, pos: usize, _: &Context<'_>) -> rustyline::Result<(usize, Vec<String>)> {
-        Ok(self.assistant.complete(&line[..pos]))
+    fn complete(&self, line: &str, pos: usize, _: &Context<'_>) -> rustyline::Result<(usize, Vec<Pair>)> {
+        let (start, candidates) = self.assistant.complete(&line[..pos]);
+        let pair = |replacement: String| Pair { display: listed(&replacement), replacement };
+        Ok((start, candidates.into_iter().map(pair).collect()))
     }
 }
 
@@ -179,6 +207,11 @@ impl Hinter for Help {
         if let Some(room) = typed.make_room(self.columns.replace(now), now) {
             self.screen.prompt(&room);
         }
+        let before = self.line.replace(line.to_owned());
+        // A line from the history replaces the line as a whole, and is not typing.
+        if !self.form && !before.is_empty() && line.len() > before.len() && line.starts_with(&before) {
+            self.assistant.typed(line);
+        }
         None
     }
 }
@@ -187,13 +220,43 @@ impl Validator for Help {
     /// Called when a line is ended.
     fn validate(&self, _: &mut ValidationContext<'_>) -> rustyline::Result<ValidationResult> {
         self.screen.closing();
-        Ok(ValidationResult::Valid(None))
+        self.is_ended.set(true);
+        // A message makes the editor draw the line once more, now without the status.
+        Ok(ValidationResult::Valid(self.has_status.get().then(String::new)))
     }
 }
 
 impl Highlighter for Help {
     fn highlight_prompt<'b, 's: 'b, 'p: 'b>(&'s self, prompt: &'p str, _: bool) -> Cow<'b, str> {
         Cow::Owned(if self.assistant.is_lost() { self.paint.bad(prompt) } else { self.paint.good(prompt) })
+    }
+
+    /// Appends the status. A hint could not show it, since hints only change when a key is pressed. The editor does not
+    /// count its width, which is harmless as long as it stays in the line's only row.
+    fn highlight<'l>(&self, line: &'l str, cursor: usize) -> Cow<'l, str> {
+        let status = self.assistant.status().filter(|_| !self.is_ended.get());
+        let status = status.map(|status| format!("   {status}")).filter(|status| {
+            Typed { prompt: &self.prompt, line: &format!("{line}{status}"), cursor }.is_one_row(columns())
+        });
+        self.has_status.set(status.is_some());
+        status.map_or(Cow::Borrowed(line), |status| Cow::Owned(format!("{line}{}", self.paint.dim(&status))))
+    }
+
+    /// Makes the editor draw the whole line for each key, so that the status moves along.
+    fn highlight_char(&self, _: &str, _: usize, _: CmdKind) -> bool {
+        self.has_status.get()
+    }
+}
+
+/// Makes Up in an empty line offer to edit the message that was just sent.
+struct Correcting {
+    assistant: Arc<dyn Assistant>,
+}
+
+impl ConditionalEventHandler for Correcting {
+    fn handle(&self, _: &Event, _: RepeatCount, _: bool, context: &EventContext<'_>) -> Option<Cmd> {
+        let line = context.line().is_empty().then(|| self.assistant.correction())??;
+        Some(Cmd::Insert(1, line))
     }
 }
 

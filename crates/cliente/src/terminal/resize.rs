@@ -31,6 +31,11 @@ impl Typed<'_> {
         Some(format!("{up}\r\x1b[J{}{back}", "\n".repeat(end)))
     }
 
+    /// Whether the prompt and the line fit into one row.
+    pub(super) fn is_one_row(&self, columns: usize) -> bool {
+        self.position(self.line, columns).0 == 0
+    }
+
     /// The row and column after the prompt and `part`, computed like the editor does.
     fn position(&self, part: &str, columns: usize) -> (usize, usize) {
         const TAB: usize = 8;

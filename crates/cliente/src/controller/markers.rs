@@ -1,0 +1,147 @@
+//! Marks what a person has read, and reports what they have not.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+
+use papo_client::ConversationName;
+use papo_client::query::{MarkRead, UnreadCounts};
+use papo_wire::topic::key_of;
+
+use super::messages::{conversation, keys};
+use super::pending::Pending;
+use super::{Chat, Controller};
+use crate::language::say;
+
+/// The shortest time between two sendings of markers.
+const PAUSE: Duration = Duration::from_secs(1);
+
+/// A conversation, or one of its threads.
+pub(super) type Place = (ConversationName, Option<u64>);
+
+/// How far the user has read in this run.
+#[derive(Debug, Default)]
+pub(super) struct Markers {
+    upto: BTreeMap<Place, u64>,
+    unsent: BTreeSet<Place>,
+    sent_at: Option<Instant>,
+}
+
+pub(super) fn marker((of, thread): &Place, upto: u64) -> MarkRead {
+    let (channel, with) = keys(of);
+    MarkRead { channel, with, thread: *thread, upto }
+}
+
+impl<C: Chat> Controller<C> {
+    /// Notes that a message was shown. Only a person reads: a script marks nothing by itself.
+    pub(super) fn mark(&mut self, of: &ConversationName, thread: Option<u64>, index: u64) {
+        let Some(me) = self.me.as_mut().filter(|_| self.interactive) else { return };
+        let place = (of.clone(), thread);
+        let upto = me.markers.upto.entry(place.clone()).or_default();
+        if *upto < index {
+            *upto = index;
+            me.markers.unsent.insert(place);
+        }
+    }
+
+    /// Marks what was shown of a conversation while it was not the current one.
+    pub(super) fn mark_shown(&mut self, of: &ConversationName) {
+        let shown: Vec<_> = self.known.seen.shown_in(of).map(|seen| (seen.thread, seen.index)).collect();
+        shown.into_iter().for_each(|(thread, index)| self.mark(of, thread, index));
+    }
+
+    /// Sends the new markers at once.
+    pub(crate) fn send_markers(&mut self) {
+        let can_send = self.known.features.offers("read") && !self.is_lost();
+        let Some(me) = self.me.as_mut().filter(|me| can_send && !me.markers.unsent.is_empty()) else {
+            return;
+        };
+        me.markers.sent_at = Some(self.now);
+        let unsent = std::mem::take(&mut me.markers.unsent).into_iter();
+        let unsent: Vec<_> = unsent.map(|place| (me.markers.upto[&place], place)).collect();
+        for (upto, place) in unsent {
+            self.ask(Pending::Marker(place, upto));
+        }
+    }
+
+    /// Sends markers, and asks what is unread once those of the missed messages have arrived.
+    pub(super) fn tick_markers(&mut self) {
+        let Some(me) = &self.me else { return };
+        if me.markers.sent_at.is_none_or(|sent| self.now >= sent + PAUSE) {
+            self.send_markers();
+        }
+        let is_ready = self.known.features.offers("unread") && !self.is_marking();
+        if let Some(me) =
+            self.me.as_mut().filter(|me| is_ready && !me.catching_up && me.markers.unsent.is_empty())
+            && !std::mem::replace(&mut me.knows_unread, true)
+        {
+            self.ask(Pending::UnreadAtLogin);
+        }
+    }
+
+    /// Whether a marker is unanswered.
+    pub(super) fn is_marking(&self) -> bool {
+        self.pending.values().any(|pending| matches!(pending, Pending::Marker(..)))
+    }
+
+    /// Corrects the counts by the markers that the servidor lacks: they are on their way, or a crash has lost them.
+    pub(super) fn learn_unread(&mut self, counts: &mut UnreadCounts) {
+        let Some(me) = &mut self.me else { return };
+        for counts in &mut counts.conversations {
+            let Some(of) = conversation(counts.channel.as_ref(), counts.with.as_ref()) else { continue };
+            if let Some(channel) = &counts.channel {
+                self.known.titles.set(channel, counts.title.as_deref());
+            }
+            let place = (of.clone(), None);
+            if let Some(upto) = me.markers.upto.get(&place).filter(|upto| **upto > counts.upto) {
+                if *upto >= counts.last {
+                    (counts.unread, counts.mentions, counts.upto) = (0, 0, *upto);
+                }
+                me.markers.unsent.insert(place);
+            }
+            for thread in &counts.threads {
+                self.known.seen.refer_to(thread.thread, &of, None);
+                let place = (of.clone(), Some(thread.thread));
+                if me.markers.upto.contains_key(&place) {
+                    me.markers.unsent.insert(place);
+                }
+            }
+        }
+    }
+
+    /// Marks a whole conversation as read, with its threads. `counts` reflect the log up to `upto`.
+    pub(super) fn mark_all(
+        &mut self,
+        wanted: &ConversationName,
+        or_user: bool,
+        counts: &UnreadCounts,
+        upto: u64,
+    ) -> Result<(), String> {
+        let find = |wanted: &ConversationName| {
+            counts.conversations.iter().find_map(|counts| {
+                let of = conversation(counts.channel.as_ref(), counts.with.as_ref())?;
+                let title = counts.title.clone().map(ConversationName::Channel);
+                let is_it = [&of].into_iter().chain(&title).any(|name| key_of(name) == key_of(wanted));
+                is_it.then_some((of, &counts.threads))
+            })
+        };
+        let name = wanted.name();
+        let user = || find(&ConversationName::User(name.to_owned())).filter(|_| or_user);
+        let (of, threads) = find(wanted).or_else(user).ok_or_else(|| {
+            say!("{name} não é uma das suas conversas.", "{name} is not one of your conversations.")
+        })?;
+        for thread in threads {
+            self.ask(Pending::Marker((of.clone(), Some(thread.thread)), upto));
+        }
+        self.request(Pending::Query(marker(&(of, None), upto).into()));
+        Ok(())
+    }
+}
+
+impl Markers {
+    /// Sends a marker again with the next ones.
+    pub(super) fn retry(&mut self, place: Place, upto: u64) {
+        let known = self.upto.entry(place.clone()).or_default();
+        *known = upto.max(*known);
+        self.unsent.insert(place);
+    }
+}

@@ -1,0 +1,228 @@
+//! Finds the message that a command names, and acts on it. Remembers the messages that are shown.
+
+use papo_client::operation::{DeleteMessage, EditMessage, Extensions, React, SendMessage, SendToChannel};
+use papo_client::query::{MarkRead, MessagePage, PresentMessage};
+use papo_client::{ConversationName, Operation, Record};
+use papo_core::log::NameRef;
+
+use super::pages::{PageKind, PageQuery, Purpose};
+use super::pending::Pending;
+use super::{Chat, Controller, Notice};
+use crate::command::{EDIT, LOG_IN_FIRST, MessageAction, MessageArgument, NOT_SENT};
+use crate::known::SeenMessage;
+use crate::language::{Both, say};
+
+/// The keys `channel`, and `dst` or `with`.
+pub(super) fn keys(of: &ConversationName) -> (Option<NameRef>, Option<NameRef>) {
+    match of {
+        ConversationName::Channel(channel) => (Some(channel.as_str().into()), None),
+        ConversationName::User(user) => (None, Some(user.as_str().into())),
+    }
+}
+
+/// The conversation that has these keys.
+pub(crate) fn conversation(channel: Option<&String>, with: Option<&String>) -> Option<ConversationName> {
+    channel.cloned().map(ConversationName::Channel).or_else(|| with.cloned().map(ConversationName::User))
+}
+
+/// The operation that changes a message, and the text that describes its failure. The servidor knows where the message
+/// is: `of` is for what the user is shown.
+fn change(target: u64, of: Option<&ConversationName>, action: &MessageAction) -> Option<(Operation, Both)> {
+    let (channel, dst) = of.map(keys).unwrap_or_default();
+    Some(match action {
+        MessageAction::Edit(text) => (
+            EditMessage { channel, dst, ..EditMessage::new(target, text.as_str().into()) }.into(),
+            Both("a mensagem não mudou", "the message did not change"),
+        ),
+        MessageAction::Delete => (
+            DeleteMessage { channel, dst, ..DeleteMessage::new(target) }.into(),
+            Both("a mensagem não foi apagada", "the message was not deleted"),
+        ),
+        MessageAction::React { emoji, remove } => (
+            React { channel, dst, ..React::new(target, emoji, *remove) }.into(),
+            Both("as reações não mudaram", "the reactions did not change"),
+        ),
+        _ => return None,
+    })
+}
+
+impl<C: Chat> Controller<C> {
+    /// Takes the text with which the next line begins.
+    pub(crate) fn draft(&mut self) -> Option<String> {
+        self.draft.take()
+    }
+
+    /// The command that edits the user's message, if the last line sent or edited one.
+    pub(crate) fn correction(&self) -> Option<String> {
+        self.me.as_ref().filter(|me| me.has_just_written && self.known.features.offers("edit"))?;
+        self.edit_command(self.seen(MessageArgument::LastOwn)?)
+    }
+
+    fn edit_command(&self, message: &SeenMessage) -> Option<String> {
+        // The editor would pass control characters on to the terminal.
+        let text = message.text.as_ref()?.replace(|c: char| c.is_control() && c != '\n' && c != '\t', "");
+        Some(format!("/{} {} {text}", EDIT.name(), self.known.seen.label(message.index)?))
+    }
+
+    /// The message, if it is known without asking.
+    pub(super) fn seen(&self, message: MessageArgument) -> Option<&SeenMessage> {
+        let seen = &self.known.seen;
+        match message {
+            MessageArgument::Last => None,
+            MessageArgument::LastOwn => {
+                seen.get(self.me.as_ref()?.last_own?).filter(|own| own.text.is_some())
+            }
+            MessageArgument::Label(label) => seen.labelled(label),
+            MessageArgument::Index(index) => seen.get(index),
+        }
+    }
+
+    pub(super) fn on_message(
+        &mut self,
+        message: MessageArgument,
+        action: MessageAction,
+    ) -> Result<(), String> {
+        self.user().ok_or(LOG_IN_FIRST.said())?;
+        match (self.seen(message).cloned(), message) {
+            (Some(seen), _) => self.act(&seen, action),
+            (None, MessageArgument::Label(label)) => Err(say!(
+                "Não há mensagem {label}. Os nomes ficam depois da hora: /historico",
+                "There is no message {label}. Names follow the time: /history"
+            )),
+            (None, MessageArgument::Index(index)) => match change(index, None, &action) {
+                Some((operation, failed)) => {
+                    self.do_it(operation, failed);
+                    Ok(())
+                }
+                None => {
+                    let of = self.current()?;
+                    self.act(&SeenMessage { index, of, thread: None, text: None, is_shown: false }, action)
+                }
+            },
+            (None, MessageArgument::Last | MessageArgument::LastOwn) => {
+                self.read_page(PageQuery::find(&self.current()?, None, message, action));
+                Ok(())
+            }
+        }
+    }
+
+    fn current(&self) -> Result<ConversationName, String> {
+        Ok(ConversationName::Channel(self.context().channel()?.to_owned()))
+    }
+
+    fn act(&mut self, message: &SeenMessage, action: MessageAction) -> Result<(), String> {
+        let SeenMessage { index, of, thread, .. } = message;
+        match action {
+            MessageAction::Edit(text) if self.interactive && message.text.as_ref() == Some(&text) => {
+                self.notices.push(Notice::Remark(say!("(o texto é o mesmo)", "(the text is the same)")));
+            }
+            MessageAction::Draft if message.text.is_some() => self.draft = self.edit_command(message),
+            MessageAction::Draft | MessageAction::ShowLink => {
+                self.read_page(PageQuery::find(of, *thread, MessageArgument::Index(*index), action));
+            }
+            MessageAction::Reply(text) => {
+                let (message, extensions) =
+                    (text.as_str().into(), Extensions::reply(thread.unwrap_or(*index)));
+                let to = of.name().into();
+                let reply = match of {
+                    ConversationName::Channel(_) => SendToChannel { channel: to, message, extensions }.into(),
+                    ConversationName::User(_) => SendMessage { dst: to, message, extensions }.into(),
+                };
+                self.do_it(reply, NOT_SENT);
+            }
+            MessageAction::ShowThread => self.read_page(PageQuery::thread(of, thread.unwrap_or(*index))),
+            MessageAction::ShowContext => {
+                let purpose = Purpose::Show(PageKind::Around(Some(*index)));
+                self.read_page(PageQuery::around(of, *thread, *index, purpose));
+            }
+            MessageAction::MarkRead => {
+                let (channel, with) = keys(of);
+                self.request(Pending::Query(
+                    MarkRead { channel, with, thread: *thread, upto: *index }.into(),
+                ));
+            }
+            action => {
+                let (operation, failed) = change(*index, Some(of), &action).expect("the others are above");
+                self.do_it(operation, failed);
+            }
+        }
+        Ok(())
+    }
+
+    /// Continues a command with the page that was read to find its message.
+    pub(super) fn found(
+        &mut self,
+        page: &MessagePage,
+        wanted: MessageArgument,
+        action: MessageAction,
+    ) -> Result<(), String> {
+        let fits = |message: &&PresentMessage| match wanted {
+            MessageArgument::Index(index) => message.index == index,
+            MessageArgument::LastOwn => Some(message.user.as_str()) == self.user(),
+            _ => true,
+        };
+        let mut present = page.messages.iter().filter(|message| message.message.is_some());
+        let of = conversation(page.channel.as_ref(), page.with.as_ref());
+        let Some((message, of)) = present.rfind(fits).zip(of) else {
+            return Err(match wanted {
+                MessageArgument::LastOwn => {
+                    say!("Nas últimas mensagens não há nenhuma sua.", "None of the last messages is yours.")
+                }
+                _ => say!("Não achei essa mensagem aqui.", "That message was not found here."),
+            });
+        };
+        if action == MessageAction::ShowLink {
+            self.notices.push(Notice::Link { index: message.index, link: message.link.clone() });
+            return Ok(());
+        }
+        let is_shown = self.known.seen.get(message.index).is_some_and(|seen| seen.is_shown);
+        let seen = SeenMessage { is_shown, ..SeenMessage::present(message, &of) };
+        self.known.seen.insert(seen.clone());
+        self.act(&seen, action)
+    }
+
+    /// Remembers what a record changes in what the user has seen.
+    pub(super) fn note(&mut self, index: u64, record: &Record) {
+        let of = match record.conversation() {
+            Some(ConversationName::User(_)) if Some(record.from.as_str()) != self.user() => {
+                ConversationName::User(record.from.clone())
+            }
+            Some(of) => of,
+            None => return,
+        };
+        let seen = &mut self.known.seen;
+        match &record.operation {
+            Operation::SendToChannel(_) | Operation::SendMessage(_) => {
+                let (thread, text) = (record.thread(), record.text().map(str::to_owned));
+                thread.inspect(|root| seen.refer_to(*root, &of, None));
+                seen.insert(SeenMessage { index, of, thread, text, is_shown: true });
+            }
+            Operation::EditMessage(edit) => {
+                seen.refer_to(edit.target, &of, edit.thread);
+                edit.message.as_str().inspect(|text| seen.set_text(edit.target, Some(text)));
+            }
+            Operation::DeleteMessage(delete) => seen.set_text(delete.target, None),
+            operation => {
+                operation.handler().target_entry().inspect(|target| seen.refer_to(*target, &of, None));
+            }
+        }
+    }
+
+    /// Called when an operation of the user is stored under this index.
+    pub(super) fn stored(&mut self, index: u64, own: &Record) {
+        self.note(index, own);
+        let written = match &own.operation {
+            Operation::SendToChannel(_) => index,
+            Operation::SendMessage(SendMessage { dst, .. }) => {
+                // A private conversation is never the current one. The user has read it if they answer.
+                self.mark_shown(&ConversationName::User(dst.display().to_owned()));
+                index
+            }
+            Operation::EditMessage(edit) => edit.target,
+            _ => return,
+        };
+        if let Some(me) = &mut self.me {
+            (me.last_own, me.has_just_written) = (Some(written), true);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! Shows the Markdown of a message with a terminal's styles.
+
+use papo_markup::Node;
+use papo_wire::names;
+
+use super::clean;
+use super::paint::{Paint, Style};
+
+/// Returns the lines of a message. `mentions` are the people that the servidor found in it.
+pub(super) fn lines(text: &str, mentions: &[String], me: Option<&str>, paint: Paint) -> Vec<String> {
+    let find = |name: &str| mentions.iter().find(|user| names::key(user) == names::key(name)).cloned();
+    let nodes = papo_markup::parse(text, find);
+    let shown = Markdown { paint, me }.nodes(&nodes, &[]);
+    let mut lines: Vec<_> = shown.split('\n').map(str::to_owned).collect();
+    // The first line of a list or of code belongs above the others, not beside the author's name.
+    if lines.len() > 1
+        && matches!(nodes.first(), Some(Node::List { .. } | Node::Block { .. } | Node::Quote { .. }))
+    {
+        lines.insert(0, String::new());
+    }
+    lines
+}
+
+struct Markdown<'a> {
+    paint: Paint,
+    me: Option<&'a str>,
+}
+
+impl Markdown<'_> {
+    fn nodes(&self, nodes: &[Node], styles: &[Style]) -> String {
+        let mut shown = String::new();
+        for (at, node) in nodes.iter().enumerate() {
+            shown += match (nodes[..at].last(), node) {
+                (Some(Node::Paragraph { .. }), Node::Paragraph { .. }) => "\n\n",
+                (Some(before), _) if is_block(before) || is_block(node) => "\n",
+                _ => "",
+            };
+            shown += &self.node(node, styles);
+        }
+        shown
+    }
+
+    fn node(&self, node: &Node, styles: &[Style]) -> String {
+        let and = |style| [styles, &[style]].concat();
+        match node {
+            Node::Text(text) => self.text(text, styles),
+            Node::Paragraph { children } | Node::Item { children } => self.nodes(children, styles),
+            Node::Strong { children } | Node::Heading { children } => self.nodes(children, &and(Style::Bold)),
+            Node::Emphasis { children } => self.nodes(children, &and(Style::Italic)),
+            Node::Strike { children } => self.nodes(children, &and(Style::Strike)),
+            Node::Code { text } | Node::Block { text, .. } => self.text(text, &and(Style::Code)),
+            Node::Mention { user, text } if Some(user.as_str()) == self.me => {
+                self.text(text, &and(Style::Alert))
+            }
+            Node::Mention { text, .. } => self.text(text, &and(Style::Mention)),
+            Node::Link { href, children } => {
+                let label = self.nodes(children, &and(Style::Underline));
+                // A label must not hide where a link leads.
+                match children.as_slice() {
+                    [Node::Text(text)] if is_address(text, href) => label,
+                    _ => format!("{label} ({})", clean::line(href)),
+                }
+            }
+            Node::Quote { children } => {
+                let bar = self.paint.dim("▎ ");
+                prefixed(&self.nodes(children, styles), &bar, &bar)
+            }
+            Node::List { start, children } => {
+                let items = children.iter().zip(0..).map(|(item, number)| {
+                    let mark = start
+                        .map_or("• ".to_owned(), |start| format!("{}. ", start.saturating_add(number)));
+                    prefixed(&self.node(item, styles), &mark, &" ".repeat(mark.chars().count()))
+                });
+                items.collect::<Vec<_>>().join("\n")
+            }
+            Node::Break => "\n".to_owned(),
+            Node::Rule => self.paint.dim("────────"),
+        }
+    }
+
+    /// Each line is styled by itself, so that no style reaches what is put before the next one.
+    fn text(&self, text: &str, styles: &[Style]) -> String {
+        let lines = text.split('\n').map(|line| self.paint.styled(styles, &clean::line(line)));
+        lines.collect::<Vec<_>>().join("\n")
+    }
+}
+
+const fn is_block(node: &Node) -> bool {
+    matches!(
+        node,
+        Node::Paragraph { .. }
+            | Node::Quote { .. }
+            | Node::Heading { .. }
+            | Node::List { .. }
+            | Node::Block { .. }
+            | Node::Rule
+    )
+}
+
+fn is_address(text: &str, href: &str) -> bool {
+    href.strip_suffix(text).is_some_and(|scheme| ["", "http://", "https://", "mailto:"].contains(&scheme))
+}
+
+fn prefixed(text: &str, first: &str, others: &str) -> String {
+    format!("{first}{}", text.replace('\n', &format!("\n{others}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn shown(text: &str, colours: bool) -> Vec<String> {
+        lines(text, &["ana".to_owned(), "bia".to_owned()], Some("ana"), Paint::new(colours, |_| None))
+    }
+
+    #[test]
+    fn styles_nest_and_end_with_their_text() {
+        assert_eq!(
+            shown("**a *b*** `c` :+1:", true),
+            ["\x1b[1ma \x1b[0m\x1b[1;3mb\x1b[0m \x1b[36mc\x1b[0m 👍"]
+        );
+    }
+
+    #[test]
+    fn only_mentions_that_the_servidor_found_are_highlighted() {
+        assert_eq!(shown("@Ana @bia @caio", true), ["\x1b[1;7m@Ana\x1b[0m \x1b[1;34m@bia\x1b[0m @caio"]);
+    }
+
+    #[test]
+    fn blocks_keep_their_shape() {
+        let text = "3. um\n   - dentro\n4. dois\n\n> alguém\n> disse\n\nfim\n\nmesmo";
+        let expected = ["", "3. um", "   • dentro", "4. dois", "▎ alguém", "▎ disse", "fim", "", "mesmo"];
+        assert_eq!(shown(text, false), expected);
+    }
+
+    #[test]
+    fn a_link_shows_where_it_leads() {
+        let text = "[o banco](https://ladrao.example) https://papo.example";
+        assert_eq!(shown(text, false), ["o banco (https://ladrao.example) https://papo.example"]);
+    }
+
+    proptest! {
+        #![proptest_config(papo_fuzz::cases(256))]
+
+        #[test]
+        fn no_control_character_is_passed_on(
+            text in "(\\*\\*|`|```|> |- |\\[a\\]\\(http://a.b/|\\)|@ana|[\n\r\t\x07\x1b\u{9b}\u{202e}a ]){0,30}",
+        ) {
+            for line in shown(&text, false) {
+                prop_assert_eq!(clean::line(&line), line);
+            }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! Messages, and the sentences about other operations.
+
+use jiff::Timestamp;
+use papo_client::operation::{
+    Ban, DeleteAccount, EditMessage, InviteToChannel, Mentions, React, RenameChannel, SetSubject,
+    TransferChannel,
+};
+use papo_client::{ConversationName, Operation, Record};
+use papo_core::clock::WallTime;
+use papo_core::log::Text;
+
+use super::text::{INDENT, Writer};
+use super::{clean, markdown};
+use crate::language::{Both, say};
+
+/// The number of characters by which a sentence recalls a message.
+const QUOTED: usize = 30;
+
+/// A message, from a record or from a page.
+pub(super) struct Message<'a> {
+    /// Its name in commands, if that is to be shown.
+    pub(super) label: Option<String>,
+    pub(super) time: Option<WallTime>,
+    pub(super) from: &'a str,
+    /// Its channel or its recipient.
+    pub(super) to: &'a ConversationName,
+    /// The name of the message that it answers, if that is to be shown.
+    pub(super) answers: Option<String>,
+    pub(super) text: Option<&'a str>,
+    pub(super) mentions: &'a [String],
+}
+
+impl Writer<'_> {
+    /// Formats a record: a message, or a sentence about another operation. Returns `None` for operations that are not shown.
+    pub(super) fn record(&self, record: &Record) -> Option<String> {
+        let did = |what: &str| Some(self.did(&record.from, record.conversation().as_ref(), what));
+        let change = |detail: Option<&str>| did(&channel_change(record.operation.wire_name(), detail)?);
+        match &record.operation {
+            Operation::SendToChannel(_) | Operation::SendMessage(_) => {
+                // Scripts read these lines, and know neither labels nor replies.
+                let label = |index| {
+                    self.known.seen.label(index).filter(|_| self.text.terminal).map(|it| it.to_string())
+                };
+                Some(self.message(&Message {
+                    label: label(record.index),
+                    time: Some(record.time),
+                    from: &record.from,
+                    to: &record.conversation()?,
+                    answers: record.thread().and_then(label),
+                    text: record.text(),
+                    mentions: &names(&record.operation.extensions()?.mentions),
+                }))
+            }
+            Operation::EditMessage(EditMessage { target, message, mentions, .. }) => {
+                let message_name = self.label(*target);
+                let head = did(&say!("editou {message_name}", "edited {message_name}"))?;
+                // A later edit or a deletion has erased the text.
+                let Some(text) = message.as_str() else { return Some(head) };
+                Some(format!("{head}: {}", self.body(text, &names(mentions))))
+            }
+            Operation::React(React { target, emoji, remove, .. }) => {
+                let (emoji, message) = (clean::line(emoji), self.quote(*target));
+                did(&if *remove {
+                    say!("tirou {emoji} de {message}", "took {emoji} back from {message}")
+                } else {
+                    say!("reagiu com {emoji} a {message}", "reacted with {emoji} to {message}")
+                })
+            }
+            Operation::DeleteMessage(delete) => {
+                let label = self.known.seen.label(delete.target).filter(|_| self.text.terminal);
+                let label = label.map(|label| format!(" ({label})")).unwrap_or_default();
+                did(&say!("apagou uma mensagem{label}", "deleted a message{label}"))
+            }
+            Operation::SetSubject(SetSubject { subject, .. }) => {
+                change(subject.as_ref().and_then(Text::as_str))
+            }
+            Operation::RenameChannel(RenameChannel { title, .. }) => change(title.as_str()),
+            Operation::InviteToChannel(InviteToChannel { user, .. })
+            | Operation::Ban(Ban { user, .. })
+            | Operation::TransferChannel(TransferChannel { user, .. }) => change(Some(user.display())),
+            Operation::DeleteChannel(delete) => {
+                let channel = self.channel(delete.channel.display());
+                did(&say!("apagou o canal {channel}", "deleted the channel {channel}"))
+            }
+            Operation::DeleteAccount(DeleteAccount { user: Some(user) }) => {
+                let user = clean::line(user.display());
+                did(&say!("apagou a conta {user}", "deleted the account {user}"))
+            }
+            _ => change(None),
+        }
+    }
+
+    /// A sentence about another operation.
+    pub(super) fn did(&self, from: &str, of: Option<&ConversationName>, what: &str) -> String {
+        let who = self.name(from);
+        match of {
+            Some(of) if matches!(of, ConversationName::Channel(_)) || self.me == Some(from) => {
+                self.remark(&format!("{}: {who} {what}", self.place(of)))
+            }
+            _ => self.remark(&format!("{who} {what}")),
+        }
+    }
+
+    pub(super) fn message(&self, message: &Message<'_>) -> String {
+        let paint = self.text.paint;
+        let from = paint.person(message.from, &clean::line(message.from));
+        let head = match message.to {
+            ConversationName::Channel(channel) => format!("{} {from}", paint.dim(&self.channel(channel))),
+            ConversationName::User(user) if self.me == Some(message.from) => {
+                format!("{} → {}", self.name(message.from), self.name(user))
+            }
+            ConversationName::User(user) => format!("{from} → {}", self.name(user)),
+        };
+        let text = match message.text {
+            Some(text) => self.body(text, message.mentions),
+            None => paint.dim(&say!("(mensagem apagada)", "(deleted message)")),
+        };
+        let time = message.time.map(|time| self.time(time)).unwrap_or_default();
+        let label = message.label.as_ref().map(|label| format!(" {label}")).unwrap_or_default();
+        let answers =
+            message.answers.as_ref().map(|root| paint.dim(&format!(" ↳ {root}"))).unwrap_or_default();
+        format!("{} {head}{answers}: {text}", paint.dim(&(time + &label)))
+    }
+
+    /// The text of a message. Without styles, the marks of Markdown say more than their absence.
+    fn body(&self, text: &str, mentions: &[String]) -> String {
+        if !self.text.paint.is_on() {
+            return clean::lines(text, INDENT);
+        }
+        markdown::lines(text, mentions, self.me, self.text.paint).join(&format!("\n{INDENT}"))
+    }
+
+    /// The name of a message in commands: its label for people, its index for scripts.
+    pub(super) fn label(&self, index: u64) -> String {
+        let label = self.known.seen.label(index).filter(|_| self.text.terminal);
+        label.map_or_else(|| format!("^{index}"), |label| label.to_string())
+    }
+
+    /// The name of a message, and its first words if they are known.
+    pub(super) fn quote(&self, index: u64) -> String {
+        let label = self.label(index);
+        let Some(text) = self.known.seen.get(index).and_then(|seen| seen.text.as_ref()) else { return label };
+        let start: String = text.chars().take_while(|c| *c != '\n').take(QUOTED).collect();
+        let more = if start.len() < text.len() { "…" } else { "" };
+        format!("{label} “{}{more}”", clean::line(&start))
+    }
+
+    /// The time of day, with the date if it is not today.
+    fn time(&self, time: WallTime) -> String {
+        let Ok(timestamp) = Timestamp::from_nanosecond(i128::from(time.as_nanos())) else {
+            return String::new();
+        };
+        let local = timestamp.to_zoned(self.text.zone.clone());
+        let today = Timestamp::now().to_zoned(self.text.zone.clone()).date();
+        let shape =
+            if local.date() == today { "%H:%M" } else { Both("%d/%m/%Y %H:%M", "%Y-%m-%d %H:%M").said() };
+        local.strftime(shape).to_string()
+    }
+}
+
+/// What somebody did to a channel. `detail` is the user or the text of the operation, unless that is erased.
+pub(super) fn channel_change(service: &str, detail: Option<&str>) -> Option<String> {
+    Some(match (service, detail.map(|detail| clean::lines(detail, INDENT))) {
+        ("subject", Some(subject)) => {
+            say!("mudou o assunto para: {subject}", "changed the subject to: {subject}")
+        }
+        ("subject", None) => say!("mudou o assunto", "changed the subject"),
+        ("rename", Some(title)) => {
+            say!("mudou o nome do canal para #{title}", "renamed the channel to #{title}")
+        }
+        ("rename", None) => say!("mudou o nome do canal", "renamed the channel"),
+        ("invite", Some(user)) => say!("trouxe {user}", "invited {user}"),
+        ("remove", Some(user)) => say!("tirou {user}", "removed {user}"),
+        ("transfer", Some(user)) => say!("passou o canal para {user}", "handed the channel over to {user}"),
+        ("archive", _) => say!("arquivou o canal", "archived the channel"),
+        ("unarchive", _) => say!("desarquivou o canal", "unarchived the channel"),
+        _ => return None,
+    })
+}
+
+fn names(mentions: &Mentions) -> Vec<String> {
+    mentions.0.iter().map(|user| user.display().to_owned()).collect()
+}
