@@ -7,8 +7,9 @@
 //! | file | what |
 //! |---|---|
 //! | `clients`, `connection` | plain clients that wait for each answer |
+//! | `fill` | the long history |
 //! | `echo` | the echo limit |
-//! | `start`, `throughput`, `delivery`, `flood`, `pages`, `history`, `footprint` | one figure each |
+//! | `start`, `throughput`, `delivery`, `flood`, `pages`, `reads`, `history`, `footprint` | one figure each |
 //! | `outage` | what clients notice when a process is killed |
 //! | `report` | the table and the JSON |
 //!
@@ -19,11 +20,13 @@ mod connection;
 mod delivery;
 mod disk;
 mod echo;
+mod fill;
 mod flood;
 mod footprint;
 mod history;
 mod outage;
 mod pages;
+mod reads;
 mod report;
 mod settings;
 mod start;
@@ -99,11 +102,13 @@ fn measure_system(bench: &Bench, system: &mut Cluster, report: &mut Report) -> R
     }
     report.delivery = Some(delivery::measure(system, bench, &report.throughput)?);
     report.idle = Some(footprint::idle(system, bench)?);
-    history::fill(system, bench)?;
+    let long = fill::fill(system, bench)?;
     if bench.settings.pages > 0 {
         report.pages = Some(pages::measure(system, bench)?);
     }
-    report.history = Some(history::measure(system, bench)?);
+    report.history = Some(reads::history(system, bench)?);
+    report.messages = Some(reads::messages(system, bench, &long)?);
+    report.unread = Some(reads::unread(system, bench, &long)?);
     report.memory = Some(footprint::memory(system)?);
     report.catch_up = Some(history::catch_up(system, bench)?);
     // Last: a slow broker is busy for some time after a flood.

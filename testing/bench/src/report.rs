@@ -8,10 +8,12 @@ use serde::Serialize;
 use crate::delivery::Delivery;
 use crate::disk::Disk;
 use crate::echo::EchoLimit;
+use crate::fill::CONVERSATIONS;
 use crate::flood::Flood;
-use crate::history::{CatchUp, Pages};
+use crate::history::CatchUp;
 use crate::outage::Outage;
 use crate::pages::OpenPages;
+use crate::reads::Reads;
 use crate::throughput::Throughput;
 
 /// All figures of a run.
@@ -27,7 +29,9 @@ pub(crate) struct Report {
     /// The share of a core that each service uses without any requests, in per cent.
     pub(crate) idle: Option<BTreeMap<String, f64>>,
     pub(crate) pages: Option<OpenPages>,
-    pub(crate) history: Option<Pages>,
+    pub(crate) history: Option<Reads>,
+    pub(crate) messages: Option<Reads>,
+    pub(crate) unread: Option<Reads>,
     /// The memory of each service with the long history, in MiB.
     pub(crate) memory: Option<BTreeMap<String, f64>>,
     pub(crate) outages: Vec<Outage>,
@@ -75,6 +79,19 @@ impl fmt::Display for Report {
                 f,
                 "a page of 50 from {} messages: p50 {:.2} ms, p99 {:.2} ms",
                 pages.messages, pages.p50_ms, pages.p99_ms
+            )?;
+        }
+        if let Some((Reads { p50_ms, p99_ms, .. }, history)) = self.messages.zip(self.history) {
+            let ratio = p50_ms / history.p50_ms;
+            writeln!(
+                f,
+                "50 messages with three reactions each: p50 {p50_ms:.2} ms ({ratio:.1}×), p99 {p99_ms:.2} ms"
+            )?;
+        }
+        if let Some(Reads { messages, p50_ms, p99_ms }) = self.unread {
+            writeln!(
+                f,
+                "unread counts of {CONVERSATIONS} conversations with {messages} each: p50 {p50_ms:.2} ms, p99 {p99_ms:.2} ms"
             )?;
         }
         if let Some(catch_up) = &self.catch_up {

@@ -64,6 +64,8 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/pages/memory",
         "/pages/p99_ms",
         "/history/p99_ms",
+        "/messages/p99_ms",
+        "/unread/p99_ms",
         "/catch_up/seconds",
         "/catch_up/rate",
         "/memory/servidor-1",

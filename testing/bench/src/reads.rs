@@ -1,0 +1,92 @@
+//! Measures reads of a long history: a page of records, a page of messages with reactions, and unread counts.
+
+use std::time::Duration;
+
+use papo_client::query::{Messages, QueryReply, Unread};
+use papo_kit::cluster::{Cluster, local};
+use papo_service::Failure;
+use papo_wire::names;
+use papo_wire::reply::{Answer, Reply};
+use papo_wire::request::{Body, Conversation, PageRange, Request};
+use serde::Serialize;
+
+use crate::Bench;
+use crate::clients::{Measurement, run};
+use crate::fill::{CONVERSATIONS, History, PAGE};
+use crate::system::CHANNEL;
+
+/// How long one kind of read takes.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub(crate) struct Reads {
+    /// The messages in the channel, or the unread ones in each conversation.
+    pub(crate) messages: u64,
+    /// The median time to an answer, in milliseconds.
+    pub(crate) p50_ms: f64,
+    /// The 99th percentile, in milliseconds.
+    pub(crate) p99_ms: f64,
+}
+
+/// Reads pages of `history`.
+pub(crate) fn history(system: &Cluster, bench: &Bench) -> Result<Reads, Failure> {
+    let last = system.status("servidor-1").map_or(1, |status| status.applied);
+    let conversation = Conversation::Channel(names::refer(CHANNEL).map_err(Failure::failed)?);
+    // Pages from all parts of the channel, spread by a multiplicative step.
+    let request = |n: u64| {
+        let before = 100 + (n.wrapping_mul(2_654_435_761) % last.max(101));
+        Request::new(Body::history(conversation.clone(), PageRange::Before(before), PAGE as usize))
+    };
+    let is_page = |answer| matches!(answer, Answer::History(page) if !page.messages.is_empty());
+    measure(system, bench, last, request, is_page)
+}
+
+/// Reads pages of `messages` in which every message has reactions.
+pub(crate) fn messages(system: &Cluster, bench: &Bench, history: &History) -> Result<Reads, Failure> {
+    let request = |n: u64| {
+        let before = Some(history.pages[n as usize % history.pages.len()]);
+        let query = Messages { channel: Some(CHANNEL.into()), before, ..Messages::default() };
+        Request { session: Some(history.session.clone()), ..Request::new(Body::read(query)) }
+    };
+    let is_page = |answer| {
+        let Answer::Read(QueryReply::Messages(page)) = answer else { return false };
+        page.messages.iter().filter(|message| !message.reactions.is_empty()).count() as u64 == PAGE
+    };
+    measure(system, bench, bench.settings.messages, request, is_page)
+}
+
+/// Counts what is unread in many conversations.
+pub(crate) fn unread(system: &Cluster, bench: &Bench, history: &History) -> Result<Reads, Failure> {
+    let request =
+        |_| Request { session: Some(history.session.clone()), ..Request::new(Body::read(Unread {})) };
+    let is_right = |answer| {
+        let Answer::Read(QueryReply::Unread(counts)) = answer else { return false };
+        let expected = history.unread.min(Unread::MAX_COUNT);
+        counts.conversations.iter().filter(|it| it.unread == expected).count() as u64 == CONVERSATIONS
+    };
+    measure(system, bench, history.unread, request, is_right)
+}
+
+fn measure(
+    system: &Cluster,
+    bench: &Bench,
+    messages: u64,
+    request: impl Fn(u64) -> Request,
+    is_right: impl Fn(Answer) -> bool,
+) -> Result<Reads, Failure> {
+    let measurement = Measurement {
+        address: local(system.port("broker-1")),
+        clients: 1,
+        warm_up: bench.settings.duration.min(Duration::from_millis(500)),
+        duration: bench.settings.duration,
+        // One account may send 1000 requests a second.
+        pause: Duration::from_millis(1),
+        request: &|_, n| request(n).encode(),
+        accept: &mut |answer, _| Reply::decode(answer).is_ok_and(|reply| reply.answer.is_ok_and(&is_right)),
+        enough: &|| false,
+    };
+    let run = run(bench, measurement)?;
+    if run.failed > 0 {
+        return Err(Failure::failed(format!("{} reads were answered wrongly", run.failed)));
+    }
+    let ms = |quantile| run.latency.value_at_quantile(quantile) as f64 / 1e6;
+    Ok(Reads { messages, p50_ms: ms(0.5), p99_ms: ms(0.99) })
+}
