@@ -3,15 +3,16 @@
 //! An event has its name under `event`. A request names a [`Service`] under `service`, and has the same keys as on the
 //! wire. `cliente --help` lists the events.
 
-use papo_wire::limits::PAGE_DEFAULT;
-use papo_wire::timestamp;
+use papo_core::chat::Signal;
+use papo_core::chat::query::{Audience, Query};
+use papo_core::clock::timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use thiserror::Error;
 
 use crate::{
-    Answer, Answered, Ask, ConversationName, Event, Failure, Operation, PageRange, Record, RequestId,
-    RequestOutcome, Saved, Service, Shown,
+    Answer, Answered, Ask, ConversationName, Event, Failure, Operation, Record, RequestId, RequestOutcome,
+    Saved, Service, Shown,
 };
 
 /// Why an object is not a valid request.
@@ -33,23 +34,9 @@ struct Head {
 }
 
 #[derive(Deserialize)]
-struct About {
-    channel: String,
-}
-
-#[derive(Deserialize)]
 struct Invitation {
     #[serde(rename = "for")]
     user: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct History {
-    channel: Option<String>,
-    with: Option<String>,
-    before: Option<u64>,
-    after: Option<u64>,
-    limit: Option<usize>,
 }
 
 /// Parses a request. Logins and logouts are not accepted here.
@@ -61,30 +48,19 @@ pub fn ask(text: &str) -> Result<(RequestId, Ask), BadAsk> {
     let Head { service, request_id } = Head::deserialize(&object)?;
     let id = request_id.map_or_else(RequestId::random, |id| RequestId::from(id.as_str()));
     let ask = match Service::parse(&service) {
-        Some(Service::USERS) => Ask::Users,
-        Some(Service::CHANNELS) => Ask::Channels,
-        Some(Service::STATUS) => Ask::Status,
-        Some(Service::FEATURES) => Ask::Features,
-        Some(Service::ABOUT) => Ask::About { channel: About::deserialize(&object)?.channel },
-        Some(Service::INVITATION) => Ask::Invitation { user: Invitation::deserialize(&object)?.user },
-        Some(Service::HISTORY) => History::deserialize(&object)?.ask(),
-        _ => match Operation::read(&service, &object)? {
-            Some(operation) if !operation.handler().gives_a_session() => Ask::Do(operation),
-            _ => return Err(BadAsk::Service(service)),
+        Some(Service::STATUS) => Some(Ask::Status),
+        Some(Service::FEATURES) => Some(Ask::Features),
+        Some(Service::INVITATION) => Some(Ask::Invitation { user: Invitation::deserialize(&object)?.user }),
+        // The session sends this itself, and delivers its records as events.
+        Some(Service::SYNC) => None,
+        _ => match Query::read(&service, &object)? {
+            Some(query) => (query.handler().audience() != Audience::Tools).then_some(Ask::Read(query)),
+            None => {
+                Operation::read(&service, &object)?.filter(|it| !it.handler().gives_a_session()).map(Ask::Do)
+            }
         },
     };
-    Ok((id, ask))
-}
-
-impl History {
-    fn ask(self) -> Ask {
-        let page = PageRange::new(self.after, self.before);
-        let limit = self.limit.unwrap_or(PAGE_DEFAULT);
-        match self.channel.map(ConversationName::Channel).or(self.with.map(ConversationName::User)) {
-            Some(of) => Ask::History { of, page, limit },
-            None => Ask::Inbox { page, limit },
-        }
-    }
+    Ok((id, ask.ok_or(BadAsk::Service(service))?))
 }
 
 /// Encodes an event.
@@ -100,6 +76,7 @@ pub fn event(event: &Event) -> Value {
         Event::CaughtUp { upto, missed } => json!({ "event": "caught_up", "index": upto, "missed": missed }),
         Event::Restored { upto } => json!({ "event": "restored", "index": upto }),
         Event::Message(shown) => message(shown),
+        Event::Signal(it) => signal(it),
         Event::Answered(answered) => answer(answered),
         Event::Progress(saved) => {
             let positions = Saved { token: String::new(), ..saved.clone() };
@@ -117,12 +94,28 @@ pub fn message(shown: &Shown) -> Value {
     named(if is_message(&shown.record) { "message" } else { "happened" }, keys)
 }
 
-/// Encodes what was read, or the outcome of any other request.
-fn answer(answered: &Answered) -> Value {
+/// Encodes a signal. It has no `request_id`, unlike the answer to the request of the same name.
+pub fn signal(signal: &Signal) -> Value {
+    let mut keys = object(json!(signal));
+    keys.remove("service");
+    named(signal_name(signal), keys)
+}
+
+/// The name of a signal's event.
+pub const fn signal_name(signal: &Signal) -> &'static str {
+    match signal {
+        Signal::Read { .. } => "read",
+        Signal::Typing { .. } => "typing",
+    }
+}
+
+/// Encodes what was read, as an event that is named like the service. Any other outcome is an `answer` event.
+pub fn answer(answered: &Answered) -> Value {
     let RequestOutcome::Stored(answer) = &answered.outcome else {
         return named("answer", answer_keys(answered));
     };
     let keys = match answer {
+        Answer::Read(reply) => json!(reply),
         Answer::Users(users) => json!({ "users": users }),
         Answer::Channels(channels) => json!({ "channels": channels }),
         Answer::About(about) => json!(about),
@@ -137,9 +130,15 @@ fn answer(answered: &Answered) -> Value {
             return named("answer", answer_keys(answered));
         }
     };
-    let Value::Object(mut keys) = keys else { unreachable!("each of them is an object") };
+    let mut keys = object(keys);
+    keys.insert("index".to_owned(), answered.index.into());
     keys.insert("request_id".to_owned(), answered.request.as_str().into());
     named(answered.service.as_str(), keys)
+}
+
+fn object(value: Value) -> Map<String, Value> {
+    let Value::Object(keys) = value else { unreachable!("it is a struct") };
+    keys
 }
 
 /// Whether the record is a message rather than another operation.
@@ -158,7 +157,10 @@ pub fn named(event: &str, keys: Map<String, Value>) -> Value {
 /// The keys of a message, or of any other operation with its fields.
 pub fn record_keys(record: &Record) -> Map<String, Value> {
     let mut keys = said_keys(record);
-    if !is_message(record) {
+    if let Some(extensions) = record.operation.extensions() {
+        keys.extend(object(json!(extensions)));
+        keys.insert("link".to_owned(), record.link().into());
+    } else {
         keys.remove("text");
         keys.insert("service".to_owned(), record.operation.wire_name().into());
         if let Ok(Value::Object(fields)) = serde_json::to_value(record.operation.fields()) {
@@ -200,6 +202,12 @@ pub fn answer_keys(answered: &Answered) -> Map<String, Value> {
         RequestOutcome::Failed(_) => "failed",
     };
     keys.insert("outcome".to_owned(), outcome.into());
+    if let RequestOutcome::Stored(Answer::Done(_, done)) = &answered.outcome {
+        let names = [("channel", &done.channel), ("title", &done.title)];
+        keys.extend(
+            names.into_iter().filter_map(|(key, name)| Some((key.to_owned(), name.as_deref()?.into()))),
+        );
+    }
     if let Some(failure) = answered.outcome.failure() {
         keys.extend(failure_keys(failure));
     }

@@ -5,4 +5,5 @@
 mod fake;
 
 mod driver;
+mod message_list;
 mod session;

@@ -2,8 +2,9 @@
 
 use std::collections::HashMap;
 
+use papo_client::query::{History, Limit, PAGE_ITEMS, Query};
 use papo_client::{
-    Answer, Answered, Ask, Event, HistoryPage, PageRange, Record, RequestId, RequestOutcome, Service,
+    Answer, Answered, Ask, Event, HistoryPage, Record, RequestId, RequestOutcome, Service, json,
 };
 use serde::Deserialize;
 
@@ -26,7 +27,7 @@ impl Understands {
         }
     }
 
-    fn event(&self, name: &str) -> bool {
+    pub(super) fn event(&self, name: &str) -> bool {
         self.events.iter().any(|known| known == name)
     }
 }
@@ -44,7 +45,7 @@ pub(super) enum Filtered {
 pub(super) struct Filter {
     understands: Understands,
     /// The open requests for history, each with what was found so far.
-    reading: HashMap<RequestId, (Ask, HistoryPage)>,
+    reading: HashMap<RequestId, (History, HistoryPage)>,
 }
 
 impl Filter {
@@ -54,8 +55,8 @@ impl Filter {
 
     /// Notes a request of the page.
     pub(super) fn asked(&mut self, id: &RequestId, ask: &Ask) {
-        if ask.service() == Service::HISTORY {
-            self.reading.insert(id.clone(), (ask.clone(), HistoryPage::default()));
+        if let Ask::Read(Query::History(query)) = ask {
+            self.reading.insert(id.clone(), (query.clone(), HistoryPage::default()));
         }
     }
 
@@ -63,6 +64,9 @@ impl Filter {
         // No wildcard: whoever adds an event decides here what older pages get.
         match event {
             Event::Message(shown) if !self.understands.record(&shown.record) => Filtered::Replace(Vec::new()),
+            Event::Signal(signal) if !self.understands.event(json::signal_name(&signal)) => {
+                Filtered::Replace(Vec::new())
+            }
             // After these two, older pages forget what they have beyond the index.
             Event::Restored { upto } if !self.understands.event("restored") => {
                 Filtered::Replace(vec![Event::Lost, Event::CaughtUp { upto, missed: 0 }])
@@ -76,6 +80,7 @@ impl Filter {
             | Event::Following { .. }
             | Event::Unfollowed { .. }
             | Event::Message(_)
+            | Event::Signal(_)
             | Event::Restored { .. }
             | Event::CaughtUp { .. }
             | Event::Progress(_) => Filtered::Send(event),
@@ -89,21 +94,25 @@ impl Filter {
         if let RequestOutcome::Stored(Answer::History(history)) = &mut answered.outcome {
             let read: Vec<_> = history.messages.iter().map(|message| message.record.index).collect();
             history.messages.retain(|message| self.understands.record(&message.record));
-            let removed = read.len() - history.messages.len();
-            if let Some((mut ask, earlier)) = reading {
+            let has_removed = history.messages.len() < read.len();
+            if let Some((query, earlier)) = reading {
                 history.messages.extend(earlier.messages);
                 history.messages.sort_by_key(|message| message.record.index);
-                if let Ask::History { page, limit, .. } | Ask::Inbox { page, limit } = &mut ask
-                    && history.more
-                    && removed > 0
-                {
-                    *limit = removed;
-                    *page = match page.bounds() {
-                        (Some(_), before) => PageRange::new(read.last().copied(), before),
-                        (None, _) => PageRange::new(None, read.first().copied()),
-                    };
-                    self.reading.insert(answered.request.clone(), (ask.clone(), std::mem::take(history)));
-                    return Filtered::Ask(answered.request, ask);
+                let (found, wanted) = (history.messages.len(), query.limit.get());
+                if history.more && has_removed && found < wanted {
+                    // Thousands of reactions may lie between two messages.
+                    let mut next = History { limit: Limit::new(PAGE_ITEMS), ..query.clone() };
+                    match query.after {
+                        Some(_) => next.after = read.last().copied(),
+                        None => next.before = read.first().copied(),
+                    }
+                    self.reading.insert(answered.request.clone(), (query, std::mem::take(history)));
+                    return Filtered::Ask(answered.request, Ask::Read(next.into()));
+                }
+                history.more |= found > wanted;
+                match query.after {
+                    Some(_) => history.messages.truncate(wanted),
+                    None => drop(history.messages.drain(..found.saturating_sub(wanted))),
                 }
             }
         }

@@ -46,11 +46,16 @@ pub(super) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
         file.data = String::from_utf8_lossy(&file.data).replace("{version}", &VERSION).into_bytes().into();
         hash.push_str(&VERSION);
     }
+    cacheable(&headers, &hash, file.metadata.mimetype(), file.data)
+}
+
+/// Answers with a body, unless the browser has the one with this hash.
+pub(super) fn cacheable(headers: &HeaderMap, hash: &str, mime: &str, body: impl IntoResponse) -> Response {
     let tag = format!("\"{hash}\"");
     // Browsers revalidate each file every time, so that all files of a page are from the same release.
     let about = [(CACHE_CONTROL, "no-cache".to_owned()), (ETAG, tag.clone())];
     if headers.get(IF_NONE_MATCH).is_some_and(|known| known.as_bytes() == tag.as_bytes()) {
         return (StatusCode::NOT_MODIFIED, about).into_response();
     }
-    (about, [(CONTENT_TYPE, file.metadata.mimetype().to_owned())], file.data).into_response()
+    (about, [(CONTENT_TYPE, mime.to_owned())], body).into_response()
 }

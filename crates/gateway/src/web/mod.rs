@@ -3,13 +3,18 @@
 mod accept;
 mod compatibility;
 mod cookie;
+mod emoji;
+mod fallback;
 mod files;
 mod guard;
 mod limits;
+mod presence;
+mod relay;
 mod rendering;
 mod sessions;
 mod socket;
 mod tls;
+mod tree;
 
 use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
@@ -97,6 +102,7 @@ fn router(web: Web) -> Router {
         )
         .route("/chat", any(socket::open))
         .route("/version", get(files::version))
+        .route("/emoji.json", get(emoji::serve))
         .fallback(files::serve)
         .layer(DefaultBodyLimit::max(BODY))
         .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check))

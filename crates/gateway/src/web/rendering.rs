@@ -1,38 +1,138 @@
-//! Encodes events for pages. A message often goes to thousands of pages in a row, so it is encoded only once.
+//! Encodes events for pages. A message often goes to thousands of pages, so it is parsed and encoded only once.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError, Weak};
 
 use axum::extract::ws::Utf8Bytes;
 use papo_client::{Event, Record, json};
+use papo_wire::names;
 
-/// Caches the latest message. Clones share the cache.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Rendering {
-    latest: Arc<Mutex<Option<Rendered>>>,
+use super::tree;
+
+/// The most records in the cache. Each page sends all that it has queued, so the latest record alone would not do.
+const CACHED: usize = 1024;
+
+/// What a page needs in its events.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Style<'a> {
+    pub(super) has_trees: bool,
+    /// The page's user, if the gateway must find their mentions. Records of cluster version 1 have none.
+    pub(super) reader: Option<&'a str>,
 }
 
-#[derive(Debug)]
+/// Caches the records that are on their way to pages, by index. Clones share the cache.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Rendering {
+    cache: Arc<Mutex<BTreeMap<u64, Rendered>>>,
+}
+
+#[derive(Debug, Default)]
 struct Rendered {
-    record: Arc<Record>,
-    text: Utf8Bytes,
+    record: Weak<Record>,
+    /// Without and with the tree.
+    texts: [Option<Utf8Bytes>; 2],
+    /// The text, folded like the key of a name.
+    folded: Option<String>,
 }
 
 impl Rendering {
     /// Returns the event as JSON text.
-    pub(super) fn text(&self, event: &Event) -> Utf8Bytes {
-        let render = || Utf8Bytes::from(json::event(event).to_string());
-        let Event::Message(shown) = event else { return render() };
-        if shown.missed || shown.own.is_some() {
-            return render();
+    pub(super) fn text(&self, event: &Event, style: Style<'_>) -> Utf8Bytes {
+        let Event::Message(shown) = event else { return render(event, style.has_trees, None) };
+        let (mut cache, mut uncached) =
+            (self.cache.lock().unwrap_or_else(PoisonError::into_inner), Rendered::default());
+        let rendered = if shown.missed || shown.own.is_some() {
+            &mut uncached
+        } else {
+            entry(&mut cache, &shown.record)
+        };
+        if let Some(reader) =
+            style.reader.filter(|reader| style.has_trees && rendered.mentions(&shown.record, reader))
+        {
+            return render(event, true, Some(reader));
         }
-        let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
-        match &*latest {
-            Some(rendered) if Arc::ptr_eq(&rendered.record, &shown.record) => rendered.text.clone(),
-            _ => {
-                let text = render();
-                *latest = Some(Rendered { record: Arc::clone(&shown.record), text: text.clone() });
-                text
-            }
+        let text = &mut rendered.texts[usize::from(style.has_trees)];
+        text.get_or_insert_with(|| render(event, style.has_trees, None)).clone()
+    }
+}
+
+impl Rendered {
+    /// Whether a record without mentions mentions the reader. Only a text that contains the name is parsed.
+    fn mentions(&mut self, record: &Record, reader: &str) -> bool {
+        let has_none = record.operation.extensions().is_some_and(|extensions| extensions.mentions.is_empty());
+        record.text().filter(|text| has_none && text.contains('@')).is_some_and(|text| {
+            let folded = self.folded.get_or_insert_with(|| names::key(text));
+            folded.contains(&format!("@{}", names::key(reader))) && tree::mentions(text, reader)
+        })
+    }
+}
+
+fn entry<'a>(cache: &'a mut BTreeMap<u64, Rendered>, record: &Arc<Record>) -> &'a mut Rendered {
+    // The index is not enough: after a restore it belongs to another record.
+    if cache.get(&record.index).is_none_or(|rendered| rendered.record.as_ptr() != Arc::as_ptr(record)) {
+        while cache.len() >= CACHED || cache.values().next().is_some_and(|it| it.record.strong_count() == 0) {
+            cache.pop_first();
+        }
+        cache.insert(record.index, Rendered { record: Arc::downgrade(record), ..Rendered::default() });
+    }
+    cache.entry(record.index).or_default()
+}
+
+fn render(event: &Event, has_trees: bool, mentioned: Option<&str>) -> Utf8Bytes {
+    let mut object = json::event(event);
+    if let Some(user) = mentioned {
+        object["mentions"] = vec![user].into();
+    }
+    if has_trees {
+        tree::add_trees(&mut object);
+    }
+    object.to_string().into()
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_client::operation::SendToChannel;
+    use papo_client::{ConversationName, Shown};
+    use papo_core::clock::{Lamport, WallTime};
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    const TREES: Style<'_> = Style { has_trees: true, reader: None };
+
+    fn message(index: u64, text: &str) -> Event {
+        let record = Record {
+            index,
+            time: WallTime::UNIX_EPOCH,
+            clock: Lamport::default(),
+            from: "ana".to_owned(),
+            operation: SendToChannel::new("geral".into(), text.into()).into(),
+            request_id: None,
+        };
+        let to = ConversationName::Channel("geral".to_owned());
+        Event::Message(Shown { record: Arc::new(record), to, missed: false, own: None })
+    }
+
+    #[test]
+    fn pages_share_the_encoding_of_all_messages_on_their_way() {
+        let (rendering, queue) = (Rendering::default(), [message(1, "um"), message(2, "dois")]);
+        let page = |style| queue.each_ref().map(|event| rendering.text(event, style));
+        let [first, old, second] = [TREES, Style::default(), TREES].map(page);
+        assert_eq!(first.each_ref().map(|text| text.as_ptr()), second.each_ref().map(|text| text.as_ptr()));
+        assert!(first[0].contains("tree") && !old[0].contains("tree"));
+
+        assert!(rendering.text(&message(2, "restaurada"), TREES).contains("restaurada"));
+        drop(queue);
+        rendering.text(&message(3, "três"), TREES);
+        assert_eq!(rendering.cache.lock().expect("nobody panicked").len(), 1);
+    }
+
+    #[test]
+    fn mentions_of_the_reader_are_found_in_records_without_any() {
+        let (rendering, event) = (Rendering::default(), message(1, "@ZÉ `@bia`"));
+        for (reader, mentions) in [("Zé", json!(["Zé"])), ("bia", Value::Null)] {
+            let text = rendering.text(&event, Style { reader: Some(reader), ..TREES });
+            assert_eq!(serde_json::from_str::<Value>(&text).expect("it is JSON")["mentions"], mentions);
         }
     }
 }

@@ -14,7 +14,7 @@ use axum::extract::{ConnectInfo, State};
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum_extra::extract::CookieJar;
-use papo_client::{Event, RequestId, RequestOutcome, Saved, json};
+use papo_client::{Answer, Event, RequestId, RequestOutcome, Saved, json};
 use papo_service::Bucket;
 use papo_wire::names;
 use serde::Deserialize;
@@ -22,14 +22,15 @@ use serde_json::{Value, json};
 use tokio::time::{interval, timeout};
 
 use super::Web;
-use super::compatibility::{Filter, Filtered, Understands};
+use super::compatibility::{Filtered, Understands};
 use super::cookie::Proof;
 use super::guard;
+use super::relay::Relay;
 use crate::people::Person;
 
 /// How long a page may take to send `resume`.
 const FIRST_WORD: Duration = Duration::from_secs(10);
-/// The minimum time between two updates of the positions.
+/// The minimum time between two updates of the positions, and the time between two repetitions of `presence`.
 const TICK: Duration = Duration::from_secs(10);
 /// The number of ticks without a message after which a ping is sent. Reverse proxies close connections that are silent
 /// for a minute.
@@ -96,9 +97,9 @@ pub(super) async fn open(
 }
 
 async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
-    let (positions, mut filter) = match timeout(FIRST_WORD, socket.recv()).await {
+    let (positions, mut relay) = match timeout(FIRST_WORD, socket.recv()).await {
         Ok(Some(Ok(Message::Text(text)))) => match serde_json::from_str::<Resume>(&text) {
-            Ok(resume) => (resume.positions(), Filter::new(resume.understands)),
+            Ok(resume) => (resume.positions(), Relay::new(resume.understands, web.rendering.clone())),
             Err(_) => return Some((code::MALFORMED, "resume first")),
         },
         Ok(_) => return None,
@@ -111,7 +112,6 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
     let mut person = web.people.join(true);
     let login = RequestId::random();
     person.ask(login.clone(), proof.ask(positions));
-    let rendering = web.rendering.clone();
     // Created once per connection, not once per message.
     let mut stopping = pin!(async { drop(web.stopping.wait_for(|stopping| *stopping).await) });
     let mut ticks = interval(TICK);
@@ -122,11 +122,12 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
         let next = tokio::select! {
             event = person.next() => match event {
                 Some(Event::Progress(positions)) => match unsaid.take(positions) {
-                    Some(first) => rendering.text(&Event::Progress(first)),
+                    Some(first) => relay.text(&Event::Progress(first)),
                     None => continue,
                 },
                 Some(Event::Answered(answered)) if answered.request == login => match answered.outcome {
-                    RequestOutcome::Stored(_) => {
+                    RequestOutcome::Stored(answer) => {
+                        relay.set_admin(matches!(answer, Answer::Done(_, done) if done.admin));
                         is_in = true;
                         continue;
                     }
@@ -139,11 +140,11 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                     if matches!(event, Event::Restored { .. }) {
                         unsaid = Unsaid::default();
                     }
-                    match filter.filter(event) {
-                        Filtered::Send(event) => rendering.text(&event),
+                    match relay.filter(event) {
+                        Filtered::Send(event) => relay.text(&event),
                         Filtered::Replace(events) => {
                             for event in events {
-                                socket.send(Message::Text(rendering.text(&event))).await.ok()?;
+                                socket.send(Message::Text(relay.text(&event))).await.ok()?;
                             }
                             continue;
                         }
@@ -156,7 +157,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                 None => {
                     // Without the latest positions, the page would begin at the same place again.
                     if let Some(positions) = unsaid.positions.take() {
-                        let _gone = socket.send(Message::Text(rendering.text(&Event::Progress(positions)))).await;
+                        let _gone = socket.send(Message::Text(relay.text(&Event::Progress(positions)))).await;
                     }
                     return Some((code::TOO_SLOW, "too much has happened"));
                 }
@@ -165,7 +166,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
             frame = socket.recv(), if is_in => match frame {
                 Some(Ok(Message::Text(text))) => {
                     limits.admit_request(&mut requests).await;
-                    match take(&person, &mut filter, &text) {
+                    match take(&person, &mut relay, &text) {
                         Some(mistake) => mistake.to_string().into(),
                         None => continue,
                     }
@@ -173,11 +174,16 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                 Some(Ok(Message::Ping(_) | Message::Pong(_))) => continue,
                 _ => return None,
             },
-            _ = ticks.tick() => match unsaid.tick() {
-                Some(Word::Positions(positions)) => rendering.text(&Event::Progress(positions)),
-                Some(Word::Ping) => Utf8Bytes::from_static(r#"{"event":"ping"}"#),
-                None => continue,
-            },
+            _ = ticks.tick() => {
+                if let Some((id, ask)) = relay.repeat_presence() {
+                    person.ask(id, ask);
+                }
+                match unsaid.tick() {
+                    Some(Word::Positions(positions)) => relay.text(&Event::Progress(positions)),
+                    Some(Word::Ping) => Utf8Bytes::from_static(r#"{"event":"ping"}"#),
+                    None => continue,
+                }
+            }
             _ = &mut stopping => return Some((code::GOING_AWAY, "come back")),
         };
         unsaid.silence = 0;
@@ -221,10 +227,10 @@ impl Unsaid {
 }
 
 /// Sends a page's request to the chat. Returns an error event if the request is invalid.
-fn take(person: &Person, filter: &mut Filter, text: &str) -> Option<Value> {
+fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<Value> {
     match json::ask(text) {
         Ok((id, ask)) => {
-            filter.asked(&id, &ask);
+            relay.asked(&id, &ask);
             person.ask(id, ask);
             None
         }

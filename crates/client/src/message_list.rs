@@ -1,0 +1,294 @@
+//! Messages as they are now: pages of `messages`, plus the records that arrive later.
+//!
+//! Pages and records can overtake each other. So each message knows the index that it reflects, and skips the records up to it. The
+//! records that arrive while a page is awaited are kept, and applied to that page too.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use papo_core::chat::operation::{Mentions, Operation};
+use papo_core::chat::query::{MessagePage, Messages, PresentMessage};
+use papo_core::chat::{ConversationName, Record};
+use papo_core::clock::timestamp;
+use papo_core::log::Index;
+
+/// Consecutive messages of one conversation, of one thread, or of a list of pins.
+///
+/// Send the query of [`first_page`](Self::first_page), pass its answer to [`add_page`](Self::add_page), and pass every record of the
+/// session to [`apply`](Self::apply). Only one page is awaited at a time. After [`Event::Restored`](crate::Event::Restored), and
+/// whenever the list [is stale](Self::is_stale), fetch the first page again.
+#[derive(Clone, Debug)]
+pub struct MessageList {
+    user: String,
+    /// The query for the first page.
+    query: Messages,
+    /// `None` until the first page has arrived.
+    window: Option<Window>,
+    awaited: Option<(Direction, Vec<Arc<Record>>)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Direction {
+    First,
+    Older,
+    Newer,
+}
+
+/// What was fetched.
+#[derive(Clone, Debug)]
+struct Window {
+    /// The channel's first name, or the other person.
+    conversation: ConversationName,
+    thread: Option<Index>,
+    is_pins: bool,
+    messages: BTreeMap<Index, Item>,
+    root: Option<Item>,
+    /// Where the next page starts on each side, if there is more. They are not taken from `messages`, all of which may be deleted.
+    older: Option<Index>,
+    newer: Option<Index>,
+    /// The index that the first page reflects.
+    opened: Index,
+    /// New messages up to this index are in `messages`, or were deleted.
+    through: Index,
+    is_stale: bool,
+}
+
+#[derive(Clone, Debug)]
+struct Item {
+    message: PresentMessage,
+    /// The message reflects all records up to this index.
+    as_of: Index,
+    /// A record also lacks its text if an edit or a deletion that is still to come has erased it.
+    is_deleted: bool,
+}
+
+impl MessageList {
+    /// An empty list for the session of `user`, in the registered spelling. `query` describes the first page.
+    pub fn new(user: &str, query: Messages) -> Self {
+        Self { user: user.to_owned(), query, window: None, awaited: None }
+    }
+
+    /// The messages, oldest first. A deleted message is among them only while it has replies.
+    pub fn messages(&self) -> impl DoubleEndedIterator<Item = &PresentMessage> {
+        self.window.iter().flat_map(|window| window.messages.values()).map(|item| &item.message)
+    }
+
+    /// The first message of the thread, if the list is of one.
+    pub fn root(&self) -> Option<&PresentMessage> {
+        Some(&self.window.as_ref()?.root.as_ref()?.message)
+    }
+
+    /// The message or the root with this index.
+    pub fn get(&self, index: Index) -> Option<&PresentMessage> {
+        let message = self.window.as_ref()?.messages.get(&index).map(|item| &item.message);
+        message.or_else(|| self.root().filter(|root| root.index == index))
+    }
+
+    /// Whether this list of pins lacks a message. The record of a pin does not contain the message.
+    pub fn is_stale(&self) -> bool {
+        self.window.as_ref().is_some_and(|window| window.is_stale)
+    }
+
+    /// Returns the query for the page that replaces all messages, and awaits that page.
+    pub fn first_page(&mut self) -> Messages {
+        self.awaited = Some((Direction::First, Vec::new()));
+        self.query.clone()
+    }
+
+    /// Returns the query for the page before the messages, and awaits that page. `None` if there is nothing older.
+    pub fn older_page(&mut self) -> Option<Messages> {
+        let before = self.window.as_ref()?.older?;
+        Some(Messages { before: Some(before), ..self.next_page(Direction::Older)? })
+    }
+
+    /// Like [`older_page`](Self::older_page), for the page after the messages. While there is one, new messages are left out.
+    pub fn newer_page(&mut self) -> Option<Messages> {
+        let after = self.window.as_ref()?.newer?;
+        Some(Messages { after: Some(after), ..self.next_page(Direction::Newer)? })
+    }
+
+    fn next_page(&mut self, direction: Direction) -> Option<Messages> {
+        let Window { conversation, thread, is_pins, .. } = self.window.as_ref()?;
+        let (channel, with) = match conversation {
+            ConversationName::Channel(channel) => (Some(channel.as_str().into()), None),
+            ConversationName::User(user) => (None, Some(user.as_str().into())),
+        };
+        self.awaited = Some((direction, Vec::new()));
+        let limit = self.query.limit;
+        Some(Messages { channel, with, thread: *thread, pinned: *is_pins, limit, ..Messages::default() })
+    }
+
+    /// Stops awaiting a page, because its request failed.
+    pub fn cancel_page(&mut self) {
+        self.awaited = None;
+    }
+
+    /// Adds the answer to the latest query. `index` is [`Answered::index`](crate::Answered::index).
+    pub fn add_page(&mut self, index: Index, page: MessagePage) {
+        let Some((direction, records)) = self.awaited.take() else { return };
+        if direction == Direction::First {
+            self.window = Window::new(&self.query, index, &page);
+        }
+        let Some(window) = &mut self.window else { return };
+        if direction != Direction::Newer {
+            let first = page.messages.first().map(|message| message.index);
+            window.older = page.older.then(|| first.unwrap_or(index + 1));
+        }
+        if direction != Direction::Older {
+            let last = page.messages.last().map(|message| message.index);
+            window.newer = page.newer.then(|| last.unwrap_or(0));
+            window.through = index;
+        }
+        window.messages.extend(page.messages.into_iter().map(|it| (it.index, Item::fetched(it, index))));
+        for record in records {
+            window.apply(&self.user, &record);
+        }
+    }
+
+    /// Applies a record of any conversation. Returns whether it added, changed or removed a message.
+    pub fn apply(&mut self, record: &Arc<Record>) -> bool {
+        if let Some((_, records)) = &mut self.awaited {
+            records.push(Arc::clone(record));
+        }
+        self.window.as_mut().is_some_and(|window| window.apply(&self.user, record))
+    }
+
+    /// Forgets all but the newest `count` messages. They can be fetched again. Does nothing while a page is awaited.
+    pub fn keep_newest(&mut self, count: usize) {
+        let Some(window) = self.window.as_mut().filter(|_| self.awaited.is_none()) else { return };
+        while window.messages.len() > count {
+            window.older = window.messages.pop_first().map(|(index, _)| index + 1);
+        }
+    }
+}
+
+impl Window {
+    fn new(query: &Messages, index: Index, page: &MessagePage) -> Option<Self> {
+        let channel = page.channel.clone().map(ConversationName::Channel);
+        let thread = page.root.as_ref().map(|root| root.index).or(query.thread);
+        Some(Self {
+            conversation: channel.or_else(|| page.with.clone().map(ConversationName::User))?,
+            thread,
+            is_pins: query.pinned && query.link.is_none() && thread.is_none(),
+            messages: BTreeMap::new(),
+            root: page.root.clone().map(|root| Item::fetched(root, index)),
+            older: None,
+            newer: None,
+            opened: index,
+            through: index,
+            is_stale: false,
+        })
+    }
+
+    fn apply(&mut self, user: &str, record: &Record) -> bool {
+        let conversation = match record.conversation() {
+            Some(ConversationName::User(_)) if record.from != user => {
+                ConversationName::User(record.from.clone())
+            }
+            Some(conversation) => conversation,
+            None => return false,
+        };
+        if conversation != self.conversation {
+            return false;
+        }
+        let (target, root) = match &record.operation {
+            Operation::DeleteMessage(delete) => (Some(delete.target), delete.thread),
+            operation if operation.text().is_some() => (None, record.thread()),
+            operation => (operation.handler().target_entry(), None),
+        };
+        if let Operation::Pin(pin) = &record.operation {
+            let is_new =
+                !pin.remove && record.index > self.opened && !self.messages.contains_key(&pin.target);
+            self.is_stale |= self.is_pins && is_new;
+        }
+        let changed = [target, root].map(|index| index.is_some_and(|index| self.change(index, record)));
+        self.append(record) || changed.contains(&true)
+    }
+
+    fn change(&mut self, index: Index, record: &Record) -> bool {
+        let is_root = self.thread == Some(index);
+        let item = if is_root { self.root.as_mut() } else { self.messages.get_mut(&index) };
+        let Some(item) = item.filter(|item| item.as_of < record.index) else { return false };
+        item.change(record);
+        if item.is_deleted && item.message.replies == 0 || self.is_pins && !item.message.pinned {
+            if is_root {
+                self.root = None;
+            } else {
+                self.messages.remove(&index);
+            }
+        }
+        true
+    }
+
+    fn append(&mut self, record: &Record) -> bool {
+        if self.is_pins
+            || self.newer.is_some()
+            || record.index <= self.through
+            || record.thread() != self.thread
+        {
+            return false;
+        }
+        let Some(message) = posted_message(record) else { return false };
+        self.through = record.index;
+        self.messages.insert(record.index, Item { message, as_of: record.index, is_deleted: false });
+        true
+    }
+}
+
+impl Item {
+    const fn fetched(message: PresentMessage, as_of: Index) -> Self {
+        Self { is_deleted: message.message.is_none(), message, as_of }
+    }
+
+    /// Applies a record about this message, or about one of its replies.
+    fn change(&mut self, record: &Record) {
+        self.as_of = record.index;
+        let message = &mut self.message;
+        match &record.operation {
+            Operation::EditMessage(edit) => {
+                message.edited = Some(timestamp::format(record.time));
+                if let Some(text) = edit.message.as_str() {
+                    (message.message, message.mentions) = (Some(text.to_owned()), names(&edit.mentions));
+                }
+            }
+            Operation::React(react) => {
+                let users = message.reactions.entry(react.emoji.clone()).or_default();
+                match users.iter().position(|user| *user == record.from) {
+                    Some(position) if react.remove => drop(users.remove(position)),
+                    None if !react.remove => users.push(record.from.clone()),
+                    _ => {}
+                }
+                message.reactions.retain(|_, users| !users.is_empty());
+            }
+            Operation::Pin(pin) => message.pinned = !pin.remove,
+            Operation::DeleteMessage(delete) if delete.target == message.index => {
+                self.is_deleted = true;
+                (message.message, message.edited, message.pinned) = (None, None, false);
+                message.mentions.clear();
+                message.reactions.clear();
+            }
+            Operation::DeleteMessage(_) => message.replies = message.replies.saturating_sub(1),
+            _ => message.replies += u64::from(record.thread().is_some()),
+        }
+    }
+}
+
+/// The message of a record before anything has changed it. `None` if the record is not a message.
+pub fn posted_message(record: &Record) -> Option<PresentMessage> {
+    let extensions = record.operation.extensions()?;
+    Some(PresentMessage {
+        index: record.index,
+        user: record.from.clone(),
+        message: record.text().map(str::to_owned),
+        timestamp: timestamp::format(record.time),
+        link: record.link(),
+        request_id: record.request_id.clone(),
+        reply_to: extensions.reply_to,
+        mentions: names(&extensions.mentions),
+        ..PresentMessage::default()
+    })
+}
+
+fn names(mentions: &Mentions) -> Vec<String> {
+    mentions.0.iter().map(|user| user.display().to_owned()).collect()
+}

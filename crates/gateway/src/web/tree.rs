@@ -1,0 +1,33 @@
+//! Adds to the texts in an event their trees, which pages show. A page never gets HTML.
+
+use papo_wire::names;
+use serde_json::{Value, json};
+
+/// Adds `tree` beside every text of an event.
+pub(super) fn add_trees(event: &mut Value) {
+    add_tree(event);
+    if let Some(root) = event.get_mut("root") {
+        add_tree(root);
+    }
+    if let Some(Value::Array(messages)) = event.get_mut("messages") {
+        messages.iter_mut().for_each(add_tree);
+    }
+}
+
+/// Events of messages have their text under `text`. Edits and fetched messages have it under `message`.
+fn add_tree(object: &mut Value) {
+    let Some(text) = object["text"].as_str().or_else(|| object["message"].as_str()) else { return };
+    let mentioned = object["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    let users: Vec<_> = mentioned.map(|user| (names::key(user), user)).collect();
+    let tree = papo_markup::parse(text, |name| {
+        let key = (!users.is_empty()).then(|| names::key(name))?;
+        users.iter().find(|(known, _)| *known == key).map(|(_, user)| (*user).to_owned())
+    });
+    object["tree"] = json!(tree);
+}
+
+/// Whether a text mentions the user.
+pub(super) fn mentions(text: &str, user: &str) -> bool {
+    let key = names::key(user);
+    !papo_markup::mentions(text, |name| (names::key(name) == key).then_some(())).is_empty()
+}
