@@ -149,3 +149,149 @@ fn a_page_gets_only_the_operations_that_it_understands() {
         assert_eq!(history["more"], true);
     }
 }
+
+/// Opens a page that understands all that cluster version 2 adds.
+fn open_new_page(gateway: &Gateway, cookie: &str) -> Browser {
+    let understands = json!({
+        "operations": ["publish", "message", "delete", "edit", "react"],
+        "events": ["tree", "read", "typing", "presence"],
+    });
+    let mut page = gateway.resume(cookie, &json!({ "service": "resume", "understands": understands }));
+    page.event("caught_up");
+    page
+}
+
+/// Sends a write, and returns its answer.
+fn write(page: &mut Browser, request: &Value) -> Value {
+    page.say(request);
+    let answer = page.event("answer");
+    assert_eq!(answer["outcome"], "stored", "{answer}");
+    answer
+}
+
+/// Returns the events that arrive before the first one that `is_last`.
+fn events_before(page: &mut Browser, is_last: impl Fn(&Value) -> bool) -> Vec<Value> {
+    std::iter::repeat_with(|| page.read().expect("the connection is open"))
+        .take_while(|it| !is_last(it))
+        .collect()
+}
+
+/// Signals typing until `listener` notices it. Signals are lost while a subscription is being made.
+fn type_until_heard(typist: &mut Browser, typing: &Value, listener: &mut Browser) -> Value {
+    until("the signal arrives", PATIENCE, || {
+        typist.say(typing);
+        listener.say(&json!({ "service": "users" }));
+        let events = events_before(listener, |event| event["event"] == "users");
+        events.into_iter().find(|event| event["event"] == "typing" && event["channel"] == typing["channel"])
+    })
+}
+
+#[test]
+fn new_pages_get_trees_and_old_pages_see_replies_as_messages() {
+    let cluster = Cluster::start();
+    let gateway = Gateway::start(&cluster, "gateway-1", &[]);
+    let cookies = ["ana", "Bia"].map(|user| gateway.register(user));
+    let [mut ana, mut bia] = cookies.each_ref().map(|cookie| open_new_page(&gateway, cookie));
+    write(&mut ana, &json!({ "service": "channel", "channel": "geral" }));
+    for page in [&mut ana, &mut bia] {
+        assert_eq!(write(page, &json!({ "service": "join", "channel": "GERAL" }))["channel"], "geral");
+    }
+    let mut old = gateway.open(&cookies[1], &Value::Null);
+    old.event("caught_up");
+    let paragraph = |children: Value| json!([{ "type": "paragraph", "children": children }]);
+
+    write(&mut ana, &json!({ "service": "publish", "channel": "geral", "message": "<b>@bia :+1:" }));
+    let root = bia.event("message");
+    let mention = json!({ "type": "mention", "user": "Bia", "text": "@bia" });
+    assert_eq!((&root["text"], &root["mentions"]), (&json!("<b>@bia :+1:"), &json!(["Bia"])));
+    assert_eq!(root["tree"], paragraph(json!(["<b>", mention, " 👍"])));
+    assert_eq!(old.event("message").get("tree"), None);
+
+    let target = &root["index"];
+    write(&mut ana, &json!({ "service": "edit", "target": target, "message": "`a` @bia" }));
+    let edited = paragraph(json!([{ "type": "code", "text": "a" }, " ", mention]));
+    assert_eq!(bia.event("happened")["tree"], edited);
+    write(&mut bia, &json!({ "service": "react", "target": target, "emoji": ":+1:" }));
+    type_until_heard(&mut ana, &json!({ "service": "typing", "channel": "geral" }), &mut bia);
+    write(
+        &mut ana,
+        &json!({ "service": "publish", "channel": "geral", "message": "sim", "reply_to": target }),
+    );
+    let reply = bia.event("message");
+    assert_eq!(&reply["reply_to"], target);
+    bia.say(&json!({ "service": "read", "channel": "geral", "upto": target }));
+    events_before(&mut bia, |event| event["event"] == "read" && &event["upto"] == target);
+
+    bia.say(&json!({ "service": "messages", "link": reply["link"] }));
+    let page = bia.event("messages");
+    assert_eq!((&page["root"]["tree"], &page["root"]["reactions"]), (&edited, &json!({ "👍": ["Bia"] })));
+    assert_eq!(page["messages"][0]["tree"], paragraph(json!(["sim"])));
+    assert!(page["index"].as_u64() >= reply["index"].as_u64());
+
+    write(&mut ana, &json!({ "service": "publish", "channel": "geral", "message": "fim" }));
+    let events = events_before(&mut old, |event| event["text"] == "fim");
+    let is_new = |event: &&Value| ["happened", "typing", "read"].iter().any(|name| event["event"] == *name);
+    assert_eq!(events.iter().find(is_new), None);
+    assert!(events.iter().any(|event| event["event"] == "message" && event["text"] == "sim"));
+    old.say(&json!({ "service": "history", "channel": "geral", "limit": 3 }));
+    let history = old.event("history");
+    let texts: Vec<_> =
+        history["messages"].as_array().expect("records").iter().map(|it| &it["text"]).collect();
+    assert_eq!(texts, ["`a` @bia", "sim", "fim"]);
+}
+
+#[test]
+fn typing_crosses_gateways_and_stays_in_its_conversation() {
+    let cluster = Cluster::start();
+    let [first, second] = ["gateway-1", "gateway-2"].map(|name| Gateway::start(&cluster, name, &[]));
+    let mut ana = open_new_page(&first, &first.register("ana"));
+    let [mut bia, mut eva] = ["bia", "eva"].map(|user| open_new_page(&second, &second.register(user)));
+    write(&mut ana, &json!({ "service": "channel", "channel": "segredo", "private": true }));
+    write(&mut ana, &json!({ "service": "invite", "channel": "segredo", "user": "bia" }));
+    bia.event("joined");
+
+    let secret = json!({ "service": "typing", "channel": "segredo" });
+    let heard = type_until_heard(&mut ana, &secret, &mut bia);
+    assert_eq!(heard, json!({ "event": "typing", "user": "ana", "channel": "segredo" }));
+    let heard = type_until_heard(&mut ana, &json!({ "service": "typing", "with": "bia" }), &mut bia);
+    assert_eq!(heard, json!({ "event": "typing", "user": "ana" }));
+
+    write(&mut ana, &json!({ "service": "message", "dst": "eva", "message": "fim" }));
+    let events = events_before(&mut eva, |event| event["text"] == "fim");
+    assert_eq!(events.iter().find(|event| event["event"] == "typing"), None);
+    eva.say(&secret);
+    assert_eq!(eva.event("answer")["reason"], "no_such_channel");
+}
+
+#[test]
+fn a_page_learns_without_asking_again_that_somebody_came_online_at_another_gateway() {
+    let cluster = Cluster::start();
+    let [first, second] = ["gateway-1", "gateway-2"].map(|name| Gateway::start(&cluster, name, &[]));
+    let mut ana = open_new_page(&first, &first.register("ana"));
+    let mut bia = open_new_page(&second, &second.register("bia"));
+    ana.say(&json!({ "service": "presence", "users": ["bia"] }));
+    assert_eq!(ana.event("presence")["online"], json!([]));
+    bia.say(&json!({ "service": "presence", "users": ["ana"] }));
+    assert_eq!(bia.event("presence")["online"], json!(["ana"]));
+    assert_eq!(ana.event("presence")["online"], json!(["bia"]));
+}
+
+#[test]
+fn the_list_of_emoji_is_sent_once() {
+    let cluster = Cluster::start();
+    let gateway = Gateway::start(&cluster, "gateway-1", &[]);
+    let list = get(gateway.port(), "/emoji.json").expect("it answers");
+    let rows: Vec<Value> = serde_json::from_str(&list.body).expect("it is a list");
+    assert!(rows.contains(&json!([
+        "👍",
+        "thumbs up",
+        "people",
+        ["+1", "thumbsup"],
+        ["👍🏻", "👍🏼", "👍🏽", "👍🏾", "👍🏿"]
+    ])));
+    let tag = list.head.lines().find_map(|line| line.strip_prefix("etag: ")).expect("it has a tag");
+    assert_eq!(
+        gateway.ask("GET", "/emoji.json", &format!("if-none-match: {tag}\r\n"), &Value::Null).status,
+        304
+    );
+}
