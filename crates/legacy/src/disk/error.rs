@@ -1,7 +1,7 @@
 //! Why a disk was not converted, and what to do about it.
 
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use papo_core::log::Index;
 use papo_service::{Exit, Failure};
@@ -38,6 +38,24 @@ impl Cause {
             ),
         )
     }
+}
+
+/// With a new secret, `old` disks would hold another history than the converted ones, and could win the election.
+pub(super) fn mixed(old: &[&PathBuf], is_majority_converted: bool) -> Failure {
+    let names: Vec<_> = old.iter().map(|dir| dir.display().to_string()).collect();
+    let remedy = if is_majority_converted {
+        let commands: Vec<_> =
+            names.iter().map(|dir| format!("`papo disk set-aside --data {dir}`")).collect();
+        format!("Run {} and start again: the log is then copied from the others", commands.join(" and "))
+    } else {
+        "The converted disks are no majority. Put the missing ones back, or go back to the original on every disk \
+         (docs/upgrading.md)"
+            .to_owned()
+    };
+    Failure::disk(format!(
+        "{}: a disk of release 3e71388 cannot join disks that were converted earlier. Nothing was changed. {remedy}",
+        names.join(", ")
+    ))
 }
 
 impl From<io::Error> for Cause {

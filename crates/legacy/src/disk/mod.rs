@@ -63,13 +63,18 @@ pub(crate) fn convert_with(dir: &Path, secret: Option<&str>, steps: &[switch::St
 /// Converts all disks of a chat on one machine, and says so. Their secret is random, and is in `home` only until all are converted.
 ///
 /// # Errors
-/// As [`convert`].
+/// As [`convert`], and if an old disk has joined disks whose secret is gone.
 pub fn convert_all(home: &Path, dirs: &[PathBuf]) -> Result<(), Failure> {
     let path = home.join(SECRET);
     let failed = |error: io::Error| Failure::disk(format!("{}: {error}", path.display()));
     if !path.exists() {
-        if !dirs.iter().any(|dir| read::is_old(dir)) {
+        let (old, others): (Vec<_>, Vec<_>) = dirs.iter().partition(|dir| read::is_old(dir));
+        if old.is_empty() {
             return Ok(());
+        }
+        let converted = others.into_iter().filter(|dir| has_new_log(dir)).count();
+        if converted > 0 {
+            return Err(error::mixed(&old, converted > dirs.len() / 2));
         }
         draw_secret(home).map_err(failed)?;
     }
@@ -84,6 +89,10 @@ pub fn convert_all(home: &Path, dirs: &[PathBuf]) -> Result<(), Failure> {
         }
     }
     fs::remove_file(&path).map_err(failed)
+}
+
+fn has_new_log(dir: &Path) -> bool {
+    dir.join(LOG).exists() && Store::open(dir).is_ok_and(|store| store.last().index > 0)
 }
 
 fn draw_secret(home: &Path) -> io::Result<()> {

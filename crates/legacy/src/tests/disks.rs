@@ -146,6 +146,30 @@ fn the_secret_of_one_machine_is_kept_until_its_last_disk_is_converted() {
 }
 
 #[test]
+fn an_old_disk_does_not_join_disks_that_were_converted_earlier() {
+    let names = ["servidor-1", "servidor-2", "servidor-3"];
+    let (home, disks, old) = (tempfile::tempdir().unwrap(), names.map(copy_of), names.map(copy_of));
+    let mut dirs = disks.each_ref().map(|disk| disk.path().to_owned());
+    convert_all(home.path(), &dirs).unwrap();
+    let (second, before) = (dirs[1].clone(), old_content(old[0].path()));
+
+    dirs[0] = old[0].path().to_owned();
+    let told = convert_all(home.path(), &dirs).unwrap_err().to_string();
+    assert!(
+        told.contains(&format!("`papo disk set-aside --data {}` and start", dirs[0].display())),
+        "{told}"
+    );
+    dirs[1] = old[1].path().to_owned();
+    let told = convert_all(home.path(), &dirs).unwrap_err().to_string();
+    assert!(told.contains("no majority") && !told.contains("set-aside"), "{told}");
+    assert_eq!(old_content(&dirs[0]), before);
+
+    dirs[1] = second;
+    papo_store::set_aside(&dirs[0]).unwrap();
+    convert_all(home.path(), &dirs).unwrap();
+}
+
+#[test]
 fn an_operation_that_is_nested_without_end_is_refused() {
     assert!(
         decode::<Body>(&[&b"\x93\xa0\xc0"[..], &b"\x81\xa8Imported\x93".repeat(80_000)].concat()).is_err()
