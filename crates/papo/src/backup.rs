@@ -16,7 +16,7 @@ use papo_transport::HostPort;
 
 use crate::ask::Client;
 use crate::export::{on_disk, stream};
-use crate::import::{Source, inspect};
+use crate::import::{Contents, Source, inspect};
 
 /// The name of a backup. It has no colon, which `kubectl cp` and Windows do not accept.
 const NAME: &str = "chat-%Y%m%dT%H%M%S%.3fZ.jsonl";
@@ -27,8 +27,9 @@ const RETRY: Duration = Duration::from_secs(60);
 /// Writes a backup into a folder, verifies it, and removes the oldest ones
 ///
 /// A backup is called chat-TIME.jsonl once it has been read back and found whole. `papo import FILE` restores it.
-/// An empty chat is not backed up where the last backup has records, so a chat that has lost its disks does not
-/// push out the backups that it needs.
+/// A chat that lacks most accounts and messages of the last backup is not backed up, so a chat that has lost its
+/// disks does not push out the backups that it needs. Deleted channels do not count. To back it up all the same, move
+/// the earlier backups into another folder.
 ///
 /// Exit codes: 0 done, 1 no backup was made or none is recent, 64 usage, 74 the folder, 78 configuration.
 #[derive(clap::Parser)]
@@ -110,16 +111,28 @@ fn write_verified(boot: &Boot<Backup>, path: &Path) -> Result<u64, Failure> {
     stream(&mut vec![Client::new(&boot.context, broker, *timeout)?], BufWriter::new(&file), disk)?;
     file.sync_all().map_err(disk)?;
     let records = verify(path)?;
-    if records == 0
-        && let Ok((_, last)) = latest(dir)
-        && verify(&last).ok() != Some(0)
-    {
-        return Err(Failure::failed(format!(
-            "the chat is empty, and {} is not: restore it, or use another folder",
-            last.display()
-        )));
-    }
+    require_same_chat(path, dir)?;
     Ok(records)
+}
+
+/// Fails if the `new` backup lacks most of the last one in `dir`.
+fn require_same_chat(new: &Path, dir: &Path) -> Result<(), Failure> {
+    let contents = Contents::of(&Source::open(new)?)?;
+    for (_, last) in past_backups(dir)?.into_iter().rev() {
+        let (missing, total) = contents.missing_of(&Source::open(&last)?)?;
+        if missing > total / 2 {
+            return Err(Failure::failed(format!(
+                "no backup was made: the chat lacks {missing} of the {total} accounts and messages in {}. It has lost \
+                 data, or is another chat. Restore that backup; or, if this is intended, move the backups into another folder",
+                last.display()
+            )));
+        }
+        // A backup that was damaged since says nothing about the chat.
+        if total > 0 || verify(&last).is_ok() {
+            break;
+        }
+    }
+    Ok(())
 }
 
 /// Returns the number of records of a backup that is whole.
@@ -146,13 +159,17 @@ fn print_latest(dir: &Path) -> Result<(), Failure> {
     copied.map(drop).map_err(|error| on_disk(&path, &error))
 }
 
-/// The newest backup and its age. One from the future, made under a wrong clock, must not stop all later ones.
+/// The newest backup and its age.
 fn latest(dir: &Path) -> Result<(Duration, PathBuf), Failure> {
-    let now = Timestamp::now();
-    let newest = backups(dir)?.into_iter().rfind(|(time, _)| *time <= now + RETRY);
-    let (time, path) =
-        newest.ok_or_else(|| Failure::failed(format!("there is no backup in {}", dir.display())))?;
-    Ok((now.duration_since(time).try_into().unwrap_or_default(), path))
+    let none = || Failure::failed(format!("there is no backup in {}", dir.display()));
+    let (time, path) = past_backups(dir)?.pop().ok_or_else(none)?;
+    Ok((Timestamp::now().duration_since(time).try_into().unwrap_or_default(), path))
+}
+
+/// A backup from the future, made under a wrong clock, must not stop all later ones.
+fn past_backups(dir: &Path) -> Result<Vec<(Timestamp, PathBuf)>, Failure> {
+    let limit = Timestamp::now() + RETRY;
+    Ok(backups(dir)?.into_iter().filter(|(time, _)| *time <= limit).collect())
 }
 
 /// The backups in a folder, oldest first. Other files are left alone.

@@ -12,6 +12,7 @@ mod id;
 mod known;
 mod names;
 mod order;
+mod overlap;
 mod restore;
 mod shape;
 mod source;
@@ -41,6 +42,7 @@ use fit::{Fitting, Import};
 use id::Ids;
 use known::Known;
 use order::{Groups, Waiting};
+pub(crate) use overlap::Contents;
 use restore::{Original, Restore};
 pub(crate) use source::Source;
 
@@ -112,7 +114,12 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
     let inspection = inspect(&source)?;
     if check {
         inspection.require_whole()?;
-        print_line(stdout(), format_args!("the backup is whole: {} records", inspection.records));
+        let verdict = if inspection.has_end() {
+            "the backup is whole"
+        } else {
+            "completeness cannot be checked, because this format has no end line; readable"
+        };
+        print_line(stdout(), format_args!("{verdict}: {} records", inspection.records));
         return Ok(());
     }
     if let (true, Err(damage)) = (inspection.is_backup(), inspection.require_whole()) {

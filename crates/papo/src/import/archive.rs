@@ -54,6 +54,11 @@ impl Inspection {
         self.with_ids == self.records && self.end.is_some()
     }
 
+    /// Whether it has a last line, without which missing records go unnoticed.
+    pub(super) const fn has_end(&self) -> bool {
+        self.end.is_some()
+    }
+
     /// Fails if it is cut or damaged.
     pub(crate) fn require_whole(&self) -> Result<(), Failure> {
         if self.damage.is_empty() { Ok(()) } else { Err(Failure::failed(self.damage.join("\n"))) }
@@ -113,6 +118,10 @@ pub(crate) fn inspect(source: &Source) -> Result<Inspection, Failure> {
         None => Some(format!("the backup is incomplete: it is cut off after {has} records")),
     };
     found.damage.extend(damage);
+    if let (Source::Directory(dir), true) = (source, found.is_backup()) {
+        let missing = [USERS, CHANNELS, MESSAGES].into_iter().filter(|file| !dir.join(file).exists());
+        found.damage.extend(missing.map(|file| format!("the backup is damaged: {file} is missing")));
+    }
     Ok(found)
 }
 

@@ -13,6 +13,17 @@ use papo_service::Failure;
 
 use crate::export::STREAM;
 
+const GZIP: &[u8] = b"\x1f\x8b";
+/// The formats that are not unpacked here: name, and position and bytes of the signature.
+const PACKED: [(&str, usize, &[u8]); 6] = [
+    ("xz", 0, b"\xfd7zXZ\0"),
+    ("zip", 0, b"PK\x03\x04"),
+    ("zstd", 0, b"\x28\xb5\x2f\xfd"),
+    ("bzip2", 0, b"BZh"),
+    ("tar", 257, b"ustar\0"),
+    ("tar", 257, b"ustar  \0"),
+];
+
 /// A directory of files, or one stream.
 pub(crate) enum Source {
     Directory(PathBuf),
@@ -46,13 +57,19 @@ impl Source {
 impl Stored {
     /// Keeps a pipe's content, compressed: in a file without a name, or in memory where no disk is writable. `/tmp` is not
     /// tried, because a pod that fills it is evicted.
-    fn spool(input: impl Read + 'static) -> io::Result<Self> {
-        fn compress<W: Write>(mut input: impl Read, to: W) -> io::Result<W> {
+    fn spool(input: impl Read) -> io::Result<Self> {
+        fn compress<W: Write>(mut input: impl Read, mut to: W) -> io::Result<W> {
+            let mut head = Vec::new();
+            input.by_ref().take(GZIP.len() as u64).read_to_end(&mut head)?;
+            let mut input = head.as_slice().chain(input);
+            // Kept as it is, so that a cut one is read as far as a file would be.
+            if head == GZIP {
+                return io::copy(&mut input, &mut to).map(|_| to);
+            }
             let mut encoder = GzEncoder::new(to, Compression::fast());
             io::copy(&mut input, &mut encoder)?;
             encoder.finish()
         }
-        let input = decompressed(input)?;
         let mut folders =
             ["TMPDIR", "PAPO_DATA"].into_iter().filter_map(std::env::var_os).chain(["/var/tmp".into()]);
         match folders.find_map(|folder| tempfile::tempfile_in(folder).ok()) {
@@ -69,14 +86,28 @@ impl Stored {
             }
             Self::Memory(bytes) => decompressed(Cursor::new(Rc::clone(bytes))),
         };
-        bytes.and_then(decoded).map_err(|error| Failure::failed(format!("cannot read the backup: {error}")))
+        bytes
+            .and_then(refuse_packed)
+            .and_then(decoded)
+            .map_err(|error| Failure::failed(format!("cannot read the backup: {error}")))
     }
 }
 
 fn decompressed(input: impl Read + 'static) -> io::Result<Box<dyn BufRead>> {
     let mut input = BufReader::new(input);
-    let is_gzip = input.fill_buf()?.starts_with(&[0x1f, 0x8b]);
+    let is_gzip = input.fill_buf()?.starts_with(GZIP);
     Ok(if is_gzip { Box::new(BufReader::new(MultiGzDecoder::new(input))) } else { Box::new(input) })
+}
+
+fn refuse_packed(mut reader: Box<dyn BufRead>) -> io::Result<Box<dyn BufRead>> {
+    let head = reader.fill_buf()?;
+    match PACKED
+        .iter()
+        .find(|(_, at, signature)| head.get(*at..).is_some_and(|rest| rest.starts_with(signature)))
+    {
+        Some((name, ..)) => Err(io::Error::other(format!("it is packed with {name}: unpack it first"))),
+        None => Ok(reader),
+    }
 }
 
 /// Converts UTF-16 to UTF-8. It is recognized by a zero byte beside the first character, since JSON begins with ASCII.

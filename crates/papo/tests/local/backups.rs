@@ -1,6 +1,22 @@
 //! `papo backup`, and what may be restored without a key.
 
+use std::io::Write;
+
+use flate2::Compression;
+use flate2::write::GzEncoder;
+
 use super::*;
+
+fn frozen(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testing/releases/2ec15c8").join(name)
+}
+
+/// Returns the errors of a command that must fail.
+fn refusal(arguments: &[&str]) -> String {
+    let output = papo(arguments);
+    assert_eq!(output.status.code(), Some(1), "{output:?}");
+    String::from_utf8(output.stderr).expect("text")
+}
 
 #[test]
 fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
@@ -11,11 +27,6 @@ fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
         let mut files: Vec<_> = entries.map(|entry| entry.expect("a file").path()).collect();
         files.sort();
         files
-    };
-    let refusal = |arguments: &[&str]| {
-        let output = papo(arguments);
-        assert_eq!(output.status.code(), Some(1), "{output:?}");
-        String::from_utf8(output.stderr).expect("text")
     };
     let ancient = folder.path().join("chat-20200101T000000.000Z.jsonl");
     fs::write(&ancient, "{\"end\":1}\n").expect("written");
@@ -42,9 +53,8 @@ fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
 
     let mut chat = Local::new(&other, lowest_port(), &["--servidores=1"]);
     chat.start();
-    assert!(
-        refusal(&["backup", dir, "--keep=1", &chat.broker(), &chat.keys()]).contains("the chat is empty")
-    );
+    let back_up = ["backup", dir, "--keep=1", &chat.broker(), &chat.keys()];
+    assert!(refusal(&back_up).contains("the chat lacks 4 of the 4"));
     assert_eq!(files(), kept);
     fs::write(&kept[1], &latest[..latest.len() - 20]).expect("written");
     assert!(refusal(&["backup", dir, "--latest"]).contains("cut off"));
@@ -63,5 +73,100 @@ fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
         assert_eq!(answer.reason(), "denied", "{record}");
     }
     assert_eq!(chat.ask("users", &json!({})).data["users"], json!(["ana"]));
+    // The restored chat is the one of the backups.
+    papo_says(&back_up);
     chat.stop();
+}
+
+#[test]
+fn a_deleted_channel_stops_no_backup_but_lost_messages_and_another_chat_do() {
+    let [home, other, folder] = [(); 3].map(|()| tempfile::tempdir().expect("a directory"));
+    let dir = text(folder.path());
+    let start = |home| {
+        let mut chat = Local::new(home, lowest_port(), &["--servidores=1"]);
+        chat.start();
+        chat
+    };
+    let talk = |chat: &Local, channel: &str| {
+        let session = &chat.ask("login", &json!({"user": channel})).data["session"];
+        assert!(chat.ask("channel", &json!({"session": session, "channel": channel})).is_ok());
+        let message = json!({"session": session, "channel": channel, "message": "oi"});
+        (0..6).for_each(|_| assert!(chat.ask("publish", &message).is_ok()));
+        json!({"session": session, "channel": channel})
+    };
+    let mut chat = start(&home);
+    let back_up = ["backup", dir, "--keep=1", &chat.broker(), &chat.keys()];
+    let channel = talk(&chat, "geral");
+    papo_says(&back_up);
+    assert!(chat.ask("delete_channel", &channel).is_ok());
+    papo_says(&back_up);
+    let early = home.path().join("early.jsonl");
+    fs::write(&early, papo_says(&["backup", dir, "--latest"])).expect("written");
+    talk(&chat, "cozinha");
+    papo_says(&back_up);
+    chat.stop();
+
+    let mut chat = start(&other);
+    let back_up = ["backup", dir, "--keep=1", &chat.broker(), &chat.keys()];
+    for channel in ["cozinha", "sala"] {
+        talk(&chat, channel);
+    }
+    assert!(refusal(&back_up).contains("lacks 8 of the 8"));
+    papo_says(&["import", text(&early), &chat.broker(), &chat.keys()]);
+    assert!(refusal(&back_up).contains("lacks 7 of the 8"));
+    let moved = Command::new("sh").args(["-c", "mkdir before && mv chat-* before"]).current_dir(dir).status();
+    assert!(moved.expect("it runs").success());
+    papo_says(&back_up);
+    chat.stop();
+}
+
+#[test]
+fn a_backup_without_an_end_line_is_not_called_whole_and_needs_its_files() {
+    let files = ["users.json", "channels.json", "messages.jsonl"];
+    let said = papo_says(&["import", "--check", text(&frozen("backup"))]);
+    assert!(said.contains("completeness cannot be checked") && !said.contains("whole"), "{said}");
+    assert!(papo_says(&["import", "--check", text(&frozen("backup.jsonl"))]).contains("is whole"));
+    for missing in files {
+        let dir = tempfile::tempdir().expect("a directory");
+        for file in files.into_iter().filter(|file| *file != missing) {
+            fs::copy(frozen("backup").join(file), dir.path().join(file)).expect("copied");
+        }
+        let told = refusal(&["import", text(dir.path())]);
+        assert!(told.contains(&format!("{missing} is missing\nNothing was imported")), "{told}");
+    }
+    let course = tempfile::tempdir().expect("a directory");
+    fs::write(course.path().join("users.json"), r#"["ana"]"#).expect("written");
+    papo_says(&["import", "--check", text(course.path())]);
+}
+
+#[test]
+fn a_pipe_is_read_like_a_file_and_other_archives_are_named() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let path = dir.path().join("backup");
+    let check = |bytes: &[u8]| {
+        fs::write(&path, bytes).expect("written");
+        let mut piped = Command::new(env!("CARGO_BIN_EXE_papo"));
+        let piped = piped.args(["import", "--check", "-"]).stdin(fs::File::open(&path).expect("a file"));
+        let piped = String::from_utf8(piped.output().expect("it runs").stderr).expect("text");
+        let told = refusal(&["import", "--check", text(&path)]);
+        assert_eq!(piped.replace("standard input", "backup"), told);
+        told
+    };
+    let gzip = |bytes: &[u8]| {
+        let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+        encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("compressed")
+    };
+    let whole = gzip(&fs::read(frozen("backup.jsonl")).expect("a file"));
+    let told = check(&whole[..whole.len() / 2]);
+    assert!(told.contains("cut off after") && !told.contains("after 0 records"), "{told}");
+
+    let tar = fs::read(frozen("disks.tar.gz")).expect("a file");
+    for (name, bytes) in [
+        ("xz", &b"\xfd7zXZ\0\0\x04"[..]),
+        ("zip", b"PK\x03\x04\x14\0"),
+        ("zstd", b"\x28\xb5\x2f\xfd\x24"),
+        ("tar", &tar),
+    ] {
+        assert!(check(bytes).contains(&format!("packed with {name}: unpack it first")), "{name}");
+    }
 }
