@@ -20,11 +20,14 @@ use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 use std::time::{Duration, Instant};
 
+use papo_core::chat::query::SaveMarkersNow;
 use papo_core::voters::MAX_MEMBERS;
 use papo_service::keys::{self, Mode};
 use papo_service::{Boot, Failure, Mistake, Settings};
 use papo_transport::ZmqContext;
+use papo_wire::request::{Body, Request};
 
+use crate::ask::Client;
 use home::Home;
 use ports::Ports;
 use screen::Screen;
@@ -106,6 +109,8 @@ impl Settings for Local {
 
 /// How long the system may take until it answers.
 const PATIENCE: Duration = Duration::from_secs(30);
+/// How long a stop waits for the read markers to be logged.
+const MARKERS_LIMIT: Duration = Duration::from_secs(3);
 
 /// Replaces this process by the benchmark, a separate program that installations do not include.
 pub(crate) fn bench(arguments: Vec<OsString>) -> ExitCode {
@@ -159,9 +164,11 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let wanted = settings.servidores.filter(|_| found > 0).map(|_| system.servidores()).unwrap_or_default();
     let context =
         ZmqContext::with_keys(keys::read(&system.keys(keys::SERVICES))?).map_err(Failure::config)?;
-    let probe = probe::start(context, ports.broker_clients(1), wanted, PATIENCE);
+    let probe = probe::start(context.clone(), ports.broker_clients(1), wanted, PATIENCE);
+    let mut has_answered = false;
     let outcome = supervisor.until_answering(&shutdown, &probe, PATIENCE, &screen).and_then(|answered| {
         let Some(answered) = answered else { return Ok(()) };
+        has_answered = true;
         screen.welcome(&system, &answered.status, begun.elapsed());
         screen.newcomers(&answered.admitted);
         if !settings.no_client {
@@ -169,6 +176,20 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
         }
         supervisor.watch(&shutdown, &screen)
     });
-    supervisor.stop(&screen);
+    supervisor.stop(&screen, || {
+        if has_answered {
+            save_markers(&context, ports.broker_clients(1));
+        }
+    });
     outcome
+}
+
+/// Has the read markers logged while there is a majority: servidores that all stop at once cannot do that.
+fn save_markers(context: &ZmqContext, broker: SocketAddr) {
+    let reply = Client::new(context, &[broker.into()], MARKERS_LIMIT)
+        .and_then(|mut client| client.ask(&Request::new(Body::read(SaveMarkersNow {}))));
+    // A chat whose upgrade is unfinished has no markers, and refuses.
+    if let Err(failure) = reply {
+        tracing::debug!("read markers were not saved: {failure}");
+    }
 }

@@ -43,6 +43,8 @@ struct Service {
     state: State,
     /// How many times in a row it ended soon after its start.
     crashes: u32,
+    /// The reason for its end that was shown last.
+    shown_reason: Option<String>,
 }
 
 #[derive(Debug)]
@@ -56,7 +58,12 @@ impl<'a> Supervisor<'a> {
     /// Starts all services.
     pub(super) fn start(home: &'a Home, programs: Vec<Program>, grace: Duration) -> Result<Self, Failure> {
         let now = Instant::now();
-        let service = |program| Service { program, state: State::Pausing { until: now }, crashes: 0 };
+        let service = |program| Service {
+            program,
+            state: State::Pausing { until: now },
+            crashes: 0,
+            shown_reason: None,
+        };
         let mut supervisor =
             Self { home, services: programs.into_iter().map(service).collect(), client: None, grace };
         supervisor.start_due(now)?;
@@ -121,13 +128,15 @@ impl<'a> Supervisor<'a> {
     }
 
     /// Stops everything: the client, then the servidores, which finish their requests, then the services that they need for that.
-    pub(super) fn stop(&mut self, screen: &Screen) {
+    /// `prepare` runs when only the client has stopped.
+    pub(super) fn stop(&mut self, screen: &Screen, prepare: impl FnOnce()) {
         if let Some(client) = self.client.take()
             && let Err(error) = client.stop()
         {
             tracing::warn!("the client may still be running: {error}");
         }
         screen.tell(None, "stopping");
+        prepare();
         self.stop_all(StopOrder::First, self.grace, screen);
         self.stop_all(StopOrder::Last, SUPPORT_GRACE.min(self.grace), screen);
         if let Err(error) = self.home.remove_processes() {
@@ -146,7 +155,10 @@ impl<'a> Supervisor<'a> {
                 return Err(self.broken(&name, status, exit));
             }
             let pause = service.pause_after(ran, now);
-            let text = format!("{name} ended ({}); it is started again in {pause:?}", describe(status));
+            let mut text = format!("{name} ended ({}); it is started again in {pause:?}", describe(status));
+            if let Some(reason) = status.code().and_then(|_| service.new_reason(self.home)) {
+                text = format!("{text}\n  | {reason}");
+            }
             screen.tell(self.client.as_ref(), &text);
         }
         self.start_due(now)
@@ -231,6 +243,14 @@ impl Service {
     fn ended(&mut self, now: Instant) -> io::Result<Option<(ExitStatus, Duration)>> {
         let State::Running { child, since } = &mut self.state else { return Ok(None) };
         Ok(child.ended()?.map(|status| (status, now.duration_since(*since))))
+    }
+
+    /// Returns the error with which the service ended, unless that was shown already.
+    fn new_reason(&mut self, home: &Home) -> Option<String> {
+        let marker = format!("{} ends: ", self.program.path.file_name()?.display());
+        let lines = home.last_lines(&self.program.name, SHOWN_LINES);
+        let reason = lines.iter().rev().find_map(|line| line.split_once(&marker))?.1.to_owned();
+        (self.shown_reason.replace(reason.clone()).as_ref() != Some(&reason)).then_some(reason)
     }
 
     fn pause_after(&mut self, ran: Duration, now: Instant) -> Duration {

@@ -146,6 +146,43 @@ fn messages_survive_a_restart() {
     local.stop();
 }
 
+#[test]
+fn read_markers_survive_a_restart() {
+    let home = tempfile::tempdir().expect("a directory");
+    let mut local = Local::new(&home, lowest_port(), &[]);
+    local.start();
+    let [ana, bia] =
+        ["ana", "bia"].map(|user| local.ask("login", &json!({"user": user})).data["session"].clone());
+    // Without help, markers are saved only if the coordinator happens to stop before the others.
+    for _ in 0..3 {
+        let sent = local.ask("message", &json!({"session": bia, "dst": "ana", "message": "oi"}));
+        let index = &sent.data["index"];
+        let read = local.ask("read", &json!({"session": ana, "with": "bia", "upto": index, "seen": index}));
+        assert!(read.is_ok(), "{read:?}");
+        local.stop();
+        local.start();
+        until("the marker is there", PATIENCE, || {
+            let unread = local.ask("unread", &json!({"session": ana}));
+            (unread.data["conversations"][0]["upto"] == *index).then_some(())
+        });
+    }
+    local.stop();
+}
+
+#[test]
+fn the_reason_why_a_service_ends_is_shown_once() {
+    let home = tempfile::tempdir().expect("a directory");
+    let mut local = Local::new(&home, lowest_port(), &["--servidores=1"]);
+    fs::create_dir_all(local.data.join("servidor-1")).expect("a directory");
+    fs::write(local.data.join("servidor-1/log.db"), [7; 8192]).expect("written");
+    local.papo.start();
+    let ended = "servidor-1 ended (exit code 74)";
+    until("it has ended twice", PATIENCE, || (local.log().matches(ended).count() > 1).then_some(()));
+    local.stop();
+    let log = local.log();
+    assert!(log.matches("\n  | ").count() == 1 && log.contains("is damaged"), "{log}");
+}
+
 /// Ctrl-C sends this signal. Here only papo gets it.
 #[test]
 fn without_a_terminal_papo_keeps_running_after_the_end_of_input() {
