@@ -7,6 +7,7 @@ mod bad_input;
 mod bad_installation;
 mod benchmark;
 mod clocks;
+mod conversations;
 mod deaths;
 mod deleting;
 mod disks;

@@ -1,0 +1,173 @@
+//! Edits, threads, read markers and the life of a channel, with plain requests and real disks.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use papo_kit::cluster::{Cluster, PATIENCE};
+use papo_kit::{Listener, PlainClient, PlainReply, until};
+use papo_processes::ask;
+use serde_json::{Value, json};
+
+use crate::deleting::telling;
+
+const SOON: Duration = Duration::from_millis(300);
+
+/// A device of a user with a password.
+struct Device {
+    client: PlainClient,
+    login: Value,
+}
+
+impl Device {
+    fn new(cluster: &Cluster, user: &str) -> Self {
+        let mut client = PlainClient::new(cluster.port("broker-1"));
+        let login = ask(&mut client, "login", &json!({"user": user, "password": "um bom segredo"})).data;
+        Self { client, login }
+    }
+
+    fn tries(&mut self, service: &str, mut data: Value) -> PlainReply {
+        data["session"] = self.login["session"].clone();
+        ask(&mut self.client, service, &data)
+    }
+
+    #[track_caller]
+    fn must(&mut self, service: &str, data: Value) -> Value {
+        let reply = self.tries(service, data);
+        assert!(reply.is_ok(), "{reply:?}");
+        reply.data
+    }
+
+    #[track_caller]
+    fn say(&mut self, channel: &str, text: &str) -> Value {
+        self.must("publish", json!({"channel": channel, "message": text}))["index"].take()
+    }
+
+    /// The unread messages and mentions in the user's first conversation, once the servidor has applied `seen`.
+    fn unread(&mut self, seen: &Value) -> Option<(u64, u64)> {
+        let counts = &self.tries("unread", json!({ "seen": seen })).data["conversations"][0];
+        counts["unread"].as_u64().zip(counts["mentions"].as_u64())
+    }
+}
+
+fn team(cluster: &Cluster) -> [Device; 2] {
+    let [mut ana, mut bia] = ["ana", "bia"].map(|user| Device::new(cluster, user));
+    ana.must("channel", json!({"channel": "obras"}));
+    bia.must("join", json!({"channel": "obras"}));
+    [ana, bia]
+}
+
+#[track_caller]
+fn wait_until_erased(cluster: &Cluster, words: &[&str]) {
+    until("no disk has the words", PATIENCE, || {
+        cluster.servidores().iter().all(|name| telling(&cluster.data(name), words).is_empty()).then_some(())
+    });
+}
+
+#[test]
+fn an_edit_erases_the_earlier_text_and_every_read_shows_the_present_one() {
+    let mut cluster = Cluster::start();
+    let [mut ana, mut bia] = team(&cluster);
+    let root = ana.say("obras", "primeira versao");
+    let away = cluster.follower();
+    until("every disk has it", PATIENCE, || {
+        (!telling(&cluster.data(&away), &["primeira"]).is_empty()).then_some(())
+    });
+    cluster.process(&away).kill9();
+    ana.must("edit", json!({"target": root, "message": "segunda versao"}));
+    ana.must("edit", json!({"target": root, "message": "pronto, @Bia"}));
+    assert_eq!(bia.tries("edit", json!({"target": root, "message": "minha"})).reason(), "denied");
+    bia.must("react", json!({"target": root, "emoji": ":+1:"}));
+    let reply =
+        bia.must("publish", json!({"channel": "obras", "message": "visto", "reply_to": root}))["index"]
+            .take();
+    cluster.process(&away).start();
+    cluster.wait_until_whole();
+    wait_until_erased(&cluster, &["primeira versao", "segunda versao"]);
+
+    for servidor in cluster.servidores() {
+        let mut direct = cluster.plain_client(&servidor);
+        let keys = json!({"channel": "obras", "since": 0, "session": bia.login["session"]});
+        until("it has the reply", PATIENCE, || {
+            (ask(&mut direct, "sync", &keys).data["upto"].as_u64() >= reply.as_u64()).then_some(())
+        });
+        for service in ["history", "sync", "messages"] {
+            let first = &ask(&mut direct, service, &keys).data["messages"][0];
+            assert_eq!((&first["index"], &first["message"]), (&root, &json!("pronto, @Bia")), "{service}");
+        }
+        let page = ask(&mut direct, "messages", &keys).data;
+        let shown = |key: &str| page["messages"][0][key].clone();
+        assert_eq!(
+            ["reactions", "replies", "mentions"].map(shown),
+            [json!({"👍": ["bia"]}), json!(1), json!(["bia"])]
+        );
+        assert!(shown("edited").is_string() && page["messages"][1].is_null(), "{page}");
+    }
+    ana.must("delete", json!({ "target": root }));
+    wait_until_erased(&cluster, &["pronto, @Bia"]);
+    cluster.assert_alike();
+}
+
+#[test]
+fn a_marker_reaches_other_devices_outside_the_log_and_outlives_the_coordinator() {
+    let mut cluster = Cluster::start();
+    let [mut ana, mut bia] = team(&cluster);
+    let (first, last) = (ana.say("obras", "oi"), ana.say("obras", "olhe, @bia"));
+    let mut phone = Device::new(&cluster, "bia");
+    assert_eq!(phone.unread(&last), Some((2, 1)));
+
+    let topic = format!("tip:{}", phone.login["inbox"].as_str().expect("a topic"));
+    let listener = Listener::new(cluster.port("proxy-1"), &[&topic]);
+    let signal = until("the other device is told", PATIENCE, || {
+        bia.must("read", json!({"channel": "obras", "upto": first}));
+        std::iter::from_fn(|| listener.next(SOON)).find(|(_, data)| data["service"] == "read")
+    });
+    assert_eq!(signal.1, json!({"service": "read", "channel": "obras", "upto": first}));
+    let mut read = || bia.must("read", json!({"channel": "obras", "upto": first}))["index"].as_u64();
+    let indices: BTreeSet<_> = (0..100).map(|_| read()).collect();
+    assert!(indices.len() < 10, "reading writes to the log: {indices:?}");
+    until("it counts", PATIENCE, || (phone.unread(&last) == Some((1, 1))).then_some(()));
+
+    let coordinator = cluster.coordinator();
+    cluster.process(&coordinator).terminate();
+    until("the next coordinator knows the marker", PATIENCE, || {
+        (phone.unread(&last) == Some((1, 1))).then_some(())
+    });
+}
+
+#[test]
+fn a_renamed_channel_keeps_its_old_name_and_a_deleted_one_leaves_no_word() {
+    let mut cluster = Cluster::start();
+    let [mut ana, mut bia] = team(&cluster);
+    assert_eq!(bia.tries("rename", json!({"channel": "obras", "title": "minha"})).reason(), "denied");
+    ana.must("rename", json!({"channel": "obras", "title": "reforma"}));
+    assert_eq!(ana.tries("channels", json!({})).data["channels"], json!(["reforma"]));
+    for (topic, other) in [("obras", "reforma"), ("reforma", "obras")] {
+        let listener = Listener::new(cluster.port("proxy-1"), &[topic]);
+        let (_, heard) = until("a subscriber of either name hears it", PATIENCE, || {
+            ana.say(other, "tijolo");
+            listener.next(SOON)
+        });
+        assert_eq!((&heard["channel"], &heard["message"]), (&json!(topic), &json!("tijolo")));
+    }
+    // More than one entry can erase.
+    for number in 0..300 {
+        bia.say("obras", &format!("tijolo {number}"));
+    }
+    ana.must("subject", json!({"channel": "obras", "subject": "telhado"}));
+    ana.must("archive", json!({"channel": "reforma"}));
+    assert_eq!(bia.tries("publish", json!({"channel": "obras", "message": "tarde"})).reason(), "archived");
+
+    let away = cluster.follower();
+    assert!(!telling(&cluster.data(&away), &["tijolo"]).is_empty());
+    cluster.process(&away).kill9();
+    let deleted = ana.must("delete_channel", json!({"channel": "reforma"}))["index"].take();
+    let gone = bia.tries("messages", json!({"channel": "obras", "seen": deleted}));
+    assert_eq!(gone.reason(), "no_such_channel");
+    cluster.process(&away).start();
+    cluster.wait_until_whole();
+    wait_until_erased(&cluster, &["tijolo", "telhado", "obras", "reforma"]);
+
+    bia.must("channel", json!({"channel": "obras"}));
+    assert_eq!(bia.must("messages", json!({"channel": "obras"}))["messages"], json!([]));
+    cluster.assert_alike();
+}
