@@ -1,23 +1,19 @@
 /** Tries the page in Chromium, on a chat whose parts are killed meanwhile. `testing/web/run` starts it. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { after, before, test } from 'node:test';
+import { test } from 'node:test';
 import * as chat from './chat.mjs';
-import { enter, go, join, LANGUAGES, launch, open, PHONE, request, require, say, settled, texts, WIDE } from './people.mjs';
+import { inspect } from './inspect.mjs';
+import { enter, go, join, LANGUAGES, logIn, open, PHONE, request, say, settled, texts, WIDE } from './people.mjs';
+import { address, browser } from './stage.mjs';
+import './stories/messages.mjs';
+import './stories/unread.mjs';
+import './stories/links.mjs';
+import './stories/channels.mjs';
+import './stories/views.mjs';
 
-const { SCREENSHOTS } = process.env;
-const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 const CHANNEL = 'Equipe de campo';
 
-let browser, address, ana, caio;
-before(async () => {
-  address = await chat.start();
-  browser = await launch();
-});
-after(async () => {
-  await browser?.close();
-  chat.stop();
-});
+let ana, caio;
 
 /** Presses Tab until something has the focus. */
 async function tabTo(page, selector) {
@@ -55,11 +51,11 @@ test('the keyboard alone registers somebody, creates a channel, talks and delete
     await keyboard.press('Enter');
     await settled(ana, text);
   }
-  await keyboard.press('ArrowUp');
+  await keyboard.press('Shift+ArrowUp');
   await keyboard.press('Delete');
-  await ana.waitForSelector('dialog .danger:focus');
-  await keyboard.press('Enter');
-  await ana.waitForSelector('.deleted');
+  await ana.waitForSelector('dialog:has-text("um engano") :focus:text("Cancelar")');
+  await press('dialog .danger');
+  await ana.waitForSelector('article:has-text("um engano")', { state: 'detached' });
   assert.deepEqual(await texts(ana), ['Bom dia!']);
 });
 
@@ -110,7 +106,7 @@ test('a message that was written without a connection survives a reload, and arr
 
 test('who looks elsewhere sees who calls, and where the new messages begin', async () => {
   await go(ana, '#/');
-  await say(caio, 'Ana, você vem?');
+  await say(caio, '@Ana, você vem?');
   await ana.waitForSelector('papo-sidebar a.unread .calls:has-text("1")');
   assert.match(await ana.title(), /^\(1\)/);
   await ana.keyboard.press('Control+k');
@@ -131,9 +127,7 @@ test('what people write is never markup', async () => {
 test('a new browser knows which channels are private', async () => {
   await request(ana, [{ service: 'channel', channel: 'Surpresa', private: true }]);
   const page = await open(browser, address);
-  await page.fill('[name=user]', 'Ana');
-  await page.fill('[name=password]', 'uma senha comprida');
-  await page.click('[type=submit]');
+  await logIn(page, 'Ana');
   await page.waitForSelector('papo-sidebar a:has-text("Surpresa") [data-icon=lock]');
   await page.waitForSelector(`papo-sidebar a:has-text("${CHANNEL}") [data-icon=hash]`);
 });
@@ -271,21 +265,6 @@ test('administrators are told of an upgrade until it is finished', async () => {
   await page.waitForSelector('.upgrade', { state: 'hidden' });
   await page.context().close();
 });
-
-/** Fails if axe finds anything, in light or dark, or if the page is wider than the screen. */
-async function inspect(page, name) {
-  // The debugger may run what the content security policy forbids.
-  const debug = await page.context().newCDPSession(page);
-  await debug.send('Runtime.evaluate', { expression: axe });
-  for (const colorScheme of ['light', 'dark']) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    if (SCREENSHOTS) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${colorScheme}.png` });
-    const expression = 'axe.run().then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`))';
-    const { result } = await debug.send('Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
-    assert.deepEqual(result.value, [], `${name}, ${colorScheme}`);
-  }
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);
-}
 
 for (const [locale, t] of Object.entries(LANGUAGES)) {
   for (const [size, options] of Object.entries({ wide: WIDE, phone: PHONE })) {

@@ -10,7 +10,9 @@ import { dirname, join } from 'node:path';
 const [, , host, broker, proxy, , servidor] = process.argv;
 const { PAPO_KEYS, INTEROP_ELECTION, CARGO_TARGET_DIR = 'target' } = process.env;
 const keys = dirname(PAPO_KEYS);
-const program = (name) => join(CARGO_TARGET_DIR, 'debug', name);
+export const program = (name) => join(CARGO_TARGET_DIR, 'debug', name);
+/** How a terminal client finds the chat. */
+export const clientOptions = [`--broker=${host}:${broker}`, `--proxy=${host}:${proxy}`];
 
 /** What `papo local` has started listens four ports above the lowest, and its broker two. */
 const first = Number(broker) + 2;

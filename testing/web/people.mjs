@@ -27,11 +27,16 @@ export async function open(browser, address, options) {
 export async function enter(browser, address, user, options) {
   const page = await open(browser, address, options);
   if (!address.includes('#convite=')) await page.click(`text=${LANGUAGES[options?.locale ?? 'pt-BR'].login.register}`);
+  await logIn(page, user);
+  return page;
+}
+
+/** Fills in the form that the page shows. */
+export async function logIn(page, user) {
   await page.fill('[name=user]', user);
   await page.fill('[name=password]', 'uma senha comprida');
   await page.click('[type=submit]');
-  await page.waitForSelector('papo-sidebar');
-  return page;
+  await page.waitForSelector('papo-sidebar', { state: 'attached' });
 }
 
 export const go = (page, route) => page.evaluate((hash) => (location.hash = hash), route);

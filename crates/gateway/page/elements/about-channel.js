@@ -35,7 +35,7 @@ export function openAbout(client, channel) {
 
   function draw() {
     const { about, isPrivate, joined, group } = channel;
-    if (!about) return content.replaceChildren(h('p', { class: 'hint' }, t.loading));
+    if (!about) return content.replaceChildren(h('p', { class: 'hint' }, channel.feed.failure ? t.timeline.gone : t.loading));
     if (!intro.isConnected) content.replaceChildren(intro, forms, members, buttons);
     const { owner, subject } = about;
     drawPart(intro, [titleOf(channel), isPrivate, owner], () => {

@@ -77,9 +77,9 @@ function drawReactions({ reactions = {} }, user) {
   // An answer does not say which emoji came first, so all devices sort them.
   const chips = Object.keys(reactions).sort().map((emoji) => {
     const names = reactions[emoji];
-    const label = t.reactions.given(names, emoji);
     return button([h('span', null, emoji), String(names.length)], null, 'reaction', {
-      tabIndex: -1, title: label, 'aria-label': label, 'aria-pressed': String(names.includes(user)), 'data-action': 'toggle', 'data-emoji': emoji,
+      tabIndex: -1, title: t.reactions.given(names, emoji), 'aria-pressed': String(names.includes(user)),
+      'data-action': 'toggle', 'data-emoji': emoji,
     });
   });
   const add = { tabIndex: -1, title: t.actions.react, 'aria-label': t.actions.react, 'data-action': 'react' };

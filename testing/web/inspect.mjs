@@ -1,0 +1,21 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { require } from './people.mjs';
+
+const { SCREENSHOTS } = process.env;
+const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
+
+/** Fails if axe finds anything, in light or dark, or if the page is wider than the screen. @param {object} page @param {string} name */
+export async function inspect(page, name) {
+  // The debugger may run what the content security policy forbids.
+  const debug = await page.context().newCDPSession(page);
+  await debug.send('Runtime.evaluate', { expression: axe });
+  for (const colorScheme of ['light', 'dark']) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    if (SCREENSHOTS) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${colorScheme}.png` });
+    const expression = 'axe.run().then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`))';
+    const { result } = await debug.send('Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
+    assert.deepEqual(result.value, [], `${name}, ${colorScheme}`);
+  }
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);
+}

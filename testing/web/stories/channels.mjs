@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { go, PHONE, say } from '../people.mjs';
+import { arrive, gone, meet, message } from '../stage.mjs';
+
+/** @param {object} page @returns {Promise<string[]>} what the channel's details offer */
+const offers = (page) => page.$$eval('[data-part=manage] button', (buttons) => buttons.map(({ name }) => name));
+
+test('a channel is renamed, archived, handed over and deleted', async (context) => {
+  const [teo, una] = [await arrive(context, 'Téo'), await arrive(context, 'Una')];
+  await meet('obra', teo, una);
+  await say(una, 'Começou');
+  for (const page of [teo, una]) {
+    await page.waitForSelector(message('Começou'));
+    await page.click('.members');
+    await page.waitForSelector('[name=leave]');
+  }
+  assert.deepEqual([await offers(teo), await offers(una)], [['leave', 'rename', 'transfer', 'archive', 'delete_channel'], ['leave']]);
+  await una.keyboard.press('Escape');
+
+  await teo.click('[name=rename]');
+  await teo.keyboard.type('#reforma');
+  await teo.keyboard.press('Enter');
+  await una.waitForSelector('papo-sidebar a[title=reforma]');
+  await una.waitForSelector('.event:has-text("Téo mudou o nome do canal para “reforma”")');
+  for (const name of ['reforma', 'obra']) {
+    await go(una, '#/');
+    await gone(una, 'papo-conversation');
+    await go(una, `#/c/${name}`);
+    await una.waitForSelector('h1[title=reforma]');
+    await una.waitForSelector('papo-composer textarea');
+  }
+
+  await teo.click('[name=archive]');
+  await teo.click('dialog.small .danger');
+  await una.waitForSelector('.outside:has-text("arquivado")');
+  await una.hover(message('Começou'));
+  await una.waitForSelector('.actions [data-action=react]', { state: 'hidden' });
+  await teo.click('[name=unarchive]');
+  await say(una, 'Voltou');
+
+  await teo.click('[name=transfer]');
+  await teo.fill('[name=owner]', 'Una');
+  await teo.click('dialog.small .primary');
+  await gone(teo, '[name=rename]');
+  await teo.keyboard.press('Escape');
+
+  await una.click('.members');
+  await una.click('[name=delete_channel]');
+  await una.waitForSelector('dialog.small :focus:text("Cancelar")');
+  await una.fill('dialog.small input', 'obra');
+  assert.ok(await una.isDisabled('dialog.small .danger'));
+  await una.fill('dialog.small input', 'reforma');
+  await una.click('dialog.small .danger');
+  for (const page of [teo, una]) await gone(page, 'papo-sidebar a[title=reforma]');
+  await teo.waitForSelector('.intro:has-text("Este canal não existe")');
+  assert.equal(await teo.locator('article').count(), 0);
+});
+
+test('several people have one private conversation', async (context) => {
+  const [ada, ben, cid] = [await arrive(context, 'Ada'), await arrive(context, 'Ben', PHONE), await arrive(context, 'Cid')];
+  const gather = async (page, names) => {
+    await page.click('[title="Conversar com alguém"]');
+    await page.click('[role=option]:has-text("várias pessoas")');
+    for (const name of names) {
+      await page.fill('dialog[open] input', name);
+      await page.waitForSelector(`[aria-selected=true] .name:text-is("${name}")`);
+      await page.keyboard.press('Enter');
+    }
+    await page.click('dialog .primary');
+    await page.waitForSelector(`h1[title="${names.join(', ')}"]`);
+  };
+  await gather(ada, ['Ben', 'Cid']);
+  await say(ada, 'Almoço?');
+  await ben.tap('[aria-label=Pessoas] a[title="Ada, Cid"]:has(.calls)');
+  await say(ben, 'Vamos');
+  await gather(cid, ['Ada', 'Ben']);
+  for (const page of [ada, ben, cid]) for (const text of ['Almoço?', 'Vamos']) await page.waitForSelector(message(text));
+  await ada.click('.members');
+  await ada.waitForSelector('[name=leave]');
+  assert.deepEqual(await offers(ada), ['leave']);
+});

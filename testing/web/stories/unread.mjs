@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { go, PHONE, request, say } from '../people.mjs';
+import { act, arrive, comeBack, gone, meet, message, PANEL, reply } from '../stage.mjs';
+
+test('what is unread belongs to the account: on a new device, and gone from all after reading', async (context) => {
+  const [lia, rui] = [await arrive(context, 'Lia'), await arrive(context, 'Rui')];
+  await meet('plantão', lia, rui);
+  await say(lia, 'Quem cobre o sábado?');
+  await lia.waitForSelector(message('sábado'));
+  await go(lia, '#/');
+  await gone(lia, 'papo-conversation');
+  for (const text of ['Vou ver', '@Lia, e o domingo?', 'Lia sem arroba não chama']) await say(rui, text);
+  await act(rui, message('sábado'), 'reply');
+  await reply(rui, 'Eu cubro');
+  await rui.waitForSelector(message('Eu cubro', PANEL));
+  await request(rui, [{ service: 'message', dst: 'Lia', message: 'Em particular' }]);
+
+  const phone = await comeBack(context, 'Lia', PHONE);
+  const [channel, person, threads] = ['plantão', 'Rui', 'Respostas novas'].map((title) => `papo-sidebar a.unread[title="${title}"]`);
+  for (const page of [lia, phone]) {
+    await page.waitForSelector(`${channel}:has-text("3 mensagens novas, uma fala com você")`);
+    for (const one of [person, threads]) await page.waitForSelector(`${one}:has-text("1 mensagem nova")`);
+    assert.match(await page.title(), /^\(2\)/);
+  }
+
+  await phone.tap(channel);
+  await phone.waitForSelector('.line + article:has-text("Vou ver")');
+  assert.deepEqual(await phone.locator('mark').allTextContents(), ['@Lia']);
+  await gone(lia, channel);
+  await phone.waitForSelector('.replies:has-text("1 nova")');
+
+  await lia.click(threads);
+  await lia.click('.threads a:has-text("Quem cobre o sábado?")');
+  await lia.waitForSelector(`${PANEL} .line + article:has-text("Eu cubro")`);
+  await gone(phone, '.replies .badge');
+  await lia.click(person);
+  await phone.waitForFunction(() => !document.title.startsWith('('));
+
+  const third = await comeBack(context, 'Lia');
+  await third.waitForSelector('papo-sidebar a[title=Rui]');
+  assert.equal(await third.locator('papo-sidebar .unread').count(), 0);
+});
+
+test('people see who is online and who is typing', async (context) => {
+  const [eva, ivo] = [await arrive(context, 'Eva'), await arrive(context, 'Ivo')];
+  await go(ivo, '#/p/Eva');
+  await ivo.waitForSelector('header .online');
+  await say(ivo, 'Oi');
+  await eva.click('papo-sidebar a[title=Ivo]:has(.online)');
+  await eva.fill('textarea', 'Oi, tudo');
+  await ivo.waitForSelector('.typing:text-is("Eva está digitando…")');
+  await say(eva, 'Oi, tudo bem?');
+  await ivo.waitForSelector(message('tudo bem'));
+  assert.equal(await ivo.textContent('.typing'), '');
+});
