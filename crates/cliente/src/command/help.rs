@@ -16,9 +16,9 @@ fn usage(command: &Command) -> String {
 }
 
 fn all(features: &Features) -> String {
-    let width = super::all().map(|command| usage(command).chars().count()).max().unwrap_or(0);
     let mut text = String::new();
     for (heading, commands) in SECTIONS {
+        let width = commands.iter().map(|command| usage(command).chars().count()).max().unwrap_or(0);
         let offered = commands.iter().filter(|command| command.is_offered(features));
         let lines: String = offered
             .map(|command| format!("  {:width$}  {}\n", usage(command), command.help.said()))

@@ -63,18 +63,16 @@ impl<C: Chat> Controller<C> {
         }
     }
 
-    /// Sends markers, and asks what is unread once those of the missed messages have arrived.
+    /// Asks what is unread after a login, and sends markers from then on. In this order, a mention among many missed messages
+    /// is still reported.
     pub(super) fn tick_markers(&mut self) {
-        let Some(me) = &self.me else { return };
-        if me.markers.sent_at.is_none_or(|sent| self.now >= sent + PAUSE) {
-            self.send_markers();
-        }
-        let is_ready = self.known.features.offers("unread") && !self.is_marking();
-        if let Some(me) =
-            self.me.as_mut().filter(|me| is_ready && !me.catching_up && me.markers.unsent.is_empty())
-            && !std::mem::replace(&mut me.knows_unread, true)
-        {
+        let is_asking = self.pending.values().any(|pending| matches!(pending, Pending::UnreadAtLogin));
+        let can_ask = self.known.features.offers("unread") && !is_asking;
+        let Some(me) = self.me.as_mut().filter(|me| can_ask && !me.catching_up) else { return };
+        if !std::mem::replace(&mut me.knows_unread, true) {
             self.ask(Pending::UnreadAtLogin);
+        } else if me.markers.sent_at.is_none_or(|sent| self.now >= sent + PAUSE) {
+            self.send_markers();
         }
     }
 
@@ -83,7 +81,7 @@ impl<C: Chat> Controller<C> {
         self.pending.values().any(|pending| matches!(pending, Pending::Marker(..)))
     }
 
-    /// Corrects the counts by the markers that the servidor lacks: they are on their way, or a crash has lost them.
+    /// Corrects the counts by the sent markers that the servidor lacks: they are on their way, or a crash has lost them.
     pub(super) fn learn_unread(&mut self, counts: &mut UnreadCounts) {
         let Some(me) = &mut self.me else { return };
         for counts in &mut counts.conversations {
@@ -92,7 +90,8 @@ impl<C: Chat> Controller<C> {
                 self.known.titles.set(channel, counts.title.as_deref());
             }
             let place = (of.clone(), None);
-            if let Some(upto) = me.markers.upto.get(&place).filter(|upto| **upto > counts.upto) {
+            let sent = me.markers.upto.get(&place).filter(|_| !me.markers.unsent.contains(&place));
+            if let Some(upto) = sent.filter(|upto| **upto > counts.upto) {
                 if *upto >= counts.last {
                     (counts.unread, counts.mentions, counts.upto) = (0, 0, *upto);
                 }

@@ -380,7 +380,11 @@ impl<C: Chat> Controller<C> {
             // Only the directory has groups.
             Action::Channels if can("directory") => self.request(Pending::Query(Directory {}.into())),
             Action::Channels => self.request(Pending::Query(Channels {}.into())),
-            Action::Query(query) => self.request(Pending::Query(query)),
+            Action::Query(query) => {
+                // The unread counts must not include what was just shown.
+                self.send_markers();
+                self.request(Pending::Query(query));
+            }
             Action::History(arguments) if can("messages") => self.read_messages(arguments)?,
             Action::History(HistoryArguments { of, number, older }) => {
                 self.start(Action::Read { of, number, older, then: |_, page| Ok(Action::Show(page)) })?;

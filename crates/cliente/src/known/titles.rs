@@ -34,7 +34,8 @@ impl Titles {
         if !entry.group {
             return;
         }
-        let others: Vec<_> = entry.users.iter().map(String::as_str).filter(|user| *user != me).collect();
+        let mut others: Vec<_> = entry.users.iter().map(String::as_str).filter(|user| *user != me).collect();
+        others.sort_by_key(|user| names::key(user));
         let mut title = others[..others.len().min(NAMED)].join(",");
         if others.len() > NAMED {
             title += &format!(",+{}", others.len() - NAMED);

@@ -34,15 +34,15 @@ impl Writer<'_> {
         rows.sort_by_key(|(index, _)| *index);
 
         let mut lines: Vec<_> = page.root.iter().map(|root| message(root).1).collect();
-        lines.extend(page.older.then(|| self.before(of, page, kind)));
+        lines.extend(page.older.then(|| self.before(of, page)));
         lines.extend(rows.into_iter().map(|(_, row)| row));
         lines.push(self.after(of, page));
         lines.join("\n")
     }
 
     /// Says that there are older messages.
-    fn before(&self, of: &ConversationName, page: &MessagePage, kind: PageKind) -> String {
-        if page.root.is_some() || kind == PageKind::Thread {
+    fn before(&self, of: &ConversationName, page: &MessagePage) -> String {
+        if page.root.is_some() {
             return self.remark(&say!("(há mensagens mais antigas)", "(there are older messages)"));
         }
         let of = self.typed(of);

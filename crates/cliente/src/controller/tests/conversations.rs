@@ -35,7 +35,6 @@ fn what_a_person_is_shown_of_the_current_channel_is_marked_once_a_second() {
 #[test]
 fn a_script_announces_and_marks_nothing_by_itself() {
     let mut harness = Harness::in_geral(false);
-    harness.tell(Event::CaughtUp { upto: 9, missed: 0 });
     harness.say(20, "bia", "geral", "um");
     harness.wait(60);
     harness.controller.send_markers();
@@ -43,21 +42,26 @@ fn a_script_announces_and_marks_nothing_by_itself() {
 }
 
 #[test]
-fn unread_messages_are_reported_once_after_the_missed_ones() {
-    let mut harness = Harness::in_geral(true);
+fn after_a_login_the_unread_messages_are_reported_once_before_any_is_marked() {
+    let mut harness = Harness::arriving(true);
+    harness.learn(ChannelDirectory::default());
+    harness.enter("entrar geral");
+    harness.say(8, "bia", "geral", "@ana?");
     harness.wait(1);
-    assert!(harness.queries("unread").is_empty());
-    harness.tell(Event::CaughtUp { upto: 9, missed: 0 });
-    harness.wait(1);
+    assert!(harness.queries("unread").is_empty(), "missed messages are still coming");
+    harness.tell(Event::CaughtUp { upto: 9, missed: 1 });
+    (0..3).for_each(|_| harness.wait(1));
+    assert!(harness.queries("read").is_empty());
+    harness.lines();
     let threads = vec![UnreadThread { thread: 4, unread: 2, mentions: 0 }];
     let private = UnreadConversation { with: Some("bia".to_owned()), unread: 1000, ..Default::default() };
     harness.answer_all(
         "unread",
         &unread(vec![UnreadConversation { mentions: 1, threads, ..geral(3, 8) }, private]),
     );
-    assert_eq!(harness.lines()[1..], ["  #geral: 3 (1 menção)", "  #geral, tópico ^a: 2", "  @bia: 1000+"]);
+    assert_eq!(harness.lines()[1..], ["  #geral: 3 (1 menção)", "  #geral, tópico ^b: 2", "  @bia: 1000+"]);
     harness.wait(60);
-    assert_eq!(harness.queries("unread").len(), 1);
+    assert_eq!((harness.queries("unread").len(), harness.queries("read").len()), (1, 1));
 }
 
 #[test]
@@ -86,7 +90,7 @@ fn marking_a_conversation_includes_its_threads() {
 #[test]
 fn a_person_is_announced_every_ten_seconds() {
     let mut harness = Harness::in_geral(true);
-    (0..=20).for_each(|_| harness.wait(1));
+    (0..30).for_each(|_| harness.wait(1));
     assert_eq!(harness.queries("presence"), vec![json!({ "users": [] }); 3]);
     assert!(!harness.controller.is_busy());
 }

@@ -22,6 +22,9 @@ impl Harness {
     pub(super) fn in_geral(interactive: bool) -> Self {
         let mut harness = Self::arriving(interactive);
         harness.learn(ChannelDirectory::default());
+        harness.tell(Event::CaughtUp { upto: 9, missed: 0 });
+        harness.wait(0);
+        harness.answer_all("unread", &Answer::Read(QueryReply::Unread(Box::default())));
         harness.enter("entrar geral");
         harness.controller.prompt();
         harness.controller.notices();

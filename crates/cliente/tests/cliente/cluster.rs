@@ -1,0 +1,123 @@
+//! What only a real servidor answers: messages as they are now, unread counts, presence and typing.
+
+use std::fs;
+use std::process::Command;
+
+use papo_kit::Terminal;
+use papo_kit::cluster::{Cluster, PATIENCE, Shape, local};
+use serde_json::{Value, json};
+
+use crate::harness::{Client, until};
+
+const UP: &str = "\x1b[A";
+const DOWN: &str = "\x1b[B";
+
+fn cluster() -> Cluster {
+    let shape = Shape { servidores: 1, newcomers: 0, brokers: 1, proxies: 1 };
+    let cluster = Cluster::start_as(shape, &std::env::temp_dir());
+    fs::write(cluster.folder().join("password"), "a good password").expect("it is written");
+    cluster
+}
+
+/// The client of a user on one of their devices.
+fn command(cluster: &Cluster, user: &str, device: &str) -> Command {
+    let address = |name| local(cluster.port(name)).to_string();
+    let mut command = Command::new(env!("CARGO_BIN_EXE_cliente"));
+    command.env_clear().env("TERM", "xterm").current_dir(cluster.folder());
+    command.args(["--broker", &address("broker-1"), "--proxy", &address("proxy-1"), "--language", "en"]);
+    command.args(["--user", user, "--password-file", "password", "--channel", "geral", "--state", device]);
+    command
+}
+
+fn script(cluster: &Cluster, user: &str, device: &str) -> Client {
+    let mut command = command(cluster, user, device);
+    command.arg("--json");
+    let mut client = Client::start(command);
+    client.event("entered");
+    client
+}
+
+fn ask(script: &mut Client, line: &str, event: &str) -> Value {
+    script.write(&format!("{line}\n"));
+    script.event(event)
+}
+
+/// Sends a line that makes one request, and returns the answer, which must be a success.
+#[track_caller]
+fn store(script: &mut Client, line: &str) -> Value {
+    let answer = ask(script, line, "answer");
+    assert_eq!(answer["outcome"], "stored", "{line}: {answer}");
+    answer
+}
+
+#[test]
+fn a_person_edits_reacts_reads_and_types_at_a_terminal() {
+    let cluster = cluster();
+    let mut bia = script(&cluster, "bia", "bia");
+    let mut other_device = script(&cluster, "ana", "laptop");
+    store(&mut bia, "/msg ana psst");
+    let mut ana = Terminal::start(command(&cluster, "ana", "desktop"), PATIENCE);
+    ana.see("@bia: 1");
+
+    ana.type_in("good mornin\r");
+    ana.see("✓");
+    ana.see("ana@#geral> ");
+    ana.type_in(UP);
+    ana.see("/edit ^b good mornin");
+    ana.type_in(UP);
+    ana.see("\x1b[0mgood mornin");
+    ana.type_in(&format!("{DOWN}g\r"));
+    ana.see("you edited ^b");
+    assert_eq!(bia.event("happened")["message"], "good morning");
+
+    store(&mut bia, "/typing");
+    ana.see("bia is typing…");
+    store(&mut bia, "**lunch**, @ana?");
+    ana.see("\x1b[1mlunch\x1b[0m, \x1b[1;7m@ana");
+    until("the marker", || ask(&mut other_device, "/unread", "unread")["conversations"][0]["unread"] == 0);
+    until("her heartbeat", || ask(&mut bia, "/online", "presence")["online"].to_string().contains("ana"));
+
+    for line in ["/react ^c :tad\t\r", "/reply ^c yes\r"] {
+        ana.type_in(line);
+        ana.see("✓");
+    }
+    ana.type_in("/history\r");
+    ana.see("🎉 you · 1 reply: /thread ^c");
+}
+
+#[test]
+fn a_program_reaches_every_operation_and_read() {
+    let cluster = cluster();
+    let [mut ana, mut bia, _caio] = ["ana", "bia", "caio"].map(|user| script(&cluster, user, user));
+    let root = store(&mut ana, "**lunch**, @bia?")["index"].clone();
+    assert_eq!(bia.event("message")["mentions"], json!(["bia"]));
+    let unread = &ask(&mut bia, "/unread", "unread")["conversations"][0];
+    assert_eq!([&unread["unread"], &unread["mentions"]], [1, 1], "showing it to a script marks nothing");
+    ask(&mut bia, "/read", "read");
+    assert_eq!(ask(&mut bia, "/unread", "unread")["conversations"][0]["unread"], 0);
+
+    for line in
+        ["/edit ^ID dinner?", "/react ^ID 👍", "/react ^ID tada", "/unreact ^ID :+1:", "/reply ^ID at 8"]
+    {
+        store(&mut ana, &line.replace("ID", &root.to_string()));
+    }
+    let message = &ask(&mut ana, "/messages", "messages")["messages"][0];
+    assert_eq!([&message["message"], &message["replies"]], [&json!("dinner?"), &json!(1)]);
+    assert_eq!(message["reactions"], json!({ "🎉": ["ana"] }));
+    assert_eq!(ask(&mut ana, &format!("/thread ^{root}"), "messages")["messages"][0]["message"], "at 8");
+    let link = ask(&mut ana, "/link", "link")["link"].as_str().expect("a text").to_owned();
+    assert_eq!(ask(&mut bia, &format!("/open {link}"), "messages")["found"], root);
+    assert_eq!(ask(&mut ana, "/emoji popper", "emoji")["emoji"][0]["emoji"], "🎉");
+
+    store(&mut ana, "/rename praça");
+    store(&mut ana, "/archive");
+    let channel = &ask(&mut ana, "/directory", "directory")["channels"][0];
+    assert_eq!([&channel["title"], &channel["archived"]], [&json!("praça"), &json!(true)]);
+    store(&mut ana, "/unarchive");
+    store(&mut ana, "/transfer bia");
+    store(&mut bia, "/delete-channel geral");
+    assert_eq!(ana.event("left")["channel"], "geral");
+
+    let group = ask(&mut ana, "/group bia caio", "entered")["channel"].clone();
+    assert_eq!(bia.event("joined")["channel"], group);
+}
