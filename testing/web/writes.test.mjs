@@ -82,6 +82,19 @@ test('the page offers what the servidor allows and the cluster supports', async 
   assert.deepEqual([offered(opened, true), offered(opened, false)], [['delete'], []]);
 });
 
+test('a conversation that was read before an upgrade offers the new actions when the user returns', async () => {
+  const page = await Session.open(VERSION_1);
+  const { client } = page;
+  client.show('@bia');
+  await page.answer('messages', { index: 100, messages: [], may: { own: ['delete'] } });
+  client.show(null);
+  await page.wait(30_000);
+  await page.answer('features', VERSION_2);
+  client.show('@bia');
+  await page.answer('messages', { index: 101, messages: [], may });
+  assert.ok(client.may(client.store.get('@bia'), 'edit', { index: 7, own: true }));
+});
+
 test('typing is signalled every three seconds, and shown for five or until the message comes', async () => {
   const { page, client: { presence }, conversation } = await open();
   for (let n = 0; n < 5; n++) {

@@ -28,7 +28,7 @@ async function served() {
 
 /** Drafts and the outbox survive a reload if the browser has stored them. Forms do not. @returns {boolean} */
 function isBusy() {
-  const hasForm = !!document.querySelector('dialog[open]') || [...document.querySelectorAll('input')].some(({ value }) => value);
+  const hasForm = !!document.querySelector('dialog[open], .editor') || [...document.querySelectorAll('input')].some(({ value }) => value);
   return hasForm || Date.now() - activeAt < IDLE || !current?.drawer.isComplete;
 }
 

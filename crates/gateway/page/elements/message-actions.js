@@ -1,4 +1,4 @@
-import { h, iconButton } from '../dom.js';
+import { h, iconButton, isTouch } from '../dom.js';
 import { addressOfMessage, go } from '../route.js';
 import { t } from '../settings.js';
 import { confirm, openDialog } from './dialog.js';
@@ -124,7 +124,12 @@ export class MessageActions {
       thread: openThread,
       edit: () => timeline.edit(entry),
       link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
-      delete: async () => (await askToDelete(entry)) && client.delete(id, entry),
+      delete: async () => {
+        if (!(await askToDelete(entry))) return;
+        client.delete(id, entry);
+        // The message that has the focus is about to go.
+        if (!isTouch()) timeline.focusField();
+      },
     };
     actions[action]();
     return true;

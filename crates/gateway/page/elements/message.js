@@ -48,7 +48,7 @@ function drawMessage({ key, entry, first, isFound, replies, unread }, user) {
       first && h('div', { class: 'head' }, button(from, null, 'author', { tabIndex: -1, 'data-action': 'talk' }), when),
       text ? drawText(entry, user) : h('p', { class: 'deleted' }, t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
-      failure && h('p', { class: 'failure' }, `${isMessage(write) ? t.timeline.failed : t.timeline.editFailed} ${t.errorText(failure)} `,
+      failure && h('p', { class: 'failure' }, `${whyFailed(write, failure)} `,
         button(t.retry, null, 'link', { 'data-action': 'retry' }), ' ',
         button(t.timeline.discard, null, 'link', { 'data-action': 'discard' })),
       own && text && !failure && (isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored)),
@@ -64,6 +64,12 @@ function drawMessage({ key, entry, first, isFound, replies, unread }, user) {
  */
 const state = (name, label) =>
   h('span', { class: 'state', role: 'img', 'aria-live': 'off', 'aria-label': label, title: label }, icon(name));
+
+/** @param {import('../logic/outbox.js').Write} write @param {import('../logic/outbox.js').Failure} failure */
+function whyFailed(write, failure) {
+  if (!isMessage(write)) return `${t.timeline.editFailed} ${t.errorText(failure)}`;
+  return `${t.timeline.failed} ${failure.reason === 'no_such_message' ? t.composer.closed : t.errorText(failure)}`;
+}
 
 /** A text has no tree until the chat has stored it. @param {Entry} entry @param {string} user */
 function drawText({ text, tree }, user) {

@@ -301,8 +301,8 @@ export class Client extends EventTarget {
         conversation.feed.aimAt(panel?.thread ?? found);
         store.panel?.aimAt(found);
       }
-      if (before !== store.shown && conversation.isChannel) {
-        this.loadAbout(id);
+      if (before !== store.shown) {
+        if (conversation.isChannel) this.loadAbout(id);
         if (conversation.feed.loaded === 'yes') this.#loadRights(id);
       }
     }
