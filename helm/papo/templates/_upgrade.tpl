@@ -16,27 +16,39 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 
 {{- /*
 Kubernetes replaces pods from the last to the first, even while an earlier one is down. That takes the majority away if none is to spare.
-Not refused: the majority is gone already; the last pod is down, so that it is replaced first; a rollout is stuck at a pod that it made.
-Takes a dict of root and the live StatefulSet.
+It costs nothing if the majority is gone already, or if the last pod is down and so is replaced first. Takes a dict of root and the live
+StatefulSet. Returns nothing, or JSON: `risk`, a sentence, and `stuck`, whether a rollout has stopped halfway at a pod that it made.
 */ -}}
-{{- define "papo.checkMajority" -}}
+{{- define "papo.majorityRisk" -}}
 {{- $count := min .live.spec.replicas .root.Values.servidor.replicas -}}
 {{- $names := include "papo.servidores" (dict "root" .root "count" $count) | splitList "," -}}
 {{- $newest := dig "status" "updateRevision" "" .live -}}
-{{- $rolling := ne $newest (dig "status" "currentRevision" "" .live) -}}
 {{- $down := list -}}
+{{- $hasOlder := false -}}
 {{- $stuck := false -}}
 {{- range $name := $names -}}
 {{- $pod := lookup "v1" "Pod" $.root.Release.Namespace $name -}}
+{{- $revision := dig "metadata" "labels" "controller-revision-hash" "" $pod -}}
 {{- if not (include "papo.isReady" $pod) -}}
 {{- $down = append $down $name -}}
-{{- $stuck = or $stuck (and $rolling (eq $newest (dig "metadata" "labels" "controller-revision-hash" "" $pod))) -}}
+{{- $stuck = or $stuck (and $hasOlder (eq $revision $newest)) -}}
 {{- end -}}
+{{- $hasOlder = or $hasOlder (not (has $revision (list "" $newest))) -}}
 {{- end -}}
 {{- $spare := sub (div (sub $count 1) 2) (len $down) -}}
-{{- if and $down (eq $spare 0) (not (has (last $names) $down)) (not $stuck) -}}
+{{- if and $down (eq $spare 0) (not (has (last $names) $down)) -}}
 {{- $who := printf "%s %s" (join " and " $down) (ternary "is" "are" (eq (len $down) 1)) -}}
-{{- fail (printf "%s not ready, and this upgrade would restart %s: the chat would lose its majority. Repair that first (docs/runbooks/PapoNoServidorToSpare.md), or accept a pause with --set upgrade.force=true." $who (last $names)) -}}
+{{- dict "stuck" $stuck "risk" (printf "%s not ready, and a change of the servidores restarts %s first" $who (last $names)) | toJson -}}
+{{- end -}}
+{{- end -}}
+
+{{- /* An upgrade may be the repair of a stuck rollout, so it passes, and the notes warn. Takes the same dict. */ -}}
+{{- define "papo.checkMajority" -}}
+{{- with include "papo.majorityRisk" . -}}
+{{- $found := fromJson . -}}
+{{- if not $found.stuck -}}
+{{- fail (printf "%s: the chat would lose its majority. Repair that first (docs/runbooks/PapoNoServidorToSpare.md), or accept a pause with --set upgrade.force=true." $found.risk) -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 

@@ -78,6 +78,12 @@ class Majority(unittest.TestCase):
             return True
         return False
 
+    def notes(self, setting):
+        flags = ("--dry-run=server", "--take-ownership", f"--namespace={self.namespace}", f"--set={self.settings},{setting}")
+        ended = run("helm", "install", "papo", CHART, *flags)
+        self.assertEqual(ended.returncode, 0, ended.stderr)
+        return ended.stdout.split("\nNOTES:\n")[1]
+
     def test_only_an_upgrade_that_takes_the_majority_away_is_refused(self):
         for count, refused, allowed in ((1, [], [(), (0,)]), (3, [(0,), (1,)], [(), (2,), (0, 1)]), (5, [(0, 3)], [(0,), (0, 4), (0, 1, 2)])):
             self.install(count)
@@ -101,8 +107,15 @@ class Majority(unittest.TestCase):
         self.wait_for("updatedReplicas", 2)
         self.set_down(1)
         self.assertFalse(self.refuses("image.tag=good"))
+        self.assertIn("WARNING: papo-servidor-1 is not ready", self.notes("image.tag=good"))
+        self.set_down(2)
+        self.assertNotIn("WARNING", self.notes("image.tag=good"))
         self.set_down(0)
         self.assertTrue(self.refuses("image.tag=good"), "the rollout has not touched this one")
+        self.kubectl("delete", "pod", "papo-servidor-0")
+        self.wait_for("updatedReplicas", 3)
+        self.set_down(0)
+        self.assertTrue(self.refuses("image.tag=good"), "the rollout has replaced every pod")
 
 
 if __name__ == "__main__":
