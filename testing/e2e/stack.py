@@ -53,8 +53,8 @@ class Stack:
         changed = {"COMPOSE_FILE": os.pathsep.join(files)} if files else {}
         return {**self.environment, **changed, **(more or {})}
 
-    def run(self, command, env, timeout):
-        ended = subprocess.run(command, env=env, timeout=timeout, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+    def run(self, command, env, timeout, stdin=subprocess.DEVNULL):
+        ended = subprocess.run(command, env=env, timeout=timeout, stdin=stdin, capture_output=True, text=True)
         if ended.returncode != 0:
             raise CommandFailed(f"{' '.join(command)}: exit code {ended.returncode}\n{ended.stdout}{ended.stderr}")
         return ended.stdout

@@ -18,6 +18,7 @@ import zmq  # noqa: E402
 
 from backups import back_up_and_restore  # noqa: E402
 from checks import SHORT, Checks  # noqa: E402
+from conversion import old_disks_are_converted  # noqa: E402
 from load import Load  # noqa: E402
 from plain import Asker, NoAnswer  # noqa: E402
 from servidores import Servidores  # noqa: E402
@@ -328,6 +329,7 @@ def main():
         check.part("upgrade", another_image, scene)
         if not SHORT:
             check.part("restart", everything_is_there_after_a_restart, scene)
+        check.part("from 3e71388", old_disks_are_converted, scene)
     finally:
         if check.failed:
             show_logs(scene)
