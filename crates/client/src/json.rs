@@ -224,3 +224,17 @@ pub fn failure_keys(failure: &Failure) -> Map<String, Value> {
     }
     keys
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_query_is_accepted_except_those_of_sessions_and_tools() {
+        for service in Query::WIRE_NAMES {
+            let request = json!({ "service": service, "channel": "geral", "upto": 1, "since": 0 });
+            let asked = ask(&request.to_string()).ok().map(|(_, ask)| ask.service().as_str());
+            assert_eq!(asked, (!["sync", "save_markers"].contains(service)).then_some(*service));
+        }
+    }
+}

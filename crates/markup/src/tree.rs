@@ -56,7 +56,7 @@ fn end_of_part(text: &str, events: &Events<'_>) -> Option<usize> {
             Event::Start(Tag::BlockQuote(_) | Tag::Item) => containers += 1,
             Event::End(TagEnd::BlockQuote(_) | TagEnd::Item) => containers -= 1,
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => {
-                fenced = has_short_fence(&text[range.clone()])
+                fenced = has_short_fence(&text[range.clone()]);
             }
             Event::End(TagEnd::CodeBlock) => fenced = false,
             Event::SoftBreak | Event::HardBreak

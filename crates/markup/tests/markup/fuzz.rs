@@ -104,7 +104,7 @@ impl Content {
                     self.text.push_str(href);
                 }
                 Node::List { children, .. } => {
-                    assert!(children.iter().all(|item| matches!(item, Node::Item { .. })))
+                    assert!(children.iter().all(|item| matches!(item, Node::Item { .. })));
                 }
                 _ => {}
             }
