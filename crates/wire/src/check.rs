@@ -78,7 +78,7 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         Operation::React(react)
             if origin == Origin::Backup && (1..=EMOJI_BYTES).contains(&react.emoji.len()) => {}
         Operation::React(react) => {
-            papo_markup::emoji(&react.emoji).ok_or(BadPart::Emoji)?.clone_into(&mut react.emoji)
+            papo_markup::emoji(&react.emoji).ok_or(BadPart::Emoji)?.clone_into(&mut react.emoji);
         }
         Operation::RenameChannel(rename) if origin != Origin::Backup => {
             let name = takes(NameKind::Channel, rename.title.as_str().unwrap_or_default())?;
