@@ -48,12 +48,6 @@ pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: Sync
     let known = since.entries.partition_point(|entry| entry.index <= applied);
     let records = since.entries[..known].iter().filter_map(|entry| chat.record(entry));
     let mut messages: Vec<Message> = records.map(|record| Message { record, previous: None }).collect();
-    if chat.cluster_version() < 2 {
-        // The log holds no mentions yet.
-        messages
-            .iter_mut()
-            .for_each(|message| papo_access::find_mentions(chat, &mut message.record.operation));
-    }
     let mut more = since.more || known < since.entries.len();
     let mut upto = since.up_to.min(applied);
     let fits = fitting(messages.iter().map(|message| size_bound(&message.record)));

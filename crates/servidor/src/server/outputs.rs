@@ -53,11 +53,7 @@ impl<N: Net> Server<N> {
                 self.send_answer(answer);
             }
             Output::UpdateViews { updates, applied } => self.indexing.add(updates, applied),
-            Output::Publish(mut delivery) => {
-                if self.replica.chat().cluster_version() < 2 {
-                    // The log holds no mentions yet.
-                    papo_access::find_mentions(self.replica.chat(), &mut delivery.record.operation);
-                }
+            Output::Publish(delivery) => {
                 self.metrics.published.inc();
                 self.proxies.publish(&mut self.net, *delivery);
             }
