@@ -87,10 +87,10 @@ JSON events (--json): each has `event`, and
   about               channel, subject, owner, private, users (its members), and if
                       present title, archived, group
   history             channel or with, messages (as above), more (older ones exist)
-  messages            a page of /messages, /thread or /open: channel or with, older,
-                      newer, events, may, root of a thread, and messages as they are
-                      now: index, user, message, timestamp, link, reactions, replies,
-                      and if present edited, reply_to, mentions
+  messages            a page of /messages, /thread, /open or /pins: channel or with,
+                      older, newer, events, may, root of a thread, and messages as
+                      they are now: index, user, message, timestamp, link, reactions,
+                      replies, and if present edited, reply_to, mentions, pinned
   directory           channels: each with channel, title, subject, private, archived,
                       group, joined, users
   unread              conversations: each with channel or with, unread, mentions,

@@ -1,6 +1,6 @@
 //! The commands for single messages and threads.
 
-use super::history::arguments;
+use super::history::{arguments, place};
 use super::{Action, Command, MessageArgument, NONE, Takes};
 use crate::emoji;
 use crate::language::{Both, say};
@@ -14,6 +14,9 @@ pub(crate) enum MessageAction {
     Delete,
     React {
         emoji: &'static str,
+        remove: bool,
+    },
+    Pin {
         remove: bool,
     },
     Reply(String),
@@ -89,6 +92,30 @@ pub(super) const COMMANDS: &[Command] = &[
         help: Both("procura entre todos os emoji, pelo nome em inglês", "searches all emoji by name"),
         fields: &[(Both("Procurar", "Search for"), Takes::Emoji)],
         run: |_, words, _| Ok(Action::Emoji(words.to_owned())),
+    },
+    Command {
+        words: &["fixar", "pin"],
+        service: Some("pin"),
+        usage: Both("[^ID]", "[^ID]"),
+        help: Both("fixa uma mensagem na conversa", "pins a message to its conversation"),
+        fields: &[(NONE, Takes::Message)],
+        run: |_, message, _| on(message, MessageAction::Pin { remove: false }),
+    },
+    Command {
+        words: &["desafixar", "unpin"],
+        service: Some("pin"),
+        usage: Both("[^ID]", "[^ID]"),
+        help: Both("solta uma mensagem fixada", "unpins a message"),
+        fields: &[(NONE, Takes::Message)],
+        run: |_, message, _| on(message, MessageAction::Pin { remove: true }),
+    },
+    Command {
+        words: &["fixadas", "pins"],
+        service: Some("pin"),
+        usage: Both("[CANAL|USUÁRIO]", "[CHANNEL|USER]"),
+        help: Both("mostra as mensagens fixadas", "shows the pinned messages"),
+        fields: &[(NONE, Takes::Conversation)],
+        run: |_, of, _| Ok(Action::Pins(place(of))),
     },
     Command {
         words: &["link"],

@@ -42,6 +42,7 @@ pub(crate) enum Action {
     /// Show the message with this link among its neighbours.
     Open(String),
     On(MessageArgument, MessageAction),
+    Pins(ConversationArgument),
     MarkRead(ConversationArgument),
     Typing(ConversationArgument),
     /// Search all emoji for these words.

@@ -1,6 +1,8 @@
 //! Finds the message that a command names, and acts on it. Remembers the messages that are shown.
 
-use papo_client::operation::{DeleteMessage, EditMessage, Extensions, React, SendMessage, SendToChannel};
+use papo_client::operation::{
+    DeleteMessage, EditMessage, Extensions, Pin, React, SendMessage, SendToChannel,
+};
 use papo_client::query::{MarkRead, MessagePage, PresentMessage};
 use papo_client::{ConversationName, Operation, Record};
 use papo_core::log::NameRef;
@@ -41,6 +43,10 @@ fn change(target: u64, of: Option<&ConversationName>, action: &MessageAction) ->
         MessageAction::React { emoji, remove } => (
             React { channel, dst, ..React::new(target, emoji, *remove) }.into(),
             Both("as reações não mudaram", "the reactions did not change"),
+        ),
+        MessageAction::Pin { remove } => (
+            Pin { channel, dst, ..Pin::new(target, *remove) }.into(),
+            Both("as mensagens fixadas não mudaram", "the pinned messages did not change"),
         ),
         _ => return None,
     })

@@ -398,6 +398,10 @@ impl<C: Chat> Controller<C> {
             Action::Messages(arguments) => self.read_messages(arguments)?,
             Action::Open(link) => self.read_page(PageQuery::link(link)),
             Action::On(message, action) => self.on_message(message, action)?,
+            Action::Pins(of) => {
+                let (of, or_user) = self.place(of, false)?;
+                self.read_page(PageQuery::pinned(&of, or_user));
+            }
             Action::MarkRead(of) => {
                 let (of, or_user) = self.place(of, false)?;
                 self.request_as_user(Pending::MarkAll { of, or_user });

@@ -20,6 +20,7 @@ pub(crate) enum PageKind {
     /// Those before the ones that were shown last.
     Older,
     Thread,
+    Pinned,
     /// Those around the message with this index, or with the link that was asked for.
     Around(Option<u64>),
 }
@@ -55,6 +56,11 @@ impl PageQuery {
     pub(super) fn thread(of: &ConversationName, root: u64) -> Self {
         let query = Messages { thread: Some(root), ..Messages::default() };
         Self::new(of, query, MOST_HISTORY, Purpose::Show(PageKind::Thread))
+    }
+
+    pub(super) fn pinned(of: &ConversationName, or_user: bool) -> Self {
+        let query = Messages { pinned: true, ..Messages::default() };
+        Self { or_user, ..Self::new(of, query, MOST_HISTORY, Purpose::Show(PageKind::Pinned)) }
     }
 
     pub(super) fn around(of: &ConversationName, thread: Option<u64>, index: u64, purpose: Purpose) -> Self {

@@ -17,6 +17,9 @@ const NAMED: usize = 3;
 
 impl Writer<'_> {
     pub(super) fn present_page(&self, of: &ConversationName, page: &MessagePage, kind: PageKind) -> String {
+        if kind == PageKind::Pinned {
+            return self.pins(of, page);
+        }
         if page.messages.is_empty() && page.events.is_empty() && page.root.is_none() {
             return self.nothing(of, kind == PageKind::Older);
         }
@@ -37,6 +40,16 @@ impl Writer<'_> {
         lines.extend(page.older.then(|| self.before(of, page)));
         lines.extend(rows.into_iter().map(|(_, row)| row));
         lines.push(self.after(of, page));
+        lines.join("\n")
+    }
+
+    fn pins(&self, of: &ConversationName, page: &MessagePage) -> String {
+        let place = self.place(of);
+        if page.messages.is_empty() {
+            return self.remark(&say!("nada está fixado: {place}", "nothing is pinned: {place}"));
+        }
+        let mut lines = vec![self.remark(&say!("mensagens fixadas: {place}", "pinned messages: {place}"))];
+        lines.extend(page.messages.iter().map(|message| self.present(of, message, true)));
         lines.join("\n")
     }
 
@@ -87,6 +100,7 @@ impl Writer<'_> {
         let mut notes: Vec<_> =
             message.reactions.iter().map(|(emoji, users)| self.reaction(emoji, users)).collect();
         notes.extend(message.edited.as_ref().map(|_| say!("editada", "edited")));
+        notes.extend(message.pinned.then(|| say!("fixada", "pinned")));
         notes.extend(match message.replies {
             0 => None,
             _ if !alone => None,

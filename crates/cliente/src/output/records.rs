@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 use papo_client::operation::{
-    Ban, DeleteAccount, EditMessage, InviteToChannel, Mentions, React, RenameChannel, SetSubject,
+    Ban, DeleteAccount, EditMessage, InviteToChannel, Mentions, Pin, React, RenameChannel, SetSubject,
     TransferChannel,
 };
 use papo_client::{ConversationName, Operation, Record};
@@ -64,6 +64,14 @@ impl Writer<'_> {
                     say!("tirou {emoji} de {message}", "took {emoji} back from {message}")
                 } else {
                     say!("reagiu com {emoji} a {message}", "reacted with {emoji} to {message}")
+                })
+            }
+            Operation::Pin(Pin { target, remove, .. }) => {
+                let message = self.quote(*target);
+                did(&if *remove {
+                    say!("soltou {message}", "unpinned {message}")
+                } else {
+                    say!("fixou {message}", "pinned {message}")
                 })
             }
             Operation::DeleteMessage(delete) => {

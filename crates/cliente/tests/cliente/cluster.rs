@@ -86,6 +86,21 @@ fn a_person_edits_reacts_reads_and_types_at_a_terminal() {
 }
 
 #[test]
+fn pinned_messages_are_listed_until_they_are_unpinned() {
+    let cluster = cluster();
+    let mut ana = Client::start(command(&cluster, "ana", "ana"));
+    ana.write("the rules\n/pin\nsmall talk\n/pins\n");
+    ana.line_with("you pinned ^");
+    ana.line_with("* pinned messages: #geral");
+    let listed = ana.line_with("ana: ");
+    assert!(listed.ends_with("ana: the rules"), "{listed}");
+    ana.line_with("└ pinned");
+    let name = listed.split(' ').find(|word| word.starts_with('^')).expect("it has a name");
+    ana.write(&format!("/unpin {name}\n/pins\n"));
+    ana.line_with("* nothing is pinned: #geral");
+}
+
+#[test]
 fn a_program_reaches_every_operation_and_read() {
     let cluster = cluster();
     let [mut ana, mut bia, _caio] = ["ana", "bia", "caio"].map(|user| script(&cluster, user, user));
