@@ -90,7 +90,9 @@ fn marking_a_conversation_includes_its_threads() {
 #[test]
 fn a_person_is_announced_every_ten_seconds() {
     let mut harness = Harness::in_geral(true);
-    (0..30).for_each(|_| harness.wait(1));
+    (0..29).for_each(|_| harness.wait(1));
+    assert_eq!(harness.queries("presence").len(), 2);
+    harness.wait(1);
     assert_eq!(harness.queries("presence"), vec![json!({ "users": [] }); 3]);
     assert!(!harness.controller.is_busy());
 }
