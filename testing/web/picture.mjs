@@ -1,12 +1,11 @@
 /** Takes the picture of the page that the READMEs show. `testing/web/run picture` starts it. */
-import { after, before, test } from 'node:test';
-import * as chat from './chat.mjs';
-import { enter, go, join, launch, request, settled } from './people.mjs';
+import { test } from 'node:test';
+import { enter, go, join, request, settled } from './people.mjs';
+import { act, address, browser, message, PANEL, react, reply } from './stage.mjs';
 
 const PICTURE = 'docs/page.png';
-/** When the conversation begins in the picture, and the minutes from one message to the next. */
-const BEGIN = new Date('2026-12-21T09:12:00-03:00').getTime();
-const PACE = 2;
+/** The time of the log's beginning in the picture. Each entry comes a minute after the one before. */
+const BEGIN = new Date('2026-12-21T08:50:00-03:00').getTime();
 const HERE = 'feira de ciências';
 /** Who says what where. A name behind an at sign is somebody's, in private. */
 const SAID = [
@@ -16,31 +15,19 @@ const SAID = [
   ['Léa', 'café', 'Já vou!'],
   ['Caio', HERE, 'Bom dia! Quem leva as mesas no sábado?'],
   ['Léa', HERE, 'Eu levo quatro. Cabem no carro da minha irmã.'],
-  ['Marina', HERE, 'Ótimo! Então só faltam as tomadas para o vulcão.'],
-  ['Caio', HERE, 'Marina, um vulcão precisa de tomada? 😄'],
+  ['Marina', HERE, 'Ótimo! Então só faltam as **tomadas** para o vulcão.'],
+  ['Caio', HERE, '@Marina, um vulcão precisa de tomada? 😄'],
   ['Marina', HERE, 'O sensor dele precisa. O programa já conta as erupções:'],
   ['Marina', HERE, '```\nenquanto temperatura > 60:\n    erupções += 1\n```'],
-  ['Léa', 'horta comunitária', 'Marina, você rega os tomates hoje?'],
+  ['Léa', 'horta comunitária', '@Marina, você rega os tomates hoje?'],
   ['Léa', '@Marina', 'Trouxe o livro que você pediu'],
-  ['Rui', HERE, 'Tenho uma extensão de 20 metros, levo também.'],
   ['Léa', HERE, 'O roteiro está em https://feira.exemplo.org/roteiro'],
-  ['Caio', HERE, 'Perfeito. Até sábado! 🌋'],
 ];
-
-let browser, address;
-before(async () => {
-  address = await chat.start();
-  browser = await launch();
-});
-after(async () => {
-  await browser?.close();
-  chat.stop();
-});
 
 test('the picture of the READMEs is taken', async () => {
   const people = {};
   for (const name of ['Marina', 'Caio', 'Léa', 'Rui']) {
-    people[name] = await enter(browser, address, name, { timezoneId: 'America/Sao_Paulo', viewport: { width: 1200, height: 780 } });
+    people[name] = await enter(browser, address, name, { timezoneId: 'America/Sao_Paulo', viewport: { width: 1280, height: 780 } });
   }
   const { Marina, ...others } = people;
   for (const channel of ['avisos', 'café', HERE, 'horta comunitária']) {
@@ -56,25 +43,31 @@ test('the picture of the READMEs is taken', async () => {
     await request(people[name], [isPrivate ? { service: 'message', dst: place.slice(1), message } : { service: 'publish', channel: place, message }]);
   }
 
-  // The same times in every picture, in the order in which things were said.
-  const times = new Map();
-  await Marina.clock.setFixedTime(BEGIN + 60 * 60_000);
+  const { Caio, Léa, Rui } = others;
+  for (const page of [Caio, Rui]) await react(page, message('Eu levo quatro'), 'obrigado', '🙏');
+  await react(Léa, message('um vulcão precisa'), 'volcano', '🌋');
+  for (const [page, text] of [[Rui, 'Tenho uma extensão de 20 metros.'], [Léa, 'Ela chega até o pátio?'], [Rui, 'Chega, e ainda sobra.']]) {
+    if (!(await page.isVisible(PANEL))) await act(page, message('só faltam'), 'reply');
+    await reply(page, text);
+    await page.waitForSelector(message(text, PANEL));
+  }
+  await react(Léa, message('ainda sobra', PANEL), 'joinha', '👍');
+
+  // The same times in every picture. Events keep theirs, or the page would take the chat for restored.
+  await Marina.clock.setFixedTime(BEGIN + 120 * 60_000);
   await Marina.routeWebSocket(/\/chat$/, (page) => {
-    const gateway = page.connectToServer();
-    gateway.onMessage((text) => {
-      const event = JSON.parse(text);
-      const { messages = [event] } = event;
-      const here = messages.filter(({ channel }) => channel === HERE).sort((a, b) => a.index - b.index);
-      if (event.messages) here.forEach(({ index }, n) => times.set(index, new Date(BEGIN + n * PACE * 60_000).toISOString()));
-      for (const entry of here) entry.timestamp = times.get(entry.index) ?? entry.timestamp;
-      page.send(JSON.stringify(event));
-    });
+    const retime = (_, value) => (value?.timestamp && !value.event ? { ...value, timestamp: new Date(BEGIN + value.index * 60_000).toISOString() } : value);
+    page.connectToServer().onMessage((text) => page.send(JSON.stringify(JSON.parse(text, retime))));
   });
   await Marina.click('.question button:not(.primary)');
   await Marina.reload();
   await join(Marina, HERE);
+  await settled(Marina, 'O roteiro');
+  await Marina.click('.replies');
+  await Marina.waitForSelector(`${PANEL} .reaction`);
+  await Marina.locator('.log').first().evaluate((log) => (log.scrollTop = log.scrollHeight));
   await Marina.mouse.move(0, 0);
-  await settled(Marina, 'Até sábado!');
-  await Marina.waitForSelector('papo-sidebar [data-icon=lock]');
+  await Caio.fill('textarea', 'Perfeito');
+  for (const shown of ['.typing:has-text("Caio")', 'papo-sidebar [data-icon=lock]', 'papo-sidebar .online']) await Marina.waitForSelector(shown);
   await Marina.screenshot({ path: PICTURE });
 });

@@ -15,7 +15,11 @@ test('a link opens an old message or reply in its context, also after a login, w
   const copy = async (selector) => {
     await gil.evaluate(() => navigator.clipboard.writeText(''));
     await act(gil, selector, 'link');
-    return (await gil.waitForFunction(() => navigator.clipboard.readText())).jsonValue();
+    for (const deadline = Date.now() + 30_000; Date.now() < deadline;) {
+      const link = await gil.evaluate(() => navigator.clipboard.readText());
+      if (link) return link;
+    }
+    assert.fail('no link was copied');
   };
   const fill = (count) => request(gil, Array.from({ length: count }, (_, n) => ({ service: 'publish', channel, message: `linha ${n}` })));
   await meet(channel, gil);

@@ -52,5 +52,5 @@ test('people see who is online and who is typing', async (context) => {
   await ivo.waitForSelector('.typing:text-is("Eva está digitando…")');
   await say(eva, 'Oi, tudo bem?');
   await ivo.waitForSelector(message('tudo bem'));
-  assert.equal(await ivo.textContent('.typing'), '');
+  await ivo.waitForSelector('.typing:empty');
 });
