@@ -10,6 +10,7 @@ import './stories/unread.mjs';
 import './stories/links.mjs';
 import './stories/channels.mjs';
 import './stories/views.mjs';
+import './stories/pins.mjs';
 
 const CHANNEL = 'Equipe de campo';
 

@@ -46,12 +46,12 @@ class Page {
       feed[feed.older ? 'loadOlder' : 'loadNewer']();
       await this.answer();
     }
-    const defaults = { reactions: {}, replies: 0, deleted: false };
+    const defaults = { reactions: {}, replies: 0, deleted: false, pinned: false };
     return JSON.parse(JSON.stringify(feed.entries.map((entry) => ({ ...defaults, ...entry, asOf: undefined }))));
   }
 }
 
-for (const [name, panel] of Object.entries({ channel: undefined, thread: { thread: 1 } })) {
+for (const [name, panel] of Object.entries({ channel: undefined, thread: { thread: 1 }, pins: { pinned: true } })) {
   test(`a fetch plus later events equals a fresh fetch: ${name}`, async () => {
     for (let seed = 1; seed <= 100; seed++) {
       const [random, servidor] = [randomOf(seed), new Servidor()];

@@ -31,7 +31,8 @@ export class Servidor {
       if (!service) {
         all.set(index, { index, user: from, message: text, timestamp, link: `link ${index}`, reactions: {}, reply_to, mentions: mentionsOf(text) });
       } else if (service === 'edit') Object.assign(message, { message: text, edited: timestamp, mentions: mentionsOf(text) });
-      else if (service === 'delete') Object.assign(message, { message: null, reactions: {}, edited: undefined, mentions: undefined });
+      else if (service === 'delete') Object.assign(message, { message: null, reactions: {}, edited: undefined, mentions: undefined, pinned: undefined });
+      else if (service === 'pin') message.pinned = !remove || undefined;
       else if (service === 'react') {
         const names = new Set(message.reactions[emoji]);
         names[remove ? 'delete' : 'add'](from);
@@ -45,9 +46,9 @@ export class Servidor {
   }
 
   /** The answer to `messages` of a servidor that has applied the log up to `index`. @param {object} request @param {number} index @returns {object} */
-  messages({ thread, before = Infinity, after, around, limit }, index = this.log.length) {
+  messages({ thread, pinned, before = Infinity, after, around, limit }, index = this.log.length) {
     const state = this.stateAt(index);
-    const all = state.filter(({ message, replies, reply_to }) => (message !== null || replies > 0) && reply_to === thread);
+    const all = state.filter((one) => (pinned ? one.pinned : (one.message !== null || one.replies > 0) && one.reply_to === thread));
     const countBefore = (bound) => all.filter((message) => message.index < bound).length;
     let [start, end] = [Math.max(0, countBefore(before) - limit), countBefore(before)];
     if (after !== undefined) [start, end] = [countBefore(after + 1), countBefore(after + 1) + limit];
@@ -98,6 +99,7 @@ export class Servidor {
       ...(message ? [
         ...Array(2).fill({ service: 'edit', target, text, from: message.user }),
         ...Array(2).fill({ service: 'delete', target }),
+        ...Array(4).fill({ service: 'pin', target, remove: !random(3) }),
         ...Array(4).fill({ service: 'react', target, emoji: pick(['👍', '🎉']), remove: !random(3) }),
       ] : []),
     ]) });

@@ -1,6 +1,6 @@
 /** The part of the address after `#` says what is shown, so that links and the back button work. */
 
-/** What is open beside a conversation. @typedef {{thread?: number}} Panel */
+/** What is open beside a conversation. @typedef {import('./logic/feed.js').Selection} Panel */
 
 export const CLUSTER = '#/servidores';
 export const THREADS = '#/respostas';
@@ -8,7 +8,7 @@ export const THREADS = '#/respostas';
 /** @param {string | null} id of a conversation @param {Panel} [panel] */
 export function routeTo(id, panel) {
   if (!id) return '#/';
-  return `#/${id[0] === '#' ? 'c' : 'p'}/${encodeURIComponent(id.slice(1))}${panel?.thread ? `/t/${panel.thread}` : ''}`;
+  return `#/${id[0] === '#' ? 'c' : 'p'}/${encodeURIComponent(id.slice(1))}${panel?.thread ? `/t/${panel.thread}` : panel?.pinned ? '/fixadas' : ''}`;
 }
 
 /** The whole address that opens a message. @param {string} link */
@@ -25,9 +25,10 @@ function decode(part) {
 
 /** The conversation in the address, if any. @returns {{id: string, panel?: Panel} | undefined} */
 export function placeOfAddress() {
-  const [, kind, encoded, thread] = /^#\/([cp])\/(.+?)(?:\/t\/([1-9]\d{0,14}))?$/.exec(location.hash) ?? [];
+  const [, kind, encoded, thread, pinned] = /^#\/([cp])\/(.+?)(?:\/t\/([1-9]\d{0,14})|(\/fixadas))?$/.exec(location.hash) ?? [];
   const name = decode(encoded);
-  return name ? { id: (kind === 'c' ? '#' : '@') + name, panel: thread ? { thread: Number(thread) } : undefined } : undefined;
+  const panel = thread ? { thread: Number(thread) } : pinned ? { pinned: true } : undefined;
+  return name ? { id: (kind === 'c' ? '#' : '@') + name, panel } : undefined;
 }
 
 /** The link to a message in the address, if any. */

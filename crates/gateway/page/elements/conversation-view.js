@@ -27,6 +27,7 @@ export class ConversationView extends View {
   #title = h('h1');
   #subject = h('p', { class: 'subject' });
   #members = button('', () => openAbout(this.client, this.conversation), 'members', { title: t.about.open });
+  #pins = iconButton('pin', t.pins.title, () => go(this.conversation.id, this.client.store.panel?.pinned ? undefined : { pinned: true }));
 
   build() {
     const { client, conversation } = this;
@@ -36,7 +37,7 @@ export class ConversationView extends View {
       h('header', null,
         iconButton('back', t.sidebar.label, () => go(null), { class: 'icon-button back' }),
         this.#symbol, h('div', { class: 'title' }, this.#title, this.#subject),
-        isChannel && this.#members,
+        this.#pins, isChannel && this.#members,
         !isChannel && client.admin && name !== client.user && button(t.removal.action, () => client.attempt(removeFromChat(client, name)), 'danger quiet')),
       timeline,
       Object.assign(new Composer(), { client, timeline }),
@@ -54,6 +55,7 @@ export class ConversationView extends View {
     this.#drawHeader();
     const { client, conversation } = this;
     const { panel: feed } = client.store;
+    Object.assign(this.#pins, { hidden: !client.features.offers('pin'), ariaExpanded: String(!!feed?.pinned) });
     if ((this.#panel?.timeline.feed ?? null) === feed) return;
     this.#panel?.remove();
     this.#panel = feed ? new Panel(client, conversation, feed) : undefined;
@@ -84,7 +86,7 @@ export class ConversationView extends View {
       this.#timeline.showNewest();
       this.#timeline.focusField();
     } else if (/^[^ ?]$/u.test(key) && !isTyping(target) && !event.ctrlKey && !event.metaKey && !event.altKey) {
-      const isInPanel = this.#panel && !this.#pane.contains(/** @type {Node} */ (target));
+      const isInPanel = this.#panel?.timeline.feed.thread && !this.#pane.contains(/** @type {Node} */ (target));
       (isInPanel ? this.#panel?.timeline : this.#timeline)?.focusField();
     }
   }

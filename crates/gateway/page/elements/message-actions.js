@@ -8,7 +8,10 @@ import { field } from './forms.js';
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
 /** The buttons of the toolbar, each with its icon. */
-const BUTTONS = /** @type {const} */ ([['react', 'smile'], ['reply', 'thread'], ['edit', 'pencil'], ['link', 'link'], ['delete', 'trash']]);
+const BUTTONS = /** @type {const} */ ([
+  ['show', 'eye'], ['react', 'smile'], ['reply', 'thread'], ['edit', 'pencil'], ['pin', 'pin'], ['unpin', 'pin'], ['link', 'link'],
+  ['delete', 'trash'],
+]);
 /** The keys that act on the message that was reached with the arrow keys. @type {Record<string, string>} */
 const KEYS = { r: 'react', t: 'thread', e: 'edit', l: 'link', delete: 'delete', backspace: 'delete' };
 
@@ -74,6 +77,11 @@ export class MessageActions {
         return true;
       case 'link':
         return !!entry.link && client.features.offers('messages');
+      case 'show':
+        return !!feed.pinned;
+      case 'pin':
+      case 'unpin':
+        return !entry.pinned === (action === 'pin') && client.may(conversation, 'pin', entry);
       case 'thread':
         return (!feed.thread && !!entry.replies) || this.#allows('reply', entry);
       case 'reply':
@@ -123,6 +131,9 @@ export class MessageActions {
       reply: openThread,
       thread: openThread,
       edit: () => timeline.edit(entry),
+      pin: () => client.pin(id, entry),
+      unpin: () => client.pin(id, entry),
+      show: () => location.assign(addressOfMessage(entry.link ?? '')),
       link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
       delete: async () => {
         if (!(await askToDelete(entry))) return;

@@ -34,7 +34,7 @@ export function drawRow(row, user) {
 
 /** @param {Extract<Row, {type: 'message'}>} row @param {string} user */
 function drawMessage({ key, entry, first, isFound, replies, unread }, user) {
-  const { from, text, timestamp, own, edited, write } = entry;
+  const { from, text, timestamp, own, edited, pinned, write } = entry;
   const date = new Date(timestamp);
   // There is no room for AM and PM beside the text.
   const clock = first ? time.format(date) : time.format(date).replace(/\s[AP]M$/, '');
@@ -52,6 +52,7 @@ function drawMessage({ key, entry, first, isFound, replies, unread }, user) {
         button(t.retry, null, 'link', { 'data-action': 'retry' }), ' ',
         button(t.timeline.discard, null, 'link', { 'data-action': 'discard' })),
       own && text && !failure && (isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored)),
+      pinned && h('p', { class: 'pinned' }, icon('pin'), t.pins.mark),
       drawReactions(entry, user),
       replies > 0 && button([icon('thread'), t.threads.replies(replies), unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread))],
         null, 'replies', { tabIndex: -1, 'data-action': 'thread' })),

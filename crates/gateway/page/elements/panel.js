@@ -6,7 +6,7 @@ import { Composer } from './composer.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
 
-/** A thread beside its conversation. On a narrow screen it covers the conversation. */
+/** A thread, or the pinned messages, beside their conversation. On a narrow screen it covers the conversation. */
 export class Panel extends View {
   #place = h('p', { class: 'subject' });
   #conversation;
@@ -22,15 +22,18 @@ export class Panel extends View {
   build() {
     const { client, timeline } = this;
     const close = () => go(this.#conversation.id);
-    Object.assign(this, { className: 'pane', role: 'region', ariaLabel: t.threads.one });
+    const { pinned } = timeline.feed;
+    const title = pinned ? t.pins.title : t.threads.one;
+    Object.assign(this, { className: 'pane', role: 'region', ariaLabel: title });
     this.replaceChildren(
       h('header', null,
         iconButton('back', t.close, close, { class: 'icon-button back' }),
-        h('div', { class: 'title' }, h('h1', null, t.threads.one), this.#place),
+        h('div', { class: 'title' }, h('h1', null, title), this.#place),
         iconButton('close', t.close, close, { class: 'icon-button close' })),
       timeline,
-      Object.assign(new Composer(), { client, timeline }),
+      pinned ? '' : Object.assign(new Composer(), { client, timeline }),
     );
+    if (pinned) /** @type {HTMLElement} */ (this.querySelector('.log')).focus();
   }
 
   update() {

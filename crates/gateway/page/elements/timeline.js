@@ -21,7 +21,7 @@ const AHEAD = 1200;
 const NEAR = 40;
 
 /**
- * The messages of a feed: a conversation, or a thread.
+ * The messages of a feed: a conversation, a thread, or the pins.
  *
  * Only the entries from `#from` to `#to` have elements. This range moves as the user scrolls, without moving what the user is looking at.
  */
@@ -65,6 +65,7 @@ export class Timeline extends View {
   build() {
     this.replaceChildren(this.#log, this.#toNewest);
     const { signal } = this.#listening;
+    if (this.feed.pinned) this.#log.ariaLabel = t.pins.title;
     this.#log.addEventListener('scroll', () => this.#scrolled(), { passive: true, signal });
     for (const event of ['focus', 'blur']) addEventListener(event, () => this.#attend(), { signal });
     document.addEventListener('visibilitychange', () => this.#attend(), { signal });
@@ -180,12 +181,12 @@ export class Timeline extends View {
       if (!keepsEnd) this.#to = drawn[MOST - 1].index;
     }
     const writes = client.writes(conversation);
-    const awaited = this.#to === Infinity && !feed.newer ? awaitedIn(feed, writes, client.user) : [];
+    const awaited = this.#to === Infinity && !feed.newer && !feed.pinned ? awaitedIn(feed, writes, client.user) : [];
     this.#drawn = withChanges([...drawn, ...awaited], writes, client.user);
     const isOldest = drawn[0] === entries[0];
     // The line is left out while the place where it belongs is not drawn.
     const line = (isOldest && !feed.older) || drawn[0]?.index <= (this.#line ?? 0) ? this.#line : null;
-    const rows = rowsOf(this.#drawn, { line, thread, found, editing: this.#editor?.index, threads: conversation.threads });
+    const rows = rowsOf(this.#drawn, { line, thread, isApart: feed.pinned, found, editing: this.#editor?.index, threads: conversation.threads });
     const create = (/** @type {Row} */ row) => (row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client.user));
     reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame });
     this.#rows.classList.toggle('reacts', !!conversation.may?.others.includes('react'));
@@ -197,7 +198,8 @@ export class Timeline extends View {
   #drawIntro(isOldest) {
     const { client, conversation, feed } = this;
     const { failure, older } = feed;
-    const kind = failure ? 'failed' : older ? 'loading' : isOldest && !feed.thread ? 'begin' : 'hidden';
+    const kind = failure ? 'failed' : older ? 'loading' : isOldest && feed === conversation.feed ? 'begin'
+      : feed.pinned && !feed.entries.length ? 'empty' : 'hidden';
     const label = labelOf(conversation);
     const { dataset } = this.#intro;
     if (dataset.kind === kind && dataset.label === label) return;
@@ -208,6 +210,8 @@ export class Timeline extends View {
     } else if (kind === 'loading') {
       const skeleton = () => h('div', { class: 'skeleton' }, h('i'), h('b'), h('s'));
       this.#intro.replaceChildren(h('span', { class: 'spoken' }, t.loading), skeleton(), skeleton(), skeleton());
+    } else if (kind === 'empty') {
+      this.#intro.replaceChildren(h('p', null, t.pins.nothing));
     } else if (kind === 'begin') {
       const { isChannel, group, name } = conversation;
       const hint = group ? t.about.group : isChannel ? t.timeline.channelHint : name === client.user ? t.timeline.selfHint : t.timeline.privateHint;

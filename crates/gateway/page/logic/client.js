@@ -289,7 +289,7 @@ export class Client extends EventTarget {
 
   /**
    * Shows a conversation, and fetches its messages and details.
-   * @param {string | null} id @param {{thread?: number}} [panel] what opens beside it @param {number} [found] the message to show
+   * @param {string | null} id @param {import('./feed.js').Selection} [panel] what opens beside it @param {number} [found] the message to show
    */
   show(id, panel, found) {
     const { store } = this;
@@ -370,6 +370,11 @@ export class Client extends EventTarget {
   /** Gives a reaction, or takes it back if the entry shows it. @param {string} id @param {Entry} entry @param {string} emoji */
   react(id, { index: target, reactions }, emoji) {
     this.#write(id, 'react', { target, emoji, remove: !!reactions?.[emoji]?.includes(this.user) });
+  }
+
+  /** Pins a message, or unpins it if the entry is pinned. @param {string} id @param {Entry} entry */
+  pin(id, { index: target, pinned = false }) {
+    this.#write(id, 'pin', { target, remove: pinned });
   }
 
   /** @param {string} id @param {Entry} entry */

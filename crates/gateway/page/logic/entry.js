@@ -21,6 +21,7 @@
  * @property {number} [reply_to]
  * @property {string} [edited]
  * @property {boolean} [deleted]
+ * @property {boolean} [pinned]
  * @property {string} [link]
  * @property {string} [request_id]
  * @property {string} [service]
@@ -70,8 +71,10 @@ function changesOf({ index, service, replies = 0, reactions }, event) {
       return { edited: event.timestamp, text: event.message, tree: event.tree, mentions: event.mentions };
     case 'react':
       return { reactions: withReaction(reactions, event.emoji, event.from, !event.remove) };
+    case 'pin':
+      return { pinned: !event.remove };
     case 'delete':
-      return { deleted: true, text: null, tree: undefined, mentions: undefined, edited: undefined, reactions: {} };
+      return { deleted: true, text: null, tree: undefined, mentions: undefined, edited: undefined, pinned: false, reactions: {} };
   }
 }
 

@@ -7,13 +7,15 @@ import { afterEvent, HAPPENINGS, ofEvent, ofHappening, ofMessage } from './entry
  * @typedef {{user: string, journal: import('./journal.js').Journal, fetch: (keys: object) => Promise<ChatEvent>}} Source
  */
 
+/** Which messages of a conversation a feed has; by default, all but replies. @typedef {{thread?: number, pinned?: boolean}} Selection */
+
 /** The number of messages fetched at a time. */
 export const PAGE = 60;
 /** The number of entries that a feed keeps while it is not shown. */
 const AT_REST = 200;
 
 /**
- * Consecutive messages of a conversation or of one thread, as they are now: pages of `messages`, plus the events since.
+ * Consecutive messages of a conversation, of one thread or of its pins, as they are now: pages of `messages`, plus the events since.
  *
  * Pages and events may overtake each other. So each entry knows the index that it reflects, and skips the events up to it.
  */
@@ -42,10 +44,11 @@ export class Feed {
   /** The request whose answer is awaited. Answers to others are outdated. @type {object | undefined} */
   #request;
 
-  /** @param {Source} source @param {{thread?: number}} [selection] */
-  constructor(source, { thread } = {}) {
+  /** @param {Source} source @param {Selection} [selection] */
+  constructor(source, { thread, pinned } = {}) {
     this.#source = source;
     this.thread = thread;
+    this.pinned = pinned;
   }
 
   /** Forgets all entries. */
@@ -80,6 +83,7 @@ export class Feed {
   apply(event) {
     if (this.loaded !== 'yes') return;
     if (event.service || event.reply_to) this.entries = this.entries.flatMap((entry) => afterEvent(entry, event) ?? []);
+    if (this.pinned) return this.#followPins(event);
     if (this.newer || event.index <= this.through) return;
     this.through = event.index;
     if (this.#shows(event)) this.entries.push(ofEvent(event, this.#source.user));
@@ -95,6 +99,15 @@ export class Feed {
     this.#request = undefined;
   }
 
+  /** @param {ChatEvent} event */
+  #followPins({ index, service, target, remove }) {
+    this.entries = this.entries.filter(({ pinned }) => pinned);
+    if (service !== 'pin' || remove || index <= this.through || this.entries.some((entry) => entry.index === target)) return;
+    // The event does not contain the message.
+    this.found = undefined;
+    this.open();
+  }
+
   /** Whether an event is a new entry of this feed. @param {ChatEvent} event @returns {boolean} */
   #shows({ service, reply_to }) {
     return service ? !this.thread && HAPPENINGS.includes(service) : (reply_to ?? undefined) === this.thread;
@@ -106,7 +119,7 @@ export class Feed {
     this.failure = undefined;
     let page;
     try {
-      page = await this.#source.fetch({ thread: this.thread, ...request });
+      page = await this.#source.fetch({ thread: this.thread, pinned: this.pinned, ...request });
     } catch (/** @type {any} */ failure) {
       if (this.#request !== request) return;
       this.#request = undefined;
@@ -125,11 +138,14 @@ export class Feed {
   /** @param {ChatEvent} page @param {{before?: number, after?: number}} request */
   #add({ index, messages, events, root, older, newer }, { before, after }) {
     if (before === undefined && after === undefined) {
-      [this.entries, this.#first, this.#last, this.loaded] = [[], Infinity, 0, 'yes'];
+      [this.entries, this.#first, this.#last, this.through, this.loaded] = [[], Infinity, 0, index, 'yes'];
       this.version += 1;
     }
     if (after === undefined) this.older = older;
-    if (before === undefined) [this.newer, this.through] = [newer, index];
+    if (before === undefined) this.newer = newer;
+    // A pin may belong on any page, so the oldest answer decides which pins are missing.
+    if (this.pinned) this.through = Math.min(this.through, index);
+    else if (before === undefined) this.through = index;
     this.#first = Math.min(this.#first, messages[0]?.index ?? index);
     this.#last = Math.max(this.#last, messages.at(-1)?.index ?? 0);
 
@@ -138,7 +154,7 @@ export class Feed {
     /** @type {Entry[]} */
     const fetched = [
       ...(hasRoot ? [root, ...messages] : messages).map((/** @type {any} */ message) => ofMessage(message, user, index)),
-      ...((!this.thread && events) || []).map((/** @type {any} */ happening) => ofHappening(happening, user, index)),
+      ...((!this.thread && !this.pinned && events) || []).map((/** @type {any} */ happening) => ofHappening(happening, user, index)),
     ];
     const byIndex = new Map([...this.entries, ...fetched].map((entry) => [entry.index, entry]));
     this.entries = [...byIndex.values()].sort((a, b) => a.index - b.index);

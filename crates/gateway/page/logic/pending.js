@@ -23,6 +23,8 @@ function afterWrite(entry, write, user) {
       return { ...entry, text: message, tree: undefined, write };
     case 'react':
       return { ...entry, reactions: withReaction(entry.reactions, emoji, user, !remove) };
+    case 'pin':
+      return { ...entry, pinned: !remove };
     default:
       return { ...entry, write };
   }

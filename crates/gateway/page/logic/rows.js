@@ -9,6 +9,7 @@
  * @typedef {object} Layout
  * @property {number | null} [line]  Entries after this index are new.
  * @property {number} [thread]  The first message, if the entries are a thread.
+ * @property {boolean} [isApart]  Whether the messages do not follow each other, and so form no groups.
  * @property {number} [found]  The message that a link has led to.
  * @property {number} [editing]  The message that the user is editing.
  * @property {Map<number, {unread: number}>} [threads]
@@ -27,7 +28,7 @@ const GROUP = 5 * 60_000;
  * Turns entries into rows: groups messages by author, and adds a line between days and one before the new messages.
  * @param {Entry[]} entries @param {Layout} layout @returns {Row[]}
  */
-export function rowsOf(entries, { line = null, thread, found, editing, threads }) {
+export function rowsOf(entries, { line = null, thread, isApart, found, editing, threads }) {
   /** @type {Row[]} */
   const rows = [];
   let day = '';
@@ -58,7 +59,7 @@ export function rowsOf(entries, { line = null, thread, found, editing, threads }
     else if (index === editing && text) separate({ key: `editor ${index}`, type: 'editor' });
     else {
       const first = group?.from !== from || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
-      if (first) group = entry;
+      if (first && !isApart) group = entry;
       const counts = thread ? { replies: 0, unread: 0 } : { replies, unread: threads?.get(index)?.unread ?? 0 };
       rows.push({ key: keyOf(entry), type: 'message', entry, first, isFound: index === found, ...counts });
     }

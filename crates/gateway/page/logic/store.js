@@ -96,7 +96,7 @@ export class Store {
     return conversation;
   }
 
-  /** @param {string} id @param {Journal} journal @param {ConstructorParameters<typeof Feed>[1]} [selection] */
+  /** @param {string} id @param {Journal} journal @param {import('./feed.js').Selection} [selection] */
   #newFeed(id, journal, selection) {
     return new Feed({ user: this.user, journal, fetch: (keys) => this.fetch(id, keys) }, selection);
   }
@@ -295,7 +295,7 @@ export class Store {
     return true;
   }
 
-  /** Switches to another conversation, or to none. @param {string | null} id @param {{thread?: number}} [panel] what opens beside it */
+  /** Switches to another conversation, or to none. @param {string | null} id @param {import('./feed.js').Selection} [panel] what opens beside it */
   show(id, panel) {
     const next = id ? this.get(id) : null;
     if (next?.id !== this.shown) {

@@ -140,6 +140,9 @@ export default {
     react: 'Add a reaction',
     reply: 'Reply in thread',
     edit: 'Edit',
+    pin: 'Pin',
+    unpin: 'Unpin',
+    show: 'Show in the conversation',
     link: 'Copy link',
     delete: 'Delete',
     address: 'Link to the message',
@@ -172,6 +175,8 @@ export default {
     placeholder: 'Reply…',
     nothing: 'Nothing new. Unread replies appear here, from threads in which you wrote or were mentioned.',
   },
+
+  pins: { title: 'Pinned messages', mark: 'Pinned', nothing: 'Nothing is pinned yet. Pin a message, and everybody finds it here.' },
 
   manage: {
     rename: 'Rename channel',

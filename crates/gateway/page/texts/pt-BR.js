@@ -152,6 +152,9 @@ export default {
     react: 'Reagir',
     reply: 'Responder',
     edit: 'Editar',
+    pin: 'Fixar',
+    unpin: 'Desafixar',
+    show: 'Ver na conversa',
     link: 'Copiar link',
     delete: 'Apagar',
     address: 'Link da mensagem',
@@ -188,6 +191,8 @@ export default {
     placeholder: 'Responder…',
     nothing: 'Nada de novo. Aqui aparecem as respostas que você não leu, onde você escreveu ou onde falaram com você.',
   },
+
+  pins: { title: 'Mensagens fixadas', mark: 'Fixada', nothing: 'Nada fixado ainda. Fixe uma mensagem para que todos a encontrem aqui.' },
 
   manage: {
     rename: 'Mudar o nome',
