@@ -34,7 +34,8 @@ pub(super) fn marker((of, thread): &Place, upto: u64) -> MarkRead {
 impl<C: Chat> Controller<C> {
     /// Notes that a message was shown. Only a person reads: a script marks nothing by itself.
     pub(super) fn mark(&mut self, of: &ConversationName, thread: Option<u64>, index: u64) {
-        let Some(me) = self.me.as_mut().filter(|_| self.interactive) else { return };
+        let is_attended = self.is_attended();
+        let Some(me) = self.me.as_mut().filter(|_| is_attended) else { return };
         let place = (of.clone(), thread);
         let upto = me.markers.upto.entry(place.clone()).or_default();
         if *upto < index {

@@ -121,6 +121,8 @@ pub(crate) struct Controller<C: Chat> {
     interactive: bool,
     /// The time of the last tick.
     now: Instant,
+    /// When the person last typed anything.
+    active_at: Instant,
 }
 
 /// A question whose answer must not be echoed.
@@ -167,6 +169,7 @@ impl<C: Chat> Controller<C> {
             draft: None,
             interactive: false,
             now: Instant::now(),
+            active_at: Instant::now(),
         }
     }
 
@@ -302,6 +305,7 @@ impl<C: Chat> Controller<C> {
 
     /// Executes a command, or starts doing so.
     pub(crate) fn command(&mut self, command: &Form) -> Flow {
+        self.active_at = self.now;
         if let Some(hint) = command.hint() {
             self.notices.push(Notice::Remark(hint));
         }

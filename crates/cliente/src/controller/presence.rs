@@ -21,6 +21,9 @@ const TYPING_PAUSE: Duration = Duration::from_secs(3);
 /// How long somebody else is shown as typing.
 const TYPING_SHOWN: Duration = Duration::from_secs(5);
 
+/// After this time without a key, nobody is at the terminal. A client in a pod stays logged in when its user detaches.
+const AWAY: Duration = Duration::from_mins(10);
+
 /// What was announced, by the user and by others.
 #[derive(Debug, Default)]
 pub(super) struct Activity {
@@ -44,6 +47,7 @@ pub(super) fn typing((of, thread): &Place) -> Typing {
 impl<C: Chat> Controller<C> {
     /// Called when the user has added to the line. Only the conversation that would get it learns of that.
     pub(crate) fn typed(&mut self, line: &str) {
+        self.active_at = self.now;
         let Some(me) = self.me.as_ref().filter(|_| self.can_announce("typing")) else { return };
         if me.activity.typed_at.is_some_and(|at| self.now < at + TYPING_PAUSE) || may_become_a_command(line) {
             return;
@@ -104,7 +108,12 @@ impl<C: Chat> Controller<C> {
         }
     }
 
+    /// Whether a person is looking at the terminal, as far as that can be known.
+    pub(super) fn is_attended(&self) -> bool {
+        self.interactive && self.now < self.active_at + AWAY
+    }
+
     fn can_announce(&self, service: &str) -> bool {
-        self.interactive && self.known.features.offers(service) && !self.is_lost()
+        self.is_attended() && self.known.features.offers(service) && !self.is_lost()
     }
 }

@@ -176,3 +176,17 @@ fn a_deleted_channel_is_left_at_once() {
     assert_eq!(harness.lines(), ["* você apagou o canal #geral ✓"]);
     assert_eq!(harness.controller.prompt(), "ana> ");
 }
+
+#[test]
+fn an_abandoned_terminal_reads_nothing_and_is_not_online() {
+    let mut harness = Harness::in_geral(true);
+    harness.wait(601);
+    harness.say(20, "bia", "geral", "alguém aí?");
+    harness.wait(10);
+    assert_eq!((harness.queries("read").len(), harness.queries("presence").len()), (0, 0));
+
+    harness.controller.typed("s");
+    harness.say(21, "bia", "geral", "oi");
+    harness.wait(10);
+    assert_eq!((harness.queries("read").len(), harness.queries("presence").len()), (1, 1));
+}
