@@ -1,5 +1,6 @@
 //! Which exports and imports need an operator's key.
 
+use papo_core::chat::operation::{DeleteMessage, EditMessage};
 use papo_core::chat::{ChatState, Operation, RestoreStep};
 use papo_core::log::{Name, NameRef};
 use papo_wire::request::{Body, Sender};
@@ -8,8 +9,8 @@ use crate::Received;
 
 impl Received {
     /// Whether it restores a deletion, an edit or an expulsion, with which a stranger could remove what is here. A restore
-    /// may delete the accounts that it has made for deleted ones.
-    fn restores_a_removal(&self) -> bool {
+    /// may delete the accounts and the messages that it has made for deleted ones.
+    fn restores_a_removal(&self, chat: &ChatState) -> bool {
         let Body::Restore(RestoreStep::Record { operation, .. }) = &self.body else { return false };
         match operation {
             Operation::DeleteAccount(deletion) => {
@@ -17,7 +18,9 @@ impl Received {
                 !user.is_some_and(|user| user.display.starts_with(Name::DELETED_USER))
             }
             Operation::Ban(ban) => ban.channel.is_none(),
-            operation => matches!(operation, Operation::DeleteMessage(_) | Operation::EditMessage(_)),
+            Operation::DeleteMessage(DeleteMessage { target, .. })
+            | Operation::EditMessage(EditMessage { target, .. }) => !chat.was_restored_without_text(*target),
+            _ => false,
         }
     }
 
@@ -29,7 +32,7 @@ impl Received {
                 Sender::OpenClient => {
                     chat.has_had_private_data()
                         || self.body.imports_private_data()
-                        || self.restores_a_removal()
+                        || self.restores_a_removal(chat)
                 }
                 Sender::Trusted | Sender::Operator => false,
             }

@@ -80,9 +80,9 @@ impl Received {
         salt: Salt,
     ) -> ClientRequest {
         // A client that refers to an entry has seen it, even if `seen` is lower.
-        let target = self.handler().and_then(OperationHandler::target_entry);
+        let target = self.target_entry();
         // A session may be newer than the applied state. Then the request is checked again once that state is applied.
-        let is_settled = target.is_none() && self.is_open(chat, now);
+        let is_settled = self.is_open(chat, now) && target.is_none();
         // The client may also have seen the end of an upgrade that is not applied here yet.
         let is_supported =
             |write: &WriteRequest| write.payload.required_version() <= chat.cluster_version().max(1);
@@ -205,6 +205,10 @@ impl Received {
             Verdict::UnsupportedByCluster if chat.cluster_version() == 0 => Reason::NotOrdered,
             Verdict::UnsupportedByCluster => Reason::UpgradeUnfinished,
             Verdict::TimedOut if self.service().is_write() => Reason::NotOrdered,
+            // The client has seen nothing that the log lacks, so only its target is beyond it.
+            Verdict::BeyondLog { last } if self.seen <= last && self.target_entry() > Some(last) => {
+                Refusal::NoSuchMessage.into()
+            }
             Verdict::BeyondLog { .. } => Reason::Ahead,
             Verdict::TimedOut | Verdict::NotServing | Verdict::Readable => Reason::Unavailable,
         })
@@ -225,6 +229,10 @@ impl Received {
 
     fn is_about_a_session(&self) -> bool {
         self.handler().is_some_and(OperationHandler::gives_a_session)
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        self.handler()?.target_entry()
     }
 
     fn handler(&self) -> Option<&dyn OperationHandler> {

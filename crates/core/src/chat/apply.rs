@@ -1,13 +1,13 @@
 use super::dedup_table::RecordedOutcome;
 use super::fingerprint::{ContentHash, RequestKey};
-use super::operation::{ApplyContext, Operation, Requester};
+use super::operation::{ApplyContext, Field, Operation, Requester};
 use super::outcome::{Outcome, Refusal};
 use super::record::{Delivery, Timeline, ViewUpdate};
 use super::sessions::SessionKey;
 use super::state::ChatState;
 use super::tips::ConversationId;
 use super::views::Change;
-use crate::log::{Entry, ErasableData, Index, NameRef, Payload};
+use crate::log::{Entry, ErasableData, Index, Name, NameKind, NameRef, Payload};
 
 /// The result of applying one entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,14 +94,37 @@ impl ChatState {
             }
         };
         if let Some(key) = key {
-            let mut content = self.with_names(&entry.payload, entry.index);
-            if content.has_all_texts() {
-                result.content_hash = ContentHash::of(&content);
-            }
+            result.content_hash = self.content_hash(&mut self.with_names(&entry.payload, entry.index));
             let ApplyResult { index, outcome, content_hash, .. } = result;
             self.dedup_table.remember(key, RecordedOutcome { index, outcome, content_hash });
         }
         result
+    }
+
+    /// The hash of a request that holds [names](ChatState::with_names), as far as it is the same for all its attempts.
+    pub(crate) fn content_hash(&self, content: &mut Payload) -> ContentHash {
+        let mut is_renamed = false;
+        for field in content.operation_mut().map(Operation::fields_mut).unwrap_or_default() {
+            match field {
+                Field::ExistingName(kind, _, NameRef::ByName(name))
+                | Field::NewName(kind, _, NameRef::ByName(name)) => {
+                    // The account or the channel is deleted.
+                    if name.key.is_empty() {
+                        return ContentHash::UNKNOWN;
+                    }
+                    is_renamed |= kind == NameKind::Channel && self.has_aliases(name);
+                }
+                Field::Text(_, text) if text.as_str().is_none() => return ContentHash::UNKNOWN,
+                _ => {}
+            }
+        }
+        let hash = ContentHash::of(content);
+        if is_renamed { hash.with_any_names() } else { hash }
+    }
+
+    fn has_aliases(&self, channel: &Name) -> bool {
+        let access = self.channels.find(channel).and_then(|channel| self.channel_access.get(&channel));
+        access.is_some_and(|access| !access.aliases.is_empty())
     }
 
     fn carry_out(&mut self, entry: &Entry, context: ApplyContext) -> Result<(), Refusal> {

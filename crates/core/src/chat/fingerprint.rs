@@ -69,17 +69,29 @@ impl ContentHash {
     /// message, whose id everybody in its conversation knows.
     const LOGIN: u64 = 1 << 63;
 
+    /// The bits that cover everything, including names. The others cover only the kind of operation and its text.
+    const EXACT: u64 = (1 << 40) - 1;
+
     /// The hash of a payload that holds names, not ids.
     pub fn of(payload: &Payload) -> Self {
         let mut hasher = DefaultHasher::new();
+        payload.operation().map(|operation| (operation.wire_name(), operation.text())).hash(&mut hasher);
+        let rough = (hasher.finish() & !Self::LOGIN & !Self::EXACT).max(Self::EXACT + 1);
         payload.hash(&mut hasher);
-        Self(hasher.finish().max(1) & !Self::LOGIN | if payload.gives_a_session() { Self::LOGIN } else { 0 })
+        let exact = (hasher.finish() & Self::EXACT).max(1);
+        Self(rough | exact | if payload.gives_a_session() { Self::LOGIN } else { 0 })
+    }
+
+    /// Matches whatever names the request has. An attempt may arrive before the rename that makes its name mean a channel.
+    pub(super) const fn with_any_names(self) -> Self {
+        Self(self.0 & !Self::EXACT)
     }
 
     /// Whether both can belong to the same request.
     #[must_use]
     pub fn may_match(self, other: Self) -> bool {
-        self == other || self.min(other) == Self::UNKNOWN && self.max(other).0 & Self::LOGIN == 0
+        let (low, high) = (self.min(other), self.max(other));
+        low == high || low == high.with_any_names() || low == Self::UNKNOWN && high.0 & Self::LOGIN == 0
     }
 
     pub(super) const fn bits(self) -> u64 {

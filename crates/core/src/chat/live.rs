@@ -59,7 +59,7 @@ impl Signal {
 pub(super) type Place = (ConversationId, Option<Index>);
 
 /// The state outside the log.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Live {
     /// The markers of each user that the log may lack.
     markers: BTreeMap<Index, BTreeMap<Place, Index>>,

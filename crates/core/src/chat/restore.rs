@@ -10,7 +10,7 @@ use super::outcome::Refusal;
 use super::record::Record;
 use super::state::ChatState;
 use crate::clock::{Lamport, WallTime};
-use crate::log::{Entry, Index, NameKind, NameRef, Payload};
+use crate::log::{Entry, Index, NameKind, NameRef, Payload, Text};
 
 /// One step of restoring a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -63,7 +63,8 @@ pub struct Provenance {
 impl ChatState {
     /// Returns an accepted operation as it is exported; `None` for those of deleted channels.
     ///
-    /// The deletion itself is exported, because earlier pages of the same export may hold the channel.
+    /// The deletion itself is exported, because earlier pages of the same export may hold the channel. So is a batch whose
+    /// markers are all gone: an import must see that the chat has had it.
     pub fn exported(&self, entry: &Entry) -> Option<(Record, Provenance)> {
         let entry = &mut entry.clone();
         let index = entry.index;
@@ -72,7 +73,6 @@ impl ChatState {
             Operation::DeleteChannel(_) => {}
             Operation::SaveMarkers(batch) => {
                 batch.markers.retain(|marker| !marker.channel.as_ref().is_some_and(is_gone));
-                batch.markers.first()?;
             }
             operation => {
                 let mut names = operation.fields_mut().into_iter().filter_map(Field::into_name);
@@ -95,11 +95,23 @@ impl ChatState {
         Some((record, Provenance { ids, authenticated, restored, tracked }))
     }
 
+    /// Whether a restore brought this message without its text, because it is deleted.
+    pub fn was_restored_without_text(&self, message: Index) -> bool {
+        self.textless.contains(&message)
+    }
+
     pub(super) fn restore(&mut self, step: &RestoreStep, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         match step {
             _ if self.users.is_deleted(user) => Err(Refusal::NoSuchUser),
-            RestoreStep::Record { operation, .. } => operation.handler().apply(self, context),
+            RestoreStep::Record { operation, .. } => {
+                operation.handler().apply(self, context)?;
+                // A text that was erased in this log has its hash, so every replica decides alike.
+                if operation.text() == Some(&Text::Erased([0; 16])) {
+                    self.textless.insert(context.index);
+                }
+                Ok(())
+            }
             // A name that is only reserved is not listed yet.
             RestoreStep::Reserve(Reservation::Locked)
                 if self.accounts.has(user) && self.users.is_listed(user) =>

@@ -44,9 +44,13 @@ pub struct ChatState {
     pub(super) channel_access: BTreeMap<Index, ChannelAccess>,
     /// Deleted channels whose texts are not all erased yet.
     pub(super) purging: BTreeSet<Index>,
+    /// Pairs of a user and an entry that deleted one of their channels.
+    pub(super) channel_deletions: BTreeSet<(Index, Index)>,
     /// For each edited message, the entry that holds its text; `None` for a deleted message. The views know this too, but
     /// only applying can decide what the second of two simultaneous edits erases.
     pub(super) revisions: BTreeMap<Index, Option<Index>>,
+    /// The messages that a restore brought without their text.
+    pub(super) textless: BTreeSet<Index>,
     /// The entry that put cluster version 2 in force, and with it mentions and read markers.
     pub(super) tracked_since: Option<Index>,
     /// What the entry that is being applied changes in the views. Empty between entries.
@@ -95,7 +99,9 @@ impl ChatState {
             subjects: BTreeMap::new(),
             channel_access: BTreeMap::new(),
             purging: BTreeSet::new(),
+            channel_deletions: BTreeSet::new(),
             revisions: BTreeMap::new(),
+            textless: BTreeSet::new(),
             tracked_since: None,
             changes: Vec::new(),
             private_topics: PrivateTopics::default(),

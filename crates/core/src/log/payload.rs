@@ -1,7 +1,6 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Index, SaltedPlaintext, Text};
-use crate::chat::operation::Field;
 use crate::chat::{Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 use crate::voters::{DiskId, ServerId, ServerName, Voter};
@@ -88,18 +87,6 @@ impl Payload {
     /// Whether the reply to its author includes a session.
     pub(crate) fn gives_a_session(&self) -> bool {
         matches!(self, Self::Chat(operation) if operation.handler().gives_a_session())
-    }
-
-    /// Whether all names and texts are present, and none was erased.
-    pub(crate) fn has_all_texts(&mut self) -> bool {
-        let fields = self.operation_mut().map(Operation::fields_mut).unwrap_or_default();
-        fields.iter().all(|field| match field {
-            Field::ExistingName(_, _, name) | Field::NewName(_, _, name) => {
-                name.name().is_none_or(|name| !name.key.is_empty())
-            }
-            Field::Text(_, text) => text.as_str().is_some(),
-            Field::Hash(_) | Field::InvitationGrant(_) => true,
-        })
     }
 
     /// Whether it can be requested. Only the coordinator itself appends the others.

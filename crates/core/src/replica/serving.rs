@@ -5,7 +5,7 @@ use super::{
     Answer, Availability, ClientRequest, Replica, ReplicaRequest, RequestToken, RoleState, SharedState,
     WriteRequest,
 };
-use crate::chat::{ApplyResult, ContentHash};
+use crate::chat::ApplyResult;
 use crate::clock::{Instant, Now};
 use crate::log::{DiskWrite, Index, NameKind};
 
@@ -114,7 +114,7 @@ impl SharedState {
         // Use the spelling in the log, so that the write is found again when it is applied.
         write.author = write.author.map(|name| self.chat.canonical_name(NameKind::User, &name));
         write.payload = self.chat.with_names(&write.payload, 0);
-        let (key, content_hash) = (write.key(), ContentHash::of(&write.payload));
+        let (key, content_hash) = (write.key(), self.chat.content_hash(&mut write.payload));
         if let Some(recorded) = write.recorded_outcome(&self.chat) {
             return Some(Answer::from_outcome(
                 content_hash,

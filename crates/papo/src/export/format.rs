@@ -103,6 +103,9 @@ impl<'a, S: Sink> Writer<'a, S> {
     }
 
     pub(crate) fn write(&mut self, record: &Record, provenance: Option<&Provenance>) -> io::Result<()> {
+        if matches!(&record.operation, Operation::SaveMarkers(batch) if batch.markers.is_empty()) {
+            return Ok(());
+        }
         let (operation, file) = (&record.operation, self.file_of(record));
         let service = match (file, operation) {
             // A later login has replaced the password, with an invitation.

@@ -3,7 +3,7 @@
 //! That may be records of earlier imports, and records that were written here, since a backup may return to the chat that
 //! it is from. The servidores themselves remember request ids for a day only.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use papo_core::chat::operation::{Ban, CreateChannel, CreateGroup, Login, RenameChannel};
 use papo_core::chat::{Operation, Provenance, Record};
@@ -35,6 +35,8 @@ pub(super) struct Known {
     pub(super) channels: HashMap<String, bool>,
     /// When each user's password was last set or the user expelled, by the key of the name.
     access_changed: HashMap<String, (WallTime, Lamport)>,
+    /// The keys of those who are expelled by a decision of this chat. The chat of a backup may have run on without knowing it.
+    expelled_here: HashSet<String>,
     /// The index of its last record.
     pub(super) last: Index,
 }
@@ -59,6 +61,11 @@ impl Known {
         if let Some(user) = changes_access_of(&record.operation, &record.from) {
             let last = self.access_changed.entry(names::key(user)).or_default();
             *last = (record.time, record.clock).max(*last);
+            if id.is_none() && matches!(record.operation, Operation::Ban(_)) {
+                self.expelled_here.insert(names::key(user));
+            } else {
+                self.expelled_here.remove(&names::key(user));
+            }
         }
         match &record.operation {
             Operation::Login(Login { grant, .. }) => {
@@ -82,8 +89,10 @@ impl Known {
     /// Whether a record of a backup sets a password or expels somebody, and the chat has a later decision about that user.
     pub(super) fn is_outdated(&self, Saved { old, .. }: &Saved) -> bool {
         let user = changes_access_of(&old.operation, old.author.as_deref().unwrap_or_default());
-        let last = user.and_then(|user| self.access_changed.get(&names::key(user)));
-        last.is_some_and(|last| *last > (old.time, old.clock))
+        user.map(names::key).is_some_and(|user| {
+            self.expelled_here.contains(&user)
+                || self.access_changed.get(&user) > Some(&(old.time, old.clock))
+        })
     }
 
     /// The index of the record that was imported under `id`, or written here at that time.
@@ -107,7 +116,9 @@ impl Known {
 /// The user whose password the operation sets, or whom it expels.
 fn changes_access_of<'a>(operation: &'a Operation, author: &'a str) -> Option<&'a str> {
     match operation {
-        Operation::Login(Login { hash: Some(_), .. }) | Operation::SetPassword(_) => Some(author),
+        // An invitation replaces the password, even if its own hash is erased by now.
+        Operation::Login(Login { hash: Some(_), .. } | Login { grant: Some(_), .. })
+        | Operation::SetPassword(_) => Some(author),
         Operation::Ban(Ban { user, channel: None }) => Some(user.display()),
         _ => None,
     }

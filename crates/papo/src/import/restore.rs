@@ -85,7 +85,11 @@ impl<'a> Restore<'a> {
     ) -> Result<(), Failure> {
         self.reserve_names(chat)?;
         let (known, referenced) = (self.known, std::mem::take(&mut self.survey.referenced));
+        // An edit needs a key. Without one only its mark is lost, because the message has just arrived with its last text.
         let has_keys = chat.has_keys();
+        let is_optional = |operation: &Operation| {
+            !has_keys && matches!(operation, Operation::EditMessage(edit) if edit.target > known.last)
+        };
         let indices = RefCell::new(HashMap::new());
         let arrived = |place: SourceLocation, old: Index, new: Index| {
             if referenced.contains(&old) {
@@ -100,8 +104,6 @@ impl<'a> Restore<'a> {
                     arrived(saved.place, saved.index, index);
                     None
                 }
-                // A deletion needs a key, and this one would change nothing that people see.
-                None if !has_keys && matches!(&saved.old.operation, Operation::DeleteMessage(it) if self.survey.erased.contains(&it.target)) => None,
                 None => {
                     let obsolete = &tallies[saved.place.file].obsolete;
                     let waiting = self.translate(saved);
@@ -134,6 +136,9 @@ impl<'a> Restore<'a> {
                     // Later records rely on this one: private messages must not go to a stranger's channel of that name.
                     Err(refused) if import.changes_state() || refused.reason.is_worth_a_retry() => {
                         return Err(stopped(place, &refused));
+                    }
+                    Err(_) if is_optional(&import.operation) => {
+                        tallies[place.file].obsolete.update(|count| count + 1)
                     }
                     Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
                 }

@@ -45,10 +45,12 @@ pub(super) fn history(chat: &ChatState, page: &TimelinePage, asked: PageRange) -
 /// but without the channels that the user has joined since. So the page ends at `applied`: beyond it, it would claim to be
 /// complete and lack the messages of those channels.
 pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: SyncTopics) -> Answer {
+    let SyncTopics { channels, inbox, until } = topics;
+    let applied = until.unwrap_or(applied);
     let known = since.entries.partition_point(|entry| entry.index <= applied);
     let records = since.entries[..known].iter().filter_map(|entry| chat.record(entry));
     let mut messages: Vec<Message> = records.map(|record| Message { record, previous: None }).collect();
-    let mut more = since.more || known < since.entries.len();
+    let mut more = since.more || known < since.entries.len() || until.is_some();
     let mut upto = since.up_to.min(applied);
     let fits = fitting(messages.iter().map(|message| size_bound(&message.record)));
     if fits < messages.len() {
@@ -56,7 +58,6 @@ pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: Sync
         more = true;
         upto = messages.last().map_or(upto, |message| message.record.index);
     }
-    let SyncTopics { channels, inbox } = topics;
     Answer::Sync(SyncPage { messages, more, restored: since.restored, upto, channels, inbox: Some(inbox) })
 }
 
@@ -204,13 +205,14 @@ mod tests {
         }
     }
 
-    fn page(up_to: Index, applied: Index) -> SyncPage {
+    fn page(up_to: Index, applied: Index, until: Option<Index>) -> SyncPage {
         let (chat, log) = log((0..8).map(|_| said("oi")));
         let since =
             Since { entries: vec![log[4].clone(), log[8].clone()], restored: None, up_to, more: false };
         let topics = SyncTopics {
             channels: Vec::new(),
             inbox: ConversationTopic::public(ConversationName::User("ana".to_owned())),
+            until,
         };
         match sync(&chat, &since, applied, topics) {
             Answer::Sync(page) => page,
@@ -220,15 +222,21 @@ mod tests {
 
     #[test]
     fn a_sync_page_ends_at_the_index_of_its_list_of_channels() {
-        let page = page(12, 7);
+        let page = page(12, 7, None);
         let indices: Vec<Index> = page.messages.iter().map(|message| message.record.index).collect();
         assert_eq!(indices, [5], "what is beyond may not be all that was said in the user's channels");
         assert_eq!((page.upto, page.more), (7, true));
     }
 
     #[test]
+    fn a_sync_page_that_leaves_out_a_channel_is_not_the_last() {
+        let page = page(12, 12, Some(10));
+        assert_eq!((page.messages.len(), page.upto, page.more), (2, 10, true));
+    }
+
+    #[test]
     fn a_sync_page_that_is_not_cut_is_the_last() {
-        let page = page(12, 10);
+        let page = page(12, 10, None);
         assert_eq!((page.messages.len(), page.upto, page.more), (2, 10, false));
     }
 }

@@ -43,6 +43,7 @@ impl OperationHandler for DeleteChannel {
         }
         for user in chat.members(channel).collect::<Vec<_>>() {
             chat.channel_members.remove(&(user, channel));
+            chat.channel_deletions.insert((user, context.index));
             chat.private_topics.notify(ConversationId::User(user), context.index);
         }
         for name in names_of(chat, channel) {

@@ -135,7 +135,7 @@ pub trait OperationHandler {
         Ok(())
     }
 
-    /// Whether a refusal erases its text, because that is a version of a message which may be deleted.
+    /// Whether a refusal erases its text, because that belongs to a message or a channel which may be deleted.
     fn is_erased_if_refused(&self) -> bool {
         false
     }

@@ -53,6 +53,10 @@ impl OperationHandler for RenameChannel {
         Some(ConversationRef::Channel(&self.channel))
     }
 
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_moderator(context, &self.channel)?;
         match &self.name {
@@ -63,7 +67,8 @@ impl OperationHandler for RenameChannel {
             Some(NameRef::ById(id)) if *id == channel => {}
             _ => return Err(Refusal::ChannelExists),
         }
-        chat.channel_access.entry(channel).or_default().title = Some(Subject::new(context.index, &self.title));
+        chat.channel_access.entry(channel).or_default().title =
+            Some(Subject::new(context.index, &self.title));
         Ok(())
     }
 

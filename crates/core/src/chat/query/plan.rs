@@ -69,6 +69,8 @@ pub struct SyncTopics {
     pub channels: Vec<ConversationTopic>,
     /// The topic of the user's private messages.
     pub inbox: ConversationTopic,
+    /// The index at which the page must end, because channels that were created later are left out.
+    pub until: Option<Index>,
 }
 
 /// What a servidor does to answer a query.

@@ -26,11 +26,15 @@ impl QueryHandler for Sync {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
-        let joined = chat.channels_of(user);
+        // Clients know channels by name. They must see one go before they get a later one, which may have the same name.
+        let deletions = chat.channel_deletions.range((user, self.since)..=(user, Index::MAX));
+        let deletion = deletions.map(|(_, index)| *index).find(|index| *index > self.since);
+        let until = deletion.filter(|deletion| chat.channels_of(user).any(|id| id > *deletion));
+        let joined = chat.channels_of(user).filter(|id| until.is_none_or(|until| *id < until));
         let (mut timelines, channels): (Vec<_>, _) =
             joined.map(|id| (Timeline::Channel(id), chat.topic(ConversationId::Channel(id)))).unzip();
         timelines.push(Timeline::Inbox(user));
-        let topics = SyncTopics { channels, inbox: chat.topic(ConversationId::User(user)) };
+        let topics = SyncTopics { channels, inbox: chat.topic(ConversationId::User(user)), until };
         Ok(Plan::Since { timelines, topics, since: self.since, at: self.at, limit: self.limit.get() })
     }
 }

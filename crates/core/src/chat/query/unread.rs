@@ -73,7 +73,8 @@ impl QueryHandler for Unread {
         let channels: Vec<_> = asker.chat.channels_of(user).map(ConversationId::Channel).collect();
         let unsaved = asker.live.markers_of(user);
         let read = move |tables: &dyn Tables| -> Vec<_> {
-            let partners = tables.all(List::Partners(user)).into_iter().map(|row| ConversationId::User(row.index));
+            let partners =
+                tables.all(List::Partners(user)).into_iter().map(|row| ConversationId::User(row.index));
             let reader = Reader { tables, user, unsaved };
             channels.into_iter().chain(partners).map(|of| (of, reader.count(of))).collect()
         };
@@ -105,21 +106,27 @@ impl Reader<'_> {
             ConversationId::Channel(channel) => self.tables.get(List::Joined(self.user), channel),
             ConversationId::User(_) => None,
         };
-        let upto = self.marker(of, None).max(joined.unwrap_or(0));
-        let mut counts = UnreadConversation { upto, threads: self.threads(of), ..Default::default() };
+        let joined = joined.unwrap_or(0);
+        let upto = self.marker(of, None).max(joined);
+        let mut counts = UnreadConversation { upto, threads: self.threads(of, joined), ..Default::default() };
         let mut rows = 0;
-        self.tables.scan(List::Timeline(Timeline::between(self.user, of)), ALL, Order::Descending, &mut |row| {
-            rows += 1;
-            if let RowKind::Message { author, is_tracked } = RowKind::of(row.value) {
-                counts.last = counts.last.max(row.index);
-                if !is_tracked || row.index <= upto {
-                    counts.upto = upto.max(row.index);
-                    return false;
+        self.tables.scan(
+            List::Timeline(Timeline::between(self.user, of)),
+            ALL,
+            Order::Descending,
+            &mut |row| {
+                rows += 1;
+                if let RowKind::Message { author, is_tracked } = RowKind::of(row.value) {
+                    counts.last = counts.last.max(row.index);
+                    if !is_tracked || row.index <= upto {
+                        counts.upto = upto.max(row.index);
+                        return false;
+                    }
+                    counts.unread += u64::from(author != self.user);
                 }
-                counts.unread += u64::from(author != self.user);
-            }
-            counts.unread < Unread::MAX_COUNT && rows < MAX_ROWS
-        });
+                counts.unread < Unread::MAX_COUNT && rows < MAX_ROWS
+            },
+        );
         if counts.unread > 0 {
             let newer = counts.upto + 1..=*ALL.end();
             self.tables.scan(List::Mentions(self.user, of), newer, Order::Descending, &mut |_| {
@@ -130,11 +137,12 @@ impl Reader<'_> {
         counts
     }
 
-    fn threads(&self, of: ConversationId) -> Vec<UnreadThread> {
+    fn threads(&self, of: ConversationId, joined: Index) -> Vec<UnreadThread> {
         let (mut threads, mut rows) = (BTreeMap::new(), 0);
-        self.tables.scan(List::Replies(self.user, of), ALL, Order::Descending, &mut |row| {
+        self.tables.scan(List::Replies(self.user, of), joined..=*ALL.end(), Order::Descending, &mut |row| {
             let thread = row.value / 2;
-            let first = || (self.marker(of, Some(thread)), UnreadThread { thread, ..UnreadThread::default() });
+            let first =
+                || (self.marker(of, Some(thread)), UnreadThread { thread, ..UnreadThread::default() });
             let (upto, counts) = threads.entry(thread).or_insert_with(first);
             if row.index > *upto {
                 counts.unread += 1;

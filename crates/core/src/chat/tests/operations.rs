@@ -12,7 +12,11 @@ const TEXTS: [&str; 5] =
 
 /// One of each operation.
 fn samples() -> impl Iterator<Item = Operation> {
-    let fields = json!({ "channel": TEXTS[1], "dst": TEXTS[2], "user": TEXTS[2], "message": TEXTS[3], "subject": TEXTS[3], "target": 1, "hash": TEXTS[4] });
+    let fields = json!({
+        "channel": TEXTS[1], "dst": TEXTS[2], "user": TEXTS[2], "message": TEXTS[3], "subject": TEXTS[3], "target": 1, "hash": TEXTS[4],
+        "emoji": "👍", "title": TEXTS[1], "name": TEXTS[1], "users": [TEXTS[2]], "reply_to": 1, "mentions": [TEXTS[2]],
+        "markers": [{"channel": TEXTS[1], "upto": 1, "users": [TEXTS[2]]}],
+    });
     Operation::WIRE_NAMES.iter().map(move |wire_name| {
         let sample = Operation::read(wire_name, &fields);
         let sample =

@@ -55,12 +55,12 @@ pub(super) struct Survey {
     pub(super) parties: BTreeMap<PartyId, Party>,
     /// The indices to which records refer.
     pub(super) referenced: HashSet<Index>,
-    /// The messages that arrive without their text.
-    pub(super) erased: HashSet<Index>,
     /// The passwords and expulsions that a later one in the chat has replaced.
     pub(super) outdated: HashSet<Index>,
     /// For each private channel and deleted account, the last record that names both.
     pub(super) last_seen: BTreeMap<(PartyId, PartyId), Index>,
+    /// For each channel, the parties of its records that the chat lacks. They are pending unless the backup deletes it.
+    pending_in: BTreeMap<PartyId, BTreeSet<PartyId>>,
     pub(super) names: Names,
 }
 
@@ -68,6 +68,9 @@ impl Survey {
     pub(super) fn new(records: impl Iterator<Item = Saved>, has_ids: bool, known: &Known) -> Self {
         let mut survey = Self { has_ids, ..Self::default() };
         records.for_each(|saved| survey.add(saved, known));
+        for id in std::mem::take(&mut survey.pending_in).into_values().flatten() {
+            survey.party(id).is_pending = true;
+        }
         survey.assign_names(known);
         survey
     }
@@ -115,9 +118,6 @@ impl Survey {
             return;
         }
         let here = known.find_saved(&saved);
-        if here.is_none() && saved.old.operation.text().is_some_and(|text| text.as_str().is_none()) {
-            self.erased.insert(saved.index);
-        }
         let Some(subject) = named.first().copied().or(author) else { return };
         // Only for an account that the chat has from the same backups: another of that name is a clash.
         if here.is_none() && !self.party(subject).known_at.is_empty() && known.is_outdated(&saved) {
@@ -162,6 +162,7 @@ impl Survey {
             }
             Operation::DeleteChannel(_) => {
                 (subject.has_deletion, subject.is_pending) = (true, false);
+                self.pending_in.remove(&named[0]);
                 return;
             }
             // They name the readers of unrelated conversations, and give nobody anything.
@@ -171,19 +172,20 @@ impl Survey {
             }
             operation => matches!(operation, Operation::SendMessage(_) | Operation::TransferChannel(_)),
         };
-        let private = named
-            .iter()
-            .find(|id| id.0 == NameKind::Channel)
-            .filter(|id| self.parties[id].is_private)
-            .copied();
+        let channel = named.iter().find(|id| id.0 == NameKind::Channel).copied();
+        let private = channel.filter(|id| self.parties[id].is_private);
         // These give nobody anything, and some are left out, so a chat may lack them for ever.
         let is_removal = matches!(
             saved.old.operation,
             Operation::Ban(Ban { channel: None, .. }) | Operation::DeleteMessage(_)
         );
         for &id in author.iter().chain(&named) {
+            match channel {
+                _ if here.is_some() || is_removal => {}
+                Some(channel) => _ = self.pending_in.entry(channel).or_default().insert(id),
+                None => self.party(id).is_pending = true,
+            }
             let party = self.party(id);
-            party.is_pending |= here.is_none() && !is_removal;
             party.is_referred_to |= named.contains(&id);
             party.is_private |=
                 id.0 == NameKind::User && (gives_rights || private.is_some() || party.is_deleted);

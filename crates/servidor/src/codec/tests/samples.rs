@@ -56,7 +56,7 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
         ("request-transfer", Message::RequestTransfer),
         ("transfer-leadership", Message::TransferLeadership { epoch }),
         ("outdated", Message::DiskRolledBack { known_durable: 13 }),
-        ("fetched-v2", Message::Fetched { epoch, previous: Position::default(), entries: entries(2) }),
+        ("fetched-v2", Message::Fetched { epoch: 9, previous: Position::default(), entries: entries(2) }),
         ("submit-v2", Message::Submit(Submission { sequence: 2, writes: write_requests(2) })),
     ]
 }
