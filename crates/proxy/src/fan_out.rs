@@ -176,6 +176,7 @@ fn time_of(topic: &[u8], payload: &[u8]) -> Option<WallTime> {
 mod tests {
     use std::time::Duration;
 
+    use papo_core::chat::{ConversationName, ConversationTopic, Delivery, Record};
     use papo_core::clock::Lamport;
     use papo_wire::publication::Announcement;
     use proptest::collection::vec;
@@ -228,6 +229,38 @@ mod tests {
             fan_out.take(vec![topic, payload, Stamp::Epoch(epoch).encode()]).is_ok()
         });
         assert_eq!(outcomes, [true, false, false, true, true, false]);
+    }
+
+    #[test]
+    fn a_message_of_a_renamed_channel_is_forwarded_once_under_each_name() {
+        let mut fan_out = FanOut::new();
+        let mut forwarded = |index: u64, names: &[&str]| -> Vec<bool> {
+            let topic =
+                |name: &&str| ConversationTopic::public(ConversationName::Channel((*name).to_owned()));
+            let record = Record {
+                index,
+                time: WallTime::UNIX_EPOCH.plus(Duration::from_secs(index)),
+                clock: Lamport::new(index),
+                from: "ana".to_owned(),
+                operation: papo_fuzz::samples::operation("publish", "geral", "", "oi"),
+                request_id: None,
+            };
+            let aliases = names.iter().map(topic).collect();
+            let delivery = Delivery { record, topic: topic(&"geral"), previous: 0, copy: None, aliases };
+            let take = |(publication, stamp): (Publication, Stamp)| {
+                let (topic, payload) = publication.encode();
+                fan_out.take(vec![topic, payload, stamp.encode()]).is_ok()
+            };
+            Publication::all_of(delivery).into_iter().map(take).collect()
+        };
+        assert_eq!(forwarded(5, &["sala"]), [true, true]);
+        assert_eq!(
+            forwarded(5, &["sala", "copa"]),
+            [false, false, true],
+            "a successor adds what was missing"
+        );
+        assert_eq!(forwarded(6, &["sala", "copa"]), [true; 3]);
+        assert_eq!(forwarded(5, &["sala", "hall"]), [false; 3]);
     }
 
     #[test]

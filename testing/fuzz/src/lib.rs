@@ -13,6 +13,7 @@
 
 mod allocation;
 mod bomb;
+pub mod chat;
 mod corruption;
 mod golden;
 pub mod samples;
@@ -21,6 +22,7 @@ pub mod values;
 
 pub use allocation::{Counting, peak_of};
 pub use bomb::bombs;
+pub use chat::MemoryChat;
 pub use corruption::{Corruption, corrupted, corruptions};
 pub use golden::golden;
 pub use tables::{MemoryRows, MemoryTables};

@@ -3,7 +3,10 @@
 use std::sync::Arc;
 
 use papo_core::chat::operation::Field;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation, Reservation, RestoreStep};
+use papo_core::chat::query::{Query, QueryReply};
+use papo_core::chat::{
+    CLUSTER_VERSION, ChatState, NameResolver, Operation, Reservation, RestoreStep, Signal,
+};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameRef, Payload, RequestId, Salt};
 use papo_core::replica::WriteRequest;
@@ -65,6 +68,75 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
         }
     }
     operation
+}
+
+/// Returns the query `service` with all its keys, in a channel or, if `channel` is `None`, with `user`.
+///
+/// # Panics
+/// If there is no such query, or one of its keys is missing in this file. Add it then.
+pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> Query {
+    let channel = channel.or_else(|| (service == "about").then_some(user));
+    let keys = json!({
+        "channel": channel, "with": channel.is_none().then_some(user), "users": [user], "since": index,
+        "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
+        "link": "29-642b73c0a8a00", "limit": index % 200 + 1,
+    });
+    let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
+    let mut query = read.unwrap_or_else(|| panic!("there is no query {service}"));
+    for (_, asked) in query.handler_mut().names_mut() {
+        *asked = name(asked.display()).into();
+    }
+    query
+}
+
+/// Returns the reply to the query `service` with all its keys; `None` if it is answered with records.
+///
+/// # Panics
+/// If one of its keys is missing in this file. Add it then.
+pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: Index) -> Option<QueryReply> {
+    let time = "2025-11-03T21:14:07.123456Z";
+    let message = json!({
+        "index": index, "user": user, "message": text, "timestamp": time, "link": "29-642b73c0a8a00",
+        "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user],
+        "reactions": {"👍": [user]}, "replies": 3, "pinned": true,
+    });
+    let deleted = json!({
+        "index": 2, "user": user, "message": null, "timestamp": time, "link": "2-1", "reactions": {}, "replies": 1,
+    });
+    let entry = json!({
+        "channel": channel, "title": "Sala", "subject": text, "private": true, "archived": true, "group": true,
+        "joined": true, "users": [user], "owner": user,
+    });
+    let unread = |key: &str, name| {
+        let threads = json!([{"thread": 2, "unread": 3, "mentions": 1}]);
+        json!({key: name, "title": "Sala", "unread": 5, "mentions": 2, "upto": 4, "last": index, "threads": threads})
+    };
+    let keys = match service {
+        "about" => entry,
+        "directory" => json!({"channels": [entry]}),
+        _ => json!({
+            "users": [user], "channels": [channel], "online": [user], "channel": channel, "title": "Sala",
+            "with": user, "messages": [message], "root": deleted, "older": true, "newer": false, "more": true,
+            "events": [{"index": 3, "timestamp": time, "service": "subject", "by": user, "subject": text}],
+            "found": index, "may": {"own": ["edit"], "others": ["react"], "here": ["post"]},
+            "conversations": [unread("channel", channel), unread("with", user)],
+        }),
+    };
+    QueryReply::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"))
+}
+
+/// Returns each kind of signal, in a channel or, if `channel` is `None`, with `user`.
+pub fn signals(
+    channel: Option<&str>,
+    user: &str,
+    thread: Option<Index>,
+) -> [Signal; Signal::WIRE_NAMES.len()] {
+    let (channel, user) = (channel.map(str::to_owned), user.to_owned());
+    let with = channel.is_none().then(|| user.clone());
+    [
+        Signal::Read { channel: channel.clone(), with, thread, upto: 70_000 },
+        Signal::Typing { user, channel, thread },
+    ]
 }
 
 /// Returns the payloads that only the system itself writes.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::{ChatState, NameResolver, Operation};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Name, Payload, Position, RequestId, Salt};
 use papo_core::replica::WriteRequest;
@@ -59,8 +59,11 @@ pub fn operation(
     name: impl Strategy<Value = String> + Clone + 'static,
     text: impl Strategy<Value = String> + 'static,
 ) -> BoxedStrategy<Operation> {
-    (select(Operation::WIRE_NAMES), name.clone(), name, text)
-        .prop_map(|(service, channel, user, text)| samples::operation(service, &channel, &user, &text))
+    (select(Operation::WIRE_NAMES), 1..=CLUSTER_VERSION, name.clone(), name, text)
+        .prop_map(|(service, version, channel, user, text)| {
+            let version = version.max(Operation::introduced_in(service));
+            samples::operation_at(version, service, &channel, &user, &text)
+        })
         .boxed()
 }
 
@@ -71,6 +74,7 @@ fn asked() -> BoxedStrategy<Payload> {
         8 => operation().prop_map(Payload::Chat),
         1 => text().prop_map(|name| Payload::AddDesiredMember { name }),
         1 => text().prop_map(|name| Payload::RemoveDesiredMember { name }),
+        1 => (number(), vec(number(), 0..4)).prop_map(|(channel, entries)| Payload::Purge { channel, entries }),
         2 => (operation(), wall(), lamport())
             .prop_map(|(operation, time, clock)| Payload::Imported { operation, time, clock }),
     ]

@@ -5,6 +5,7 @@ use std::time::Duration;
 use papo_broker::dispatcher::{Dropped, Policy, Refusal, Retry, Unsent};
 use papo_core::chat::Operation;
 use papo_core::chat::operation::Login;
+use papo_core::chat::query::Query;
 use papo_core::clock::{Lamport, WallTime};
 use papo_service::RateLimit;
 use papo_wire::Service;
@@ -56,6 +57,20 @@ fn writes_go_to_the_coordinator_and_reads_to_all_in_turn() {
     harness.sent();
     harness.ask("davi", &publish("oi"));
     assert_ne!(harness.only_sent().to, "dois", "any other will do");
+}
+
+#[test]
+fn queries_about_markers_and_presence_go_to_the_coordinator() {
+    for service in Query::WIRE_NAMES {
+        let mut harness = Harness::with(&["um", "dois", "tres"]);
+        harness.elect("dois");
+        let query = papo_fuzz::samples::query(service, Some("geral"), "bia", 7);
+        for client in ["ana", "bia", "caio"] {
+            harness.ask(client, &Request::new(Body::Read(query.clone())).encode());
+        }
+        let is_live = ["unread", "read", "typing", "presence", "save_markers"].contains(service);
+        assert_eq!(servidores(&harness.sent()) == ["dois"; 3], is_live, "{service}");
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
-//! Tests one replica, output by output. The tests play its disk, its clients and the other voters.
+//! Tests the rules of the chat, and one replica, output by output. The tests play its disk, its clients and the other voters.
 
 mod alone;
+mod chat;
 mod founding;
 mod honesty;
 mod leadership;

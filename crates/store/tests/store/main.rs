@@ -5,6 +5,7 @@ mod damage;
 mod disk;
 mod erase;
 mod golden;
+mod lists;
 mod log;
 mod support;
 mod versions;

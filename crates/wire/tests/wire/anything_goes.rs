@@ -45,7 +45,8 @@ fn value() -> impl Strategy<Value = Value> {
         3 => select(vec![
             "service", "data", "user", "channel", "message", "src", "dst", "status", "messages", "entries", "kind",
             "index", "clock", "timestamp", "upto", "users", "more", "record", "request_id", "list", "rank", "name",
-            "reason", "servidores", "role", "is_voter", "desired", "disk",
+            "reason", "servidores", "role", "is_voter", "desired", "disk", "target", "reply_to", "mentions", "emoji",
+            "title", "with", "thread", "link", "around", "limit", "reactions", "events", "conversations",
         ]).prop_map(Value::from),
         1 => any::<u64>().prop_map(Value::from),
     ];
@@ -58,7 +59,7 @@ fn value() -> impl Strategy<Value = Value> {
         any::<f64>().prop_map(Value::from),
         select(vec![
             "login", "publish", "history", "sync", "export", "import", "status", "erro", "OK", "members",
-            "admit", "dismiss"
+            "admit", "dismiss", "read", "typing"
         ])
         .prop_map(Value::from),
         ".{0,40}".prop_map(Value::from),

@@ -66,6 +66,13 @@ fn small_messages_that_claim_to_be_large_take_little_memory() {
         ("list", "list"),
         ("members", "servidores"),
         ("admit", "name"),
+        ("messages", "messages"),
+        ("messages", "events"),
+        ("directory", "channels"),
+        ("unread", "conversations"),
+        ("presence", "users"),
+        ("group", "users"),
+        ("edit", "mentions"),
     ] {
         for bomb in bombs(key) {
             everybody_reads_within_bounds(&bomb);
@@ -85,6 +92,11 @@ fn messages_full_of_tiny_values_stay_within_the_memory_limit() {
                 ("export", "entries"),
                 ("users", "users"),
                 ("history", "messages"),
+                ("messages", "messages"),
+                ("messages", "events"),
+                ("directory", "channels"),
+                ("unread", "conversations"),
+                ("presence", "online"),
                 ("list", "list"),
                 ("members", "servidores"),
             ] {

@@ -3,12 +3,13 @@
 use std::path::Path;
 
 use papo_core::chat::operation::OperationReply;
-use papo_core::chat::query::{About, Channels, Users};
+use papo_core::chat::query::{About, Channels, Query, Users};
 use papo_core::chat::{
-    CLUSTER_VERSION, ChannelInfo, ChatState, ConversationName, ConversationTopic, Delivery, Operation, Record,
+    CLUSTER_VERSION, ChannelInfo, ChatState, ConversationName, ConversationTopic, Delivery, Operation,
+    Record, RestoreStep, Signal,
 };
 use papo_core::clock::{Lamport, WallTime};
-use papo_fuzz::samples::{name, operations_added_in};
+use papo_fuzz::samples::{self, name, operations_added_in};
 use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor, Trust};
 use papo_wire::publication::{Announcement, Publication, Tip};
 use papo_wire::reply::{
@@ -20,7 +21,7 @@ use papo_wire::stamp::Stamp;
 use papo_wire::{Service, admin, peer, referencia};
 use strum::VariantArray;
 
-use crate::values::{reasons, taken, told};
+use crate::values::{is_requestable, reasons, taken, told};
 
 const TIME: WallTime = WallTime::from_nanos(1_762_204_447_123_456_000);
 const CLOCK: Lamport = Lamport::new(41);
@@ -77,6 +78,15 @@ fn operations() -> impl Iterator<Item = (String, Operation)> {
     (1..=CLUSTER_VERSION).flat_map(added_in)
 }
 
+fn requestable() -> impl Iterator<Item = (String, Operation)> {
+    operations().filter(|(_, operation)| is_requestable(operation))
+}
+
+/// The queries after the first cluster version, whose samples were written by hand.
+fn later_queries() -> impl Iterator<Item = &'static str> {
+    Query::WIRE_NAMES.iter().copied().filter(|service| Query::introduced_in(service) > Some(1))
+}
+
 fn asked() -> Vec<(String, Request)> {
     let geral = || Conversation::Channel(name("geral"));
     let history = Body::history;
@@ -96,9 +106,24 @@ fn asked() -> Vec<(String, Request)> {
         ("export", Body::Export { after: 0, limit: 200 }),
     ];
     let import = |operation| Body::Import { operation, time: TIME, clock: CLOCK };
-    let writes = operations().map(|(service, operation)| (service, Body::Write(taken(operation))));
-    let elsewhere = operations().filter(|(_, operation)| operation.handler().target_entry().is_none());
+    let writes = requestable().map(|(service, operation)| (service, Body::Write(taken(operation))));
+    let elsewhere = requestable().filter(|(_, operation)| operation.handler().target_entry().is_none());
     let imports = elsewhere.map(|(service, operation)| (format!("import-{service}"), import(operation)));
+    let queries = later_queries().flat_map(|service| {
+        [("", Some("geral")), ("-with", None)].map(|(suffix, channel)| {
+            (format!("{service}{suffix}"), Body::Read(samples::query(service, channel, "bia", 7)))
+        })
+    });
+    let restored = (2..=CLUSTER_VERSION).flat_map(added_in).map(|(service, operation)| {
+        let step = RestoreStep::Record {
+            operation,
+            time: TIME,
+            clock: CLOCK,
+            is_authenticated: true,
+            is_tracked: false,
+        };
+        (format!("restore-{service}"), Body::Restore(step))
+    });
     let request = |(label, body): (String, Body)| {
         let full = Request {
             author: Some(name("Ana")),
@@ -115,9 +140,9 @@ fn asked() -> Vec<(String, Request)> {
         (label, full)
     };
     let reads = reads.into_iter().map(|(label, body)| (text(label), body));
-    let steps = papo_fuzz::samples::restore_steps(TIME).into_iter().zip(1..);
+    let steps = samples::restore_steps(TIME).into_iter().zip(1..);
     let restores = steps.map(|(step, number)| (format!("restore-{number}"), Body::Restore(step)));
-    writes.chain(reads).chain(imports).chain(restores).map(request).collect()
+    writes.chain(reads).chain(imports).chain(restores).chain(queries).chain(restored).map(request).collect()
 }
 
 #[allow(clippy::needless_update, reason = "a later release may add fields to the status")]
@@ -168,7 +193,7 @@ fn records(version: u32) -> Vec<Record> {
 
 fn answered() -> Vec<(String, Reply)> {
     let chat = ChatState::new();
-    let done = operations().map(|(service, operation)| {
+    let done = requestable().map(|(service, operation)| {
         let done = operation.handler().answer(&chat, &name("Ana"));
         (service, Answer::Done((&operation).into(), done))
     });
@@ -235,7 +260,15 @@ fn answered() -> Vec<(String, Reply)> {
         .into_iter()
         .map(|reason| (format!("failure-{}", reason.as_str()), reply(Err(Failure::new(login, reason)))));
     let answers = answers.into_iter().map(|(label, answer)| (text(label), answer));
-    done.chain(answers).map(|(label, answer)| (label, reply(Ok(answer)))).chain(failures).collect()
+    let read = later_queries().chain(["about"]).filter_map(|service| {
+        let reply = samples::query_reply(service, "geral", "bia", "olá\n☕", 70_000)?;
+        Some((format!("{service}-v2"), reply.into()))
+    });
+    done.chain(answers)
+        .chain(read)
+        .map(|(label, answer)| (label, reply(Ok(answer))))
+        .chain(failures)
+        .collect()
 }
 
 fn public(channel: &str) -> ConversationTopic {
@@ -264,7 +297,16 @@ fn published() -> Vec<(String, Publication)> {
         (text("tip-of-user"), tip(private(ConversationName::User(text("bia"))))),
         (text("servers"), Publication::Coordinator(coordinator)),
     ];
-    happened.flatten().chain(others).collect()
+    let places = [("", Some("geral"), Some(2)), ("-with", None, None)];
+    let signals = places.into_iter().flat_map(|(suffix, channel, thread)| {
+        Signal::WIRE_NAMES.into_iter().zip(samples::signals(channel, "bia", thread)).map(
+            move |(service, signal)| {
+                let topic = private(ConversationName::User(text("Ana")));
+                (format!("{service}{suffix}"), Publication::Signal(topic, signal))
+            },
+        )
+    });
+    happened.flatten().chain(others).chain(signals).collect()
 }
 
 /// Frames in one line: the length of each, followed by its bytes.

@@ -3,7 +3,9 @@
 use std::borrow::Cow;
 
 use papo_core::chat::operation::OperationReply;
+use papo_core::chat::query::Query;
 use papo_core::chat::{ChannelInfo, ConversationTopic, Delivery, Operation};
+use papo_fuzz::samples;
 use papo_wire::Service;
 use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor, Trust};
 use papo_wire::publication::{Announcement, Publication, Tip};
@@ -55,10 +57,10 @@ fn status() -> impl Strategy<Value = Status> {
 
 fn done() -> impl Strategy<Value = Answer> {
     let word = || option::of(message());
-    (select(Operation::WIRE_NAMES), "[a-zA-Z]{0,9}", vec(word(), 6)).prop_map(
+    let services = Service::all().filter(|service| Operation::WIRE_NAMES.contains(&service.as_str()));
+    (select(services.collect::<Vec<_>>()), "[a-zA-Z]{0,9}", vec(word(), 7)).prop_map(
         |(service, status, mut words)| {
-            let service = Service::parse(service).expect("an operation can be asked for");
-            let mut word = || words.pop().expect("there are six");
+            let mut word = || words.pop().expect("there are seven");
             let admin = status.len() % 2 == 1;
             let done = OperationReply {
                 status: status.into(),
@@ -68,7 +70,7 @@ fn done() -> impl Strategy<Value = Answer> {
                 admin,
                 cluster: word(),
                 channel: word(),
-                title: None,
+                title: word(),
                 subject: word(),
                 topic: None,
                 inbox: None,
@@ -81,6 +83,12 @@ fn done() -> impl Strategy<Value = Answer> {
 fn answer() -> impl Strategy<Value = Answer> {
     prop_oneof![
         done(),
+        (select(Query::WIRE_NAMES), name(), name(), message(), any::<u64>()).prop_filter_map(
+            "it is answered with records",
+            |(service, channel, user, text, index)| {
+                samples::query_reply(service, &channel, &user, &text, index).map(Answer::from)
+            }
+        ),
         vec(name(), 0..40).prop_map(Answer::Users),
         vec(name(), 0..40).prop_map(Answer::Channels),
         (0..4u32).prop_map(|version| Answer::Features(papo_wire::reply::Features::at(version))),
@@ -144,6 +152,13 @@ pub(crate) fn publication() -> impl Strategy<Value = Publication> {
             let delivery = Delivery { record, topic, previous, copy: None, aliases: Vec::new() };
             Publication::all_of(delivery).pop().map(|(publication, _)| publication)
         }),
+        (topic(), option::of(name()), name(), option::of(any::<u64>()), any::<prop::sample::Index>())
+            .prop_map(|(topic, channel, user, thread, kind)| {
+                Publication::Signal(
+                    topic,
+                    kind.get(&samples::signals(channel.as_deref(), &user, thread)).clone(),
+                )
+            }),
         (topic(), any::<u64>(), time(), clock()).prop_map(|(of, index, time, clock)| Publication::Tip(Tip {
             of,
             index,

@@ -1,15 +1,17 @@
 //! Strategies for values that could cross the wire.
 
-use papo_core::chat::operation::Field;
-use papo_core::chat::query::{About, Channels, Users};
-use papo_core::chat::{ConversationName, Operation, Record};
+use papo_core::chat::operation::{Field, Requester};
+use papo_core::chat::query::Query;
+use papo_core::chat::{ConversationName, Operation, Record, RestoreStep};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Name, NameKind, NameRef};
+use papo_fuzz::samples;
 use papo_wire::check::{self, Origin};
 use papo_wire::reply::Reason;
 use papo_wire::request::{Body, Conversation, PageRange, Request};
 use proptest::option;
 use proptest::prelude::*;
+use proptest::sample::select;
 
 /// Any valid name.
 pub(crate) fn name() -> BoxedStrategy<String> {
@@ -40,7 +42,23 @@ fn operation() -> impl Strategy<Value = Operation> {
 
 /// Any operation, as a servidor accepts it.
 fn asked() -> impl Strategy<Value = Operation> {
-    operation().prop_map(taken)
+    operation().prop_filter("only servidores write it", is_requestable).prop_map(taken)
+}
+
+/// Whether clients can request it.
+pub(crate) fn is_requestable(operation: &Operation) -> bool {
+    operation.handler().requester() != Requester::Servidor
+}
+
+/// Any query, as a servidor accepts it.
+fn query() -> impl Strategy<Value = Query> {
+    (select(Query::WIRE_NAMES), option::of(name()), name(), any::<u64>()).prop_map(
+        |(service, channel, user, index)| {
+            let mut query = samples::query(service, channel.as_deref(), &user, index);
+            check::query(&mut query).expect("names that can be taken");
+            query
+        },
+    )
 }
 
 /// Converts an operation to what a servidor accepts from a client.
@@ -107,9 +125,12 @@ fn conversation() -> impl Strategy<Value = Conversation> {
 fn body() -> impl Strategy<Value = Body> {
     let limit = 1..=200_usize;
     prop_oneof![
-        1 => Just(Body::read(Users {})),
-        1 => Just(Body::read(Channels {})),
-        1 => checked().prop_map(|channel| Body::read(About { channel: channel.into() })),
+        8 => query().prop_map(Body::Read),
+        3 => (operation(), time(), clock(), any::<[bool; 2]>()).prop_map(|(mut operation, time, clock, flags)| {
+            check::operation(&mut operation, Origin::Backup).expect("names and texts that can be taken");
+            let [is_authenticated, is_tracked] = flags;
+            Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated, is_tracked })
+        }),
         8 => asked().prop_map(Body::Write),
         4 => (asked().prop_filter("about something here", |it| it.handler().target_entry().is_none()), time(), clock())
             .prop_map(|(operation, time, clock)| Body::Import { operation, time, clock }),
@@ -125,7 +146,7 @@ fn body() -> impl Strategy<Value = Body> {
 pub(crate) fn request() -> impl Strategy<Value = Request> {
     (checked(), request_id(), any::<u64>(), clock(), option::of(time()), option::of("[!-~]{1,80}"), body())
         .prop_map(|(author, request_id, seen, clock, timestamp, session, body)| {
-            let must_have_id = matches!(body, Body::Import { .. });
+            let must_have_id = matches!(body, Body::Import { .. } | Body::Restore(_));
             let request_id = request_id.or_else(|| must_have_id.then(|| "id".to_owned()));
             let new = session.clone().unwrap_or_else(|| "nova".to_owned()).into();
             let asked = Request::new(body);

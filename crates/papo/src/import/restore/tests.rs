@@ -1,8 +1,10 @@
 mod chat;
+mod meanwhile;
 
 use std::path::Path;
 
-use papo_core::chat::{CLUSTER_VERSION, Operation};
+use papo_core::chat::Operation;
+use papo_fuzz::chat::USERS;
 use papo_fuzz::{corrupted, corruptions, samples};
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -10,7 +12,7 @@ use serde_json::{Value, json};
 use crate::export;
 use crate::import::source::{Source, Stored};
 use crate::import::{Tally, files_of, inspect, take_all};
-use chat::{CHANNELS, MemoryChat, USERS};
+use chat::MemoryChat;
 
 fn exported(chat: &mut MemoryChat) -> Vec<u8> {
     let mut bytes = Vec::new();
@@ -48,31 +50,23 @@ fn team() -> MemoryChat {
     chat
 }
 
-/// Tries one of all operations, with names, a message and optional fields drawn at random.
+/// Does one of all things that happen in a chat.
 fn act(chat: &mut MemoryChat, random: &mut fastrand::Rng) {
-    let mut pick = |names: &[&'static str]| names[random.usize(..names.len())];
-    let (author, user, channel) = (pick(&USERS), pick(&USERS), pick(&CHANNELS));
-    let service =
-        pick(&[Operation::WIRE_NAMES, &["publish", "message", "login", "invite", "invitation"]].concat());
-    if service == "invitation" {
-        return chat.invite(user, random.u8(..4) == 0);
+    match random.u8(..40) {
+        0 | 1 => chat.invite(USERS[random.usize(..USERS.len())], random.u8(..4) == 0),
+        _ => chat.act(random),
     }
-    let text = format!("texto {}", random.u16(..));
-    let mut fields = json!(samples::operation_at(CLUSTER_VERSION, service, channel, user, &text).fields());
-    fields["private"] = true.into();
-    fields["hash"] = format!("$argon2id${text}").into();
-    fields.as_object_mut().expect("a map").retain(|_, _| random.u8(..5) > 0);
-    let Ok(Some(mut operation)) = Operation::read(service, fields) else { return };
-    for reference in operation.handler_mut().references_mut() {
-        *reference = random.choice(chat.messages()).unwrap_or(0);
-    }
-    let _ = chat.write(author, random.u8(..8) > 0, operation);
 }
 
 #[track_caller]
 fn assert_same(restored: &MemoryChat, original: &MemoryChat) {
-    let (restored, original) = (restored.observe(), original.observe());
-    restored.iter().zip(&original).for_each(|(restored, original)| assert_eq!(restored, original));
+    assert_shows(restored, &original.observe());
+}
+
+#[track_caller]
+fn assert_shows(restored: &MemoryChat, original: &[String]) {
+    let restored = restored.observe();
+    restored.iter().zip(original).for_each(|(restored, original)| assert_eq!(restored, original));
     assert_eq!(restored.len(), original.len());
 }
 
@@ -96,7 +90,8 @@ proptest! {
         let _ = import(&mut restored, &backup);
         restored.forget_requests();
         import(&mut restored, &backup).expect("it continues");
-        assert_same(&restored, &original);
+        let seen = original.observe();
+        assert_shows(&restored, &seen);
         for user in USERS.into_iter().filter(|user| original.has_private_data(user)) {
             assert!(restored.clone().tries(user, "login", json!({"hash": "$argon2id$x"})).is_err(), "{user} is free");
         }
@@ -104,7 +99,7 @@ proptest! {
         let second = stream(exported(&mut restored));
         let mut again = MemoryChat::new();
         import(&mut again, &second).expect("a restored chat can be restored");
-        assert_same(&again, &original);
+        assert_shows(&again, &seen);
         for chat in [&mut original, &mut restored, &mut again] {
             let before = chat.state.last_applied();
             import(chat, &backup).expect("it can be repeated");
@@ -132,6 +127,22 @@ fn the_property_covers_every_operation() {
         missing.retain(|service| chat.records().all(|record| record.operation.wire_name() != *service));
     }
     assert_eq!(missing, [""; 0]);
+}
+
+#[test]
+fn readers_of_the_first_format_get_present_texts_and_a_group_as_a_private_channel() {
+    let mut chat = team();
+    chat.must("ana", "group", json!({"users": ["bia", "caio"]}));
+    let said = chat.must("ana", "publish", json!({"channel": "geral", "message": "antes"}));
+    chat.must("ana", "edit", json!({"target": said, "message": "depois"}));
+    chat.must("bia", "react", json!({"target": said, "emoji": "👍"}));
+    let backup = String::from_utf8(exported(&mut chat)).expect("text");
+    let lines: Vec<Value> = backup.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
+    let services = || lines.iter().filter_map(|line| line["service"].as_str());
+    assert!(services().all(|service| Operation::introduced_in(service) == 1), "{backup}");
+    let group = lines.iter().find(|line| line["users"].is_array()).expect("it has a line of its own");
+    assert_eq!((&group["service"], &group["private"]), (&json!("channel"), &json!(true)));
+    assert!(lines.iter().any(|line| line["message"] == "depois") && !backup.contains("antes"));
 }
 
 #[test]

@@ -1,36 +1,45 @@
 //! A chat in memory, with the real rules and the real encoding, and what its people can observe.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
+use std::ops::{Deref, DerefMut};
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
-use papo_core::chat::operation::{Login, OperationReply};
-use papo_core::chat::{
-    CLUSTER_VERSION, ChatState, Invitation, NameResolver, Operation, Outcome, PasswordHash, Record, Refusal,
-    Timeline, ViewUpdate,
-};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
+use papo_core::chat::operation::{Login, OperationReply, Requester};
+use papo_core::chat::query::{Query, QueryReply};
+use papo_core::chat::{CLUSTER_VERSION, Invitation, Operation, PasswordHash, Record, Timeline, ViewUpdate};
+use papo_core::clock::Lamport;
+use papo_core::log::{Index, NameKind, RequestId};
+use papo_fuzz::chat::{CHANNELS, USERS};
 use papo_fuzz::samples::{self, name};
 use papo_service::Failure;
-use papo_wire::check::{self, Origin};
 use papo_wire::reply::{Answer, ExportPage, Failure as Refused, Reply, Status};
 use papo_wire::request::{Body, Request};
 use serde_json::{Value, json};
 
 use crate::ask::Chat;
 
-pub(super) const USERS: [&str; 5] = ["ana", "bia", "caio", "dora", "eva"];
-pub(super) const CHANNELS: [&str; 3] = ["geral", "cofre", "obras"];
-
 #[derive(Clone)]
 pub(super) struct MemoryChat {
-    pub(super) state: ChatState,
-    log: Vec<Entry>,
-    accepted: Vec<ViewUpdate>,
-    time: WallTime,
+    chat: papo_fuzz::MemoryChat,
     /// Later requests take effect, but their answers are lost.
     pub(super) answers_left: usize,
+    /// The next export has a first page of this many records, after which this happens.
+    pub(super) during_export: Option<(usize, fn(&mut Self))>,
+}
+
+impl Deref for MemoryChat {
+    type Target = papo_fuzz::MemoryChat;
+
+    fn deref(&self) -> &Self::Target {
+        &self.chat
+    }
+}
+
+impl DerefMut for MemoryChat {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.chat
+    }
 }
 
 impl MemoryChat {
@@ -38,82 +47,7 @@ impl MemoryChat {
         // No two chats write an entry at the same time.
         static CHATS: AtomicI64 = AtomicI64::new(0);
         let time = samples::TIME.shifted(CHATS.fetch_add(1000, Ordering::Relaxed));
-        let mut chat = Self {
-            state: ChatState::new(),
-            log: Vec::new(),
-            accepted: Vec::new(),
-            time,
-            answers_left: usize::MAX,
-        };
-        let bootstrap = Bootstrap {
-            cluster: ClusterId(1),
-            voters: Vec::new(),
-            session_key: vec![1],
-            cluster_version: CLUSTER_VERSION,
-        };
-        chat.append(None, false, None, Payload::Bootstrap(bootstrap)).expect("it is founded");
-        chat
-    }
-
-    fn entry(
-        &self,
-        author: Option<&Name>,
-        is_authenticated: bool,
-        id: Option<String>,
-        payload: Payload,
-    ) -> Entry {
-        let index = self.state.last_applied() + 1;
-        let (author, payload) =
-            NameResolver::default().resolve(&self.state, index, author, payload, Salt([1; 16]));
-        let (lamport, request_id) = (Lamport::new(index), id.map(RequestId::Client));
-        Entry { index, epoch: 1, lamport, time: self.time, author, is_authenticated, request_id, payload }
-    }
-
-    fn append(
-        &mut self,
-        author: Option<&Name>,
-        is_authenticated: bool,
-        id: Option<String>,
-        payload: Payload,
-    ) -> Result<Index, Refusal> {
-        let entry = self.entry(author, is_authenticated, id, payload);
-        let result = self.state.apply(&entry);
-        self.log.push(entry);
-        for what in result.view_update.iter().flat_map(|update| &update.erases) {
-            self.log[what.index() as usize - 1].erase(*what);
-        }
-        self.accepted.extend(result.view_update);
-        match result.outcome {
-            Outcome::Done => Ok(result.retry_of.unwrap_or(result.index)),
-            Outcome::Refused(refusal) => Err(refusal),
-        }
-    }
-
-    fn authorized(&self, author: &str, mut operation: Operation) -> Result<Payload, Refusal> {
-        check::operation(&mut operation, Origin::Backup).map_err(|_| Refusal::Denied)?;
-        if let Some(target) = operation.handler().target_entry() {
-            let target = self.record(target).ok_or(Refusal::NoSuchMessage)?;
-            operation.handler_mut().authorize(&self.state, &name(author), &target)?;
-        }
-        Ok(operation.into())
-    }
-
-    pub(super) fn write(
-        &mut self,
-        author: &str,
-        has_session: bool,
-        operation: Operation,
-    ) -> Result<Index, Refusal> {
-        let is_authenticated = has_session && self.state.has_account(&name(author));
-        self.append(Some(&name(author)), is_authenticated, None, self.authorized(author, operation)?)
-    }
-
-    pub(super) fn tries(&mut self, author: &str, service: &str, fields: Value) -> Result<Index, Refusal> {
-        self.write(author, true, Operation::read(service, fields).expect("its fields").expect("an operation"))
-    }
-
-    pub(super) fn must(&mut self, author: &str, service: &str, fields: Value) -> Index {
-        self.tries(author, service, fields).expect(service)
+        Self { chat: papo_fuzz::MemoryChat::new(time), answers_left: usize::MAX, during_export: None }
     }
 
     /// Logs the user in with an invitation for the name, and a new password.
@@ -128,21 +62,15 @@ impl MemoryChat {
 
     /// Lets days pass, so that no request id is remembered.
     pub(super) fn forget_requests(&mut self) {
-        (self.time, self.answers_left) = (self.time.plus(Duration::from_hours(72)), usize::MAX);
+        (self.chat.time, self.answers_left) = (self.time.plus(Duration::from_hours(72)), usize::MAX);
     }
 
-    fn record(&self, index: Index) -> Option<Record> {
-        self.state.record(self.log.get(index.checked_sub(1)? as usize)?)
-    }
-
-    pub(super) fn records(&self) -> impl Iterator<Item = Record> {
-        self.accepted.iter().filter_map(|update| self.record(update.index))
-    }
-
-    /// The indices of all messages, in the order in which they were first written.
+    /// The indices of the messages that are not of deleted channels, in the order in which they were first written.
     pub(super) fn messages(&self) -> Vec<Index> {
+        let is_kept =
+            |record: &Record| self.state.exported(&self.tables.log[record.index as usize - 1]).is_some();
         let mut messages: Vec<_> =
-            self.records().filter(|record| record.operation.text().is_some()).collect();
+            self.records().filter(|record| record.operation.text().is_some()).filter(is_kept).collect();
         messages.sort_by_key(|record| record.clock);
         messages.iter().map(|record| record.index).collect()
     }
@@ -153,16 +81,68 @@ impl MemoryChat {
             || self.state.joined(&name(user)).any(|(channel, _)| !self.state.may_read(None, channel))
     }
 
-    /// Messages are known by their clocks, since indices differ between logs.
+    /// Records are known by their clocks, since indices differ between logs.
+    fn clock(&self, index: Index) -> u64 {
+        self.tables.log[index as usize - 1].first_written().1.get()
+    }
+
     fn timeline(&self, timeline: Timeline) -> Vec<String> {
-        let clocks: HashMap<Index, u64> =
-            self.records().map(|record| (record.index, record.clock.get())).collect();
         let shown = |update: &ViewUpdate| {
             let Record { from, mut operation, time, clock, .. } = self.record(update.index)?;
-            operation.handler_mut().references_mut().into_iter().for_each(|index| *index = clocks[index]);
+            operation
+                .handler_mut()
+                .references_mut()
+                .into_iter()
+                .for_each(|index| *index = self.clock(*index));
             Some(format!("{} {clock:?} {from} {}", papo_wire::timestamp::format(time), json!(operation)))
         };
         self.accepted.iter().filter(|update| update.timelines.contains(&timeline)).filter_map(shown).collect()
+    }
+
+    /// Replaces indices by clocks, and removes what belongs to one log.
+    fn portable(&self, value: &mut Value) {
+        match value {
+            Value::Array(items) => items.iter_mut().for_each(|item| self.portable(item)),
+            Value::Object(keys) => {
+                // A marker moves back to a message, which the counts do not notice.
+                keys.retain(|key, _| key != "request_id" && key != "upto");
+                for (key, value) in keys {
+                    let is_index = ["index", "reply_to", "thread", "last", "found"].contains(&key.as_str());
+                    match value.as_u64().filter(|index| is_index && *index > 0) {
+                        Some(index) => *value = self.clock(index).into(),
+                        None => self.portable(value),
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The replies to the queries with which a client shows the chat to that user.
+    fn queries(&self, user: &str) -> Vec<String> {
+        let mut reader = self.chat.clone();
+        let mut seen = Vec::new();
+        let mut ask = |service, keys: Value| {
+            let reply = reader.ask(user, service, keys.clone());
+            let mut shown = json!([keys, reply.as_ref().map_err(|refusal| refusal.as_str())]);
+            self.portable(&mut shown);
+            seen.push(format!("{user} asks {service}: {shown}"));
+            reply.unwrap_or_default()
+        };
+        ask("directory", json!({}));
+        ask("unread", json!({}));
+        let channels = self.state.channels().chain(CHANNELS).map(|channel| ("channel", channel));
+        for (key, place) in channels.chain(USERS.map(|other| ("with", other))) {
+            ask("messages", json!({key: place, "pinned": true}));
+            let page = ask("messages", json!({key: place, "limit": 200}));
+            for root in page["messages"].as_array().into_iter().flatten().filter(|it| it["replies"] != 0) {
+                ask("messages", json!({key: place, "thread": root["index"]}));
+            }
+        }
+        for record in self.messages().into_iter().filter_map(|index| self.record(index)) {
+            ask("messages", json!({"link": record.link(), "limit": 1}));
+        }
+        seen
     }
 
     /// Everything that each person sees, and the outcome of everything that they may try.
@@ -174,6 +154,7 @@ impl MemoryChat {
             seen.extend(self.timeline(Timeline::Channel(id.expect("it is listed"))));
         }
         for user in USERS.into_iter().filter(|user| state.user(&name(user)).is_some()) {
+            seen.extend(self.queries(user));
             let who = name(user);
             let password = state.password(&who).map(|password| &password.hash);
             seen.push(format!("{user}: admin {}, {password:?}", state.is_admin(&who)));
@@ -187,9 +168,7 @@ impl MemoryChat {
         }
         for (label, operation) in self.possible_operations() {
             for user in USERS.into_iter().filter(|user| state.user(&name(user)).is_some()) {
-                let outcome = self.authorized(user, operation.clone()).map(|payload| {
-                    state.clone().apply(&self.entry(Some(&name(user)), true, None, payload)).outcome
-                });
+                let outcome = self.would(user, operation.clone());
                 seen.push(format!("{user} tries {label}: {outcome:?}"));
             }
         }
@@ -197,20 +176,24 @@ impl MemoryChat {
     }
 
     /// All but logins: sessions are not restored, so who gets a name without a password differs.
-    fn possible_operations(&self) -> std::collections::BTreeMap<String, Operation> {
-        let mut all = std::collections::BTreeMap::new();
+    fn possible_operations(&self) -> BTreeMap<String, Operation> {
+        let mut all = BTreeMap::new();
         let messages = self.messages();
         for service in Operation::WIRE_NAMES.iter().filter(|service| **service != "login") {
-            for (channel, user) in CHANNELS.iter().flat_map(|channel| USERS.map(|user| (channel, user))) {
-                let mut operation = samples::operation(service, channel, user, "oi");
-                if operation.handler_mut().references_mut().is_empty() {
-                    all.insert(json!(operation).to_string(), operation);
-                    continue;
-                }
+            let mut operation = samples::operation(service, "geral", "ana", "oi");
+            if operation.handler().requester() == Requester::Servidor {
+                continue;
+            }
+            if operation.handler().target_entry().is_some() {
                 for (number, message) in messages.iter().enumerate() {
                     operation.handler_mut().references_mut().into_iter().for_each(|index| *index = *message);
                     all.insert(format!("{service} of message {number}"), operation.clone());
                 }
+                continue;
+            }
+            for (channel, user) in CHANNELS.iter().flat_map(|channel| USERS.map(|user| (channel, user))) {
+                let operation = samples::operation(service, channel, user, "oi");
+                all.insert(json!(operation).to_string(), operation);
             }
         }
         all
@@ -223,17 +206,28 @@ impl MemoryChat {
             Body::Status => {
                 Ok(Answer::Status(Box::new(Status { cluster_version: CLUSTER_VERSION, ..Status::default() })))
             }
+            Body::Read(Query::SaveMarkersNow(_)) => {
+                self.save_markers();
+                Ok(QueryReply::SaveMarkersNow(Box::default()).into())
+            }
             Body::Export { after, limit } => {
-                let page = self.accepted.iter().filter(|update| update.index > after).take(limit);
+                let (limit, meanwhile) = self.during_export.take().unwrap_or((limit, |_| {}));
+                let page = self.accepted.iter().map(|update| update.index).filter(|index| *index > after);
+                let page: Vec<Index> = page.take(limit).collect();
                 let exported =
-                    page.filter_map(|update| self.state.exported(&self.log[update.index as usize - 1]));
-                let (entries, provenance): (Vec<_>, _) = exported.unzip();
-                let (more, upto) =
-                    (entries.len() == limit, entries.last().map_or(index, |record| record.index));
+                    page.iter().filter_map(|index| self.state.exported(&self.tables.present(*index)?));
+                let (entries, provenance) = exported.unzip();
+                let (more, upto) = (page.len() == limit, page.last().copied().unwrap_or(index));
+                meanwhile(self);
                 Ok(Answer::Export(ExportPage { entries, provenance, more, upto }))
             }
             body => self
-                .append(request.author.as_ref(), false, request.request_id, body.payload().expect("a write"))
+                .append(
+                    request.author.as_ref(),
+                    false,
+                    request.request_id.map(RequestId::Client),
+                    body.payload().expect("a write"),
+                )
                 .map(|written| {
                     index = written;
                     Answer::Done(service, OperationReply::default())

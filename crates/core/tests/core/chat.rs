@@ -1,0 +1,63 @@
+//! The rules of messages and channels, seen through the operations and the queries.
+
+mod channels;
+mod live;
+mod paging;
+mod targets;
+mod unread;
+
+use papo_core::log::Index;
+use papo_fuzz::MemoryChat;
+use papo_fuzz::chat::USERS;
+use papo_fuzz::samples::TIME;
+use serde_json::{Value, json};
+
+/// Everybody has a password. Ana owns `geral`, which Bia and Caio have joined, and the private `cofre`, in which Bia is.
+fn team() -> MemoryChat {
+    let mut chat = MemoryChat::new(TIME);
+    for user in USERS {
+        chat.must(user, "login", json!({"hash": "$argon2id$"}));
+    }
+    chat.must("ana", "channel", json!({"channel": "geral"}));
+    for user in ["ana", "bia", "caio"] {
+        chat.must(user, "join", json!({"channel": "geral"}));
+    }
+    chat.must("ana", "channel", json!({"channel": "cofre", "private": true}));
+    chat.must("ana", "invite", json!({"channel": "cofre", "user": "bia"}));
+    chat
+}
+
+/// The team after this many random steps.
+fn busy_team(seed: u64, steps: usize) -> MemoryChat {
+    let (mut chat, mut random) = (team(), fastrand::Rng::with_seed(seed));
+    (0..steps).for_each(|_| chat.act(&mut random));
+    chat
+}
+
+fn say(chat: &mut MemoryChat, user: &str, channel: &str, message: &str) -> Index {
+    chat.must(user, "publish", json!({"channel": channel, "message": message}))
+}
+
+fn reply(chat: &mut MemoryChat, user: &str, to: Index) -> Index {
+    chat.must(user, "publish", json!({"channel": "geral", "message": "resposta", "reply_to": to}))
+}
+
+/// A page of `geral`, as Bia sees it.
+fn page(chat: &mut MemoryChat, mut keys: Value) -> Value {
+    keys["channel"] = "geral".into();
+    chat.ask("bia", "messages", keys).expect("she may read it")
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().expect("a list")
+}
+
+fn indices(items: &Value) -> Vec<Index> {
+    list(items).iter().map(|item| item["index"].as_u64().expect("an index")).collect()
+}
+
+/// Whether the log holds this text or name anywhere.
+fn is_stored(chat: &MemoryChat, text: &str) -> bool {
+    let mut plaintexts = chat.tables.log.iter().flat_map(|entry| entry.clone().take_plaintexts()).flatten();
+    plaintexts.any(|plaintext| plaintext.text.contains(text))
+}

@@ -1,0 +1,98 @@
+//! Presence, signals, and read markers on their way to the log.
+
+use std::time::Duration;
+
+use papo_core::chat::{ConversationId, Live, Operation, Refusal, Signal};
+
+use super::*;
+
+fn read(chat: &mut MemoryChat, user: &str, upto: Index) {
+    chat.ask(user, "read", json!({"channel": "geral", "upto": upto})).expect("it is public");
+}
+
+fn unread(chat: &mut MemoryChat) -> Value {
+    chat.ask("bia", "unread", json!({})).expect("she is there")["conversations"][0]["unread"].take()
+}
+
+#[test]
+fn somebody_is_online_for_twenty_five_seconds() {
+    let mut chat = team();
+    let last = chat.state.last_applied();
+    chat.ask("ana", "presence", json!({})).expect("she is there");
+    chat.now = chat.now + Duration::from_secs(24);
+    assert_eq!(chat.ask("bia", "presence", json!({})), Ok(json!({"online": ["ana", "bia"]})));
+    assert_eq!(
+        chat.ask("caio", "presence", json!({"users": ["ANA", "zeca"]})),
+        Ok(json!({"online": ["ana"]}))
+    );
+    chat.now = chat.now + Duration::from_secs(1);
+    assert_eq!(chat.ask("bia", "presence", json!({})), Ok(json!({"online": ["bia", "caio"]})));
+    assert_eq!(chat.state.last_applied(), last);
+}
+
+#[test]
+fn signals_go_only_to_topics_that_strangers_cannot_guess() {
+    let mut chat = team();
+    chat.must("zeca", "login", json!({}));
+    chat.ask("ana", "typing", json!({"channel": "cofre"})).expect("she is a member");
+    chat.ask("ana", "typing", json!({"with": "bia"})).expect("she is there");
+    read(&mut chat, "bia", u64::MAX);
+    chat.ask("ana", "typing", json!({"with": "zeca"})).expect("he is there");
+    read(&mut chat, "zeca", 1);
+    let (topics, signals): (Vec<_>, Vec<_>) = chat.live.take_signals().into_iter().unzip();
+    let inbox = chat.state.topic(ConversationId::User(chat.user("bia").expect("she is there")));
+    assert!(topics.iter().all(|topic| topic.secret.is_some()));
+    assert_eq!((topics[0].of.name(), &topics[1..]), ("cofre", &[inbox.clone(), inbox][..]));
+    let typing = |channel: Option<&str>| Signal::Typing {
+        user: "ana".into(),
+        channel: channel.map(Into::into),
+        thread: None,
+    };
+    let read = Signal::Read {
+        channel: Some("geral".into()),
+        with: None,
+        thread: None,
+        upto: chat.state.last_applied(),
+    };
+    assert_eq!(signals, [typing(Some("cofre")), typing(None), read]);
+
+    chat.must("ana", "archive", json!({"channel": "geral"}));
+    assert_eq!(chat.ask("bia", "typing", json!({"channel": "geral"})), Err(Refusal::Archived));
+    assert_eq!(chat.live.take_signals(), []);
+}
+
+#[test]
+fn markers_only_advance_and_a_crash_loses_only_those_after_the_last_batch() {
+    let mut chat = team();
+    let said = [(); 3].map(|()| say(&mut chat, "ana", "geral", "oi"));
+    read(&mut chat, "bia", said[0]);
+    let batches = chat.live.save(&chat.state);
+    assert_eq!(unread(&mut chat), 2, "it counts while its batch is on the way");
+    read(&mut chat, "bia", said[1]);
+    read(&mut chat, "bia", 1);
+    for batch in batches {
+        chat.append(None, false, None, Operation::from(batch).into()).expect("it is logged");
+    }
+    chat.live.saved();
+    assert_eq!((unread(&mut chat), chat.live.unsaved_markers()), (json!(1), 1));
+    chat.live = Live::default();
+    assert_eq!(unread(&mut chat), 2);
+    read(&mut chat, "bia", 1);
+    chat.save_markers();
+    assert_eq!((unread(&mut chat), chat.live.unsaved_markers()), (json!(2), 0));
+}
+
+#[test]
+fn readers_share_a_marker_in_batches_of_bounded_size() {
+    let mut chat = team();
+    let said = say(&mut chat, "ana", "geral", "oi");
+    for user in (0..250).map(|number| format!("pessoa{number}")) {
+        chat.must(&user, "login", json!({}));
+        read(&mut chat, &user, said);
+    }
+    chat.must("pessoa0", "forget", json!({}));
+    let batches = chat.live.save(&chat.state);
+    let readers: Vec<Vec<_>> =
+        batches.iter().map(|batch| batch.markers.iter().map(|marker| marker.users.len()).collect()).collect();
+    assert_eq!(readers, [[98], [99], [52]]);
+}

@@ -1,0 +1,265 @@
+//! A chat in memory: the real rules, views and queries, without a replica or a disk.
+
+use papo_core::chat::operation::{ConversationRef, Field, Requester};
+use papo_core::chat::query::{Asker, Plan, Query, QueryReply};
+use papo_core::chat::views::{List, Rows, Tables, was_accepted};
+use papo_core::chat::{
+    CLUSTER_VERSION, ChatState, Live, NameResolver, Operation, Outcome, Record, Refusal, Timeline, ViewUpdate,
+};
+use papo_core::clock::{Instant, Lamport, WallTime};
+use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
+use serde_json::{Value, json};
+
+use crate::MemoryTables;
+use crate::samples::name;
+
+/// The people of [`MemoryChat::act`].
+pub const USERS: [&str; 5] = ["ana", "bia", "caio", "dora", "eva"];
+/// The names that [`MemoryChat::act`] gives to channels.
+pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
+
+/// A founded chat that applies each write at once. Its methods panic if they are given keys that no client could send.
+#[derive(Clone, Debug)]
+pub struct MemoryChat {
+    /// The state after the last entry.
+    pub state: ChatState,
+    /// The log and its views.
+    pub tables: MemoryTables,
+    /// What each accepted entry did to the views.
+    pub accepted: Vec<ViewUpdate>,
+    /// The state outside the log.
+    pub live: Live,
+    /// The time of the next entry.
+    pub time: WallTime,
+    /// The monotonic time of the next query.
+    pub now: Instant,
+}
+
+impl MemoryChat {
+    /// Founds a chat of the newest cluster version.
+    pub fn new(time: WallTime) -> Self {
+        Self::of_version(CLUSTER_VERSION, time)
+    }
+
+    /// Founds a chat of that cluster version.
+    pub fn of_version(cluster_version: u32, time: WallTime) -> Self {
+        let (state, tables, accepted, live) = Default::default();
+        let mut chat = Self { state, tables, accepted, live, time, now: Instant::ZERO };
+        let bootstrap =
+            Bootstrap { cluster: ClusterId(1), voters: Vec::new(), session_key: vec![1], cluster_version };
+        chat.append(None, false, None, Payload::Bootstrap(bootstrap)).expect("it is founded");
+        chat
+    }
+
+    /// The entry that a coordinator would append next.
+    pub fn entry(
+        &self,
+        author: Option<&Name>,
+        is_authenticated: bool,
+        request_id: Option<RequestId>,
+        payload: Payload,
+    ) -> Entry {
+        let index = self.state.last_applied() + 1;
+        let (author, payload) =
+            NameResolver::default().resolve(&self.state, index, author, payload, self.salt());
+        let lamport = Lamport::new(index);
+        Entry { index, epoch: 1, lamport, time: self.time, author, is_authenticated, request_id, payload }
+    }
+
+    fn salt(&self) -> Salt {
+        Salt(u128::from(self.state.last_applied() + 1).to_le_bytes())
+    }
+
+    /// Appends and applies an entry. Returns the index at which the request took effect, or its refusal.
+    pub fn append(
+        &mut self,
+        author: Option<&Name>,
+        is_authenticated: bool,
+        request_id: Option<RequestId>,
+        payload: Payload,
+    ) -> Result<Index, Refusal> {
+        let entry = self.entry(author, is_authenticated, request_id, payload);
+        let result = self.state.apply(&entry);
+        self.tables.push(entry, &result);
+        self.accepted.extend(result.view_update);
+        match result.outcome {
+            Outcome::Done => Ok(result.retry_of.unwrap_or(result.index)),
+            Outcome::Refused(refusal) => Err(refusal),
+        }
+    }
+
+    /// Does what a servidor does before it submits a write, except that the caller says who is mentioned.
+    pub fn authorize(&self, author: &str, mut operation: Operation) -> Result<Payload, Refusal> {
+        if let Operation::RenameChannel(rename) = &mut operation {
+            rename.name = rename.title.as_str().map(Into::into);
+        }
+        for (_, named) in operation.fields_mut().into_iter().filter_map(Field::into_name) {
+            *named = name(named.display()).into();
+        }
+        let handler = operation.handler_mut();
+        if let Some(target) = handler.target_entry() {
+            let entry = self.tables.entry(target).filter(|entry| was_accepted(&self.tables, entry));
+            let record = entry.and_then(|entry| self.state.record(&entry)).ok_or(Refusal::NoSuchMessage)?;
+            handler.authorize(&self.state, &name(author), &record)?;
+            handler.check_limits(&self.tables, self.user(author).unwrap_or(0))?;
+        }
+        handler.use_random(self.salt());
+        Ok(operation.into())
+    }
+
+    /// Authorizes and appends an operation.
+    pub fn write(&mut self, author: &str, has_session: bool, operation: Operation) -> Result<Index, Refusal> {
+        let is_authenticated = has_session && self.state.has_account(&name(author));
+        self.append(Some(&name(author)), is_authenticated, None, self.authorize(author, operation)?)
+    }
+
+    /// The outcome that an operation would have.
+    pub fn would(&self, author: &str, operation: Operation) -> Result<(), Refusal> {
+        let entry = self.entry(Some(&name(author)), true, None, self.authorize(author, operation)?);
+        match self.state.clone().apply(&entry).outcome {
+            Outcome::Done => Ok(()),
+            Outcome::Refused(refusal) => Err(refusal),
+        }
+    }
+
+    /// Writes the operation with these keys, with a session.
+    pub fn tries(&mut self, author: &str, service: &str, keys: Value) -> Result<Index, Refusal> {
+        self.write(author, true, Operation::read(service, keys).expect("its keys").expect("an operation"))
+    }
+
+    /// The same for an operation that must take effect.
+    #[track_caller]
+    pub fn must(&mut self, author: &str, service: &str, keys: Value) -> Index {
+        self.tries(author, service, keys).expect(service)
+    }
+
+    /// Asks a query that has a reply of its own, and returns the keys of that.
+    pub fn ask(&mut self, user: &str, service: &str, keys: Value) -> Result<Value, Refusal> {
+        let mut query = Query::read(service, keys).expect("its keys").expect("a query");
+        for (_, named) in query.handler_mut().names_mut() {
+            *named = name(named.display()).into();
+        }
+        let user = self.user(user);
+        let reply: QueryReply = match query.handler().plan(Asker {
+            chat: &self.state,
+            live: &mut self.live,
+            now: self.now,
+            user,
+        })? {
+            Plan::Reply(reply) | Plan::AfterMarkers(reply) => reply,
+            Plan::Read(read) => read.run(&self.tables).run(&self.state, &|_| {})?,
+            plan => panic!("{plan:?} is answered with records"),
+        };
+        Ok(json!(reply))
+    }
+
+    /// Logs the read markers, as a coordinator does from time to time.
+    pub fn save_markers(&mut self) {
+        for batch in self.live.save(&self.state) {
+            let id = RequestId::Operator(format!("{:016x}", self.state.last_applied()));
+            self.append(None, false, Some(id), Operation::from(batch).into())
+                .expect("markers are never refused");
+        }
+        self.live.saved();
+    }
+
+    /// Erases the texts of deleted channels, as a coordinator does.
+    pub fn purge(&mut self) {
+        while let Some(channel) = self.state.channel_to_purge() {
+            let rows = self.tables.all(List::Timeline(Timeline::Channel(channel)));
+            let entries = rows.iter().take(4).map(|row| row.index).collect();
+            self.append(None, false, None, Payload::Purge { channel, entries }).expect("it is deleted");
+        }
+    }
+
+    /// The id of a user who has logged in.
+    pub fn user(&self, user: &str) -> Option<Index> {
+        self.state.user(&name(user)).and(self.state.id_of(NameKind::User, &name(user)))
+    }
+
+    /// An entry as history shows it.
+    pub fn record(&self, index: Index) -> Option<Record> {
+        self.state.record(&self.tables.present(index)?)
+    }
+
+    /// All accepted operations.
+    pub fn records(&self) -> impl DoubleEndedIterator<Item = Record> {
+        self.accepted.iter().filter_map(|update| self.record(update.index))
+    }
+
+    /// Does something at random: any operation, most often one that has a chance, or what a reader or a coordinator does.
+    pub fn act(&mut self, random: &mut fastrand::Rng) {
+        let channels: Vec<String> = self.state.channels().map(str::to_owned).collect();
+        let mut pick = |names: &[&'static str]| names[random.usize(..names.len())];
+        let [mut author, user, other, third] = [(); 4].map(|()| pick(&USERS));
+        let (mut channel, title) = (pick(&CHANNELS).to_owned(), pick(&CHANNELS));
+        let common = ["publish", "message", "read", "join", "react", "edit"].repeat(3);
+        let mut service = pick(&[Operation::WIRE_NAMES, &common, &["login", "invite", "channel"]].concat());
+        if service != "channel" && random.bool() {
+            channel = random.choice(channels).unwrap_or(channel);
+        }
+        let recent: Vec<_> =
+            self.records().rev().filter(|it| it.operation.text().is_some()).take(8).collect();
+        let target = random.choice(&recent);
+        let text = format!("texto {}", random.u16(..));
+        let mut keys = json!({
+            "markers": [],
+            "channel": channel, "dst": user, "with": user, "user": user, "users": [user, other, third],
+            "message": text, "subject": text, "hash": format!("$argon2id${text}"), "title": title,
+            "private": random.bool(), "remove": random.u8(..4) == 0, "emoji": random.choice(["👍", "🎉"]),
+            "target": target.map_or(1, |it| it.index), "upto": self.state.last_applied().saturating_sub(random.u64(..6)),
+        });
+        let keys = keys.as_object_mut().expect("a map");
+        keys.retain(|_, _| random.u8(..10) > 0);
+        if random.u8(..3) == 0 {
+            keys.insert("mentions".to_owned(), json!([user]));
+        }
+        if let Some(target) = target.filter(|_| random.bool()) {
+            let from = USERS.into_iter().find(|user| *user == target.from).unwrap_or(author);
+            let (place, theirs) = (json!(target.operation.fields()), target.operation.wire_name());
+            match service {
+                "edit" | "delete" => author = from,
+                "publish" | "message" | "read" => {
+                    service = if service == "read" { service } else { theirs };
+                    author = USERS.into_iter().find(|user| place["dst"] == *user).unwrap_or(author);
+                    let thread = target.thread().map(|root| ("thread", json!(root)));
+                    let place =
+                        [("channel", place["channel"].clone()), ("dst", json!(from)), ("with", json!(from))];
+                    let all = place.into_iter().chain([("reply_to", json!(target.index))]).chain(thread);
+                    keys.extend(all.map(|(key, value)| (key.to_owned(), value)));
+                }
+                _ => {}
+            }
+        }
+        self.attempt(author, service, json!(keys), random);
+    }
+
+    fn attempt(&mut self, author: &str, service: &str, keys: Value, random: &mut fastrand::Rng) {
+        if service == "read" && keys.get("upto").is_some() {
+            let _ = self.ask(author, service, keys);
+        } else if let Ok(Some(mut operation)) = Operation::read(service, keys) {
+            if operation.handler().requester() == Requester::Servidor {
+                self.save_markers();
+                return self.purge();
+            }
+            let Ok(Payload::Chat(authorized)) = self.authorize(author, operation.clone()) else { return };
+            let conversation = authorized.handler().conversation();
+            if let (Some(conversation), Some((_, mentions))) =
+                (conversation, operation.handler_mut().mentions_mut())
+            {
+                mentions.0.retain(|user| self.may_be_mentioned(user.display(), conversation));
+            }
+            let _ = self.write(author, random.u8(..12) > 0, operation);
+        }
+    }
+
+    fn may_be_mentioned(&self, user: &str, of: ConversationRef<'_>) -> bool {
+        self.state.user(&name(user)).is_some()
+            && match of {
+                ConversationRef::Channel(channel) => {
+                    self.state.channel_info(Some(&name(user)), &name(channel.display())).is_some()
+                }
+                ConversationRef::User(dst) => dst.display() == user,
+            }
+    }
+}
