@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::log::{ErasableData, Index};
+use papo_core::chat::operation::{ConversationRef, DeleteChannel, DeleteMessage, EditMessage};
+use papo_core::chat::{Operation, Outcome};
+use papo_core::log::{Entry, ErasableData, Index, NameRef, Payload};
 
 use super::{Check, broken};
 
@@ -12,9 +14,49 @@ const P: &str = "P12 erased";
 #[derive(Clone, Debug, Default)]
 pub struct Erased {
     by: BTreeMap<ErasableData, Index>,
+    /// The accepted edits of each message.
+    edits: BTreeMap<Index, Vec<Index>>,
+    /// The accepted entries of each channel.
+    channels: BTreeMap<Index, Vec<Index>>,
 }
 
 impl Erased {
+    /// Records what an entry must erase. This does not ask the core, which could forget something.
+    pub fn applied(&mut self, entry: &Entry, outcome: Outcome) {
+        let (index, operation) = (entry.index, entry.payload.operation());
+        if outcome != Outcome::Done {
+            if let Some(Operation::EditMessage(_)) = operation {
+                self.erase(ErasableData::Text(index), index);
+            }
+            return;
+        }
+        let with = |lists: &BTreeMap<Index, Vec<Index>>, first: &Index| {
+            lists.get(first).into_iter().flatten().chain([first]).copied().collect::<Vec<_>>()
+        };
+        let (entries, what): (_, fn(Index) -> ErasableData) = match (&entry.payload, operation) {
+            (_, Some(Operation::EditMessage(EditMessage { target, .. })))
+            | (_, Some(Operation::DeleteMessage(DeleteMessage { target, .. }))) => {
+                (with(&self.edits, target), ErasableData::Text)
+            }
+            (_, Some(Operation::DeleteChannel(DeleteChannel { channel: NameRef::ById(channel) }))) => {
+                (with(&self.channels, channel), ErasableData::ChannelName)
+            }
+            (Payload::Purge { channel, entries }, _) if entries.is_empty() => {
+                (with(&self.channels, channel), ErasableData::Text)
+            }
+            _ => (Vec::new(), ErasableData::Text),
+        };
+        entries.into_iter().for_each(|entry| self.erase(what(entry), index));
+        if let Some(Operation::EditMessage(edit)) = operation {
+            self.edits.entry(edit.target).or_default().push(index);
+        }
+        if let Some(ConversationRef::Channel(NameRef::ById(channel))) =
+            operation.and_then(|operation| operation.handler().conversation())
+        {
+            self.channels.entry(*channel).or_default().push(index);
+        }
+    }
+
     /// Records that the entry `by` erased `erased`.
     pub fn erase(&mut self, erased: ErasableData, by: Index) {
         self.by.entry(erased).or_insert(by);
@@ -34,8 +76,31 @@ impl Erased {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::sentence;
+    use papo_core::chat::Refusal;
+
+    use super::super::testing::{entry, sentence};
     use super::*;
+
+    #[test]
+    fn edits_and_deleted_channels_must_erase_all_their_texts() {
+        let edit = EditMessage { channel: Some(NameRef::ById(2)), ..EditMessage::new(3, "oi".into()) };
+        let edit = || Payload::Chat(edit.clone().into());
+        let mut erased = Erased::default();
+        for (index, payload, outcome) in [
+            (4, edit(), Outcome::Done),
+            (5, edit(), Outcome::Refused(Refusal::Archived)),
+            (6, edit(), Outcome::Done),
+            (7, Payload::Chat(DeleteChannel { channel: NameRef::ById(2) }.into()), Outcome::Done),
+            (8, Payload::Purge { channel: 2, entries: Vec::new() }, Outcome::Done),
+        ] {
+            erased.applied(&Entry { payload, ..Entry::clone(&entry(index, 1, index, 1)) }, outcome);
+        }
+        let texts = [3, 5, 4, 6].map(ErasableData::Text);
+        for (what, by) in texts.into_iter().zip([4, 5, 6, 8]).chain([(ErasableData::ChannelName(2), 7)]) {
+            assert_eq!(erased.is_gone("s1", by - 1, |held| held == what), Ok(()));
+            assert!(erased.is_gone("s1", by, |held| held == what).is_err(), "{what:?}");
+        }
+    }
 
     #[test]
     fn a_text_that_remains_after_its_erasure_is_found() {

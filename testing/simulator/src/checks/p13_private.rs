@@ -12,10 +12,21 @@ use super::{Check, broken};
 /// If it is private and its topic is not.
 pub fn published(chat: &ChatState, delivery: &Delivery) -> Check {
     let topics = [&delivery.topic].into_iter().chain(delivery.copy.as_ref().map(|(topic, _)| topic));
-    match topics.into_iter().find(|topic| topic.secret.is_none() && is_private(chat, topic)) {
+    match topics.chain(&delivery.aliases).find(|topic| topic.secret.is_none() && is_private(chat, topic)) {
         Some(topic) => broken("P13 private", format!("{} was published on {topic}", delivery.record.index)),
         None => Ok(()),
     }
+}
+
+/// Checks the topic of a signal. `chat` is the state from which it was made.
+///
+/// # Errors
+/// If everybody can guess the topic, and it is not that of a public channel.
+pub fn signalled(chat: &ChatState, topic: &ConversationTopic) -> Check {
+    if topic.secret.is_none() && (matches!(topic.of, ConversationName::User(_)) || is_private(chat, topic)) {
+        return broken("P13 private", format!("a signal was published on {topic}"));
+    }
+    Ok(())
 }
 
 fn is_private(chat: &ChatState, topic: &ConversationTopic) -> bool {
@@ -55,5 +66,7 @@ mod tests {
         let mut hidden = said(2, 0);
         hidden.topic.secret = Some("1f".to_owned());
         assert_eq!(published(&geral(true), &hidden), Ok(()));
+        assert_eq!(signalled(&geral(true), &hidden.topic), Ok(()));
+        assert!(signalled(&geral(true), &said(2, 0).topic).is_err());
     }
 }

@@ -15,6 +15,8 @@ const P: &str = "P6 unique names";
 #[derive(Clone, Debug, Default)]
 pub struct Names {
     winners: HashMap<(NameKind, String), Index>,
+    /// The later names of each channel, by its first one.
+    aliases: HashMap<String, Vec<String>>,
 }
 
 impl Names {
@@ -23,6 +25,10 @@ impl Names {
     /// # Errors
     /// If it takes a name that is taken already.
     pub fn took_effect(&mut self, record: &Record) -> Check {
+        if let Operation::RenameChannel(rename) = &record.operation {
+            let aliases = self.aliases.entry(rename.channel.display().to_owned()).or_default();
+            aliases.extend(rename.name.as_ref().map(|name| name.display().to_owned()));
+        }
         let mut operation = record.operation.clone();
         let user = matches!(operation, Operation::Login(_)).then_some((NameKind::User, &*record.from));
         let taken = operation.fields_mut().into_iter().filter_map(|part| match part {
@@ -37,6 +43,15 @@ impl Names {
             }
         }
         Ok(())
+    }
+
+    /// Frees all names of a deleted channel.
+    pub fn give_back_channel(&mut self, channel: &str) {
+        for name in
+            self.aliases.remove(channel).unwrap_or_default().iter().map(String::as_str).chain([channel])
+        {
+            self.winners.remove(&(NameKind::Channel, names::key(name)));
+        }
     }
 
     /// Frees the name of a deleted account.

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, HashMap};
 
 use papo_core::chat::operation::Field;
-use papo_core::chat::{ConversationName, ConversationTopic, Delivery};
-use papo_core::log::{Index, Name, NameKind};
+use papo_core::chat::{ConversationName, ConversationTopic, Delivery, Operation};
+use papo_core::log::{Index, Name, NameKind, NameRef};
 
 use super::{Check, broken};
 
@@ -47,9 +47,9 @@ impl Deliveries {
         Ok(())
     }
 
-    /// Records that the owner of a name deleted the account. Messages to the next owner start a new chain.
-    pub fn give_back(&mut self, user: &str) {
-        self.tips.remove(&ConversationTopic::public(ConversationName::User(user.to_owned())).to_string());
+    /// Records that an account or a channel was deleted. Messages under its name start a new chain.
+    pub fn give_back(&mut self, of: ConversationName) {
+        self.tips.remove(&ConversationTopic::public(of).to_string());
     }
 
     /// Checks a message that was sent to a proxy.
@@ -61,6 +61,8 @@ impl Deliveries {
             Some(said) if said == delivery || without_text(said) == *delivery => Ok(()),
             // A new coordinator may publish a message after somebody whom it names has deleted their account.
             Some(said) if names_deleted_user(delivery) && nameless(said) == nameless(delivery) => Ok(()),
+            // Or after its channel was deleted.
+            Some(said) if names_deleted_channel(delivery) && placeless(said) == placeless(delivery) => Ok(()),
             Some(_) => {
                 broken(P, format!("{} was published otherwise than it was said", delivery.record.index))
             }
@@ -162,6 +164,26 @@ fn nameless(delivery: &Delivery) -> Delivery {
         if let ConversationName::User(user) = &mut topic.of {
             user.clear();
         }
+    }
+    delivery
+}
+
+/// Whether one of the names of its channel is erased.
+fn names_deleted_channel(delivery: &Delivery) -> bool {
+    let erased = ConversationName::Channel(Name::DELETED_USER.to_owned());
+    let is_renamed = |name: &NameRef| name.display() == Name::DELETED_USER;
+    delivery.aliases.iter().chain([&delivery.topic]).any(|topic| topic.of == erased)
+        || matches!(&delivery.record.operation, Operation::RenameChannel(it) if it.name.iter().any(is_renamed))
+}
+
+/// Returns the message without its text and without any names.
+fn placeless(delivery: &Delivery) -> Delivery {
+    let mut delivery = nameless(delivery);
+    for (_, name) in delivery.record.operation.fields_mut().into_iter().filter_map(Field::into_name) {
+        *name = "".into();
+    }
+    for topic in delivery.aliases.iter_mut().chain([&mut delivery.topic]) {
+        topic.of = ConversationName::Channel(String::new());
     }
     delivery
 }

@@ -255,7 +255,7 @@ impl Cluster {
             if self.clients[client].is_done() {
                 return;
             }
-            self.clients[client].next_request(&mut self.rng);
+            self.clients[client].next_request(&mut self.rng, &self.reference_log);
             let mut request = self.clients[client].request.take();
             if let Some(PendingRequest { request: ClientRequest::Write(write), .. }) = &mut request {
                 self.prove(write);

@@ -10,9 +10,12 @@ use papo_core::clock::Lamport;
 use papo_core::log::{Index, Payload, RequestId, Salt};
 use papo_core::replica::{Answer, ClientRequest, RequestToken, WriteRequest};
 use papo_wire::names;
-use serde_json::json;
 
+use super::client_requests::salt;
+use super::operations::Author;
+use super::reference_log::ReferenceLog;
 use super::time::{MS, S, Time};
+use crate::checks::p3_convergence::at;
 
 /// Few names, so that clients compete for each.
 const USERS: [&str; 6] = ["ana", "bruno", "carla", "davi", "eva", "fabio"];
@@ -92,7 +95,7 @@ impl Client {
     }
 
     /// Chooses the next request.
-    pub fn next_request(&mut self, rng: &mut fastrand::Rng) {
+    pub fn next_request(&mut self, rng: &mut fastrand::Rng, log: &ReferenceLog) {
         self.counter += 1;
         let mut gives_up = usize::MAX;
         let probe = self.probes.pop_front();
@@ -114,17 +117,20 @@ impl Client {
             if rng.u8(..10) < 3 {
                 ClientRequest::Read { min_index: self.seen }
             } else {
-                ClientRequest::Write(self.write(rng))
+                ClientRequest::Write(self.write(rng, log))
             }
         };
         self.request = Some(PendingRequest { request, attempts: BTreeMap::new(), gives_up, probe });
     }
 
-    fn write(&self, rng: &mut fastrand::Rng) -> Box<WriteRequest> {
-        let (channel, dst) = (CHANNELS[rng.usize(..CHANNELS.len())], USERS[rng.usize(..USERS.len())]);
+    fn write(&self, rng: &mut fastrand::Rng, log: &ReferenceLog) -> Box<WriteRequest> {
         let message = format!("message {} {}", self.counter, "o".repeat(self.wordy));
-        let operation = any(rng, self.seen, channel, dst, &message);
-        let mut write = write_request(&self.name, &format!("r{}", self.counter), operation);
+        let author = Author { name: &self.name, users: &USERS, channels: &CHANNELS };
+        let mut write =
+            write_request(&self.name, &format!("r{}", self.counter), author.draw(rng, log, &message));
+        if !authorize(&mut write, log, salt(self.counter)) {
+            return self.write(rng, log);
+        }
         if rng.bool() {
             write.request_id = RequestId::Broker { incarnation: 1, counter: self.counter };
         }
@@ -134,26 +140,15 @@ impl Client {
     }
 }
 
-/// Returns a random operation with these names and this text, or about an entry up to `seen`. Most often it says something.
-pub(super) fn any(
-    rng: &mut fastrand::Rng,
-    seen: Index,
-    channel: &str,
-    dst: &str,
-    message: &str,
-) -> Operation {
-    let target = rng.u64(1..=seen.max(1));
-    let fields = json!({
-        "channel": channel, "dst": dst, "message": message, "subject": message, "target": target,
-        "hash": "$argon2id$", "user": dst, "private": rng.u8(..4) == 0,
-    });
-    let mut draw = || {
-        let service = Operation::WIRE_NAMES[rng.usize(..Operation::WIRE_NAMES.len())];
-        let operation = Operation::read(service, &fields).expect("its fields are among these");
-        operation.expect("it is in the list")
-    };
-    let first = draw();
-    if first.text().is_some() { first } else { draw() }
+/// Does what a servidor does before it submits an operation. Returns false if it would refuse it.
+fn authorize(write: &mut WriteRequest, log: &ReferenceLog, salt: Salt) -> bool {
+    let (Some(author), Payload::Chat(operation)) = (&write.author, &mut write.payload) else { return true };
+    let handler = operation.handler_mut();
+    handler.use_random(salt);
+    let Some(target) = handler.target_entry() else { return true };
+    let said = log.messages().rev().find(|said| said.record.index == target);
+    let record = said.and_then(|_| log.chat.record(&log.entries()[at(target)]));
+    record.is_some_and(|record| handler.authorize(&log.chat, author, &record).is_ok())
 }
 
 /// Returns a write under this id, for `author` or, if `author` is empty, for an operator. Names have their keys, as after a

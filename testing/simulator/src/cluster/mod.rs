@@ -11,6 +11,7 @@ pub mod disk;
 mod faults;
 pub mod network;
 pub mod node;
+mod operations;
 mod proxy;
 pub mod reference_log;
 mod services;

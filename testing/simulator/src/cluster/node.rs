@@ -1,12 +1,13 @@
 //! One simulated servidor: its process, its disk, its clocks.
 
-use papo_core::chat::{CLUSTER_VERSION, ViewUpdate};
+use papo_core::chat::{CLUSTER_VERSION, ViewUpdate, views};
 use papo_core::clock::Now;
 use papo_core::log::{Entry, Index};
 use papo_core::replica::{
     Availability, ClientRequest, Input, Recovery, Replica, RequestLimits, RequestToken, Settings, Timing,
 };
 use papo_core::voters::ServerName;
+use papo_fuzz::MemoryRows;
 use papo_servidor::requests::JobDone;
 use papo_transport::Frames;
 
@@ -104,6 +105,8 @@ pub struct Node {
     pub shown: Index,
     /// What its views hold: the updates that its core put out. Pages are read from here.
     pub(super) views: Vec<ViewUpdate>,
+    /// The lists that are derived from those updates.
+    pub(super) rows: MemoryRows,
     /// How many writes may wait at the servidor, and how many reads.
     pub limit: usize,
 }
@@ -140,6 +143,7 @@ impl Node {
             checked: 0,
             shown: 0,
             views: Vec::new(),
+            rows: MemoryRows::default(),
             limit: RequestLimits::default().writes,
         }
     }
@@ -167,14 +171,24 @@ impl Node {
             .supporting_at_most(self.supported_version);
         // The real views are on the disk as well, and a starting servidor adds what they lack in the same way.
         let replayed = self.disk.content.log.iter().filter_map(|entry| recovery.replay(entry.clone()));
-        self.views = replayed.filter_map(|applied| applied.view_update).collect();
-        // The crash may have happened after an entry was stored that erases a text, and before the text was erased.
-        for erased in self.views.iter().flat_map(|update| &update.erases) {
-            self.disk.content.erase(*erased);
+        let replayed: Vec<_> = replayed.collect();
+        (self.views, self.rows) = Default::default();
+        for applied in replayed {
+            // The crash may have happened after an entry was stored that erases a text, and before the text was erased.
+            applied.erasures().for_each(|erased| self.disk.content.erase(erased));
+            self.index(applied.view_update);
         }
         self.replica = Some(recovery.finish(self.clocks.read(now)));
         self.availability = Availability::Unavailable;
         self.inbox.extend(self.rank.map(|rank| Incoming::Input(Input::Rank(rank))));
+    }
+
+    /// Adds accepted operations to the views.
+    pub(super) fn index(&mut self, updates: impl IntoIterator<Item = ViewUpdate>) {
+        for update in updates {
+            views::index(&mut self.rows, &update);
+            self.views.push(update);
+        }
     }
 
     /// No build may meet an entry of a later version, on its disk or from a coordinator.

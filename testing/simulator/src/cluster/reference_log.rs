@@ -3,16 +3,18 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use papo_core::chat::operation::DeleteAccount;
-use papo_core::chat::{ChatState, Delivery, HistoryDigest, Operation, Outcome, RequestKey};
+use papo_core::chat::operation::{DeleteAccount, DeleteChannel, Field, RenameChannel};
+use papo_core::chat::{
+    ChatState, ConversationName, Delivery, HistoryDigest, Operation, Outcome, Record, RequestKey,
+};
 use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Entry, Epoch, ErasableData, Index, NameRef, Payload, RequestId};
+use papo_core::log::{Entry, Epoch, ErasableData, Index, Name, NameRef, Payload, RequestId};
 use papo_core::voters::{ServerId, VoterHistory, VoterSet};
 
 use crate::checks::agreement::Agreement;
 use crate::checks::p1_durable::Durable;
 use crate::checks::p2_once::Once;
-use crate::checks::p3_convergence::Convergence;
+use crate::checks::p3_convergence::{Convergence, at};
 use crate::checks::p4_causal::Causal;
 use crate::checks::p6_names::Names;
 use crate::checks::p8_delivery::Deliveries;
@@ -50,18 +52,15 @@ impl ReferenceLog {
         self.entries().len() as Index
     }
 
-    /// Records that the servidor `by` has applied `entry`. Returns whether it is the first to do so.
-    pub fn applied(&mut self, entry: &Arc<Entry>, by: &str) -> bool {
+    /// Records that the servidor `by` has applied `entry`. Returns its outcome if it is the first to do so.
+    pub fn applied(&mut self, entry: &Arc<Entry>, by: &str) -> Option<Outcome> {
         let new = self.log.applied(by, entry);
         let is_new = new.as_ref().is_ok_and(|new| *new);
         require(new.map(|_| ()));
-        if is_new {
-            self.extend(entry);
-        }
-        is_new
+        is_new.then(|| self.extend(entry))
     }
 
-    fn extend(&mut self, entry: &Arc<Entry>) {
+    fn extend(&mut self, entry: &Arc<Entry>) -> Outcome {
         if let Some(before) = self.entries().last() {
             require(Causal::follows(before, entry));
             require(p9_clock::follows(before, entry));
@@ -74,25 +73,32 @@ impl ReferenceLog {
         if let Some(key) = applied.key {
             require(self.once.applied(key, entry.index, applied.retry_of, applied.outcome));
         }
-        if applied.outcome == Outcome::Done
-            && applied.retry_of.is_none()
+        if applied.retry_of.is_none() {
+            self.erased.applied(entry, applied.outcome);
+        }
+        if applied.view_update.is_some()
             && let Some(record) = self.chat.record(entry)
+            && !keeps_its_name(entry, &record)
         {
             require(self.names.took_effect(&record));
         }
-        for erased in applied.view_update.iter().flat_map(|update| &update.erases) {
-            self.erased.erase(*erased, entry.index);
-        }
-        if let (Some(_), Some(Operation::DeleteAccount(DeleteAccount { user: Some(user) }))) =
-            (&applied.view_update, told)
-        {
-            self.names.give_back(user.display());
-            self.deliveries.give_back(user.display());
+        applied.erasures().for_each(|erased| self.erased.erase(erased, entry.index));
+        match told.filter(|_| applied.view_update.is_some()) {
+            Some(Operation::DeleteAccount(DeleteAccount { user: Some(user) })) => {
+                self.names.give_back(user.display());
+                self.deliveries.give_back(ConversationName::User(user.display().to_owned()));
+            }
+            Some(Operation::DeleteChannel(DeleteChannel { channel })) => {
+                self.names.give_back_channel(channel.display());
+                self.deliveries.give_back(ConversationName::Channel(channel.display().to_owned()));
+            }
+            _ => {}
         }
         if let Some(delivery) = applied.delivery {
             require(p13_private::published(&self.chat, &delivery));
             require(self.deliveries.applied(*delivery));
         }
+        applied.outcome
     }
 
     fn append_voters(&mut self, entry: &Arc<Entry>) {
@@ -172,6 +178,13 @@ impl ReferenceLog {
         require(self.erased.is_gone(who, applied, holds));
     }
 
+    /// Whether this is the text that the entry `index` was written with.
+    pub fn was_written(&self, index: Index, text: &str) -> bool {
+        let mut operation = self.entries()[at(index)].payload.operation().cloned();
+        let mut fields = operation.iter_mut().flat_map(Operation::fields_mut);
+        fields.any(|field| matches!(field, Field::Text(_, written) if written.as_str() == Some(text)))
+    }
+
     /// Checks everything that must hold at the end of a run.
     pub fn check_end(&self) {
         require(self.durable.end(|key| self.once.settled(key).map(|(index, _)| index)));
@@ -193,5 +206,18 @@ impl ReferenceLog {
     /// Returns the last entry's time and Lamport clock.
     pub fn stamps(&self) -> (WallTime, Lamport) {
         self.entries().last().map_or_else(Default::default, |entry| (entry.time, entry.lamport))
+    }
+}
+
+/// Whether an operation that may take a name took none: a channel got an earlier name back, or the group existed already.
+fn keeps_its_name(entry: &Entry, record: &Record) -> bool {
+    match (entry.payload.operation(), &record.operation) {
+        (Some(Operation::RenameChannel(RenameChannel { channel, name, .. })), _) => {
+            name.as_ref() == Some(channel)
+        }
+        (_, Operation::CreateGroup(group)) => {
+            group.channel.iter().any(|it| it.display() == Name::DELETED_USER)
+        }
+        _ => false,
     }
 }

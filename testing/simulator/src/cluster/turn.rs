@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use papo_core::chat::{Operation, Outcome};
 use papo_core::clock::Now;
 use papo_core::log::{DiskWrite, Entry, Payload};
 use papo_core::replica::{
@@ -57,6 +58,12 @@ impl Cluster {
         let mut told_durable = false;
         for incoming in std::mem::take(&mut process.inbox) {
             told_durable |= matches!(incoming, Incoming::Input(Input::Durable(_)));
+            if matches!(incoming, Incoming::Input(Input::Stop)) && self.services.is_some() {
+                self.saves_markers(node);
+                if !self.carry_out_all(node, now) {
+                    return;
+                }
+            }
             self.take_in(node, now, incoming);
         }
         let Some(replica) = &mut self.nodes[node].replica else { return };
@@ -68,24 +75,42 @@ impl Cluster {
         if told_durable && self.nodes[node].dies_at == Some(Point::BeforeActing) {
             return self.die(node, Point::BeforeActing);
         }
-        while let Some(output) =
-            self.nodes[node].replica.as_mut().and_then(|replica| replica.poll_output(now))
-        {
-            if self.nodes[node].dies_after == Some(0) {
-                return self.die(node, Point::AmidOutputs(0));
+        if !self.carry_out_all(node, now) {
+            return;
+        }
+        if self.services.is_some() {
+            self.keeps_up(node);
+            if !self.carry_out_all(node, now) {
+                return;
             }
-            let persists = matches!(output, Output::Persist { .. });
-            if persists && self.nodes[node].dies_at == Some(Point::BeforePersist) {
-                return self.die(node, Point::BeforePersist);
-            }
-            self.nodes[node].dies_after = self.nodes[node].dies_after.map(|left| left - 1);
-            self.nodes[node].outputs += 1;
-            self.carry_out(node, output);
+            self.publishes_signals(node);
         }
         self.starts_jobs(node);
         self.sync(node);
         self.sleep(node);
         self.end_if_drained(node);
+    }
+
+    /// Carries out the core's outputs. Returns false if the process died meanwhile.
+    fn carry_out_all(&mut self, node: usize, now: Now) -> bool {
+        self.check_node(node);
+        while let Some(output) =
+            self.nodes[node].replica.as_mut().and_then(|replica| replica.poll_output(now))
+        {
+            if self.nodes[node].dies_after == Some(0) {
+                self.die(node, Point::AmidOutputs(0));
+                return false;
+            }
+            let persists = matches!(output, Output::Persist { .. });
+            if persists && self.nodes[node].dies_at == Some(Point::BeforePersist) {
+                self.die(node, Point::BeforePersist);
+                return false;
+            }
+            self.nodes[node].dies_after = self.nodes[node].dies_after.map(|left| left - 1);
+            self.nodes[node].outputs += 1;
+            self.carry_out(node, output);
+        }
+        true
     }
 
     fn take_in(&mut self, node: usize, now: Now, incoming: Incoming) {
@@ -182,7 +207,7 @@ impl Cluster {
                     "what was accepted is indexed once, and completely"
                 );
                 *shown = applied;
-                self.nodes[node].views.extend(updates);
+                self.nodes[node].index(updates);
             }
             Output::Publish(delivery) => {
                 self.publish(node, &delivery);
@@ -362,13 +387,38 @@ impl Cluster {
         assert!(applied <= log.len() as u64, "{} applied what is not on its disk", process.name);
         let fresh: Vec<_> = log[known as usize..applied as usize].to_vec();
         for entry in &fresh {
-            if self.reference_log.applied(entry, &self.nodes[node].name) {
+            if let Some(outcome) = self.reference_log.applied(entry, &self.nodes[node].name) {
                 self.count_entry(entry);
+                self.count_operation(entry, outcome);
                 self.check_durable(entry, node);
             }
         }
         self.reference_log.check_state(&self.nodes[node].name, applied, digest);
         self.nodes[node].checked = applied;
+    }
+
+    fn count_operation(&mut self, entry: &Entry, outcome: Outcome) {
+        let happening = match (entry.payload.operation(), outcome) {
+            (Some(Operation::EditMessage(_)), Outcome::Refused(_)) => Happening::EditRefused,
+            (None, Outcome::Done) if matches!(entry.payload, Payload::Purge { .. }) => Happening::Purged,
+            (Some(operation), Outcome::Done) => match operation {
+                Operation::EditMessage(_) => Happening::Edited,
+                Operation::DeleteMessage(_) => Happening::Deleted,
+                Operation::React(_) => Happening::Reacted,
+                Operation::Pin(_) => Happening::Pinned,
+                Operation::RenameChannel(_) => Happening::Renamed,
+                Operation::ArchiveChannel(_) => Happening::Archived,
+                Operation::UnarchiveChannel(_) => Happening::Unarchived,
+                Operation::TransferChannel(_) => Happening::Transferred,
+                Operation::DeleteChannel(_) => Happening::ChannelDeleted,
+                Operation::CreateGroup(_) => Happening::Grouped,
+                Operation::SaveMarkers(_) => Happening::MarkersSaved,
+                _ if operation.extensions().is_some_and(|it| it.reply_to.is_some()) => Happening::Replied,
+                _ => return,
+            },
+            _ => return,
+        };
+        self.coverage.count(happening);
     }
 
     fn count_entry(&mut self, entry: &Entry) {

@@ -96,6 +96,12 @@ impl Run {
         self.goes_on("all are well", if intact { PROMISED } else { RECOVERY });
         let what = "every client has its answer, and all servidores have applied the same log";
         self.cluster.until(what, RECOVERY, |cluster| cluster.clients_are_done() && cluster.is_settled());
+        if self.plan.services.is_some() {
+            let what = "the texts of all deleted channels are erased";
+            self.cluster.until(what, RECOVERY, |cluster| {
+                cluster.reference_log.chat.channel_to_purge().is_none() && cluster.is_settled()
+            });
+        }
         self.everything_is_shown();
         (0..self.cluster.nodes.len()).for_each(|node| self.cluster.check_erased(node));
         self.cluster.reference_log.check_end();

@@ -7,8 +7,8 @@ use std::io::Write;
 use std::time::Duration;
 
 use papo_simulator::campaign::{self, Findings, Progress};
-use papo_simulator::coverage::Happening;
-use papo_simulator::plan::Plan;
+use papo_simulator::coverage::{Coverage, Happening};
+use papo_simulator::plan::{Plan, ServicesPlan};
 use papo_simulator::regressions;
 use papo_simulator::run::verdict;
 use papo_simulator::shrink::shrink;
@@ -41,6 +41,29 @@ fn all_promises_hold_under_random_faults() {
             .map(|happening| happening.text())
             .collect();
         assert!(missing.is_empty(), "what never happened was not tested: {missing:?}");
+    }
+}
+
+/// In most plans people say too little to meet each other's edits, new names and deleted channels.
+#[test]
+fn all_promises_hold_among_busy_people() {
+    let (seeds, mut coverage) = (seeds(6), Coverage::default());
+    for seed in 0..seeds {
+        let services =
+            ServicesPlan { people: 3, requests: 250, think: 5_000, wordy: 0, strict: seed % 2 == 0 };
+        let plan = Plan { clients: Vec::new(), services: Some(services), ..Plan::drawn(seed) };
+        match verdict(&plan, false) {
+            Ok(happened) => coverage.merge(&happened),
+            Err(broken) => panic!(
+                "seed {seed}: {} ({})\n{}",
+                broken.sentence,
+                broken.place,
+                regressions::readable(&plan)
+            ),
+        }
+    }
+    for happening in [Happening::Edited, Happening::Renamed, Happening::Purged, Happening::MarkersSaved] {
+        assert!(seeds < 6 || coverage.of(happening) >= 5, "too rare: {}", happening.text());
     }
 }
 

@@ -8,24 +8,29 @@ use papo_client::session::{CallId, Output, Session};
 use papo_client::{
     Answer, Answered, Ask, Event, PageRange, Reason, RequestId, RequestOutcome, Saved, SessionOptions, Timing,
 };
-use papo_core::chat::{ConversationName, ConversationTopic, Operation, RequestKey};
-use papo_core::log;
+use papo_core::chat::query::{Query, QueryReply};
+use papo_core::chat::{ConversationName, ConversationTopic, Operation, Record, RequestKey};
+use papo_core::log::{self, ErasableData};
 use papo_proxy::subscriptions::judge;
 use papo_transport::Frames;
 use papo_wire::Secret;
 use papo_wire::publication::Publication;
 use papo_wire::reply::Reply;
 use papo_wire::topic::Topic;
+use serde_json::json;
 
 use super::{ServiceEvent, Side};
 use crate::checks::{p2_once, p5_session, p6_names, require};
 use crate::cluster::Cluster;
-use crate::cluster::clients::{Probe, any};
+use crate::cluster::clients::Probe;
+use crate::cluster::operations::Author;
+use crate::cluster::reference_log::ReferenceLog;
 use crate::cluster::time::{MS, Time};
 use crate::coverage::Happening;
 use crate::plan::{ServicesPlan, us};
 
-pub(super) const CHANNELS: [&str; 2] = ["praia", "serra"];
+pub(super) const CHANNELS: [&str; 3] = ["praia", "serra", "lago"];
+const PEOPLE: [&str; 3] = ["pessoa1", "pessoa2", "pessoa3"];
 
 /// A person at a client.
 pub(super) struct Person {
@@ -94,7 +99,7 @@ impl Person {
     }
 
     /// Returns the next request, if any is left.
-    fn next(&mut self, rng: &mut fastrand::Rng) -> Option<Ask> {
+    fn next(&mut self, rng: &mut fastrand::Rng, log: &ReferenceLog) -> Option<Ask> {
         if self.requests == 0 && self.probes.is_empty() {
             return None;
         }
@@ -121,7 +126,7 @@ impl Person {
             }
             None => {
                 self.requests -= 1;
-                Some(self.next_request(rng))
+                Some(self.next_request(rng, log))
             }
         }
     }
@@ -142,20 +147,39 @@ impl Person {
     }
 
     /// Chooses a request.
-    fn next_request(&self, rng: &mut fastrand::Rng) -> Ask {
+    fn next_request(&self, rng: &mut fastrand::Rng, log: &ReferenceLog) -> Ask {
         let channel = CHANNELS[rng.usize(..CHANNELS.len())];
-        if rng.u8(..12) == 0 {
-            let of = ConversationName::Channel(channel.to_owned());
-            return Ask::History { of, page: PageRange::Newest, limit: rng.usize(1..60) };
+        let author = Author { name: &self.name, users: &PEOPLE, channels: &CHANNELS };
+        match rng.u8(..24) {
+            0 | 1 => {
+                let of = ConversationName::Channel(channel.to_owned());
+                return Ask::History { of, page: PageRange::Newest, limit: rng.usize(1..60) };
+            }
+            2..8 => {
+                let service = [
+                    "messages",
+                    "messages",
+                    "unread",
+                    "read",
+                    "read",
+                    "typing",
+                    "presence",
+                    "directory",
+                    "save_markers",
+                ];
+                let thread = author.recent_message(rng, log, false).and_then(Record::thread);
+                let keys = json!({
+                    "channel": rng.bool().then_some(channel), "with": rng.choice(PEOPLE), "thread": thread,
+                    "upto": self.session.seen(),
+                });
+                let query =
+                    Query::read(service[rng.usize(..service.len())], keys).expect("its keys are among these");
+                return Ask::Read(query.expect("it is in the list"));
+            }
+            _ => {}
         }
-        let dst = format!("pessoa{}", rng.u8(1..4));
-        let asked = any(
-            rng,
-            self.session.seen(),
-            channel,
-            &dst,
-            &format!("oi {}{}", self.counter, "!".repeat(self.wordy)),
-        );
+        let asked =
+            author.draw(rng, log, &format!("{} diz {}{}", self.name, self.counter, "!".repeat(self.wordy)));
         match asked {
             Operation::SetPassword(_) => Ask::SetPassword(format!("senha{}", self.counter).into()),
             // These end all sessions. Afterwards the person would have to log in again, which is not simulated.
@@ -169,11 +193,11 @@ impl Cluster {
     pub(super) fn person_requests(&mut self, person: usize) {
         let now = self.plain_now();
         let mut rng = self.rng.fork();
-        let it = &mut self.services_mut().people[person];
+        let it = &mut self.services.as_mut().expect("people are among them").people[person];
         if it.busy {
             return;
         }
-        let Some(ask) = it.next(&mut rng) else { return };
+        let Some(ask) = it.next(&mut rng, &self.reference_log) else { return };
         if rng.u8(..4) == 0 {
             self.stranger_asks();
         }
@@ -302,6 +326,26 @@ impl Cluster {
         }
     }
 
+    /// Checks that a reply which reflects `index` holds nothing later, and no text that was erased by then.
+    fn check_reply(&mut self, name: &str, index: log::Index, reply: &QueryReply) {
+        let mentioned: Vec<_> = match reply {
+            QueryReply::Messages(page) => {
+                self.coverage.count(Happening::MessagesRead);
+                let texts = || page.messages.iter().chain(&page.root).filter_map(|it| it.message.as_deref());
+                self.reference_log.check_erased(name, index, |what| {
+                    matches!(what, ErasableData::Text(of) if texts().any(|it| self.reference_log.was_written(of, it)))
+                });
+                page.messages.iter().map(|message| message.index).collect()
+            }
+            QueryReply::Unread(counts) => {
+                self.coverage.count(Happening::UnreadCounted);
+                counts.conversations.iter().flat_map(|counts| [counts.upto, counts.last]).collect()
+            }
+            _ => return,
+        };
+        require(p5_session::answered(name, mentioned.into_iter().max().unwrap_or(0), index));
+    }
+
     fn person_has_answer(&mut self, person: usize, name: &str, answered: Answered) {
         let Answered { request, seen, index, outcome, service } = answered;
         let id = log::RequestId::Client(request.as_str().to_owned());
@@ -322,6 +366,9 @@ impl Cluster {
                                 .page(&ConversationTopic::public(to).to_string(), &indices),
                         );
                     }
+                }
+                if let Answer::Read(reply) = &answer {
+                    self.check_reply(name, index, reply);
                 }
                 if self.services_mut().people[person].writes {
                     self.reference_log.acknowledged(&id, index, papo_core::chat::Outcome::Done);

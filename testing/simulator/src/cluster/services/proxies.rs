@@ -60,7 +60,7 @@ impl Cluster {
         self.send_to_proxies(node, &Publication::Tip(tip), Stamp::Unordered);
     }
 
-    fn send_to_proxies(&mut self, node: usize, publication: &Publication, stamp: Stamp) {
+    pub(super) fn send_to_proxies(&mut self, node: usize, publication: &Publication, stamp: Stamp) {
         let (topic, payload) = publication.encode();
         let frames = vec![topic, payload, stamp.encode()];
         for proxy in 0..self.services_mut().proxies.len() {

@@ -6,25 +6,29 @@ use std::sync::mpsc;
 
 use papo_core::chat::ViewUpdate;
 use papo_core::chat::views::{self, List, Order, Row, Rows, Tables};
+use papo_core::clock::Now;
 use papo_core::log::{Entry, Index};
-use papo_core::replica::{Answer, RequestToken};
-use papo_fuzz::MemoryRows;
+use papo_core::replica::{Answer, Replica, RequestToken};
 use papo_servidor::metrics::Metrics;
 use papo_servidor::requests::{About, ClientRequests, Cost, Job, JobDone, Outgoing, Views};
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
 use papo_transport::Frames;
 use papo_wire::envelope::{ServidorHeartbeat, ToBroker, ToServidor};
+use papo_wire::publication::Publication;
 use papo_wire::request::Registration;
+use papo_wire::stamp::Stamp;
 
 use super::brokers::identity;
 use super::wires::End;
 use super::{ServiceEvent, Side};
 use crate::checks::p3_convergence::at;
+use crate::checks::{p13_private, require};
 use crate::cluster::Cluster;
 use crate::cluster::client_requests::{FIRST, salt};
 use crate::cluster::disk::Health;
 use crate::cluster::node::{Incoming, Node};
 use crate::cluster::time::{MS, US};
+use crate::coverage::Happening;
 
 /// A broker's number, and the number of its process.
 pub(in crate::cluster) type BrokerLife = (usize, u64);
@@ -42,7 +46,7 @@ impl AllRequests {
             (*of, *requests) = (generation, None);
         }
         requests.get_or_insert_with(|| {
-            let mut next = generation << 32;
+            let mut next = (node as u64) << 56 | generation << 32;
             let salts = move || {
                 next += 1;
                 salt(next)
@@ -95,6 +99,36 @@ impl Cluster {
         let answer = services.requests.of(node, generation).decided(now, replica, token, verdict);
         self.send_answer(node, answer);
         true
+    }
+
+    /// Starts the servidor's own writes.
+    pub(in crate::cluster) fn keeps_up(&mut self, node: usize) {
+        let (now, requests, replica) = self.process(node);
+        for answer in requests.keep_up(now, replica) {
+            self.send_answer(node, Some(answer));
+        }
+    }
+
+    /// Submits the read markers of a servidor that is about to stop.
+    pub(in crate::cluster) fn saves_markers(&mut self, node: usize) {
+        let (now, requests, replica) = self.process(node);
+        requests.save_markers(now, replica);
+    }
+
+    pub(in crate::cluster) fn publishes_signals(&mut self, node: usize) {
+        for (topic, signal) in self.process(node).1.take_signals() {
+            require(p13_private::signalled(self.process(node).2.chat(), &topic));
+            self.coverage.count(Happening::Signalled);
+            self.send_to_proxies(node, &Publication::Signal(topic, signal), Stamp::Unordered);
+        }
+    }
+
+    /// Returns the clocks, the requests and the core of a running servidor.
+    fn process(&mut self, node: usize) -> (Now, &mut ClientRequests<BrokerLife>, &mut Replica) {
+        let process = &mut self.nodes[node];
+        let requests =
+            self.services.as_mut().expect("there are services").requests.of(node, process.generation);
+        (process.clocks.read(self.now), requests, process.replica.as_mut().expect("it runs"))
     }
 
     /// Starts the jobs that requests wait for. As in the real servidor, this is the last step of a turn.
@@ -248,18 +282,14 @@ impl Views for Node {
         read: impl FnOnce(&dyn Tables) -> T + Send + 'static,
         reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
     ) {
-        let mut rows = MemoryRows::default();
-        self.views.iter().for_each(|update| views::index(&mut rows, update));
-        reply(Ok(read(&NodeTables { node: self, rows })));
+        if self.disk.health == Health::Full {
+            return reply(Err(ReadError::Full));
+        }
+        reply(Ok(read(self)));
     }
 }
 
-struct NodeTables<'a> {
-    node: &'a Node,
-    rows: MemoryRows,
-}
-
-impl Rows for NodeTables<'_> {
+impl Rows for Node {
     fn scan(
         &self,
         list: List,
@@ -271,13 +301,16 @@ impl Rows for NodeTables<'_> {
     }
 }
 
-impl Tables for NodeTables<'_> {
+impl Tables for Node {
     fn applied(&self) -> Index {
-        self.node.shown
+        self.shown
     }
 
+    /// Leaves out what was erased, even if it is still on the disk.
     fn entry(&self, index: Index) -> Option<Entry> {
-        (1..=self.node.shown).contains(&index).then(|| self.node.entry(index))
+        let mut entry = Entry::clone(self.disk.content.log.get(at(index)).filter(|_| index <= self.shown)?);
+        self.views.iter().flat_map(|update| &update.erases).for_each(|what| entry.erase(*what));
+        Some(entry)
     }
 }
 
@@ -291,15 +324,13 @@ impl Node {
         (entries, more, up_to)
     }
 
-    /// Returns the wanted entries in order, without what was erased, even if it is still on the disk.
+    /// Returns the wanted entries in order, as they are now.
     fn entries(&self, wanted: impl Fn(&ViewUpdate) -> bool) -> Vec<Entry> {
-        let wanted = self.views.iter().filter(|update| wanted(update)).map(|update| update.index);
-        wanted.map(|index| self.entry(index)).collect()
-    }
-
-    fn entry(&self, index: Index) -> Entry {
-        let mut entry = Entry::clone(&self.disk.content.log[at(index)]);
-        self.views.iter().flat_map(|update| &update.erases).for_each(|what| entry.erase(*what));
-        entry
+        let present = |update: &ViewUpdate| {
+            let mut entry = self.entry(update.index).expect("what is indexed is on the disk");
+            views::present(self, &mut entry);
+            entry
+        };
+        self.views.iter().filter(|update| wanted(update)).map(present).collect()
     }
 }

@@ -3,6 +3,7 @@
 
 use papo_client::operation::Join;
 use papo_core::chat::Record;
+use papo_core::chat::operation::Field;
 use papo_core::chat::query::{Channels, Users};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{ErasableData, Name};
@@ -147,7 +148,11 @@ impl Cluster {
         self.reference_log.check_erased(&self.nodes[node].name, reply.index, |what| {
             let of = |record: &&Record| record.index == what.index();
             told.iter().find(of).is_some_and(|record| match what {
-                ErasableData::Text(_) => record.text().is_some(),
+                ErasableData::Text(index) => record.operation.clone().fields_mut().iter().any(|field| {
+                    // An edited message has the text of its last edit.
+                    let Field::Text(_, text) = field else { return false };
+                    text.as_str().is_some_and(|text| self.reference_log.was_written(index, text))
+                }),
                 ErasableData::Name(_) => record.from != Name::DELETED_USER,
                 // No record of a deleted channel is shown.
                 ErasableData::ChannelName(_) => true,

@@ -1,0 +1,82 @@
+//! Draws the operations that clients request.
+
+use papo_core::chat::operation::SaveMarkers;
+use papo_core::chat::{ChatState, ConversationName, Operation, Record};
+use papo_wire::names;
+use serde_json::json;
+
+use super::reference_log::ReferenceLog;
+
+/// Who draws an operation, and from which names.
+pub(super) struct Author<'a> {
+    pub(super) name: &'a str,
+    pub(super) users: &'a [&'a str],
+    pub(super) channels: &'a [&'a str],
+}
+
+impl Author<'_> {
+    /// Returns a random operation with this text. Most often it is a message, or about a recent one.
+    pub(super) fn draw(&self, rng: &mut fastrand::Rng, log: &ReferenceLog, text: &str) -> Operation {
+        let service = match rng.u8(..10) {
+            0..3 => *rng.choice(&["publish", "publish", "message"]).expect("there are some"),
+            3 => *rng.choice(&["edit", "edit", "delete", "react"]).expect("there are some"),
+            4 => *rng.choice(&["channel", "join", "login"]).expect("there are some"),
+            _ => Operation::WIRE_NAMES[rng.usize(..Operation::WIRE_NAMES.len())],
+        };
+        if service == SaveMarkers::WIRE_NAME {
+            return self.draw(rng, log, text);
+        }
+        let mut pick = |names: &[&str]| names[rng.usize(..names.len())].to_owned();
+        let [user, other, third] = [(); 3].map(|()| pick(self.users));
+        let [channel, title] = [(); 2].map(|()| pick(self.channels));
+        let own = self.owned_channel(&log.chat).filter(|_| rng.bool() && service != "channel");
+        let text = if rng.u8(..4) == 0 { format!("@{user} {text}") } else { text.to_owned() };
+        let mut keys = json!({
+            "channel": own.unwrap_or(&channel), "dst": user, "user": user, "users": [user, other, third],
+            "message": text, "subject": text, "hash": "$argon2id$", "private": rng.u8(..4) == 0,
+            "title": title, "name": title, "emoji": "👍", "remove": rng.u8(..4) == 0,
+            "target": rng.u64(1..=log.last() + 3),
+        });
+        if text.starts_with('@') {
+            keys["mentions"] = json!([user]);
+        }
+        let is_own = matches!(service, "edit" | "delete") && rng.u8(..8) > 0;
+        if let Some(target) = self.recent_message(rng, log, is_own) {
+            keys["target"] = target.index.into();
+            if matches!(service, "publish" | "message") && rng.u8(..3) == 0 {
+                keys["reply_to"] = target.index.into();
+                match target.conversation() {
+                    Some(ConversationName::Channel(channel)) => keys["channel"] = channel.into(),
+                    Some(ConversationName::User(dst)) if target.from == self.name => keys["dst"] = dst.into(),
+                    _ => keys["dst"] = target.from.as_str().into(),
+                }
+            }
+        }
+        Operation::read(service, keys).expect("its keys are among these").expect("it is in the list")
+    }
+
+    /// Returns one of the last messages that were written, even if it is deleted by now.
+    pub(super) fn recent_message<'a>(
+        &self,
+        rng: &mut fastrand::Rng,
+        log: &'a ReferenceLog,
+        is_own: bool,
+    ) -> Option<&'a Record> {
+        let is_near = |record: &&Record| {
+            let to = record.conversation().expect("it was delivered");
+            let is_ours = [self.users, self.channels].concat().contains(&to.name());
+            record.operation.text().is_some() && is_ours && (!is_own || record.from == self.name)
+        };
+        let recent: Vec<_> = log.messages().rev().map(|said| &said.record).filter(is_near).take(3).collect();
+        rng.choice(recent).filter(|_| rng.u8(..10) > 0)
+    }
+
+    fn owned_channel(&self, chat: &ChatState) -> Option<&str> {
+        let name = |display| names::refer(display).ok();
+        self.channels.iter().copied().find(|channel| {
+            let about =
+                name(channel).and_then(|channel| chat.channel_info(name(self.name).as_ref(), &channel));
+            about.is_some_and(|about| about.owner.as_deref() == Some(self.name))
+        })
+    }
+}
