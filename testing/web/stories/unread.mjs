@@ -10,7 +10,7 @@ test('what is unread belongs to the account: on a new device, and gone from all 
   await lia.waitForSelector(message('sábado'));
   await go(lia, '#/');
   await gone(lia, 'papo-conversation');
-  for (const text of ['Vou ver', '@Lia, e o domingo?', 'Lia sem arroba não chama']) await say(rui, text);
+  for (const text of ['Vou ver', 'E o domingo, @Lia', 'Lia sem arroba não chama']) await say(rui, text);
   await act(rui, message('sábado'), 'reply');
   await reply(rui, 'Eu cubro');
   await rui.waitForSelector(message('Eu cubro', PANEL));
@@ -45,8 +45,8 @@ test('what is unread belongs to the account: on a new device, and gone from all 
 test('people see who is online and who is typing', async (context) => {
   const [eva, ivo] = [await arrive(context, 'Eva'), await arrive(context, 'Ivo')];
   await go(ivo, '#/p/Eva');
-  await ivo.waitForSelector('header .online');
   await say(ivo, 'Oi');
+  await ivo.waitForSelector('header .online');
   await eva.click('papo-sidebar a[title=Ivo]:has(.online)');
   await eva.fill('textarea', 'Oi, tudo');
   await ivo.waitForSelector('.typing:text-is("Eva está digitando…")');

@@ -74,9 +74,10 @@ export class MessageField {
     if (event.isComposing || event.keyCode === 229) return;
     const { key, shiftKey } = event;
     const count = this.#suggestions.length;
+    const isComplete = count > 0 && this.#suggestions[this.#chosen].text.trim() === this.#begun().join('');
     if (count && key === 'ArrowDown') this.#choose((this.#chosen + 1) % count);
     else if (count && key === 'ArrowUp') this.#choose((this.#chosen + count - 1) % count);
-    else if (count && (key === 'Enter' || key === 'Tab')) this.#take(this.#suggestions[this.#chosen]);
+    else if (count && ((key === 'Enter' && !isComplete) || key === 'Tab')) this.#take(this.#suggestions[this.#chosen]);
     else if (count && key === 'Escape') this.#suggest([]);
     // On a touch screen, Enter begins a new line, as it does in other apps there.
     else if (key === 'Enter' && !shiftKey && !isTouch()) this.submit();

@@ -18,6 +18,7 @@ const errors = {
   no_such_user: 'There is nobody with that name. Check the spelling.',
   no_such_message: 'There is no such message.',
   archived: 'This channel is archived. It can be read, but no longer changes.',
+  too_many_names: 'This channel has had 20 names already. Choose one of them.',
   too_many_reactions: 'This message takes no more reactions.',
   upgrade_unfinished: 'That works only once the upgrade of the chat is finished.',
   restored: 'The chat was restored from a backup. If you try again, the text goes to the conversation, not to the thread.',

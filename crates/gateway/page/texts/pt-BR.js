@@ -17,6 +17,7 @@ const errors = {
   no_such_user: 'Não há ninguém com esse nome. Confira como se escreve.',
   no_such_message: 'Essa mensagem não existe mais.',
   archived: 'Este canal está arquivado. Ele pode ser lido, mas não muda mais.',
+  too_many_names: 'Este canal já teve 20 nomes. Escolha um deles.',
   too_many_reactions: 'Esta mensagem não aceita mais reações.',
   upgrade_unfinished: 'Isso só funciona quando a atualização do chat for concluída.',
   restored: 'O chat voltou a um backup. Se você tentar de novo, o texto vai para a conversa, não como resposta.',
