@@ -15,6 +15,7 @@ use crate::value::{FieldError, Map};
 
 /// One publication.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(clippy::large_enum_variant, reason = "most publications are records")]
 pub enum Publication {
     /// A record of a channel or of a private conversation.
     ///

@@ -14,6 +14,7 @@ use crate::log::{Entry, Index, NameKind, NameRef, Payload, Text};
 
 /// One step of restoring a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[allow(clippy::large_enum_variant, reason = "nearly all steps are records")]
 pub enum RestoreStep {
     /// Gives the author an id, before any record is restored.
     Reserve(Reservation),

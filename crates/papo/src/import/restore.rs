@@ -138,7 +138,7 @@ impl<'a> Restore<'a> {
                         return Err(stopped(place, &refused));
                     }
                     Err(_) if is_optional(&import.operation) => {
-                        tallies[place.file].obsolete.update(|count| count + 1)
+                        tallies[place.file].obsolete.update(|count| count + 1);
                     }
                     Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
                 }

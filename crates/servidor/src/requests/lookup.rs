@@ -119,7 +119,7 @@ impl Lookup {
         match self.read {
             Read::Page { query, asked } => {
                 views.page(query, move |found| {
-                    reply(found.map(|page| Found::Answer(Material::Page { page, asked })))
+                    reply(found.map(|page| Found::Answer(Material::Page { page, asked })));
                 });
             }
             Read::Since { query, applied, topics } => views.since(query, move |found| {

@@ -19,13 +19,15 @@ use serde_json::{Value, json};
 
 use crate::ask::Chat;
 
+type Meanwhile = fn(&mut MemoryChat);
+
 #[derive(Clone)]
 pub(super) struct MemoryChat {
     chat: papo_fuzz::MemoryChat,
     /// Later requests take effect, but their answers are lost.
     pub(super) answers_left: usize,
     /// The next export has a first page of this many records, after which this happens.
-    pub(super) during_export: Option<(usize, fn(&mut Self))>,
+    pub(super) during_export: Option<(usize, Meanwhile)>,
 }
 
 impl Deref for MemoryChat {
