@@ -58,7 +58,7 @@ fn rows(tables: &dyn Rows, lists: &[List]) -> Vec<Vec<Row>> {
         for range in middle.into_iter().flat_map(|it| [0..=it, it..=u64::MAX, it + 1..=it]) {
             tables.scan(*list, range, Order::Descending, &mut |row| {
                 rows.push(row);
-                rows.len() % 5 > 0
+                !rows.len().is_multiple_of(5)
             });
         }
         rows

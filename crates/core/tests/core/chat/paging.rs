@@ -10,7 +10,7 @@ fn fill(chat: &mut MemoryChat, seed: u64) -> (Vec<Index>, Vec<Index>) {
     for _ in 0..60 {
         match (random.u8(..8), messages.last().copied()) {
             (0, _) => {
-                events.push(chat.must("ana", "subject", json!({"channel": "geral", "subject": "tudo"})))
+                events.push(chat.must("ana", "subject", json!({"channel": "geral", "subject": "tudo"})));
             }
             (1, Some(last)) => _ = reply(chat, "bia", last),
             (2, Some(last)) => _ = chat.must("bia", "react", json!({"target": last, "emoji": "👍"})),
