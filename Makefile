@@ -51,7 +51,7 @@ e2e: ## The page in a browser, and the chat on Compose and on Kubernetes, while 
 	testing/e2e/run $(ARGS)
 
 .PHONY: upgrade-test
-upgrade-test: setup ## Upgrade the previous release under load, roll back, upgrade and finish (ARGS=processes or helm)
+upgrade-test: setup ## Upgrade the previous release under load, roll back, upgrade and finish (ARGS=processes, helm or convert)
 	scripts/upgrade-test $(ARGS)
 
 .PHONY: bench

@@ -47,7 +47,9 @@ pub use ask::Ask;
 pub use client::{Client, Events, Handle, SessionId, StartError};
 pub use event::{Answered, Event, RequestId, RequestOutcome, Shown};
 pub use message_list::{MessageList, posted_message};
-pub use papo_core::chat::{ChannelInfo, ConversationName, Operation, Record, Refusal, Rights, Signal, operation, query};
+pub use papo_core::chat::{
+    ChannelInfo, ConversationName, Operation, Record, Refusal, Rights, Signal, operation, query,
+};
 pub use papo_wire::reply::{Answer, Failure, Features, HistoryPage, Reason};
 pub use papo_wire::request::PageRange;
 pub use papo_wire::{Secret, Service};

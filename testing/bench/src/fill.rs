@@ -129,7 +129,7 @@ impl Disks {
     fn open(system: &Cluster) -> Result<Self, Failure> {
         let (mut stores, mut chat, mut last) = (Vec::new(), ChatState::new(), None::<Entry>);
         for servidor in system.servidores() {
-            let store = Store::open(&system.data(&servidor)).map_err(Failure::disk)?;
+            let store = Store::open(system.data(&servidor)).map_err(Failure::disk)?;
             if let Some(last) = &last {
                 if store.last() != last.position() {
                     return Err(Failure::failed("there was an election just before the servidores stopped"));

@@ -60,6 +60,7 @@ pub struct SessionOptions {
 
 /// An action that the session requests from its driver.
 #[derive(Clone, Debug, PartialEq)]
+#[allow(clippy::large_enum_variant, reason = "most outputs are events")]
 pub enum Output {
     /// Send this to a broker: the first attempt through any connection, each later one through another. If it cannot be
     /// sent now, call [`Session::not_sent`].

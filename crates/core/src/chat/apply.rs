@@ -89,6 +89,8 @@ impl ChatState {
             Err(refusal) => {
                 self.changes.clear();
                 let is_erased = operation.is_some_and(|operation| operation.handler().is_erased_if_refused());
+                // Deleting an archived channel would not find what it has refused.
+                let is_erased = is_erased || refusal == Refusal::Archived;
                 let discarded = is_erased.then_some(ErasableData::Text(entry.index));
                 ApplyResult { outcome: Outcome::Refused(refusal), discarded, ..result }
             }

@@ -93,6 +93,9 @@ refusals! {
     /// A group would have too few or too many people.
     BadGroup = 17, "bad_group", "Uma conversa em grupo tem de 3 a 20 pessoas, contando você.",
         "A group conversation has 3 to 20 people, including you.";
+    /// The channel has had as many names as allowed.
+    TooManyNames = 18, "too_many_names", "Este canal já teve 20 nomes. Escolha um deles.",
+        "This channel has had 20 names already. Choose one of them.";
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";

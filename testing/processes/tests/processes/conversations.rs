@@ -149,13 +149,21 @@ fn a_renamed_channel_keeps_its_old_name_and_a_deleted_one_leaves_no_word() {
         });
         assert_eq!((&heard["channel"], &heard["message"]), (&json!(topic), &json!("tijolo")));
     }
+    let names: Vec<_> = (3..=21)
+        .map(|number| ana.tries("rename", json!({"channel": "obras", "title": format!("reforma {number}")})))
+        .collect();
+    assert_eq!((names[17].reason(), names[18].reason()), ("", "too_many_names"));
+    ana.must("rename", json!({"channel": "obras", "title": "reforma"}));
     // More than one entry can erase.
     for number in 0..300 {
         bia.say("obras", &format!("tijolo {number}"));
     }
     ana.must("subject", json!({"channel": "obras", "subject": "telhado"}));
     ana.must("archive", json!({"channel": "reforma"}));
-    assert_eq!(bia.tries("publish", json!({"channel": "obras", "message": "tarde"})).reason(), "archived");
+    assert_eq!(
+        bia.tries("publish", json!({"channel": "obras", "message": "tijolo atrasado"})).reason(),
+        "archived"
+    );
 
     let away = cluster.follower();
     assert!(!telling(&cluster.data(&away), &["tijolo"]).is_empty());

@@ -269,6 +269,7 @@ fn a_page_learns_without_asking_again_that_somebody_came_online_at_another_gatew
     let [first, second] = ["gateway-1", "gateway-2"].map(|name| Gateway::start(&cluster, name, &[]));
     let mut ana = open_new_page(&first, &first.register("ana"));
     let mut bia = open_new_page(&second, &second.register("bia"));
+    write(&mut ana, &json!({ "service": "message", "dst": "bia", "message": "oi" }));
     ana.say(&json!({ "service": "presence", "users": ["bia"] }));
     assert_eq!(ana.event("presence")["online"], json!([]));
     bia.say(&json!({ "service": "presence", "users": ["ana"] }));

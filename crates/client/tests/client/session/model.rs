@@ -15,6 +15,7 @@ use crate::session::harness::{message, publish, topics};
 
 /// A message from the network to the session.
 #[derive(Clone, Debug)]
+#[allow(clippy::large_enum_variant, reason = "a test has few packets")]
 pub(crate) enum Packet {
     Answer(CallId, Reply),
     Delivery(Arc<Record>, u64),

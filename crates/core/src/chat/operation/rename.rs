@@ -28,6 +28,9 @@ impl Hash for RenameChannel {
 }
 
 impl RenameChannel {
+    /// The most names that a channel can have had. Its messages are published under each.
+    pub const MAX_NAMES: usize = 20;
+
     /// The request, without what the servidor sets.
     pub const fn new(channel: NameRef, title: Text) -> Self {
         Self { channel, title, name: None }
@@ -61,6 +64,10 @@ impl OperationHandler for RenameChannel {
         let channel = chat.require_moderator(context, &self.channel)?;
         match &self.name {
             Some(NameRef::New(name)) => {
+                let aliases = chat.channel_access.get(&channel).map_or(0, |access| access.aliases.len());
+                if 1 + aliases >= Self::MAX_NAMES {
+                    return Err(Refusal::TooManyNames);
+                }
                 chat.channels.introduce_alias(context.index, name, channel);
                 chat.channel_access.entry(channel).or_default().aliases.push(context.index);
             }

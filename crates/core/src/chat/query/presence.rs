@@ -1,10 +1,11 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, BadKey, PAGE_ITEMS, Plan, QueryHandler, QueryReply};
-use crate::chat::Refusal;
+use crate::chat::views::List;
+use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
-/// Notes that the asker is online, and finds who else is.
+/// Notes that the asker is online, and finds who else is, among those who share a channel or a private conversation with them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Presence {
     /// The users to look for, at most 200; everybody if absent.
@@ -34,14 +35,32 @@ impl QueryHandler for Presence {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let users = &asker.chat.users;
-        asker.live.heartbeat(asker.user()?, asker.now);
+        let (chat, me) = (asker.chat, asker.user()?);
+        asker.live.heartbeat(me, asker.now);
         let wanted: Vec<Index> = match &self.users {
-            Some(names) => names.iter().filter_map(|name| users.find_listed(name.name()?)).collect(),
-            None => users.listed().collect(),
+            Some(names) => names.iter().filter_map(|name| chat.users.find_listed(name.name()?)).collect(),
+            None => chat.users.listed().collect(),
         };
+        let shares_channel = |user| chat.channels_of(me).any(|id| chat.channel_members.contains(&(user, id)));
         let online = wanted.into_iter().filter(|user| asker.live.is_online(*user, asker.now));
-        let online = online.map(|user| users.display(user).to_owned()).collect();
-        Ok(Plan::Reply(QueryReply::Presence(Box::new(Online { online }))))
+        let (mut visible, others): (Vec<_>, Vec<_>) =
+            online.partition(|user| *user == me || shares_channel(*user));
+        if others.is_empty() {
+            return Ok(Plan::Reply(reply(chat, &visible)));
+        }
+        Ok(Plan::read(
+            move |tables| {
+                visible.extend(
+                    others.into_iter().filter(|user| tables.get(List::Partners(me), *user).is_some()),
+                );
+                visible
+            },
+            |visible, chat, _| Ok(reply(chat, &visible)),
+        ))
     }
+}
+
+fn reply(chat: &ChatState, users: &[Index]) -> QueryReply {
+    let online = users.iter().map(|user| chat.users.display(*user).to_owned()).collect();
+    QueryReply::Presence(Box::new(Online { online }))
 }

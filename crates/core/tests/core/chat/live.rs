@@ -31,6 +31,15 @@ fn somebody_is_online_for_twenty_five_seconds() {
 }
 
 #[test]
+fn only_people_who_share_a_conversation_see_each_other_online() {
+    let mut chat = team();
+    chat.ask("ana", "presence", json!({})).expect("she is there");
+    assert_eq!(chat.ask("dora", "presence", json!({})), Ok(json!({"online": ["dora"]})));
+    chat.must("ana", "message", json!({"dst": "dora", "message": "oi"}));
+    assert_eq!(chat.ask("dora", "presence", json!({"users": ["ana"]})), Ok(json!({"online": ["ana"]})));
+}
+
+#[test]
 fn signals_go_only_to_topics_that_strangers_cannot_guess() {
     let mut chat = team();
     chat.must("zeca", "login", json!({}));
