@@ -103,7 +103,7 @@ impl Store {
 
     /// A lower bound of the committed index: the one stored with the last write, or the last one applied to the views.
     pub fn committed(&self) -> Index {
-        self.log.found.stamp.committed.max(self.views.applied)
+        self.log.found.stamp.committed.max(self.views.committed)
     }
 
     /// The index up to which the views are complete. The entries after it have to be indexed.

@@ -31,14 +31,16 @@ pub struct ApplyResult {
     pub delivery: Option<Box<Delivery>>,
     /// What to add to the store's views; `None` if it changed nothing in the chat.
     pub view_update: Option<ViewUpdate>,
-    /// Its own text, if it was refused and that must not stay on the disks.
-    pub discarded: Option<ErasableData>,
+    /// Whether it was refused, and its text and the name that it has for a channel must not stay on the disks.
+    pub is_discarded: bool,
 }
 
 impl ApplyResult {
     /// Everything that is erased from all disks now.
     pub fn erasures(&self) -> impl Iterator<Item = ErasableData> {
-        self.view_update.iter().flat_map(|update| &update.erases).copied().chain(self.discarded)
+        let own = [ErasableData::Text(self.index), ErasableData::ChannelName(self.index)];
+        let own = own.into_iter().filter(|_| self.is_discarded);
+        self.view_update.iter().flat_map(|update| &update.erases).copied().chain(own)
     }
 }
 
@@ -75,7 +77,7 @@ impl ChatState {
             content_hash: ContentHash::UNKNOWN,
             delivery: None,
             view_update: None,
-            discarded: None,
+            is_discarded: false,
         };
         if let Some(known) = key.and_then(|key| self.dedup_table.recall(key)) {
             let RecordedOutcome { index, outcome, content_hash } = known;
@@ -90,9 +92,8 @@ impl ChatState {
                 self.changes.clear();
                 let is_erased = operation.is_some_and(|operation| operation.handler().is_erased_if_refused());
                 // Deleting an archived channel would not find what it has refused.
-                let is_erased = is_erased || refusal == Refusal::Archived;
-                let discarded = is_erased.then_some(ErasableData::Text(entry.index));
-                ApplyResult { outcome: Outcome::Refused(refusal), discarded, ..result }
+                let is_discarded = is_erased || refusal == Refusal::Archived;
+                ApplyResult { outcome: Outcome::Refused(refusal), is_discarded, ..result }
             }
         };
         if let Some(key) = key {

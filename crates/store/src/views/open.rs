@@ -48,23 +48,32 @@ pub(super) struct State {
 pub(crate) struct OpenedViews {
     pub(crate) connection: Connection,
     pub(crate) applied: Index,
+    /// How far the log is known to be committed. Views of another version show that too.
+    pub(crate) committed: Index,
 }
 
 /// Opens the views of the log that `log` reads, or creates empty ones if none of that log exist.
 pub(crate) fn open(dir: &DataDir, log: &LogReader) -> Result<OpenedViews, OpenError> {
     let path = dir.views();
     let explain = |error: DiskError| OpenError::new(&path, &error);
+    let mut committed = 0;
     if path.try_exists().map_err(|error| OpenError::io(&path, error))? {
         let reason = match open_existing(&path, log) {
-            Ok(Some(opened)) => return Ok(opened),
-            Ok(None) => "they belong to another log or another version".to_owned(),
+            Ok(Some((connection, State { schema: SCHEMA, applied, .. }))) => {
+                return Ok(OpenedViews { connection, applied, committed: applied });
+            }
+            Ok(Some((_, state))) => {
+                committed = state.applied;
+                "they belong to another version".to_owned()
+            }
+            Ok(None) => "they belong to another log".to_owned(),
             Err(error) if error.is_corrupt() => error.to_string(),
             Err(error) => return Err(explain(error)),
         };
         tracing::warn!(path = %path.display(), reason, "rebuilding the views");
     }
     discard(&path).map_err(|error| OpenError::io(&path, error))?;
-    create(&path).map_err(explain)
+    Ok(OpenedViews { connection: create(&path).map_err(explain)?, applied: 0, committed })
 }
 
 /// Deletes the views.
@@ -92,16 +101,16 @@ pub(super) fn note_applied(
     meta::put(connection, &STATE, &State { schema: SCHEMA, applied, first, last })
 }
 
-fn open_existing(path: &Path, log: &LogReader) -> Result<Option<OpenedViews>, DiskError> {
+/// Returns `None` if the views are of another log.
+fn open_existing(path: &Path, log: &LogReader) -> Result<Option<(Connection, State)>, DiskError> {
     let connection = sqlite::open_writable(path, Durability::Ordered)?;
     let state = meta::require(&connection, &STATE)?;
-    let fits = state.schema == SCHEMA
-        && (state.applied == 0
-            || log.checksum(1)? == Some(state.first) && log.checksum(state.applied)? == Some(state.last));
-    Ok(fits.then_some(OpenedViews { connection, applied: state.applied }))
+    let fits = state.applied == 0
+        || log.checksum(1)? == Some(state.first) && log.checksum(state.applied)? == Some(state.last);
+    Ok(fits.then_some((connection, state)))
 }
 
-fn create(path: &Path) -> Result<OpenedViews, DiskError> {
+fn create(path: &Path) -> Result<Connection, DiskError> {
     let mut connection = sqlite::create(path)?;
     let transaction = connection.transaction()?;
     transaction.execute_batch(meta::TABLE)?;
@@ -109,5 +118,5 @@ fn create(path: &Path) -> Result<OpenedViews, DiskError> {
     meta::put(&transaction, &STATE, &State { schema: SCHEMA, ..State::default() })?;
     transaction.commit()?;
     drop(connection);
-    Ok(OpenedViews { connection: sqlite::open_writable(path, Durability::Ordered)?, applied: 0 })
+    sqlite::open_writable(path, Durability::Ordered)
 }

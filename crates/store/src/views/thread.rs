@@ -76,7 +76,7 @@ impl ViewsThread {
         checkpoints: Checkpoints,
         reporter: Reporter,
     ) -> Self {
-        let OpenedViews { connection, applied } = opened;
+        let OpenedViews { connection, applied, .. } = opened;
         Self {
             connection,
             checkpoints,
