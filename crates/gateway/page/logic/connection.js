@@ -19,7 +19,7 @@ const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'una
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
   operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', ...HAPPENINGS],
-  events: ['restored', 'tree', 'read', 'typing', 'presence'],
+  events: ['restored', 'tree', 'read', 'typing', 'presence', 'member_joined', 'member_left', 'person', 'preferences_changed'],
 };
 
 /** A request failed, for the reason given by the gateway. */

@@ -1,3 +1,6 @@
+import notifications from './notifications/en.js';
+import team from './team/en.js';
+
 /** @param {number} n @param {string} one @param {string} many */
 const count = (n, one, many) => (n === 1 ? `1 ${one}` : `${n.toLocaleString('en')} ${many}`);
 const list = new Intl.ListFormat('en');
@@ -25,6 +28,11 @@ const errors = {
   denied: 'You have no permission for that. The owner of the channel or an administrator can help.',
   removed: 'You were removed from this channel. Its owner can invite you again.',
   expired: 'More than a day has passed. It may have arrived: check before you send it again.',
+  last_admin: 'The chat needs an administrator. Appoint another one first.',
+  no_password: 'That name has no password, so it cannot be an administrator.',
+  too_many_invitations: 'There are 100 open invitation links already. Revoke one first.',
+  no_such_invitation: 'That invitation link was used up, has expired or was revoked.',
+  bad_endpoint: 'The chat cannot send notifications to this browser’s push service.',
   offline: 'I could not reach the chat. Check your connection and try again.',
   other: 'That did not work. Try again.',
 };
@@ -32,6 +40,8 @@ const errors = {
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   locale: 'en',
+  team,
+  notifications,
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
     if (reason === 'rate_limited') {
       return `Too many attempts. Wait ${retry_after_ms ? count(Math.ceil(retry_after_ms / 1000), 'second', 'seconds') : 'a moment'} and try again.`;

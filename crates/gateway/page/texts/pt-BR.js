@@ -1,3 +1,6 @@
+import notifications from './notifications/pt-BR.js';
+import team from './team/pt-BR.js';
+
 /** @param {number} n @param {string} one @param {string} many */
 const count = (n, one, many) => (n === 1 ? `1 ${one}` : `${n.toLocaleString('pt-BR')} ${many}`);
 const list = new Intl.ListFormat('pt-BR');
@@ -24,12 +27,19 @@ const errors = {
   denied: 'Você não tem permissão para isso. Quem cuida do canal ou do chat pode ajudar.',
   removed: 'Você foi tirado deste canal. Quem cuida dele pode convidar você de volta.',
   expired: 'Passou mais de um dia. Talvez já tenha chegado: confira antes de enviar de novo.',
+  last_admin: 'O chat precisa de alguém que o administre. Nomeie outra pessoa antes.',
+  no_password: 'Esse nome não tem senha, por isso não pode administrar o chat.',
+  too_many_invitations: 'Já há 100 links de convite em aberto. Revogue um antes.',
+  no_such_invitation: 'Esse link de convite se esgotou, venceu ou foi revogado.',
+  bad_endpoint: 'O chat não pode enviar notificações ao serviço de push deste navegador.',
   offline: 'Não consegui falar com o chat. Confira sua conexão e tente de novo.',
   other: 'Não deu certo. Tente de novo.',
 };
 
 export default {
   locale: 'pt-BR',
+  team,
+  notifications,
   /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number}} error */
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
     if (reason === 'rate_limited') {
