@@ -5,6 +5,7 @@ import { Features } from './features.js';
 import { PAGE } from './feed.js';
 import { Markers } from './markers.js';
 import { isMessage } from './pending.js';
+import { People } from './people.js';
 import { Presence } from './presence.js';
 import { Replay } from './replay.js';
 import { Store } from './store.js';
@@ -27,7 +28,8 @@ const SERVICES = { post: 'publish', reply: 'edit' };
 /**
  * The chat as the page's elements use it: its state (`store`), and the user's actions.
  *
- * Dispatches `change` when the state has changed, `news` for new messages, `notice` with a text for the user, `login` for each new
+ * Dispatches `heard` for every event of the connection, `change` when the state has changed,
+ * `news` for new messages, `notice` with a text for the user, `login` for each new
  * connection, `restored` when indexes have lost their meaning, `alias` with the id of the channel that the shown name belongs to, and
  * `session_rejected` when the session is no longer valid.
  */
@@ -46,6 +48,8 @@ export class Client extends EventTarget {
   /** The writes that are stored, but have not arrived as events. @type {Write[]} */
   #stored = [];
   #replay;
+  /** Whether the user was an administrator when the page was loaded. */
+  #wasAdmin;
 
   /**
    * @param {{user: string, admin: boolean, connect: () => import('./connection.js').Socket, shelf: import('./drawer.js').Shelf}} options
@@ -53,14 +57,18 @@ export class Client extends EventTarget {
   constructor({ user, admin, connect, shelf }) {
     super();
     this.user = user;
-    this.admin = admin;
+    this.#wasAdmin = admin;
     this.drawer = new Drawer(user, shelf);
-    const { positions, conversations, lastRecord, features, hasDiscovered = false } = this.drawer.get('state') ?? {};
+    const { positions, conversations, lastRecord, features, people, hasDiscovered = false } = this.drawer.get('state') ?? {};
     this.#hasDiscovered = hasDiscovered;
     this.#replay = new Replay(lastRecord);
     const connection = new Connection({ connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event) });
     this.connection = connection;
     this.features = new Features(() => connection.ask('features'), () => this.#featuresChanged(), features);
+    /** @type {People} */
+    this.people = new People({
+      ask: (service, keys) => connection.ask(service, keys), offers: (service) => this.features.offers(service), changed: () => this.changed(),
+    }, people);
     const ask = (/** @type {object} */ keys) => connection.ask('messages', keys).finally(() => this.changed());
     this.store = new Store({ user, saved: conversations, ask, recount: () => this.markers.refresh() });
     this.store.isCountedByAccount = this.features.offers('unread');
@@ -68,6 +76,12 @@ export class Client extends EventTarget {
     this.markers = new Markers(this.store, (service, keys) => connection.ask(service, keys), () => this.changed());
     const signal = (/** @type {string} */ service, /** @type {object} */ keys) => this.features.offers(service) && connection.signal(service, keys);
     this.presence = new Presence(signal, () => this.#draw());
+  }
+
+  /** Whether the user is an administrator. @returns {boolean} */
+  get admin() {
+    const person = this.people.hasAnswer && this.features.offers('people') && this.people.get(this.user);
+    return person ? !!person.admin : this.#wasAdmin;
   }
 
   /** @param {ChatEvent} event */
@@ -79,6 +93,7 @@ export class Client extends EventTarget {
     }
     const { store } = this;
     const news = store.apply(event);
+    this.people.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -88,6 +103,7 @@ export class Client extends EventTarget {
     switch (event.event) {
       case 'login':
         this.presence.reset();
+        if (this.features.hasAnswer) this.people.refresh();
         this.features.refresh();
         break;
       case 'offline':
@@ -121,6 +137,7 @@ export class Client extends EventTarget {
         break;
     }
     if (event.write && event.outcome === 'stored') this.#hearStored({ ...event.write, index: event.index });
+    this.dispatchEvent(new CustomEvent('heard', { detail: event }));
     this.#dropFailedChanges();
     if (event.event === 'session_rejected' || event.event === 'login') this.dispatchEvent(new Event(event.event));
     this.changed();
@@ -137,6 +154,7 @@ export class Client extends EventTarget {
     const { store, features } = this;
     store.isCountedByAccount = features.offers('unread');
     if (!this.markers.hasAnswer) this.markers.refresh();
+    this.people.refresh();
     this.#discover();
     if (store.shown && store.get(store.shown).may) this.#loadRights(store.shown);
     this.changed();
@@ -260,7 +278,9 @@ export class Client extends EventTarget {
     if (this.#isOver) return;
     this.#saving = false;
     const [positions, conversations, features] = [this.connection.positions, this.store.save(), this.features.save()];
-    this.drawer.set('state', { positions, conversations, features, lastRecord: this.#replay.last, hasDiscovered: this.#hasDiscovered });
+    this.drawer.set('state', {
+      positions, conversations, features, people: this.people.save(), lastRecord: this.#replay.last, hasDiscovered: this.#hasDiscovered,
+    });
   }
 
   /**
