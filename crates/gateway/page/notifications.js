@@ -1,34 +1,173 @@
-/** Whether the browser can ask for permission. It may do so only after a click. */
-export const canAsk = () => 'Notification' in window && Notification.permission === 'default';
+/** Connects `Device` and `Notifier` to the browser. */
+import { Device } from './logic/device.js';
+import { Drawer } from './logic/drawer.js';
+import { Notifier } from './logic/notifier.js';
+import { language } from './settings.js';
 
-/** Registers the worker, which shows notifications, and focuses the page when one is clicked. */
+/** @typedef {import('./logic/client.js').Client} Client */
+/** @typedef {import('./logic/notifier.js').Subject} Subject */
+
+/** The page's address, which is also the worker's scope. */
+const PAGE = new URL('.', location.href);
+/** How often a page that stays open renews its subscription, in milliseconds. */
+const RENEWAL = 3600_000;
+/** How long a logout waits for the browser's push service, in milliseconds. */
+const LOGOUT_PATIENCE = 2000;
+
+/** A user's name has no colon, so these keys belong to nobody, and survive a logout. */
+const memory = new Drawer(`:device:${PAGE.pathname}`, /** @type {Storage} */ (findStorage()));
+/** @type {WeakMap<Client, Device>} */
+const devices = new WeakMap();
+/** What the page shows by itself, for lack of a worker; by route. @type {Map<string, Notification>} */
+const direct = new Map();
+/** @type {Promise<ServiceWorkerRegistration | undefined> | undefined} */
+let registering;
+
+/** Registers the worker, which shows notifications, and tells the page when one is clicked. @returns {void} */
 export function registerWorker() {
-  if (!navigator.serviceWorker) return;
-  const address = '/worker.js';
-  // The content security policy requires a trusted type for the script's address.
-  const { trustedTypes } = /** @type {any} */ (window);
-  const trusted = trustedTypes?.createPolicy('papo', { createScriptURL: () => address }).createScriptURL(address) ?? address;
-  navigator.serviceWorker.register(trusted).catch(() => {});
-  navigator.serviceWorker.addEventListener('message', ({ data }) => {
+  navigator.serviceWorker?.addEventListener('message', ({ data }) => {
     location.hash = data;
   });
+  registration();
 }
 
-/** @param {{route: string, title: string, body: string}} notification of which there is one for each conversation and thread */
-export async function notify({ route, title, body }) {
+/** The content security policy requires a trusted type for the script's address. @type {string} */
+const WORKER = /** @type {any} */ (window).trustedTypes?.createPolicy('papo', { createScriptURL: () => 'worker.js' }).createScriptURL('') ?? 'worker.js';
+
+/**
+ * This chat's registration, once its worker is active. `serviceWorker.ready` may be that of another chat, at a shorter path.
+ * @returns {Promise<ServiceWorkerRegistration | undefined>}
+ */
+function registration() {
+  registering ??= (async () => {
+    const found = await navigator.serviceWorker?.register(WORKER);
+    const starting = found?.installing ?? found?.waiting;
+    while (starting && !found.active && starting.state !== 'redundant') {
+      await new Promise((resolve) => starting.addEventListener('statechange', resolve, { once: true }));
+    }
+    if (found && !found.active) throw new Error('it did not start');
+    return found;
+  })().catch((error) => {
+    console.warn('the worker was not registered', error);
+    registering = undefined;
+    return undefined;
+  });
+  return registering;
+}
+
+/** @returns {import('./logic/device.js').Browser['obstacle']} */
+function findObstacle() {
+  if (!isSecureContext) return 'insecure';
+  if ('Notification' in window) return undefined;
+  // An iPad calls itself a Mac.
+  const isIos = /iPhone|iPad|iPod/.test(navigator.userAgent) || (/Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1);
+  return isIos && !matchMedia('(display-mode: standalone)').matches ? 'home_screen' : 'unsupported';
+}
+
+/** @param {Client} client @returns {Device} */
+export function deviceOf(client) {
+  const device = devices.get(client) ?? new Device(client, {
+    obstacle: findObstacle(),
+    permission: () => Notification.permission,
+    requestPermission: () => Notification.requestPermission(),
+    registration,
+    language,
+    page: PAGE.href,
+  }, memory);
+  devices.set(client, device);
+  return device;
+}
+
+/** Notifies of messages, and keeps the push subscription right, until `signal` aborts. @param {Client} client @param {AbortSignal} signal @returns {void} */
+export function watchNotifications(client, signal) {
+  const device = deviceOf(client);
+  const notifier = new Notifier(client, {
+    show: (title, body, subject) => device.isOn && !document.hasFocus() && show(title, body, subject),
+    close,
+  });
+  /** @param {string} name @param {(detail: any) => void} listener */
+  const on = (name, listener) => client.addEventListener(name, (event) => listener(/** @type {CustomEvent} */ (event).detail), { signal });
+  const sync = () => signal.aborted || device.sync();
+  /** Undefined until the chat has said it. @type {boolean | undefined} */
+  let offersPush;
+
+  on('news', (message) => notifier.add(message));
+  on('heard', (event) => notifier.hear(event));
+  on('login', sync);
+  on('restored', forgetRung);
+  on('change', () => {
+    notifier.update();
+    const before = offersPush;
+    if (client.features.hasAnswer) offersPush = client.features.offers('subscribe');
+    if (offersPush !== before) sync();
+  });
+  document.addEventListener('visibilitychange', () => {
+    if (document.visibilityState !== 'visible') return;
+    // Other devices' signals may be lost.
+    client.preferences.refresh();
+    sync();
+  }, { signal });
+  addEventListener('storage', ({ key }) => memory.owns(key, 'off') && sync(), { signal });
+  navigator.permissions?.query({ name: 'notifications' }).then((status) => status.addEventListener('change', sync, { signal }), () => {});
+  const renewal = setInterval(sync, RENEWAL);
+  signal.addEventListener('abort', () => clearInterval(renewal));
+}
+
+/** @param {string} title @param {string} body @param {Subject} data @returns {Promise<void>} */
+async function show(title, body, data) {
+  const options = { body, lang: language, data };
+  const worker = (await registration())?.active;
+  // The worker knows whether another tab has the focus, and what has rung already.
+  if (worker) return worker.postMessage({ title, options });
+  direct.get(data.route)?.close();
+  try {
+    const notification = new Notification(title, { ...options, tag: `${PAGE.pathname} ${data.index}`, icon: 'icons/192.png' });
+    notification.onclick = () => {
+      location.hash = data.route;
+      focus();
+    };
+    direct.set(data.route, notification);
+  } catch (error) {
+    console.warn('this browser shows notifications only through a worker', error);
+  }
+}
+
+/** @param {(subject: Subject) => boolean} isObsolete @returns {Promise<void>} */
+async function close(isObsolete) {
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
-  const worker = await navigator.serviceWorker?.getRegistration();
-  const options = { body, tag: route, icon: '/icon.svg', data: route };
-  // The worker knows whether another page has the focus.
-  if (worker?.active) worker.active.postMessage({ title, options });
-  else new Notification(title, options);
+  const shown = await (await registering)?.getNotifications().catch(() => []) ?? [];
+  for (const notification of [...shown, ...direct.values()]) if (isObsolete(notification.data ?? {})) notification.close();
+}
+
+/** Deletes the worker's list of messages that have rung. @returns {Promise<unknown>} */
+const forgetRung = async () => window.caches?.delete(`papo-rung:${PAGE.href}`).catch(() => {});
+
+/** Ends this browser's subscription and closes its notifications, for a logout. It never fails. @returns {Promise<unknown>} */
+export function forgetDevice() {
+  memory.set('subscription', undefined);
+  const unsubscribe = async () => (await (await registering)?.pushManager?.getSubscription())?.unsubscribe();
+  const done = Promise.allSettled([unsubscribe(), close(() => true), forgetRung(), navigator.clearAppBadge?.()]);
+  return Promise.race([done, new Promise((resolve) => setTimeout(resolve, LOGOUT_PATIENCE))]);
 }
 
 /**
  * Shows the number of waiting messages in the title and on the installed app's icon.
- * @param {number} waiting @param {string} place
+ * @param {number} waiting @param {string} place @returns {void}
  */
 export function showCount(waiting, place) {
   document.title = `${waiting ? `(${waiting}) ` : ''}${place ? `${place} · ` : ''}Papo`;
   navigator.setAppBadge?.(waiting).catch(() => {});
 }
+
+/** A drawer without storage keeps nothing. @returns {Storage | null} */
+function findStorage() {
+  try {
+    return localStorage;
+  } catch {
+    return null;
+  }
+}
+
+// Until the sidebar, the settings and the chat page use the exports above.
+export const canAsk = () => 'Notification' in window && Notification.permission === 'default';
+export const notify = () => {};

@@ -1,1 +1,57 @@
-export default {};
+const ONLY_OPEN = 'Notifications come only while this page is open';
+
+export default {
+  title: 'Notifications',
+  /** @param {string} conversation @returns {string} */
+  of: (conversation) => `Notifications: ${conversation}`,
+  notifyOf: 'Notify me of',
+  levels: { all: 'Everything', mentions: 'Mentions', none: 'Nothing' },
+  levelHints: {
+    all: 'Every message in this conversation.',
+    mentions: 'When you are mentioned, and replies in your threads.',
+    none: 'Not even mentions. Messages are still marked as new.',
+  },
+  usual: 'default',
+  waiting: 'Not saved yet: there is no connection. Keep this page open.',
+
+  offer: 'Want to know when somebody talks to you?',
+  offerCalled: 'Somebody has talked to you. Want a notification next time?',
+  accept: 'Notify me',
+  notNow: 'Not now',
+  understood: 'OK',
+  turnOn: 'Turn on for this device',
+  turnOff: 'Turn off for this device',
+  retry: 'Try again',
+
+  pause: 'Pause on all your devices',
+  halfHour: '30 minutes',
+  hour: '1 hour',
+  morning: 'Until tomorrow morning',
+  untilResumed: 'Until I resume',
+  paused: 'Notifications paused',
+  /** @param {string} time @returns {string} */
+  pausedUntil: (time) => `Notifications paused until ${time}`,
+  pausedShort: 'Paused',
+  resume: 'Resume',
+
+  states: {
+    insecure: 'Notifications need HTTPS, and this address uses plain HTTP. Ask the person who runs the chat for an https:// address.',
+    home_screen: 'On iPhone and iPad, notifications work only from the Home Screen. Tap Share, then Add to Home Screen, and open Papo from there.',
+    unsupported: 'This browser cannot show notifications. Use another one, or update it; iPhone and iPad need version 16.4 or later.',
+    blocked: 'Notifications are blocked for this page. Allow them in the settings of the browser or the device. Private windows may always block them.',
+    unasked: 'Off on this device. Turn them on to hear of private messages, mentions and replies.',
+    unanswered: 'The browser has not allowed notifications yet. Try again and choose Allow. Its question may be an icon in the address bar.',
+    off: 'Off on this device. Your other devices are not affected.',
+    checking: 'On while this page is open. Checking whether they also reach a closed page…',
+    subscribed: 'Notifications are on for this device, also when the page is closed.',
+    no_worker: 'Notifications cannot reach a closed page, and phones show none at all: the browser has refused the service worker. '
+      + 'It does so in private windows, with blocked site data, and if it does not trust the certificate.',
+    no_push_service: `${ONLY_OPEN}: this browser has no push service.`,
+    subscription_failed: `${ONLY_OPEN}: the browser could not subscribe at its push service. `
+      + 'That service may be turned off in the browser’s settings, or blocked by the network.',
+    push_off: `${ONLY_OPEN}: the person who runs the chat has turned push off.`,
+    upgrade_unfinished: `${ONLY_OPEN}, until the upgrade of the chat is finished.`,
+    bad_endpoint: `${ONLY_OPEN}: the chat refuses this browser’s push service, because its address is private or not HTTPS.`,
+    not_stored: `${ONLY_OPEN}: the chat could not store this device. The page keeps trying.`,
+  },
+};

@@ -1,1 +1,57 @@
-export default {};
+const ONLY_OPEN = 'Os avisos só chegam com esta página aberta';
+
+export default {
+  title: 'Avisos',
+  /** @param {string} conversation @returns {string} */
+  of: (conversation) => `Avisos: ${conversation}`,
+  notifyOf: 'Quero avisos de',
+  levels: { all: 'Tudo', mentions: 'Menções', none: 'Nada' },
+  levelHints: {
+    all: 'Todas as mensagens desta conversa.',
+    mentions: 'Quando mencionarem você, e respostas onde você participa.',
+    none: 'Nem de menções. As mensagens ainda são marcadas como novas.',
+  },
+  usual: 'padrão',
+  waiting: 'Ainda não foi salvo: não há conexão. Deixe esta página aberta.',
+
+  offer: 'Quer um aviso quando falarem com você?',
+  offerCalled: 'Alguém falou com você. Quer um aviso da próxima vez?',
+  accept: 'Avisar',
+  notNow: 'Agora não',
+  understood: 'Entendi',
+  turnOn: 'Ligar neste aparelho',
+  turnOff: 'Desligar neste aparelho',
+  retry: 'Tentar de novo',
+
+  pause: 'Pausar em todos os seus aparelhos',
+  halfHour: '30 minutos',
+  hour: '1 hora',
+  morning: 'Até amanhã de manhã',
+  untilResumed: 'Até eu retomar',
+  paused: 'Avisos pausados',
+  /** @param {string} time @returns {string} */
+  pausedUntil: (time) => `Avisos pausados até ${time}`,
+  pausedShort: 'Pausados',
+  resume: 'Retomar',
+
+  states: {
+    insecure: 'Os avisos precisam de HTTPS, e este endereço usa HTTP simples. Peça um endereço https:// a quem cuida do bate-papo.',
+    home_screen: 'No iPhone e no iPad, os avisos só funcionam pela Tela de Início. Toque em Compartilhar, depois em Adicionar à Tela de Início, e abra o Papo por lá.',
+    unsupported: 'Este navegador não mostra avisos. Use outro, ou atualize este; iPhone e iPad precisam da versão 16.4 ou mais nova.',
+    blocked: 'Os avisos desta página estão bloqueados. Permita-os nas configurações do navegador ou do aparelho. Janelas anônimas podem bloqueá-los sempre.',
+    unasked: 'Desligados neste aparelho. Ligue-os para saber de mensagens particulares, menções e respostas.',
+    unanswered: 'O navegador ainda não permitiu os avisos. Tente de novo e escolha Permitir. A pergunta dele pode ser um ícone na barra de endereço.',
+    off: 'Desligados neste aparelho. Seus outros aparelhos não mudam.',
+    checking: 'Ligados com esta página aberta. Conferindo se também chegam com ela fechada…',
+    subscribed: 'Os avisos estão ligados neste aparelho, mesmo com a página fechada.',
+    no_worker: 'Os avisos não chegam com a página fechada, e celulares não mostram nenhum: o navegador recusou o service worker. '
+      + 'Isso acontece em janelas anônimas, com os dados do site bloqueados, e se ele não confia no certificado.',
+    no_push_service: `${ONLY_OPEN}: este navegador não tem serviço de push.`,
+    subscription_failed: `${ONLY_OPEN}: o navegador não conseguiu se inscrever no serviço de push dele. `
+      + 'Esse serviço pode estar desligado nas configurações do navegador, ou bloqueado pela rede.',
+    push_off: `${ONLY_OPEN}: quem cuida do bate-papo desligou o push.`,
+    upgrade_unfinished: `${ONLY_OPEN}, até que a atualização do bate-papo termine.`,
+    bad_endpoint: `${ONLY_OPEN}: o bate-papo recusa o serviço de push deste navegador, porque o endereço dele é privado ou não é HTTPS.`,
+    not_stored: `${ONLY_OPEN}: o bate-papo não conseguiu guardar este aparelho. A página continua tentando.`,
+  },
+};

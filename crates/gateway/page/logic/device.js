@@ -1,0 +1,170 @@
+/**
+ * Why this device shows no notifications, or, from `checking` on, whether they also reach a closed page.
+ * @typedef {'insecure' | 'home_screen' | 'unsupported' | 'blocked' | 'unasked' | 'unanswered' | 'off' | Reach} DeviceState
+ */
+/**
+ * @typedef {'checking' | 'subscribed' | 'no_worker' | 'no_push_service' | 'subscription_failed' | 'push_off' | 'upgrade_unfinished'
+ *   | 'bad_endpoint' | 'not_stored'} Reach
+ */
+/**
+ * What a device needs of the browser.
+ * @typedef {object} Browser
+ * @property {'insecure' | 'home_screen' | 'unsupported' | undefined} obstacle
+ * @property {() => NotificationPermission} permission
+ * @property {() => Promise<unknown>} requestPermission
+ * @property {() => Promise<{pushManager?: PushManager} | undefined>} registration  Undefined if the browser has refused the worker.
+ * @property {string} language
+ * @property {string} page  The page's address.
+ */
+
+/** A browser that cannot reach its push service may never answer. In milliseconds. */
+const PATIENCE = 30_000;
+/** The time until a failed subscription is tried again, in milliseconds. */
+const RETRY = 60_000;
+/** The servidor reports a subscription for a day after it was stored. This leaves room for wrong clocks. In milliseconds. */
+const REMEMBERED = 20 * 3600_000;
+
+/** Whether this browser notifies, and its push subscription. */
+export class Device {
+  /** @type {Reach} */
+  #reach = 'checking';
+  #wasAsked = false;
+  /** Used if the browser stores nothing. */
+  #isOff = false;
+  #isWaiting = false;
+  #queue = Promise.resolve();
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #retryTimer;
+  #client;
+  #browser;
+  #memory;
+
+  /**
+   * @param {import('./client.js').Client} client @param {Browser} browser
+   * @param {Pick<import('./drawer.js').Drawer, 'get' | 'set' | 'isComplete'>} memory which all tabs and users of the browser share
+   */
+  constructor(client, browser, memory) {
+    this.#client = client;
+    this.#browser = browser;
+    this.#memory = memory;
+  }
+
+  /** @returns {DeviceState} */
+  get state() {
+    if (this.#browser.obstacle) return this.#browser.obstacle;
+    const permission = this.#browser.permission();
+    if (permission === 'denied') return 'blocked';
+    if (permission === 'default') return this.#wasAsked ? 'unanswered' : 'unasked';
+    return (this.#memory.isComplete ? this.#memory.get('off') : this.#isOff) ? 'off' : this.#reach;
+  }
+
+  /** Whether an open page notifies. @returns {boolean} */
+  get isOn() {
+    return this.state === this.#reach;
+  }
+
+  /** Must be called in a click or tap, or the browser does not ask for permission. @returns {Promise<void>} */
+  async turnOn() {
+    if (this.#browser.obstacle) return;
+    await this.#browser.requestPermission();
+    this.#wasAsked = true;
+    this.#setOff(false);
+    return this.sync();
+  }
+
+  /** @returns {Promise<void>} */
+  async turnOff() {
+    this.#setOff(true);
+    // A sync may be waiting for the connection. It is undone by the next one.
+    await this.#unsubscribe().catch(console.warn);
+    this.sync();
+  }
+
+  /** @param {boolean} isOff @returns {void} */
+  #setOff(isOff) {
+    this.#isOff = isOff;
+    this.#memory.set('off', isOff || undefined);
+    this.#reach = 'checking';
+    this.#client.changed();
+  }
+
+  /** Makes the browser's subscription and the chat's copy of it match what the user wants. @returns {Promise<void>} */
+  sync() {
+    if (this.#isWaiting) return this.#queue;
+    this.#isWaiting = true;
+    this.#queue = this.#queue.then(async () => {
+      this.#isWaiting = false;
+      clearTimeout(this.#retryTimer);
+      try {
+        this.#reach = await (this.isOn ? this.#subscribe() : this.#unsubscribe());
+      } catch (error) {
+        const { reason } = /** @type {{reason?: string}} */ (error);
+        console.warn('the push subscription failed', error);
+        this.#reach = reason === 'bad_endpoint' || reason === 'upgrade_unfinished' ? reason : reason ? 'not_stored' : 'subscription_failed';
+        if (this.#reach !== 'bad_endpoint') this.#retryTimer = setTimeout(() => this.sync(), RETRY);
+      }
+      this.#client.changed();
+    });
+    return this.#queue;
+  }
+
+  /** @returns {Promise<Reach>} */
+  async #subscribe() {
+    const { connection, features, user } = this.#client;
+    const { language, page } = this.#browser;
+    const registration = await this.#browser.registration();
+    if (!registration) return 'no_worker';
+    const { pushManager } = registration;
+    if (!pushManager) return 'no_push_service';
+    if (!features.offers('subscribe')) return features.hasAnswer ? 'upgrade_unfinished' : 'checking';
+
+    const saved = this.#memory.get('subscription');
+    let subscription = await inTime(pushManager.getSubscription());
+    const { key, subscribed } = await connection.ask('push', { endpoint: subscription?.endpoint });
+    if (!key) return 'push_off';
+    if (subscription) {
+      const isSaved = saved?.endpoint === subscription.endpoint;
+      // The servidor drops a subscription that the push service no longer knows, and the browser may not have noticed.
+      const wasDropped = isSaved && !subscribed && Date.now() - saved.at < REMEMBERED;
+      // The push service may still hold messages for the previous user.
+      const isForeign = isSaved && saved.user !== user;
+      if (wasDropped || isForeign || !isMadeFor(subscription, key)) {
+        await this.#unsubscribe();
+        subscription = null;
+      } else if (subscribed && isSaved && saved.language === language && saved.page === page) return 'subscribed';
+    }
+    subscription ??= await inTime(pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: bytesOf(key) }));
+    const { endpoint, keys } = subscription.toJSON();
+    await connection.ask('subscribe', { endpoint, p256dh: keys?.p256dh, auth: keys?.auth, language, page });
+    this.#memory.set('subscription', { endpoint, user, language, page, at: Date.now() });
+    return 'subscribed';
+  }
+
+  /** @returns {Promise<Reach>} */
+  async #unsubscribe() {
+    const { connection, features } = this.#client;
+    const pushManager = (await this.#browser.registration())?.pushManager;
+    const subscription = pushManager && await inTime(pushManager.getSubscription());
+    // A browser ends the subscription by itself when the permission is taken back.
+    const endpoint = subscription?.endpoint ?? this.#memory.get('subscription')?.endpoint;
+    this.#memory.set('subscription', undefined);
+    // If this fails, the servidor learns it from the push service.
+    if (endpoint && features.offers('unsubscribe')) connection.ask('unsubscribe', { endpoint }).catch(() => {});
+    if (subscription) await inTime(subscription.unsubscribe());
+    return 'checking';
+  }
+}
+
+/** @param {string} text in base64url @returns {Uint8Array<ArrayBuffer>} */
+const bytesOf = (text) => Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
+
+/** @param {PushSubscription} subscription @param {string} key @returns {boolean} */
+const isMadeFor = ({ options }, key) => String(new Uint8Array(options.applicationServerKey ?? [])) === String(bytesOf(key));
+
+/** @template T @param {Promise<T>} promise @returns {Promise<T>} */
+function inTime(promise) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error('the push service did not answer')), PATIENCE);
+    promise.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}

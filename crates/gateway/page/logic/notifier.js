@@ -1,0 +1,121 @@
+import { placeOfAddress, routeTo } from '../route.js';
+import { labelOf } from './store.js';
+import { throttle } from './throttle.js';
+
+/** @typedef {import('./connection.js').ChatEvent} ChatEvent */
+/** @typedef {import('./entry.js').TextNode} TextNode */
+/** Which message a notification is about, and for whom. Pushes hold the same. @typedef {{route: string, index: number, user: string}} Subject */
+/**
+ * The system's notifications.
+ * @typedef {object} Tray
+ * @property {(title: string, body: string, subject: Subject) => void} show
+ * @property {(isObsolete: (subject: Subject) => boolean) => Promise<void>} close
+ */
+
+/** The most letters in a notification's text. */
+const LONGEST = 200;
+/** The minimum time between two looks at the shown notifications, in milliseconds. */
+const PAUSE = 500;
+/** The most messages that wait for the servidor's counts. */
+const MOST_WAITING = 1000;
+const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention'];
+
+/** Notifies of messages while the page is open, and closes notifications that are no longer needed. */
+export class Notifier {
+  /** The messages that the page cannot judge yet, oldest first. @type {ChatEvent[]} */
+  #waiting = [];
+  #sweep = throttle(() => this.#tray.close((subject) => this.#isObsolete(subject)), PAUSE);
+  #client;
+  #tray;
+
+  /** @param {import('./client.js').Client} client @param {Tray} tray */
+  constructor(client, tray) {
+    this.#client = client;
+    this.#tray = tray;
+  }
+
+  /** Considers a message that the user has not seen. @param {ChatEvent} message @returns {void} */
+  add(message) {
+    if (this.#mustWait(message)) this.#waiting = [...this.#waiting.slice(1 - MOST_WAITING), message];
+    else this.#notify([message]);
+  }
+
+  /** @param {ChatEvent} event any event of the connection @returns {void} */
+  hear(event) {
+    const { store } = this.#client;
+    /** @param {(subject: Subject) => boolean} isGone */
+    const drop = (isGone) => {
+      this.#waiting = this.#waiting.filter((message) => !isGone(this.#subjectOf(message)));
+      this.#tray.close(isGone);
+    };
+    if (event.event === 'happened' && event.service === 'delete') drop(({ index }) => index === event.target);
+    if (event.event === 'left') drop(({ route }) => store.find(placeOfAddress(route)?.id ?? '') === store.get(`#${event.channel}`));
+    if (event.event === 'restored') drop(() => true);
+  }
+
+  /** Called when the state of the chat has changed. @returns {void} */
+  update() {
+    const ready = this.#waiting.filter((message) => !this.#mustWait(message));
+    this.#waiting = this.#waiting.filter((message) => this.#mustWait(message));
+    this.#notify(ready);
+    this.#sweep();
+  }
+
+  /**
+   * Only the servidor's counts tell whether a missed message was read elsewhere, and whether the user follows a thread.
+   * @param {ChatEvent} message @returns {boolean}
+   */
+  #mustWait(message) {
+    const { store, features, preferences } = this.#client;
+    const conversation = store.get(store.idOf(message) ?? '');
+    const isUncounted = store.isCountedByAccount && conversation.counted < message.index;
+    if (message.missed) return isUncounted || (features.offers('preferences') && !preferences.isCurrent);
+    if (!message.reply_to || preferences.isPaused || preferences.calls(conversation, message)) return false;
+    return isUncounted && !conversation.threads.get(message.reply_to)?.isForeign;
+  }
+
+  /** Shows the newest message that calls the user, of each conversation and thread. @param {ChatEvent[]} messages @returns {void} */
+  #notify(messages) {
+    const { store, people, preferences } = this.#client;
+    /** @type {Map<string, Parameters<Tray['show']>>} */
+    const newest = new Map();
+    for (const message of messages) {
+      const [conversation, subject] = [store.get(store.idOf(message) ?? ''), this.#subjectOf(message)];
+      if (!preferences.calls(conversation, message) || this.#isObsolete(subject)) continue;
+      const author = people.label(message.from);
+      newest.set(subject.route, [conversation.isChannel ? `${author} · ${labelOf(conversation)}` : author, bodyOf(message), subject]);
+    }
+    for (const notification of newest.values()) this.#tray.show(...notification);
+  }
+
+  /** @param {ChatEvent} message @returns {Subject} */
+  #subjectOf(message) {
+    const { store, user } = this.#client;
+    return { route: routeTo(store.idOf(message) ?? null, { thread: message.reply_to }), index: message.index, user };
+  }
+
+  /** Whether the message was read, on any device, or is for somebody else. @param {Subject} subject @returns {boolean} */
+  #isObsolete({ route, index, user }) {
+    if (user !== this.#client.user) return true;
+    const { id = '', panel } = placeOfAddress(route) ?? {};
+    const conversation = this.#client.store.find(id);
+    if (!conversation) return false;
+    const counter = panel?.thread ? conversation.threads.get(panel.thread) : conversation;
+    return (counter?.read ?? 0) >= index || (conversation.counted >= index && !counter?.unread && !counter?.isForeign);
+  }
+}
+
+/** A message without its formatting, on one line, and shortened. @param {ChatEvent} message @returns {string} */
+function bodyOf({ tree, text }) {
+  const letters = [...(plain(tree ?? []).trim() || text).replace(/\s+/g, ' ')];
+  return letters.length > LONGEST ? `${letters.slice(0, LONGEST - 1).join('')}…` : letters.join('');
+}
+
+/** @param {TextNode[]} nodes @returns {string} */
+function plain(nodes) {
+  return nodes.map((node) => {
+    if (typeof node === 'string') return node;
+    const content = node.text ?? plain(node.children ?? []);
+    return INLINE.includes(node.type) ? content : ` ${content} `;
+  }).join('');
+}
