@@ -313,7 +313,7 @@ fn urgency(notice: &Notice) -> Urgency {
     match notice {
         Notice::SessionRejected(_)
         | Notice::Restored(_)
-        | Notice::Unfollowed(_)
+        | Notice::Unfollowed { .. }
         | Notice::CaughtUp { .. }
         | Notice::Unread(_)
         | Notice::Message { .. } => Urgency::InTurn,

@@ -23,7 +23,7 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
         (_, Some('@')) if is_text => return in_last(mentions(last, known)),
         _ if !line.contains(is_blank) => return (0, commands(line, known, open)),
         (Some((_, Takes::Emoji)), _) => return in_last(shortcodes(last)),
-        (Some((_, Takes::Users)), _) => return in_last(fitting(last, known.users.iter())),
+        (Some((_, Takes::Users)), _) => return in_last(signed(last, '@', known.users.iter())),
         _ => {}
     }
     let start = line.len() - begun.len();
@@ -31,8 +31,10 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
     let users = known.users.iter();
     let channels = known.channels.iter().filter(|channel| known.titles.is_present(channel));
     let fits = match takes {
-        Some(Takes::User) => fitting(begun, users),
-        Some(Takes::Channel) => fitting(begun, channels),
+        Some(Takes::User) => signed(begun, '@', users),
+        Some(Takes::Channel) => signed(begun, '#', channels),
+        Some(Takes::Conversation | Takes::History) if is_begun(begun, '@') => signed(begun, '@', users),
+        Some(Takes::Conversation | Takes::History) if is_begun(begun, '#') => signed(begun, '#', channels),
         Some(Takes::Conversation) => fitting(begun, channels.chain(users)),
         Some(Takes::History) => return history(line, start, channels.chain(users)),
         Some(Takes::Command) => fitting(begun, offered(&known.features).map(Command::name)),
@@ -61,6 +63,18 @@ fn fitting<'a>(begun: &str, names: impl IntoIterator<Item = &'a str>) -> Vec<Str
     let wanted = names::key(begun.trim_start_matches(['"', '\'']));
     let fits = names.into_iter().filter(|name| names::key(name).starts_with(&wanted));
     fits.map(|name| format!("{} ", quoted(name))).collect()
+}
+
+/// Like [`fitting`], but keeps the sign that people type before a name.
+fn signed<'a>(begun: &str, sign: char, names: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let names: Vec<_> = names.collect();
+    let bare = begun.strip_prefix(sign).map(|bare| fitting(bare, names.iter().copied())).unwrap_or_default();
+    bare.into_iter().map(|name| format!("{sign}{name}")).chain(fitting(begun, names)).collect()
+}
+
+/// Whether the text is one word that begins with the sign.
+fn is_begun(text: &str, sign: char) -> bool {
+    text.starts_with(sign) && !text.contains(is_blank)
 }
 
 /// Completes a name, or the word that asks for older messages.
@@ -127,6 +141,13 @@ mod tests {
         assert_eq!(listed(":tada: "), "🎉 :tada: ");
         assert_eq!(complete("oi @an"), (3, vec!["@ana ".to_owned(), "@Ana Maria ".to_owned()]));
         assert_eq!(complete("/grupo ana b"), (11, vec!["bia ".to_owned()]));
+    }
+
+    #[test]
+    fn a_name_is_completed_after_its_sign() {
+        assert_eq!(complete("/entrar #g"), (8, vec!["#geral ".to_owned()]));
+        assert_eq!(complete("/msg @a").1, ["@ana ", "@\"Ana Maria\" "]);
+        assert_eq!(complete("/historico @b").1, ["@bia "]);
     }
 
     #[test]

@@ -45,11 +45,21 @@ impl Names {
         self.by_key.values().map(String::as_str)
     }
 
-    /// Resolves a typed name. The sign of the prompt (`#geral`) is ignored, unless a name begins with it.
+    /// Finds a typed name. The sign of the prompt (`#geral`) is ignored, unless a name begins with it.
+    pub(crate) fn spelled(&self, typed: &str, sign: char) -> Option<&str> {
+        self.find(typed).or_else(|| self.find(typed.strip_prefix(sign)?))
+    }
+
+    /// Resolves a typed name, which need not be known.
     pub(crate) fn meant(&self, typed: &str, sign: char) -> String {
         let bare = typed.strip_prefix(sign).filter(|bare| !bare.is_empty());
-        let found = self.find(typed).or_else(|| self.find(bare?));
-        found.or(bare).unwrap_or(typed).to_owned()
+        self.spelled(typed, sign).or(bare).unwrap_or(typed).to_owned()
+    }
+
+    /// Resolves a name that was typed after its sign, which may be a part of it.
+    pub(crate) fn after(&self, sign: char, bare: &str) -> String {
+        let signed = || self.find(&format!("{sign}{bare}")).filter(|_| self.find(bare).is_none());
+        signed().unwrap_or(bare).to_owned()
     }
 }
 

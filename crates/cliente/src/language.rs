@@ -46,7 +46,15 @@ impl Language {
     fn of(variable: impl Fn(&str) -> Option<String>) -> Self {
         let set = |name| variable(name).filter(|locale| !locale.is_empty());
         let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(set);
-        if locale.is_some_and(|locale| locale.starts_with("en")) { Self::En } else { Self::Pt }
+        let Some(locale) = locale else { return Self::default() };
+        // Somebody whose first language is neither of ours may list further ones, as for gettext.
+        let others = variable("LANGUAGE").filter(|_| !locale.starts_with(['C', 'P'])).unwrap_or_default();
+        let known = |locale: &str| match locale.get(..2)? {
+            "en" => Some(Self::En),
+            "pt" => Some(Self::Pt),
+            _ => None,
+        };
+        known(&locale).or_else(|| others.split(':').find_map(known)).unwrap_or_default()
     }
 }
 
@@ -69,7 +77,9 @@ mod tests {
         for (variables, language) in [
             (&[][..], Language::Pt),
             (&[("LANG", "en_US.UTF-8")][..], Language::En),
-            (&[("LANG", "C.UTF-8")][..], Language::Pt),
+            (&[("LANG", "C.UTF-8"), ("LANGUAGE", "en")][..], Language::Pt),
+            (&[("LANG", "de_DE.UTF-8"), ("LANGUAGE", "de:en_GB:pt")][..], Language::En),
+            (&[("LANG", "pt_BR.UTF-8"), ("LANGUAGE", "en")][..], Language::Pt),
             (&[("LC_ALL", "pt_BR.UTF-8"), ("LANG", "en_US.UTF-8")][..], Language::Pt),
             (&[("LC_ALL", ""), ("LC_MESSAGES", "en_GB"), ("LANG", "pt_BR")][..], Language::En),
         ] {

@@ -15,6 +15,7 @@ mod command;
 mod complete;
 mod controller;
 mod emoji;
+mod invitation;
 mod known;
 mod language;
 mod output;

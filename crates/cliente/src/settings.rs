@@ -49,7 +49,7 @@ pub(crate) struct ClienteSettings {
     /// Never exit: `/quit`, Ctrl-C and Ctrl-D return to the login prompt, and the client keeps running after the end of its input
     #[arg(long)]
     pub(crate) stay: bool,
-    /// Language of its texts [default: that of $LANG if it is English, otherwise Portuguese]
+    /// Language of its texts [default: the first of the two in $LANG and $LANGUAGE, otherwise Portuguese]
     #[arg(long, value_enum, value_name = "LANGUAGE")]
     pub(crate) language: Option<Language>,
     /// Print one JSON object per line instead of text (see below), even at a terminal

@@ -22,6 +22,9 @@ const PATIENCE: Duration = Duration::from_secs(15);
 /// Create an invitation: it lets one person register, once, within seven days
 ///
 /// Send the printed line to that person. They enter it in `cliente` instead of a password, and then choose a new password.
+///
+/// For a whole team, an administrator makes one link that several people can use: `/invitation-link` in `cliente`, or on the
+/// page. To become the first administrator, use an invitation made with --admin.
 #[derive(clap::Parser)]
 #[command(name = "papo invite", version)]
 struct Invite {

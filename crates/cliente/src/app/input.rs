@@ -8,8 +8,9 @@ use std::time::Duration;
 use papo_wire::Secret;
 
 use super::{FINAL_OUTPUT, FOR_EVER, Shared};
-use crate::command::Line;
-use crate::controller::{Controller, Flow, Question, is_invitation};
+use crate::command::{Line, without_colours};
+use crate::controller::{Controller, Flow, Question};
+use crate::invitation;
 use crate::language::say;
 use crate::output::Paint;
 use crate::settings::ClienteSettings;
@@ -144,7 +145,7 @@ impl Input {
         let new = self.read_secret(prompt)?;
         // Invitations are pasted, not typed, and need no confirmation.
         if self.is_prompting()
-            && !is_invitation(&new)
+            && invitation::find(new.reveal()).is_none()
             && self.read_secret(&say!("A mesma, outra vez: ", "Type it again: ")).as_ref() != Some(&new)
         {
             let text = say!("Não foi a mesma; nada mudou.", "The two did not match; nothing has changed.");
@@ -283,7 +284,11 @@ impl Input {
             }
         };
         drop(keys);
-        read
+        // Before the line is parsed, so that no colour hides a command.
+        match read {
+            LineRead::Line(line) => LineRead::Line(without_colours(line)),
+            read => read,
+        }
     }
 
     /// Switches to a line editor when there is a terminal, and back when it is gone.

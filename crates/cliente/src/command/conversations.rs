@@ -8,7 +8,7 @@ use papo_wire::names;
 
 use super::history::place;
 use super::messages::on;
-use super::{Action, Command, MessageAction, NONE, Takes, words};
+use super::{Action, Command, MessageAction, NONE, Takes, new_channel, words};
 use crate::language::{Both, say};
 
 pub(super) const COMMANDS: &[Command] = &[
@@ -88,8 +88,7 @@ pub(super) const COMMANDS: &[Command] = &[
         ),
         fields: &[(Both("Novo nome", "New name"), Takes::Name)],
         run: |here, title, _| {
-            let title = title.strip_prefix('#').unwrap_or(title);
-            let rename = RenameChannel::new(here.channel()?.into(), title.into());
+            let rename = RenameChannel::new(here.channel()?.into(), new_channel(title).into());
             Ok(Action::Do(rename.into(), Both("o nome não mudou", "the name did not change")))
         },
     },

@@ -11,7 +11,7 @@ pub(crate) fn help(about: &str, features: &Features) -> String {
         .map_or_else(|| all(features), |command| format!("{}: {}", usage(command), command.help.said()))
 }
 
-fn usage(command: &Command) -> String {
+pub(super) fn usage(command: &Command) -> String {
     format!("/{} {}", command.name(), command.usage.said()).trim_end().to_owned()
 }
 

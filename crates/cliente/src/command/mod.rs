@@ -5,6 +5,7 @@
 //! whose names no sentence begins with.
 
 mod conversations;
+mod habits;
 mod help;
 mod history;
 mod label;
@@ -22,7 +23,7 @@ pub(crate) use self::label::{Label, MessageArgument};
 pub(crate) use self::messages::{EDIT, MessageAction};
 pub(crate) use self::table::{Action, LOGIN, NOT_SENT, TALK};
 use self::words::{begins_with_slash, is_mark};
-pub(crate) use self::words::{is_blank, quoted, split_word};
+pub(crate) use self::words::{is_blank, quoted, split_word, without_colours};
 use crate::known::KnownNames;
 use crate::language::{Both, Language, say};
 
@@ -132,23 +133,34 @@ pub(crate) struct Form {
 
 /// Parses a line. `open` says whether there is a current channel. Lines that are not commands are passed to `otherwise`.
 pub(crate) fn parse(line: &str, open: bool, otherwise: &'static Command) -> Line {
-    let line = line.trim_start_matches(|c| is_blank(c) || is_mark(c)).trim_end_matches(is_blank);
+    let indented = line.trim_start_matches('\n').trim_end_matches(is_blank);
+    let line = indented.trim_start_matches(|c| is_blank(c) || is_mark(c));
     let (word, rest) = split_word(line);
     if line.is_empty() {
         return Line::Empty;
     }
     match command(word, open) {
         Some(command) => command.read(rest),
-        None if begins_with_slash(word) && !(open && is_code(word)) => Line::Mistake(say!(
-            "Não há comando {word}. Veja: /ajuda. Para dizer isso mesmo: /dizer {word}",
-            "There is no command {word}. See: /help. To say exactly that: /say {word}"
-        )),
+        None if begins_with_slash(word) && !(open && is_code(word)) => Line::Mistake(no_command(word)),
         None if open && is_quoted_command(line) => Line::Mistake(say!(
             "Isso parece um comando, e não foi dito a ninguém. Comandos começam com a /. Para dizer isso mesmo: /dizer {word}",
             "This looks like a command, and was not sent to anybody. Commands begin with a /. To say exactly that: /say {word}"
         )),
+        // The first line of pasted code stays in line with the others.
+        None if open && line.contains('\n') => otherwise.read(indented),
         None => otherwise.read(line),
     }
+}
+
+fn no_command(word: &str) -> String {
+    let advice = match habits::meant(word).map(help::usage) {
+        Some(usage) => say!("Aqui é assim: {usage}", "Here it is: {usage}"),
+        None => say!("Veja: /ajuda", "See: /help"),
+    };
+    say!(
+        "Não há comando {word}. {advice}. Para dizer isso mesmo: /dizer {word}",
+        "There is no command {word}. {advice}. To say exactly that: /say {word}"
+    )
 }
 
 /// Whether the word is a path or the beginning of a comment in a program, rather than a mistyped command.
@@ -163,11 +175,12 @@ pub(crate) fn pasted(text: &str, open: bool) -> Vec<&str> {
     let is_text = last_field.map_or(open, |field| matches!(field, Some((_, Takes::Text))));
     // Other commands may be part of a text: `/users` and `/delete` are also paths of many programs.
     let is_meant_for_others = |line: &str| {
-        let (word, rest) = split_word(line.trim_start_matches(is_blank));
+        let line = line.trim_start_matches(|c| is_blank(c) || is_mark(c));
+        let (word, rest) = split_word(line);
         let sends = |command: &Command| matches!(command.fields.last(), Some((_, Takes::Text)));
         // Lines of a program may begin with a variable called `msg`.
-        let is_typed = begins_with_slash(word) || rest.starts_with(char::is_alphanumeric);
-        is_typed && command(word, true).is_some_and(sends)
+        let is_typed = begins_with_slash(word) || rest.starts_with(|c: char| c.is_alphanumeric() || c == '@');
+        is_typed && command(word, true).is_some_and(sends) || habits::is_private(line)
     };
     if is_text && !text.lines().skip(1).any(is_meant_for_others) {
         vec![text]
@@ -183,8 +196,14 @@ fn is_quoted_command(line: &str) -> bool {
     let bare = bare.trim_start_matches(|c: char| !c.is_alphanumeric());
     let before = &line[..line.len() - bare.len()];
     let slash = if words::plain(before).ends_with('/') { "/" } else { "" };
-    let copied = command(&format!("{slash}{}", split_word(bare).0), true);
-    !before.is_empty() && copied.is_some_and(Command::is_basic)
+    let copied = format!("{slash}{bare}");
+    let is_basic = command(split_word(&copied).0, true).is_some_and(Command::is_basic);
+    !before.is_empty() && (is_basic || habits::is_private(&copied))
+}
+
+/// The name for a new channel. People type the `#` that is shown before every channel.
+pub(crate) fn new_channel(typed: &str) -> &str {
+    Some(typed.trim_start_matches('#').trim_start()).filter(|bare| !bare.is_empty()).unwrap_or(typed)
 }
 
 /// Whether the line is a message so far, but may become a command that needs no `/`.
@@ -248,7 +267,7 @@ impl Command {
     }
 
     fn read(&'static self, mut rest: &str) -> Line {
-        let is_quoted = rest.starts_with(['"', '\'']);
+        let is_quoted = rest.trim_start_matches(['@', '#']).starts_with(['"', '\'']);
         let unquoted = (self.fields.len() > 1 && !is_quoted).then(|| rest.to_owned());
         let mut given = Vec::new();
         if let [(question, Takes::Message), _] = self.fields
@@ -329,7 +348,8 @@ impl Form {
         let given = self.with_long_name(known).unwrap_or_else(|| self.given.clone());
         let mut fields = given.iter().zip(self.command.fields).map(|(given, (_, takes))| match takes {
             Takes::User => known.users.meant(given, '@'),
-            Takes::Channel | Takes::NewChannel => known.channels.meant(given, '#'),
+            Takes::Channel => known.channels.meant(given, '#'),
+            Takes::NewChannel => known.channels.spelled(given, '#').unwrap_or(new_channel(given)).to_owned(),
             _ => given.clone(),
         });
         let mut field = || fields.next().unwrap_or_default();
@@ -339,14 +359,14 @@ impl Form {
     /// The arguments, if they begin with a known name of several words: `msg Ana Maria oi` is not for Ana.
     fn with_long_name(&self, known: &KnownNames) -> Option<Vec<String>> {
         let text = self.unquoted.as_ref()?;
-        let names = match self.command.fields.first()?.1 {
-            Takes::User => &known.users,
-            Takes::Channel => &known.channels,
+        let (names, sign) = match self.command.fields.first()?.1 {
+            Takes::User => (&known.users, '@'),
+            Takes::Channel => (&known.channels, '#'),
             _ => return None,
         };
         let ends = text.char_indices().filter(|(at, c)| *at <= NAME_BYTES && is_blank(*c)).map(|(at, _)| at);
         ends.collect::<Vec<_>>().into_iter().rev().find_map(|end| {
-            let name = names.find(&text[..end]).filter(|name| name.contains(' '))?;
+            let name = names.spelled(&text[..end], sign).filter(|name| name.contains(' '))?;
             Some(vec![name.to_owned(), text[end..].trim_start_matches(is_blank).to_owned()])
         })
     }

@@ -210,8 +210,8 @@ pub(super) const COMMANDS: &[Command] = &[
         service: Some("invite"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
-            "traz alguém para o canal atual, se ele for seu",
-            "invites somebody to the current channel, if it is yours",
+            "traz alguém para o canal atual, se ele for público ou seu",
+            "invites somebody to the current channel, if it is public or yours",
         ),
         fields: &[(Both("Usuário", "User"), Takes::User)],
         run: |here, user, _| {

@@ -243,3 +243,51 @@ fn every_command_word_is_unique() {
         assert!(!words[..number].contains(word), "{word}");
     }
 }
+
+#[test]
+fn private_commands_of_other_chats_are_never_published() {
+    for word in ["/dm", "/query", "/W", "/whisper", "/tell", "/PRIVMSG"] {
+        let line = format!("{word} @ana segredo");
+        let Line::Mistake(text) = parse(&line, true, &TALK) else { panic!("{line} is accepted") };
+        assert!(text.contains("/msg USUÁRIO MENSAGEM") && !text.contains("segredo"), "{text}");
+        assert!(matches!(parse(&format!("> {line}"), true, &TALK), Line::Mistake(_)), "{line}");
+        assert_eq!(pasted(&format!("oi\n{line}"), true), ["oi", &line]);
+    }
+    for line in ["msg @ana segredo", "\u{200e}/msg ana segredo"] {
+        assert_eq!(pasted(&format!("oi\n{line}"), true), ["oi", line]);
+    }
+    assert_eq!(pasted("as rotas:\n/query\n/dm", true).len(), 1);
+    assert!(matches!(parse("/me dança", true, &TALK), Line::Mistake(_)));
+}
+
+#[test]
+fn pasted_text_is_sent_as_it_is() {
+    for text in ["main.rs:100:5 fd00:100::1 https://a.example/:x:/", "    if a:\n        b()"] {
+        assert_eq!(said(text), publish("geral", text));
+    }
+}
+
+#[test]
+fn the_sign_before_a_name_is_ignored_unless_it_belongs_to_the_name() {
+    let mut known = KnownNames::default();
+    ["Ana", "Ana Maria"].into_iter().for_each(|name| known.users.insert(name));
+    ["geral", "#1", "bate papo"].into_iter().for_each(|name| known.channels.insert(name));
+    let create = |name| format!("Create {{ channel: {name:?}, private: false }}");
+    for (line, expected) in [
+        ("/canal #geral", create("geral")),
+        ("/canal ##novo", create("novo")),
+        ("/entrar #1", r##"Enter("#1")"##.to_owned()),
+        ("/entrar ##1", r##"Enter("#1")"##.to_owned()),
+        ("/publicar #bate papo oi", publish("bate papo", "oi")),
+        ("/msg @ana maria segredo", message("Ana Maria", "segredo")),
+        ("/msg @\"ana maria\" segredo", message("Ana Maria", "segredo")),
+        ("/msg @\"ana\" Maria veio?", message("Ana", "Maria veio?")),
+    ] {
+        let Line::Command(form) = parse(line, true, &TALK) else { panic!("{line} is incomplete") };
+        let action = match form.run(&OPEN, &known).expect("it makes sense") {
+            Action::Do(operation, _) => done(operation),
+            action => format!("{action:?}"),
+        };
+        assert_eq!(action, expected, "{line}");
+    }
+}

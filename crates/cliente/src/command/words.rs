@@ -36,13 +36,19 @@ pub(crate) fn split_word(line: &str) -> (&str, &str) {
     (word, rest.trim_start_matches(is_blank))
 }
 
-/// Splits off the first word, or the first quoted name. The rest begins after the following space.
+/// Removes the escape sequences of a coloured log, which no servidor accepts.
+pub(crate) fn without_colours(text: String) -> String {
+    if text.contains('\x1b') { anstream::adapter::strip_str(&text).to_string() } else { text }
+}
+
+/// Splits off the first word, or the first quoted name, which may follow its sign. The rest begins after the following space.
 pub(super) fn split_name(line: &str) -> (String, &str) {
+    let (sign, quoted) = line.split_at(usize::from(line.starts_with(['@', '#'])));
     for quote in ['"', '\''] {
-        if let Some((name, rest)) = line.strip_prefix(quote).and_then(|line| line.split_once(quote))
+        if let Some((name, rest)) = quoted.strip_prefix(quote).and_then(|line| line.split_once(quote))
             && (rest.is_empty() || rest.starts_with(is_blank))
         {
-            return (spaced(name), rest.trim_start_matches(is_blank));
+            return (sign.to_owned() + &spaced(name), rest.trim_start_matches(is_blank));
         }
     }
     let (name, rest) = split_word(line);
@@ -89,7 +95,25 @@ pub(crate) fn quoted(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use proptest::prelude::*;
+
     use super::*;
+
+    #[test]
+    fn a_coloured_log_keeps_its_words_and_lines() {
+        let log = "\x1b[0m\x1b[1;38;5;9merro\x1b[0m: ação\n\t\x1b[2K\x1b]8;;file:///a\x1b\\main.rs:100:5\x1b]8;;\x07";
+        assert_eq!(without_colours(log.to_owned()), "erro: ação\n\tmain.rs:100:5");
+    }
+
+    proptest! {
+        #![proptest_config(papo_fuzz::cases(256))]
+
+        #[test]
+        fn no_escape_sequence_is_left(text in "(\x1b|\x1b\\[|\x1b\\]|[0-9;m\x07é\u{9c}👍]|.){0,16}") {
+            let plain = without_colours(text);
+            prop_assert!(!plain.contains('\x1b') && std::str::from_utf8(plain.as_bytes()).is_ok());
+        }
+    }
 
     #[test]
     fn quoted_names_can_be_parsed() {

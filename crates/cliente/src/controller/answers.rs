@@ -6,9 +6,9 @@ use papo_client::{Answer, Answered, ConversationName, Operation, Reason, Record,
 use papo_wire::names;
 
 use super::pages::Purpose;
-use super::pending::{HistoryQuery, Pending};
+use super::pending::{HistoryQuery, Pending, is_speech};
 use super::{Chat, Controller, Notice, Question};
-use crate::command::ReadHistory;
+use crate::command::{ReadHistory, new_channel, quoted};
 use crate::language::say;
 
 /// Whether the record deletes this user's account.
@@ -46,6 +46,12 @@ impl<C: Chat> Controller<C> {
             {
                 self.try_another(*login);
                 return None;
+            }
+            // A channel whose name really begins with `#` was tried first.
+            Pending::Enter { channel, create: true, created }
+                if absent && new_channel(&channel) != channel =>
+            {
+                Pending::Enter { channel: new_channel(&channel).to_owned(), create: true, created }
             }
             Pending::Enter { channel, create: true, .. } if absent => {
                 Pending::Create { channel, private: false }
@@ -93,7 +99,9 @@ impl<C: Chat> Controller<C> {
                 self.failed = true;
                 return;
             }
-            Pending::Do(own, _) => (Some(own.clone()), None),
+            Pending::Do(own, _) => {
+                (Some(own.clone()), reason.and_then(|reason| self.why_shut_out(own, reason)))
+            }
             Pending::Create { channel, .. } if reason == Some(Reason::Refused(Refusal::ChannelExists)) => (
                 None,
                 Some(say!(
@@ -102,7 +110,7 @@ impl<C: Chat> Controller<C> {
                 )),
             ),
             Pending::Enter { channel, .. } if reason == Some(Reason::Refused(Refusal::NoSuchChannel)) => {
-                (None, Some(say!("para criar: /canal {channel}", "to create it: /channel {channel}")))
+                (None, Some(self.instead_of_joining(channel)))
             }
             // The name may have been meant as a channel's or as a user's.
             Pending::History(_) | Pending::Page(_)
@@ -119,6 +127,36 @@ impl<C: Chat> Controller<C> {
             failed: pending.failed(),
             hint,
         });
+    }
+
+    /// Explains the refusal of a message in a channel that the user was in. Servidores deny that a private one exists.
+    fn why_shut_out(&self, own: &Record, reason: Reason) -> Option<String> {
+        let ConversationName::Channel(channel) = own.conversation()? else { return None };
+        let me = self.me.as_ref().filter(|_| self.interactive && is_speech(own))?;
+        me.lost.find(&channel).or_else(|| me.following.find(&channel))?;
+        [Refusal::NoSuchChannel.into(), Refusal::Denied.into()].contains(&reason).then(|| {
+            say!(
+                "alguém tirou você do canal, ou o apagou; ↑ traz o seu texto de volta",
+                "somebody removed you from the channel, or deleted it; ↑ brings your text back"
+            )
+        })
+    }
+
+    /// What to do about a channel that was not found.
+    fn instead_of_joining(&self, channel: &str) -> String {
+        if self.me.as_ref().is_some_and(|me| me.lost.find(channel).is_some()) {
+            return say!(
+                "ele foi apagado, ou é privado: para voltar, só com um convite de lá",
+                "it was deleted, or it is private: to come back, somebody in it must invite you"
+            );
+        }
+        match channel.strip_prefix('@').and_then(|user| self.known.users.find(user)).map(quoted) {
+            Some(user) => say!(
+                "para escrever em particular: /msg {user} MENSAGEM",
+                "to write in private: /msg {user} MESSAGE"
+            ),
+            None => say!("para criar: /canal {channel}", "to create it: /channel {channel}"),
+        }
     }
 
     fn take_effect(&mut self, pending: Pending, answered: Answered) {
@@ -150,6 +188,13 @@ impl<C: Chat> Controller<C> {
                     login.drop_session();
                 }
                 self.forget_first_login(&mut login);
+                if failure.reason == Refusal::UserExists.into() && login.invitation.is_some() {
+                    self.invitation = login.invitation;
+                    self.notices.push(Notice::Remark(say!(
+                        "Se esse nome não é seu, tecle Enter e escolha outro: o convite vale para ele.",
+                        "If that name is not yours, press Enter and choose another: the invitation is kept for it."
+                    )));
+                }
                 let user = login.user;
                 self.question = match failure.reason {
                     Reason::PasswordRequired => Some(Question::FirstPassword { user, invitation: None }),

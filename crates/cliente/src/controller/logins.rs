@@ -4,24 +4,19 @@ use std::io;
 
 use papo_client::query::{Channels, Users};
 use papo_client::{Ask, Failure, RequestId, Saved};
-use papo_core::chat::INVITATION_PREFIX;
 use papo_wire::{Secret, names};
 
 use super::markers::Markers;
 use super::pending::{Login, Pending};
 use super::presence::Activity;
 use super::{Chat, Controller, Notice, Question};
+use crate::invitation;
 use crate::known::Names;
 use crate::language::say;
 use crate::state::{UserFile, UserState};
 
 /// The minimum length of a new password, in characters.
 const SHORTEST: usize = 8;
-
-/// Whether this is an invitation instead of a password.
-pub(crate) fn is_invitation(proof: &Secret) -> bool {
-    proof.reveal().trim_start().starts_with(INVITATION_PREFIX)
-}
 
 fn is_long_enough(password: &Secret) -> bool {
     password.reveal().chars().count() >= SHORTEST
@@ -39,6 +34,8 @@ fn too_short() -> String {
 pub(super) struct Me {
     pub(super) name: String,
     pub(super) following: Names,
+    /// The channels that the user is no longer in, without having left them here.
+    pub(super) lost: Names,
     /// Whether the saved channel is the current one. After a login this is false until the session follows the channel.
     pub(super) is_open: bool,
     pub(super) state: UserState,
@@ -100,18 +97,34 @@ impl<C: Chat> Controller<C> {
         self.log_in_with(user, self.options.password.clone(), None, true);
     }
 
+    /// Logs in with a typed name. An invitation in its place must not be registered as a name, which everybody can read.
+    pub(super) fn log_in_as_typed(&mut self, user: String) {
+        self.log_out();
+        if let Some(invitation) = invitation::find(&user) {
+            self.invitation = Some(invitation);
+            return self.notices.push(Notice::Remark(say!(
+                "Isso é um convite. Agora escolha o seu nome: /login USUÁRIO",
+                "That is an invitation. Now choose your name: /login USER"
+            )));
+        }
+        match (self.invitation.take(), self.options.password.clone()) {
+            (None, _) => self.log_in(&user),
+            (invitation, None) => self.question = Some(Question::FirstPassword { user, invitation }),
+            (invitation, password) => self.log_in_with(&user, password, invitation, true),
+        }
+    }
+
     /// Continues a login with a password or an invitation.
     pub(crate) fn prove(&mut self, user: String, proof: Secret) {
-        if is_invitation(&proof) {
-            self.question = Some(Question::FirstPassword { user, invitation: Some(proof) });
-        } else {
-            self.log_in_with(&user, Some(proof), None, true);
+        match invitation::find(proof.reveal()) {
+            None => self.log_in_with(&user, Some(proof), None, true),
+            invitation => self.question = Some(Question::FirstPassword { user, invitation }),
         }
     }
 
     /// Registers a name with a password, or resets its password with an invitation.
     pub(crate) fn register(&mut self, user: String, password: Secret, invitation: Option<Secret>) {
-        if is_invitation(&password) {
+        if invitation::find(password.reveal()).is_some() {
             self.prove(user, password);
         } else if is_long_enough(&password) {
             if self.me.is_some() {
@@ -159,7 +172,9 @@ impl<C: Chat> Controller<C> {
 
     /// Changes the user's password. Also accepts an invitation.
     pub(crate) fn set_password(&mut self, new: Secret) {
-        if let Some(user) = self.user().filter(|_| is_invitation(&new)).map(str::to_owned) {
+        if let Some(user) =
+            self.user().filter(|_| invitation::find(new.reveal()).is_some()).map(str::to_owned)
+        {
             self.prove(user, new);
         } else if is_long_enough(&new) {
             self.request_as_user(Pending::SetPassword(new));
@@ -212,12 +227,14 @@ impl<C: Chat> Controller<C> {
         state.login = None;
         let file = login.file.take();
         let following = Names::default();
+        self.invitation = None;
         // They were another user's, or another chat's.
         self.known.seen.clear();
         self.known.titles = Default::default();
         self.me = Some(Me {
             name: user,
             following,
+            lost: Names::default(),
             is_open: false,
             state,
             file,

@@ -28,7 +28,6 @@ use papo_core::clock::Lamport;
 use papo_wire::Secret;
 
 use self::logins::Me;
-pub(crate) use self::logins::is_invitation;
 pub(crate) use self::notice::Notice;
 pub(crate) use self::pages::PageKind;
 use self::pages::PageQuery;
@@ -97,6 +96,8 @@ pub(crate) struct Controller<C: Chat> {
     pending: HashMap<RequestId, Pending>,
     /// The request whose end the next prompt waits for.
     busy: Option<RequestId>,
+    /// An invitation that was pasted at the login prompt, for the name that is typed next.
+    invitation: Option<Secret>,
     /// The request ids of first logins with an unknown result, by the names' keys.
     first_logins: HashMap<String, RequestId>,
     /// Own messages with an unknown result.
@@ -155,6 +156,7 @@ impl<C: Chat> Controller<C> {
             here: None,
             pending: HashMap::new(),
             busy: None,
+            invitation: None,
             first_logins: HashMap::new(),
             doubtful: HashSet::new(),
             known: KnownNames::default(),
@@ -362,10 +364,7 @@ impl<C: Chat> Controller<C> {
         let can = |service| self.interactive && self.me.is_some() && self.known.features.offers(service);
         match action {
             Action::Do(operation, failed) => self.do_it(operation, failed),
-            Action::Login(user) => {
-                self.log_out();
-                self.log_in(&user);
-            }
+            Action::Login(user) => self.log_in_as_typed(user),
             Action::SetPassword if self.me.is_none() => self.mistake(LOG_IN_FIRST.said()),
             Action::SetPassword => self.question = Some(Question::NewPassword),
             Action::Create { channel, private } => self.request_as_user(Pending::Create { channel, private }),
@@ -451,6 +450,7 @@ impl<C: Chat> Controller<C> {
                 self.known.channels.insert(&channel);
                 if let Some(me) = &mut self.me {
                     me.following.insert(&channel);
+                    me.lost.remove(&channel);
                     me.lacks_titles = true;
                 }
                 self.notices.push(Notice::Following(channel));
@@ -460,12 +460,7 @@ impl<C: Chat> Controller<C> {
                     self.come_back_to_channel();
                 }
             }
-            Event::Unfollowed { channel, .. } => {
-                if let Some(me) = &mut self.me {
-                    me.leave(&channel);
-                }
-                self.notices.push(Notice::Unfollowed(channel));
-            }
+            Event::Unfollowed { channel, .. } => self.unfollowed(channel),
             Event::Restored { upto } => {
                 self.shown.clear();
                 self.known.seen.clear();
@@ -509,6 +504,20 @@ impl<C: Chat> Controller<C> {
         }
         let settled = shown.own.as_ref().is_some_and(|request| self.doubtful.remove(request));
         self.notices.push(Notice::Message { shown, settled });
+    }
+
+    fn unfollowed(&mut self, channel: String) {
+        let is_leaving = self.pending.values().any(Pending::is_leaving);
+        let mut unasked = false;
+        if let Some(me) = &mut self.me {
+            unasked = !is_leaving && me.following.find(&channel).is_some();
+            if unasked {
+                me.lost.insert(&channel);
+                me.lost.insert(self.known.titles.renamed(&channel).unwrap_or(&channel));
+            }
+            me.leave(&channel);
+        }
+        self.notices.push(Notice::Unfollowed { channel, unasked });
     }
 
     fn learn_title(&mut self, channel: &str, title: Option<&str>) {
@@ -582,7 +591,12 @@ impl<C: Chat> Controller<C> {
                     ));
                 }
             },
-            ConversationArgument::Exactly(of) => (of, false),
+            ConversationArgument::Exactly(ConversationName::Channel(name)) => {
+                (ConversationName::Channel(self.known.channels.after('#', &name)), false)
+            }
+            ConversationArgument::Exactly(ConversationName::User(name)) => {
+                (ConversationName::User(self.known.users.after('@', &name)), false)
+            }
             ConversationArgument::Named(name) => {
                 match (self.known.channels.find(&name), self.known.users.find(&name)) {
                     (Some(channel), _) => (ConversationName::Channel(channel.to_owned()), false),

@@ -34,7 +34,11 @@ pub(crate) enum Notice {
     /// The chat was restored from a backup, and is unchanged up to this index.
     Restored(u64),
     Following(String),
-    Unfollowed(String),
+    Unfollowed {
+        channel: String,
+        /// Whether it happened without a command in this client.
+        unasked: bool,
+    },
     /// This is now the current channel.
     Entered {
         channel: String,

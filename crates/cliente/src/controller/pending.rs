@@ -2,7 +2,7 @@ use std::sync::Arc;
 
 use papo_client::operation::{CreateChannel, Join};
 use papo_client::query::{Directory, PAGE_ITEMS, Query, Unread};
-use papo_client::{self as client, Ask, ConversationName, HistoryPage, Record, Saved};
+use papo_client::{self as client, Ask, ConversationName, HistoryPage, Operation, Record, Saved};
 use papo_wire::Secret;
 
 use super::markers::{Place, marker};
@@ -141,6 +141,10 @@ impl Pending {
     /// Whether its answer changes what is shown, and how.
     pub(super) const fn is_learning(&self) -> bool {
         matches!(self, Self::Features { after_login: true } | Self::Titles)
+    }
+
+    pub(super) fn is_leaving(&self) -> bool {
+        matches!(self, Self::Do(own, _) if matches!(own.operation, Operation::Leave(_) | Operation::DeleteChannel(_)))
     }
 
     pub(super) fn is_speech(&self) -> bool {

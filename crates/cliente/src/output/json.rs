@@ -18,7 +18,7 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         Notice::SessionRejected(why) => event(&Event::SessionRejected(why.clone())),
         Notice::Restored(upto) => event(&Event::Restored { upto: *upto }),
         Notice::Following(channel) => event(&Event::Following { channel: channel.clone(), after: 0 }),
-        Notice::Unfollowed(channel) => event(&Event::Unfollowed { channel: channel.clone(), upto: 0 }),
+        Notice::Unfollowed { channel, .. } => event(&Event::Unfollowed { channel: channel.clone(), upto: 0 }),
         Notice::CaughtUp { index, missed, .. } => event(&Event::CaughtUp { upto: *index, missed: *missed }),
         Notice::Message { shown, .. } => message(shown),
         Notice::Signal(received) => signal(received),

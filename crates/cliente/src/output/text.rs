@@ -72,7 +72,14 @@ impl Writer<'_> {
                 "o chat voltou a um backup: as últimas mensagens acima podem não existir mais",
                 "the chat was restored from a backup: the latest messages above may no longer exist"
             )),
-            Notice::Unfollowed(channel) => {
+            Notice::Unfollowed { channel, unasked: true } if self.text.terminal => {
+                let channel = self.channel(channel);
+                self.text.paint.open(&say!(
+                    "* você não está mais em {channel}: alguém tirou você ou apagou o canal, ou você saiu em outro aparelho",
+                    "* you are no longer in {channel}: somebody removed you or deleted it, or you left on another device"
+                ))
+            }
+            Notice::Unfollowed { channel, .. } => {
                 let channel = self.channel(channel);
                 self.remark(&say!("você não segue mais {channel}", "you no longer follow {channel}"))
             }

@@ -89,3 +89,12 @@ fn escape_sequences_in_messages_do_not_reach_the_output() {
     harness.fake.say("bia", "geral", "\u{1b}[2Jsumiu?");
     assert!(client.line_with("sumiu?").ends_with("bia: ␛[2Jsumiu?"));
 }
+
+#[test]
+fn a_coloured_log_is_sent_without_its_codes() {
+    let harness = Harness::new();
+    let log = "\x1b[0m\x1b[1;38;5;9merror\x1b[0m at main.rs:100:5\n";
+    let (_, status) = harness.run(&["--user", "ana", "--channel", "#geral"], log);
+    assert!(status.success());
+    assert_eq!(harness.fake.chat().texts(), ["error at main.rs:100:5"]);
+}
