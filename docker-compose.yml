@@ -113,6 +113,11 @@ services:
       <<: *environment
       # Who may enter: `open` (everybody) or `invite`.
       PAPO_REGISTRATION: &registration ${PAPO_REGISTRATION:-open}
+      # Web Push: `on` or `off`. See `servidor --help` for these four; empty is the default.
+      PAPO_PUSH: ${PAPO_PUSH:-}
+      PAPO_PUSH_CONTACT: ${PAPO_PUSH_CONTACT:-}
+      PAPO_PUSH_DELAY: ${PAPO_PUSH_DELAY:-}
+      PAPO_PUSH_ALLOW: ${PAPO_PUSH_ALLOW:-}
     volumes: ["keys:/keys:ro", "servidor:/data"]
     # Longer than its own --grace, in which it answers what is in flight and transfers its leadership.
     stop_grace_period: 10s
@@ -159,6 +164,10 @@ services:
       <<: *environment
       PAPO_KEYS: /keys/gateways.yaml
       PAPO_REGISTRATION: *registration
+      # For a reverse proxy: docs/proxies.md.
+      PAPO_BEHIND_PROXY: ${PAPO_BEHIND_PROXY:-false}
+      PAPO_PROXY_HOPS: ${PAPO_PROXY_HOPS:-1}
+      PAPO_HTTPS_ONLY: ${PAPO_HTTPS_ONLY:-false}
     # PAPO_WEB=0.0.0.0:8080 lets other computers in.
     ports: ["${PAPO_WEB:-127.0.0.1:8080}:8080"]
     volumes: ["gateway-keys:/keys:ro"]

@@ -197,12 +197,16 @@ gateway:
   tlsSecret: ""
   # -- Have cert-manager make the certificate in that Secret: `{name: letsencrypt, kind: ClusterIssuer}`
   issuer: {}
+  # -- (bool) Redirect plain HTTP to HTTPS, and send HSTS. null does so if an Ingress or an HTTPRoute has `tlsSecret`; set it to true if the certificate is elsewhere
+  httpsOnly: null
+  # -- The place of the client's address in X-Forwarded-For, counted from the end: 2 behind Google's load balancer, or with a CDN before the Ingress
+  proxyHops: 1
   ingress:
     # -- Make an Ingress for `host`
     enabled: false
     # -- Its class; empty takes the cluster's default
     className: ""
-    # -- Its annotations
+    # -- Its annotations, besides those that turn on WebSockets in Contour and in the NGINX controller of F5
     annotations: {}
   httpRoute:
     # -- Make an HTTPRoute for `host` (Gateway API). TLS is the business of the Gateway that it belongs to
@@ -548,6 +552,24 @@ members:
   extraVolumes: []
   # -- Where its container has them
   extraVolumeMounts: []
+
+# Web Push: notifications for closed pages. The coordinator sends them, encrypted, to the push services of the browsers' makers.
+push:
+  # -- Send pushes. Turning it off also removes the rules of `egress`
+  enabled: true
+  # -- How push services can reach you: a `mailto:` or `https:` address. Empty is the address of the page
+  contact: ""
+  # -- How long a message may stay unread before it is pushed, such as `30s`. Empty is the servidor's default
+  delay: ""
+  # -- Push services of your own, as `host:port`. Those at private addresses or other ports also need `egress.extra`
+  allow: []
+  egress:
+    # -- Let the servidores connect to port 443 of public IPv4 addresses. Turn it off if they use an HTTP proxy
+    public: true
+    # -- Also public IPv6 addresses, for clusters without IPv4. Some enforcers of policies fail on such a rule
+    ipv6: false
+    # -- Further NetworkPolicy egress rules for the servidores, as `[{to: [{ipBlock: {cidr: 10.0.0.5/32}}], ports: [{port: 3128}]}]`
+    extra: []
 
 # Going to a new release: docs/kubernetes.md. Helm remembers both switches, so set them back to false afterwards.
 upgrade:

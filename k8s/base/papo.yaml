@@ -304,6 +304,13 @@ spec:
     - ports:
         - { protocol: UDP, port: 53 }
         - { protocol: TCP, port: 53 }
+    # Web Push. Users name the push services, so private and link-local addresses stay out of reach.
+    - to:
+        - ipBlock:
+            cidr: 0.0.0.0/0
+            except: [0.0.0.0/8, 10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, 172.16.0.0/12, 192.0.0.0/24, 192.168.0.0/16, 198.18.0.0/15, 224.0.0.0/3]
+      ports:
+        - { protocol: TCP, port: 443 }
 ---
 # Source: papo/templates/network-policies.yaml
 apiVersion: networking.k8s.io/v1

@@ -4,6 +4,8 @@ gateway:
   host: ""
   tlsSecret: ""
   issuer: {}
+  httpsOnly: null
+  proxyHops: 1
   ingress:
     enabled: false
     className: ""
@@ -67,6 +69,15 @@ backup:
     requests: { cpu: 10m, memory: 32Mi }
     limits: { memory: 1Gi }
   <<: *pod
+push:
+  enabled: true
+  contact: ""
+  delay: ""
+  allow: []
+  egress:
+    public: true
+    ipv6: false
+    extra: []
 upgrade:
   finish: false
   timeoutSeconds: 240

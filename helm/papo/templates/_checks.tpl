@@ -75,7 +75,7 @@ lifecycle: { preStop: { sleep: { seconds: {{ . }} } } }
 
 {{- /* Variables that wire the services together are the chart's; a second one of the same name would win, silently. */ -}}
 {{- define "papo.checkEnvironment" -}}
-{{- $ours := list "PAPO_NAME" "PAPO_DATA" "PAPO_ADVERTISE" "PAPO_GENESIS" "PAPO_PEERS" "PAPO_REFERENCIA" "PAPO_GRACE" "PAPO_LISTEN" "PAPO_HTTP" "PAPO_BROKER" "PAPO_PROXY" "PAPO_SERVIDOR" "PAPO_STATE" "PAPO_DRILL_CUT" "PAPO_CONFIG" "PAPO_KEYS" "PAPO_MODE" "PAPO_BEHIND_PROXY" "PAPO_CERTIFICATE" "PAPO_CERTIFICATE_KEY" -}}
+{{- $ours := list "PAPO_NAME" "PAPO_DATA" "PAPO_ADVERTISE" "PAPO_GENESIS" "PAPO_PEERS" "PAPO_REFERENCIA" "PAPO_GRACE" "PAPO_LISTEN" "PAPO_HTTP" "PAPO_BROKER" "PAPO_PROXY" "PAPO_SERVIDOR" "PAPO_STATE" "PAPO_DRILL_CUT" "PAPO_CONFIG" "PAPO_KEYS" "PAPO_MODE" "PAPO_BEHIND_PROXY" "PAPO_CERTIFICATE" "PAPO_CERTIFICATE_KEY" "PAPO_PROXY_HOPS" "PAPO_HTTPS_ONLY" "PAPO_PUSH" "PAPO_PUSH_CONTACT" "PAPO_PUSH_DELAY" "PAPO_PUSH_ALLOW" -}}
 {{- range $key := list "all" "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "clienteAutomatico" "members" "repair" "keys" "drill" "backup" -}}
 {{- range (index $.Values $key).extraEnv -}}
 {{- if has .name $ours -}}
@@ -102,6 +102,14 @@ lifecycle: { preStop: { sleep: { seconds: {{ . }} } } }
 {{- with .gateway -}}
 {{- if and (or .ingress.enabled .httpRoute.enabled .issuer) (not .host) -}}
 {{- fail "gateway.host is empty, and an Ingress, an HTTPRoute or a certificate is for a name: say by which one people reach the page." -}}
+{{- end -}}
+{{- /* Arguments and a settings file of the operator's own may name a proxy, too. */ -}}
+{{- $mayHaveProxy := or .ingress.enabled .httpRoute.enabled (get (.settings | default dict) "behind-proxy") .extraArgs .existingConfigMap .existingSecret -}}
+{{- if and (gt (int .proxyHops) 1) (not $mayHaveProxy) -}}
+{{- fail "gateway.proxyHops counts proxies, but there is none: enable gateway.ingress or gateway.httpRoute, or set gateway.settings.behind-proxy." -}}
+{{- end -}}
+{{- if and .httpsOnly (not (or $mayHaveProxy .tlsSecret)) -}}
+{{- fail "gateway.httpsOnly needs HTTPS: set gateway.tlsSecret, enable gateway.ingress or gateway.httpRoute, or set gateway.settings.behind-proxy." -}}
 {{- end -}}
 {{- if and .issuer (not .tlsSecret) -}}
 {{- fail "gateway.issuer makes a certificate, but gateway.tlsSecret does not say in which Secret." -}}

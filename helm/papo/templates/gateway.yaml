@@ -20,6 +20,15 @@ env:
   {{- if include "papo.gateway.isBehindProxy" . }}
   - { name: PAPO_BEHIND_PROXY, value: "true" }
   {{- end }}
+  {{- /* Variables, because older images ignore those that they do not know. */}}
+  {{- with .Values.gateway }}
+  {{- if gt (int .proxyHops) 1 }}
+  - { name: PAPO_PROXY_HOPS, value: {{ .proxyHops | quote }} }
+  {{- end }}
+  {{- if ternary .httpsOnly (and .tlsSecret (not $certificate)) (kindIs "bool" .httpsOnly) }}
+  - { name: PAPO_HTTPS_ONLY, value: "true" }
+  {{- end }}
+  {{- end }}
   {{- if $certificate }}
   - { name: PAPO_CERTIFICATE, value: /tls/tls.crt }
   - { name: PAPO_CERTIFICATE_KEY, value: /tls/tls.key }
@@ -89,11 +98,13 @@ spec:
 {{- end }}
 {{- with .Values.gateway }}
 {{- if .ingress.enabled }}
+{{- /* These two controllers pass WebSockets only on request. Others ignore the annotations. */}}
+{{- $webSockets := dict "nginx.org/websocket-services" $name "projectcontour.io/websocket-routes" "/" }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  {{- include "papo.metadata" (set (omit $gateway "own") "annotations" .ingress.annotations) | nindent 2 }}
+  {{- include "papo.metadata" (set (omit $gateway "own") "annotations" (merge (dict) (.ingress.annotations | default dict) $webSockets)) | nindent 2 }}
 spec:
   {{- with .ingress.className }}
   ingressClassName: {{ . }}

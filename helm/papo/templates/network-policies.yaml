@@ -14,6 +14,7 @@ out. Probes come from the node itself, which no policy keeps out.
   servidor    5570        drill, test: they read each one by itself; members: it says who is to count, and finishes upgrades
   any         9100        networkPolicy.metrics
   API server              drill, repair, keys
+  internet    443         servidor, for Web Push
 
 That it is so in a cluster, tests.stranger.enabled has `helm test` try, from outside and from inside.
 */ -}}
@@ -120,6 +121,24 @@ spec:
       to:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- end }}
+    {{- if and (eq $component "servidor") $.Values.push.enabled }}
+    {{- if $.Values.push.egress.public }}
+    # Web Push. Users name the push services, so private and link-local addresses stay out of reach.
+    - to:
+        - ipBlock:
+            cidr: 0.0.0.0/0
+            except: [0.0.0.0/8, 10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, 172.16.0.0/12, 192.0.0.0/24, 192.168.0.0/16, 198.18.0.0/15, 224.0.0.0/3]
+        {{- if $.Values.push.egress.ipv6 }}
+        - ipBlock:
+            cidr: 2000::/3
+        {{- end }}
+      ports:
+        {{- include "papo.ports" (list 443) | trim | nindent 8 }}
+    {{- end }}
+    {{- with $.Values.push.egress.extra }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
     {{- end }}
     {{- if $asksKubernetes }}
     # The API server, wherever it is.

@@ -27,6 +27,15 @@ env:
   {{- if .Values.drillHooks.enabled }}
   - { name: PAPO_DRILL_CUT, value: /tmp/drill-cut }
   {{- end }}
+  {{- /* Variables, because older images ignore those that they do not know. */}}
+  {{- if not .Values.push.enabled }}
+  - { name: PAPO_PUSH, value: "off" }
+  {{- end }}
+  {{- range $name, $value := dict "CONTACT" .Values.push.contact "DELAY" .Values.push.delay "ALLOW" (join "," .Values.push.allow) }}
+  {{- with $value }}
+  - { name: PAPO_PUSH_{{ $name }}, value: {{ quote . }} }
+  {{- end }}
+  {{- end }}
 ports:
   - { name: replica, containerPort: 5570 }
   - { name: replication, containerPort: 5571 }

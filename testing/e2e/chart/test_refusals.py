@@ -29,6 +29,8 @@ UNSAFE = {
         ["tests.stranger.enabled=true", "networkPolicy.enabled=false"], "nobody would be refused"),
     "a log in memory without a limit": (
         ["servidor.persistence.enabled=false", "servidor.persistence.medium=Memory"], "without a sizeLimit"),
+    "proxies that are not there": (["gateway.proxyHops=2"], "counts proxies, but there is none"),
+    "only HTTPS, without HTTPS": (["gateway.httpsOnly=true"], "gateway.httpsOnly needs HTTPS"),
     "two settings files": (["broker.existingConfigMap=a", "broker.existingSecret=b"], "give one of them"),
     "settings that would be ignored": (
         ["broker.existingConfigMap=a", "broker.settings.rate-limit=1"], "broker.settings would be ignored"),

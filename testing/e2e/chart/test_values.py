@@ -33,6 +33,9 @@ OTHERS = {
     "image.pullSecrets": [{"name": "x"}],
     "drill.schedule": "0 3 * * 1",
     "members.hook": "never",
+    "gateway.httpsOnly": False,
+    "push.contact": "mailto:ana@example.org",
+    "push.allow": ["push.example:8443"],
 }
 ANYTHING = {"name": "x", "value": "y", "mountPath": "/x", "key": "x", "topologyKey": "x"}
 

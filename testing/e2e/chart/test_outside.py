@@ -1,0 +1,82 @@
+"""How the chat meets the outside: browsers through an Ingress, and push services."""
+
+import ipaddress
+import unittest
+
+from chart import COMPONENTS, container, environment, render, rendered
+
+INGRESS = ("gateway.host=chat.example", "gateway.ingress.enabled=true")
+ROUTE = ("gateway.host=chat.example", "gateway.httpRoute.enabled=true", "gateway.httpRoute.parentRefs[0].name=mine")
+TLS = "gateway.tlsSecret=page"
+
+
+def reaches(objects, component, address, port):
+    """Whether the rendered policy lets a component connect to an address."""
+    address = ipaddress.ip_address(address)
+
+    def contains(block):
+        return address in ipaddress.ip_network(block["cidr"]) and not any(address in ipaddress.ip_network(cut) for cut in block.get("except", []))
+
+    return any(
+        port in [one["port"] for one in rule["ports"]] and any(contains(peer["ipBlock"]) for peer in rule.get("to", []) if "ipBlock" in peer)
+        for rule in objects.one("NetworkPolicy", f"papo-{component}")["spec"].get("egress", [])
+    )
+
+
+def push_settings(objects):
+    return {name: value for name, value in environment(objects.pod("servidor")).items() if name.startswith("PAPO_PUSH")}
+
+
+class Browsers(unittest.TestCase):
+    def test_the_ingress_asks_for_websockets_and_keeps_the_operators_annotations(self):
+        own = {"projectcontour.io/websocket-routes": "/,/chat", "mine": "yes"}
+        ingress = render(*INGRESS, {"gateway.ingress.annotations": own}).one("Ingress", "papo-gateway")
+        self.assertEqual(ingress["metadata"]["annotations"], {"nginx.org/websocket-services": "papo-gateway", **own})
+        self.assertEqual(rendered(*INGRESS).one("Ingress", "papo-gateway")["metadata"]["annotations"]["projectcontour.io/websocket-routes"], "/")
+
+    def test_plain_http_is_redirected_where_a_proxy_has_the_certificate(self):
+        for settings, expected in (
+            ((*INGRESS, TLS), "true"), ((*ROUTE, "gateway.httpsOnly=true"), "true"),
+            (INGRESS, None), ((TLS,), None), ((*INGRESS, TLS, "gateway.httpsOnly=false"), None),
+        ):
+            self.assertEqual(environment(rendered(*settings).pod("gateway")).get("PAPO_HTTPS_ONLY"), expected, settings)
+
+    def test_the_gateway_learns_the_number_of_proxies(self):
+        self.assertEqual(environment(rendered(*INGRESS, "gateway.proxyHops=2").pod("gateway"))["PAPO_PROXY_HOPS"], "2")
+
+    def test_the_values_of_the_previous_release_suffice(self):
+        """With --reuse-values, the block `gateway` lacks the keys that were added to it."""
+        self.assertEqual(rendered(*INGRESS, TLS, "gateway.proxyHops=null", "gateway.httpsOnly=null"), rendered(*INGRESS, TLS))
+
+
+class Push(unittest.TestCase):
+    def test_only_servidores_reach_the_internet_and_only_with_https(self):
+        self.assertTrue(reaches(rendered(), "servidor", "203.0.113.7", 443))
+        objects = render("push.egress.ipv6=true")
+        for address in ("203.0.113.7", "2001:db8::7"):
+            self.assertEqual([component for component in COMPONENTS if reaches(objects, component, address, 443)], ["servidor"])
+            self.assertFalse(reaches(objects, "servidor", address, 80))
+        for address in ("10.96.0.1", "172.20.0.1", "192.168.1.1", "100.64.0.1", "169.254.1.1", "127.0.0.1", "fd00::1", "fe80::1"):
+            self.assertFalse(reaches(objects, "servidor", address, 443), address)
+
+    def test_turning_it_off_closes_the_way_out(self):
+        objects = rendered("push.enabled=false")
+        self.assertEqual(push_settings(objects), {"PAPO_PUSH": "off"})
+        self.assertFalse(reaches(objects, "servidor", "203.0.113.7", 443))
+
+    def test_a_proxy_can_take_the_place_of_the_internet(self):
+        proxy = {"to": [{"ipBlock": {"cidr": "10.0.0.5/32"}}], "ports": [{"port": 3128}]}
+        objects = render("push.egress.public=false", {"push.egress.extra": [proxy]})
+        self.assertTrue(reaches(objects, "servidor", "10.0.0.5", 3128))
+        self.assertFalse(reaches(objects, "servidor", "203.0.113.7", 443))
+
+    def test_settings_are_only_variables_which_older_images_ignore(self):
+        objects = render("push.contact=mailto:ana@example.org", "push.delay=30s", {"push.allow": ["a.example:80", "b.example:81"]})
+        expected = {"PAPO_PUSH_CONTACT": "mailto:ana@example.org", "PAPO_PUSH_DELAY": "30s", "PAPO_PUSH_ALLOW": "a.example:80,b.example:81"}
+        self.assertEqual((push_settings(objects), push_settings(rendered())), (expected, {}))
+        self.assertEqual(container(objects.pod("servidor"))["args"], container(rendered().pod("servidor"))["args"])
+        self.assertEqual(objects.of("ConfigMap"), rendered().of("ConfigMap"))
+
+
+if __name__ == "__main__":
+    unittest.main()
