@@ -117,7 +117,7 @@ test('a device that is turned off stays off, and taking the permission back unsu
 });
 
 test('turning off works without a connection, and without storage', async () => {
-  const world = Object.assign(new World(), { memory: new Drawer('device', null) });
+  const world = Object.assign(new World(), { memory: new Drawer('device', {}) });
   const device = await world.load();
   world.ask = () => new Promise(() => {});
   device.sync();

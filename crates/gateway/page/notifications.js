@@ -3,6 +3,7 @@ import { Device } from './logic/device.js';
 import { Drawer } from './logic/drawer.js';
 import { Notifier } from './logic/notifier.js';
 import { language } from './settings.js';
+import { browserShelf } from './storage.js';
 
 /** @typedef {import('./logic/client.js').Client} Client */
 /** @typedef {import('./logic/notifier.js').Subject} Subject */
@@ -15,7 +16,7 @@ const RENEWAL = 3600_000;
 const LOGOUT_PATIENCE = 2000;
 
 /** A user's name has no colon, so these keys belong to nobody, and survive a logout. */
-const memory = new Drawer(`:device:${PAGE.pathname}`, /** @type {Storage} */ (findStorage()));
+const memory = new Drawer(':device', browserShelf);
 /** @type {WeakMap<Client, Device>} */
 const devices = new WeakMap();
 /** What the page shows by itself, for lack of a worker; by route. @type {Map<string, Notification>} */
@@ -158,16 +159,3 @@ export function showCount(waiting, place) {
   document.title = `${waiting ? `(${waiting}) ` : ''}${place ? `${place} · ` : ''}Papo`;
   navigator.setAppBadge?.(waiting).catch(() => {});
 }
-
-/** A drawer without storage keeps nothing. @returns {Storage | null} */
-function findStorage() {
-  try {
-    return localStorage;
-  } catch {
-    return null;
-  }
-}
-
-// Until the sidebar, the settings and the chat page use the exports above.
-export const canAsk = () => 'Notification' in window && Notification.permission === 'default';
-export const notify = () => {};

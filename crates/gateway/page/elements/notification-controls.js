@@ -109,7 +109,7 @@ class Offer extends View {
   update() {
     const { preferences, store } = this.client;
     const { state } = deviceOf(this.client);
-    this.#isCalled ||= store.waiting() > 0 || store.list().people.length > 0;
+    this.#isCalled ||= this.client.waiting() > 0 || store.list().people.length > 0;
     const text = this.#textOf(state);
     const canAsk = state === 'unasked' || state === 'unanswered';
     this.#question.hidden = !text;

@@ -29,8 +29,6 @@ export class Device {
   /** @type {Reach} */
   #reach = 'checking';
   #wasAsked = false;
-  /** Used if the browser stores nothing. */
-  #isOff = false;
   #isWaiting = false;
   #queue = Promise.resolve();
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -41,7 +39,7 @@ export class Device {
 
   /**
    * @param {import('./client.js').Client} client @param {Browser} browser
-   * @param {Pick<import('./drawer.js').Drawer, 'get' | 'set' | 'isComplete'>} memory which all tabs and users of the browser share
+   * @param {import('./drawer.js').Drawer} memory which all tabs and users of the browser share
    */
   constructor(client, browser, memory) {
     this.#client = client;
@@ -55,7 +53,7 @@ export class Device {
     const permission = this.#browser.permission();
     if (permission === 'denied') return 'blocked';
     if (permission === 'default') return this.#wasAsked ? 'unanswered' : 'unasked';
-    return (this.#memory.isComplete ? this.#memory.get('off') : this.#isOff) ? 'off' : this.#reach;
+    return this.#memory.get('off') ? 'off' : this.#reach;
   }
 
   /** Whether an open page notifies. @returns {boolean} */
@@ -82,7 +80,6 @@ export class Device {
 
   /** @param {boolean} isOff @returns {void} */
   #setOff(isOff) {
-    this.#isOff = isOff;
     this.#memory.set('off', isOff || undefined);
     this.#reach = 'checking';
     this.#client.changed();

@@ -13,7 +13,7 @@ import { throttle } from './throttle.js';
  */
 
 /** The most letters in a notification's text. */
-const LONGEST = 200;
+const LONGEST = 1000;
 /** The minimum time between two looks at the shown notifications, in milliseconds. */
 const PAUSE = 500;
 /** The most messages that wait for the servidor's counts. */
@@ -105,9 +105,9 @@ export class Notifier {
   }
 }
 
-/** A message without its formatting, on one line, and shortened. @param {ChatEvent} message @returns {string} */
+/** A message without its formatting, and shortened. @param {ChatEvent} message @returns {string} */
 function bodyOf({ tree, text }) {
-  const letters = [...(plain(tree ?? []).trim() || text).replace(/\s+/g, ' ')];
+  const letters = [...(plain(tree ?? []).trim() || text).replace(/\n+/g, '\n')];
   return letters.length > LONGEST ? `${letters.slice(0, LONGEST - 1).join('')}…` : letters.join('');
 }
 
@@ -116,6 +116,6 @@ function plain(nodes) {
   return nodes.map((node) => {
     if (typeof node === 'string') return node;
     const content = node.text ?? plain(node.children ?? []);
-    return INLINE.includes(node.type) ? content : ` ${content} `;
+    return INLINE.includes(node.type) ? content : `\n${content}\n`;
   }).join('');
 }
