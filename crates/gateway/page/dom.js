@@ -74,6 +74,9 @@ const ICONS = {
   alert: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M10 6.5v4M10 13.3h.01',
   archive: 'M3 4h14v3.5H3zM4.5 7.5V16h11V7.5M8.3 10.5h3.4',
   back: 'M12 4 6 10l6 6',
+  bell: 'M4 14h12l-1.5-2.5v-3a4.5 4.5 0 0 0-9 0v3zM8.5 16.7h3',
+  bellOff: 'M12.5 14H4l1.5-2.5v-3c0-.5.1-1 .2-1.4M7.7 4.6a4.5 4.5 0 0 1 6.8 3.9v2.7M8.5 16.7h3M3.5 3.5l13 13',
+  bellOn: 'M4 14h12l-1.5-2.5v-3a4.5 4.5 0 0 0-9 0v3zM8.5 16.7h3M2.8 7c.2-1.4.9-2.7 2-3.6M17.2 7c-.2-1.4-.9-2.7-2-3.6',
   check: 'm4.5 10.5 3.5 3.5 7.5-8',
   clock: 'M10 3.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M10 6.5V10l2.3 1.6',
   close: 'm5 5 10 10M15 5 5 15',
@@ -93,6 +96,7 @@ const ICONS = {
   search: 'M9 3.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11M13 13l4 4',
   send: 'M10 16.5v-13M4.5 9 10 3.5 15.5 9',
   smile: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M7 11.5c1.4 2.4 4.6 2.4 6 0M7.5 8h.01M12.5 8h.01',
+  star: 'm10 3 2.2 4.6 5 .7-3.6 3.5.8 5-4.4-2.4-4.4 2.4.8-5-3.6-3.5 5-.7z',
   thread: 'M3.5 4.5h13v9H9.5L6 16.5v-3H3.5zM7 7.7h6M7 10.3h4',
   trash: 'M4 5.5h12M8 5.5V3.5h4v2M5.5 5.5l.8 11h7.4l.8-11M8.5 8.5v5M11.5 8.5v5',
 };
@@ -126,7 +130,7 @@ export const iconButton = (name, label, onclick, options) =>
 /** The first letter of a name, on a colour that depends only on the name. @param {string} name */
 export function avatar(name) {
   const hue = [...name.toLowerCase()].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 360, 7);
-  const element = h('span', { class: 'avatar', 'aria-hidden': 'true' }, [...name][0].toUpperCase());
+  const element = h('span', { class: 'avatar', 'aria-hidden': 'true' }, (/[^\p{Cf}\s]/u.exec(name)?.[0] ?? '').toUpperCase());
   element.style.setProperty('--hue', String(hue));
   return element;
 }

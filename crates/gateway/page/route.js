@@ -4,6 +4,9 @@
 
 export const CLUSTER = '#/servidores';
 export const THREADS = '#/respostas';
+export const CHANNELS = '#/canais';
+export const PEOPLE = '#/pessoas';
+export const INVITATIONS = '#/convites';
 
 /** @param {string | null} id of a conversation @param {Panel} [panel] */
 export function routeTo(id, panel) {
@@ -11,8 +14,14 @@ export function routeTo(id, panel) {
   return `#/${id[0] === '#' ? 'c' : 'p'}/${encodeURIComponent(id.slice(1))}${panel?.thread ? `/t/${panel.thread}` : panel?.pinned ? '/fixadas' : ''}`;
 }
 
+/** The whole address of the page. */
+export const addressOfPage = () => `${location.origin}${location.pathname}`;
+
+/** The whole address that opens an invitation. @param {string} invitation */
+export const addressOfInvitation = (invitation) => `${addressOfPage()}#convite=${invitation}`;
+
 /** The whole address that opens a message. @param {string} link */
-export const addressOfMessage = (link) => `${location.origin}${location.pathname}#/m/${encodeURIComponent(link)}`;
+export const addressOfMessage = (link) => `${addressOfPage()}#/m/${encodeURIComponent(link)}`;
 
 /** @param {string | undefined} part of an address */
 function decode(part) {
@@ -23,9 +32,9 @@ function decode(part) {
   }
 }
 
-/** The conversation in the address, if any. @returns {{id: string, panel?: Panel} | undefined} */
-export function placeOfAddress() {
-  const [, kind, encoded, thread, pinned] = /^#\/([cp])\/(.+?)(?:\/t\/([1-9]\d{0,14})|(\/fixadas))?$/.exec(location.hash) ?? [];
+/** The conversation in the address, if any. @param {string} [hash] @returns {{id: string, panel?: Panel} | undefined} */
+export function placeOfAddress(hash = location.hash) {
+  const [, kind, encoded, thread, pinned] = /^#\/([cp])\/(.+?)(?:\/t\/([1-9]\d{0,14})|(\/fixadas))?$/.exec(hash) ?? [];
   const name = decode(encoded);
   const panel = thread ? { thread: Number(thread) } : pinned ? { pinned: true } : undefined;
   return name ? { id: (kind === 'c' ? '#' : '@') + name, panel } : undefined;

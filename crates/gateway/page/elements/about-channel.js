@@ -3,7 +3,8 @@ import { titleOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { confirm, openDialog } from './dialog.js';
-import { field, form, personInput } from './forms.js';
+import { field, form } from './forms.js';
+import { checkbox, personInput } from './inputs.js';
 import { managementButtons } from './manage-channel.js';
 import { drawSymbol, kindOfPerson } from './symbol.js';
 
@@ -18,13 +19,14 @@ const SHOWN = 200;
  */
 export function openAbout(client, channel) {
   const { name, id } = channel;
+  const { people } = client;
   const content = h('div', { class: 'about' });
   const dialog = openDialog({ title: titleOf(channel), kind: 'sheet' }, content);
   const may = (/** @type {string} */ action) => client.may(channel, action);
   const change = (/** @type {string} */ service, /** @type {object} */ keys) => client.change(service, name, keys);
 
   /** Each part is drawn again only when what it shows changes, so that the others keep the focus and what is typed. */
-  const [intro, forms, members, buttons] = ['intro', 'forms', 'people', 'manage'].map((part) => h('div', { 'data-part': part }));
+  const [intro, forms, members, landing, buttons] = ['intro', 'forms', 'people', 'default', 'manage'].map((part) => h('div', { 'data-part': part }));
   /** @type {Map<HTMLElement, string>} */
   const drawn = new Map();
   /** @param {HTMLElement} part @param {unknown[]} state @param {() => any[]} create */
@@ -33,31 +35,46 @@ export function openAbout(client, channel) {
     drawn.set(part, JSON.stringify(state));
   }
 
+  let isChoosing = false;
+  const isDefaultBox = h('input', { type: 'checkbox', name: 'default', onchange: () => client.attempt(chooseDefault()) });
+  const defaultChoice = checkbox(isDefaultBox, t.team.channels.default, t.team.channels.defaultHint);
+  async function chooseDefault() {
+    isChoosing = true;
+    await change('default_channel', { remove: !isDefaultBox.checked }).finally(() => {
+      isChoosing = false;
+      draw();
+    });
+  }
+
   function draw() {
     const { about, isPrivate, joined, group } = channel;
     if (!about) return content.replaceChildren(h('p', { class: 'hint' }, channel.feed.failure ? t.timeline.gone : t.loading));
-    if (!intro.isConnected) content.replaceChildren(intro, forms, members, buttons);
-    const { owner, subject } = about;
-    drawPart(intro, [titleOf(channel), isPrivate, owner], () => {
+    if (!intro.isConnected) content.replaceChildren(intro, forms, members, landing, buttons);
+    const { owner, subject, isDefault } = about;
+    drawPart(intro, [titleOf(channel), isPrivate, owner && people.label(owner)], () => {
       dialog.querySelector('h2')?.replaceChildren(titleOf(channel));
-      const text = group ? t.about.group : `${t.about.private} ${owner ? t.about.owner(owner) : ''}`;
+      const text = group ? t.about.group : `${t.about.private} ${owner ? t.about.owner(people.inSentence(owner)) : ''}`;
       return [isPrivate && h('p', { class: 'hint private' }, icon('lock'), text)];
     });
     drawPart(forms, [may('subject') || subject, may('invite')], () => [
-      may('subject') ? subjectForm(subject ?? '', change) : subject && h('p', null, subject),
-      may('invite') && invitationForm(client, change),
+      may('subject') ? subjectForm(subject ?? '', change) : subject && h('p', { dir: 'auto' }, subject),
+      may('invite') && invitationForm(client, channel, change),
     ]);
-    const users = [...about.users].sort(new Intl.Collator(t.locale).compare);
-    const listed = users.slice(0, SHOWN).map((user) => ({ user, kind: kindOfPerson(client, user) }));
+    const byName = new Intl.Collator(t.locale).compare;
+    const users = about.users.map((user) => ({ user, label: people.label(user) })).sort((a, b) => byName(a.label, b.label));
+    const listed = users.slice(0, SHOWN).map((member) => ({ ...member, kind: kindOfPerson(client, member.user) }));
     drawPart(members, [listed, users.length, owner, may('remove')], () => [
       h('h3', null, t.about.members(users.length)),
-      h('ul', { class: 'members' }, listed.map(({ user, kind }) => h('li', null,
-        button([drawSymbol(kind, user), h('span', { class: 'name' }, user),
+      h('ul', { class: 'members' }, listed.map(({ user, label, kind }) => h('li', null,
+        button([drawSymbol(kind, label), h('span', { class: 'name', dir: 'auto' }, label),
           h('span', { class: 'hint' }, [user === client.user && t.about.you, user === owner && t.about.isOwner].filter(Boolean).join(', '))],
-        () => talkTo(user), 'person'),
-        may('remove') && user !== client.user && user !== owner && iconButton('close', t.about.remove(user), () => client.attempt(change('remove', { user }))))),
+        () => talkTo(user), 'person', { title: `@${user}` }),
+        may('remove') && user !== client.user && user !== owner
+          && iconButton('close', t.about.remove(people.inSentence(user)), () => client.attempt(change('remove', { user }))))),
         users.length > SHOWN && h('li', { class: 'hint' }, t.about.more(users.length - SHOWN))),
     ]);
+    drawPart(landing, [may('default_channel')], () => [may('default_channel') && defaultChoice]);
+    if (!isChoosing) isDefaultBox.checked = isDefault;
     const management = managementButtons(client, channel);
     drawPart(buttons, [joined, management.map(({ textContent }) => textContent)], () =>
       [joined && button([icon('leave'), group ? t.about.leaveGroup : t.about.leave], leave, 'quiet', { name: 'leave' }), ...management]);
@@ -75,7 +92,7 @@ export function openAbout(client, channel) {
       : { title: leaveTitle, text: channel.isPrivate ? leavePrivate : leavePublic, action: leave };
     if (!(await confirm(question))) return;
     dialog.close();
-    client.attempt(client.connection.ask('leave', { channel: name }).then(() => go(null)));
+    client.attempt(client.endings.end('leave', channel).then(() => go(null)));
   }
 
   draw();
@@ -86,18 +103,18 @@ export function openAbout(client, channel) {
 
 /** @param {string} subject @param {(service: string, keys: object) => Promise<void>} change */
 function subjectForm(subject, change) {
-  const input = h('input', { name: 'subject', value: subject, placeholder: t.about.noSubject, maxLength: 300, autocomplete: 'off' });
+  const input = h('input', { name: 'subject', value: subject, dir: 'auto', placeholder: t.about.noSubject, maxLength: 300, autocomplete: 'off' });
   const save = iconButton('check', t.save, null, { type: 'submit' });
   return form(() => change('subject', { subject: input.value.trim() }),
     field(t.about.subject, h('span', { class: 'with-button' }, input, save)));
 }
 
-/** @param {Client} client @param {(service: string, keys: object) => Promise<void>} change */
-function invitationForm(client, change) {
-  const [input, people] = personInput(client, 'invite');
+/** @param {Client} client @param {import('../logic/store.js').Conversation} channel @param {(service: string, keys: object) => Promise<void>} change */
+function invitationForm(client, channel, change) {
+  const [input, people] = personInput(client, 'invite', (user) => !channel.about?.users.includes(user));
   const invite = iconButton('plus', t.about.inviteButton, null, { type: 'submit' });
   const send = async () => {
-    await change('invite', { user: input.value.trim() });
+    await change('invite', { user: client.people.resolve(input.value) });
     input.value = '';
   };
   return form(send,

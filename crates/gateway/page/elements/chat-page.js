@@ -1,41 +1,57 @@
-import { button, h, icon, isTyping } from '../dom.js';
-import { isRoom, labelOf } from '../logic/store.js';
-import { mentions } from '../logic/unread.js';
-import { notify, showCount } from '../notifications.js';
-import { CLUSTER, go, linkOfAddress, placeOfAddress, routeTo, THREADS } from '../route.js';
+import { h, isTyping } from '../dom.js';
+import { labelOf } from '../logic/store.js';
+import { showCount, watchNotifications } from '../notifications.js';
+import { CHANNELS, CLUSTER, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, THREADS } from '../route.js';
 import { t } from '../settings.js';
+import { channelsPage } from './channel-list.js';
 import { ClusterPage } from './cluster-page.js';
 import { ConversationView } from './conversation-view.js';
-import { openChannels, openPeople, openSwitcher } from './pickers.js';
+import { Home } from './home.js';
+import { invitationsPage } from './invitations-page.js';
+import { peoplePage } from './people-list.js';
+import { openSwitcher } from './pickers.js';
+import { NameOffer } from './profile.js';
 import { openHelp } from './settings-dialog.js';
 import { Sidebar } from './sidebar.js';
 import { ThreadsPage } from './threads-page.js';
 import { View } from './view.js';
 
-/** How long a notice is shown, in milliseconds. */
-const NOTICE = 6000;
+const phone = matchMedia('(max-width: 720px)');
 
 /** The page of a logged-in user: the list of conversations, and next to it what the address selects. Phones show one of the two. */
 export class ChatPage extends View {
+  /** Who may register: everybody (`open`), or people with an invitation. */
+  registration = 'open';
+  /** Whether the account was just created. */
+  isNewcomer = false;
+
   #listening = new AbortController();
-  /** @type {any} */
-  #noticeTimer;
+  #sidebar = new Sidebar();
+  /** Whether the default channel is yet to be opened. */
+  #isLanding = false;
+  /** What the shown page depends on, as JSON. */
+  #basis = '';
 
   build() {
     const { client } = this;
     this.content = h('div', { class: 'content' });
-    this.notice = h('div', { class: 'notice', role: 'status' });
+    client.people.deletedLabel = t.team.deletedAccount;
     this.connection = h('div', { class: 'connection', role: 'status' });
-    this.replaceChildren(this.connection, h('main', null, Object.assign(new Sidebar(), { client }), this.content), this.notice);
+    this.replaceChildren(this.connection, this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
+      h('main', null, Object.assign(this.#sidebar, { client }), this.content));
 
     const { signal } = this.#listening;
     const wake = () => {
-      if (document.visibilityState !== 'visible') return;
+      client.preview.isPaused = document.visibilityState !== 'visible';
+      if (client.preview.isPaused) return;
       client.connection.start();
-      // Other devices' signals of what was read may be lost.
+      // Other devices' signals of what was read, and of names and roles, may be lost.
       client.markers.refresh();
+      client.people.refresh();
+      client.changed();
     };
     addEventListener('hashchange', () => this.#navigate(), { signal });
+    phone.addEventListener('change', () => this.classList.contains('at-list') && this.#fill(), { signal });
     addEventListener('keydown', (event) => this.#press(event), { signal });
     addEventListener('online', wake, { signal });
     addEventListener('pagehide', () => client.save(), { signal });
@@ -44,17 +60,17 @@ export class ChatPage extends View {
       if (newValue) return client.merge(JSON.parse(newValue));
       // The user has logged out in another tab.
       client.forget();
-      location.replace('/');
+      location.replace(location.pathname);
     }, { signal });
     document.addEventListener('visibilitychange', wake, { signal });
-    client.addEventListener('notice', (event) => this.#tell(/** @type {CustomEvent} */ (event).detail(t)), { signal });
-    client.addEventListener('news', (event) => this.#notify(/** @type {CustomEvent} */ (event).detail), { signal });
+    watchNotifications(client, signal);
     client.addEventListener('alias', (event) => this.#redirect(/** @type {CustomEvent} */ (event).detail, placeOfAddress()?.panel), { signal });
     client.addEventListener('restored', () => client.store.panel && this.#redirect(client.store.shown), { signal });
 
     const last = client.drawer.get('last');
-    if (location.hash.length < 3 && last && !isPhone()) history.replaceState(null, '', last);
+    if (location.hash.length < 3 && last && !phone.matches) history.replaceState(null, '', last);
     this.#navigate();
+    this.#isLanding = this.isNewcomer && location.hash.length < 3;
   }
 
   disconnectedCallback() {
@@ -66,31 +82,72 @@ export class ChatPage extends View {
     const { store, connection } = this.client;
     const { state } = connection;
     const shown = store.shown && store.get(store.shown);
-    showCount(store.waiting(), shown ? labelOf(shown) : '');
+    showCount(this.client.waiting(), shown ? labelOf(shown) : '');
     const text = state === 'online' ? '' : t.status[state];
     if (this.connection && this.connection.textContent !== text) this.connection.textContent = text;
+    if (this.#isLanding) this.#land();
+    if (!shown && !linkOfAddress() && this.#basis !== this.#findBasis()) this.#fill();
+  }
+
+  /** Takes a newcomer to the oldest default channel, as soon as the channels are known. */
+  #land() {
+    const { channels } = this.client.directory;
+    if (!channels) return;
+    this.#isLanding = false;
+    const first = channels.find((listing) => listing.default && listing.joined);
+    if (first && location.hash.length < 3 && !document.querySelector('dialog[open]')) go(`#${first.channel}`);
+  }
+
+  /** The pages differ by the user's role and the cluster's version, and one of them names the administrators. */
+  #findBasis() {
+    const { admin, features, people } = this.client;
+    const admins = !admin && location.hash === INVITATIONS && people.active().filter((person) => person.admin);
+    return JSON.stringify([admin, features.offers('people'), admins]);
   }
 
   /** Shows what the address selects. @param {number} [found] the message to show there */
   #navigate(found) {
     const { client } = this;
-    const { hash } = location;
     const link = linkOfAddress();
     if (link) return this.#follow(link);
     const { id = null, panel } = placeOfAddress() ?? {};
     // On a phone, the back button also closes dialogs.
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     client.show(id, panel, found);
-    this.classList.toggle('at-list', !id && hash !== CLUSTER && hash !== THREADS);
     if (id) client.drawer.set('last', routeTo(id));
-    const conversation = id && client.store.get(id);
     const view = this.content?.firstElementChild;
-    if (view instanceof ConversationView && view.conversation === conversation) return view.update();
-    this.content?.replaceChildren(
-      conversation ? Object.assign(new ConversationView(), { client, conversation })
-        : hash === THREADS ? Object.assign(new ThreadsPage(), { client })
-          : hash === CLUSTER && client.admin ? Object.assign(new ClusterPage(), { client })
-            : this.#welcome());
+    if (id && view instanceof ConversationView && view.conversation === client.store.get(id)) return view.update();
+    this.#fill();
+  }
+
+  /** Replaces what is beside the list of conversations. */
+  #fill() {
+    const { client } = this;
+    const view = this.#createView();
+    const home = !view && Object.assign(new Home(), { client, isInSidebar: phone.matches });
+    this.#basis = this.#findBasis();
+    this.classList.toggle('at-list', !view);
+    this.#sidebar.below.replaceChildren((phone.matches && home) || '');
+    this.content?.replaceChildren(view ?? ((!phone.matches && home) || ''));
+  }
+
+  /** @returns {HTMLElement | undefined} nothing if the address selects nothing */
+  #createView() {
+    const { client } = this;
+    const { store } = client;
+    if (store.shown) return Object.assign(new ConversationView(), { client, conversation: store.get(store.shown) });
+    switch (location.hash) {
+      case THREADS:
+        return Object.assign(new ThreadsPage(), { client });
+      case CHANNELS:
+        return channelsPage(client);
+      case PEOPLE:
+        return peoplePage(client);
+      case INVITATIONS:
+        return invitationsPage(client, this.registration);
+      case CLUSTER:
+        return client.admin ? Object.assign(new ClusterPage(), { client }) : undefined;
+    }
   }
 
   /** Goes elsewhere without a step for the back button. @param {string | null} id @param {import('../route.js').Panel} [panel] @param {number} [found] */
@@ -110,14 +167,6 @@ export class ChatPage extends View {
       client.notice((t) => (/^(no_such_|bad_request)/.test(error.reason) ? t.linkNotFound : t.errorText(error)));
       this.#redirect(client.store.shown);
     }
-  }
-
-  #welcome() {
-    return h('div', { class: 'welcome' },
-      h('img', { src: '/icon.svg', alt: '' }), h('h1', null, t.welcome.title), h('p', null, t.welcome.text),
-      h('div', { class: 'buttons' },
-        button([icon('hash'), t.welcome.browse], () => openChannels(this.client), 'primary'),
-        button([icon('people'), t.welcome.talk], () => openPeople(this.client))));
   }
 
   /** @param {KeyboardEvent} event */
@@ -142,28 +191,9 @@ export class ChatPage extends View {
     const from = all.findIndex(({ id }) => id === store.shown);
     for (let at = from + step, left = all.length; left > 0; at += step, left -= 1) {
       const next = all[(at + all.length) % all.length];
-      if (!unreadOnly || next.unread) return go(next.id);
+      if (!unreadOnly || (next.unread && !this.client.isMuted(next))) return go(next.id);
     }
   }
-
-  /** @param {string} text */
-  #tell(text) {
-    this.notice?.replaceChildren(text);
-    clearTimeout(this.#noticeTimer);
-    this.#noticeTimer = setTimeout(() => this.notice?.replaceChildren(), NOTICE);
-  }
-
-  /** Notifies users who are not on the page of private messages and mentions. @param {import('../logic/connection.js').ChatEvent} message */
-  #notify(message) {
-    const { store, user } = this.client;
-    const { from, text, reply_to: thread } = message;
-    const conversation = store.get(store.idOf(message) ?? '');
-    if (document.hasFocus() || (isRoom(conversation) && !mentions(message, user))) return;
-    const title = conversation.isChannel ? `${from} · ${labelOf(conversation)}` : from;
-    notify({ route: routeTo(conversation.id, thread && { thread }), title, body: text });
-  }
 }
-
-const isPhone = () => matchMedia('(max-width: 720px)').matches;
 
 customElements.define('papo-chat', ChatPage);

@@ -1,8 +1,6 @@
-import { button, h, icon, iconButton } from '../dom.js';
-import { go } from '../route.js';
+import { h } from '../dom.js';
 import { t } from '../settings.js';
-import { field, form, personInput } from './forms.js';
-import { removeFromChat } from './removal.js';
+import { pageHeader } from './page.js';
 import { View } from './view.js';
 
 /** The status of a servidor, as the chat's service `status` returns it. @typedef {Record<string, any>} Status */
@@ -11,7 +9,7 @@ const PAUSE = 1000;
 /** After this time without an answer, a servidor is shown as silent. */
 const SILENCE = 10_000;
 
-/** Shows administrators the live status of the servidores, and creates invitations. */
+/** Shows administrators the live status of the servidores. */
 export class ClusterPage extends View {
   /** The latest status of each servidor, by name. @type {Map<string, {status: Status, heard: number}>} */
   #servers = new Map();
@@ -28,12 +26,10 @@ export class ClusterPage extends View {
     const { server, role, lag, clock, disk, uptime } = t.cluster;
     const columns = [server, role, lag, clock, disk, uptime];
     this.replaceChildren(
-      h('header', null, iconButton('back', t.sidebar.label, () => go(null), { class: 'icon-button back' }),
-        h('span', { class: 'symbol' }, icon('cluster')), h('div', { class: 'title' }, h('h1', null, t.cluster.title))),
+      pageHeader(this.client, 'cluster', t.cluster.title),
       h('div', { class: 'page', tabIndex: 0, role: 'region', 'aria-label': t.cluster.title },
         this.#summary, this.#upgrade, this.#facts,
-        h('table', null, h('thead', null, h('tr', null, columns.map((text) => h('th', { scope: 'col' }, text)))), this.#table),
-        this.#invitation(), this.#removal()));
+        h('table', null, h('thead', null, h('tr', null, columns.map((text) => h('th', { scope: 'col' }, text)))), this.#table)));
     this.#poll();
   }
 
@@ -89,39 +85,6 @@ export class ClusterPage extends View {
       if (status && !isSilent(name)) return drawServer(status, commit);
       return h('tr', { class: 'silent' }, h('th', { scope: 'row' }, name), h('td', { colSpan: 5 }, t.cluster.silent));
     }));
-  }
-
-  #invitation() {
-    const name = h('input', { name: 'invitation-for', autocomplete: 'off' });
-    const link = h('input', { name: 'invitation-link', readOnly: true, onfocus: () => link.select() });
-    const copy = button(t.cluster.copy, async () => {
-      link.select();
-      // Browsers provide the clipboard only over TLS.
-      if (navigator.clipboard) await navigator.clipboard.writeText(link.value);
-      else document.execCommand('copy');
-      copy.textContent = t.cluster.copied;
-    });
-    const result = field(t.cluster.link, h('span', { class: 'row' }, link, copy));
-    result.hidden = true;
-    const create = async () => {
-      const { invitation } = await this.client.connection.ask('invitation', name.value.trim() ? { for: name.value.trim() } : {});
-      link.value = `${location.origin}/#convite=${invitation}`;
-      copy.textContent = t.cluster.copy;
-      result.hidden = false;
-    };
-    return h('section', { class: 'card' }, h('h2', null, t.cluster.invite), h('p', { class: 'hint' }, t.cluster.inviteHint),
-      form(create, field(t.cluster.inviteFor,
-        h('span', { class: 'row' }, name, h('button', { class: 'primary' }, t.cluster.inviteButton)))), result);
-  }
-
-  #removal() {
-    const [input, people] = personInput(this.client, 'removal');
-    const remove = async () => {
-      await removeFromChat(this.client, input.value.trim());
-      input.value = '';
-    };
-    return h('section', { class: 'card' }, h('h2', null, t.removal.action), h('p', { class: 'hint' }, t.removal.hint),
-      form(remove, field(t.removal.name, h('span', { class: 'row' }, input, people, h('button', { class: 'danger' }, t.removal.button)))));
   }
 }
 

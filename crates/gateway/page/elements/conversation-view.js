@@ -1,11 +1,14 @@
 import { button, h, icon, iconButton, isTouch, isTyping } from '../dom.js';
+import { isolate } from '../logic/names.js';
 import { titleOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAbout } from './about-channel.js';
 import { Composer } from './composer.js';
+import { removeFromChat } from './manage-person.js';
+import { notificationButton } from './notification-controls.js';
+import { backButton } from './page.js';
 import { Panel } from './panel.js';
-import { removeFromChat } from './removal.js';
 import { drawSymbol, kindOf } from './symbol.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
@@ -24,21 +27,22 @@ export class ConversationView extends View {
   #timeline = new Timeline();
   #pane = h('div', { class: 'pane' });
   #symbol = h('span', { class: 'symbol' });
-  #title = h('h1');
-  #subject = h('p', { class: 'subject' });
+  #title = h('h1', { dir: 'auto' });
+  #subject = h('p', { class: 'subject', dir: 'auto' });
   #members = button('', () => openAbout(this.client, this.conversation), 'members', { title: t.about.open });
   #pins = iconButton('pin', t.pins.title, () => go(this.conversation.id, this.client.store.panel?.pinned ? undefined : { pinned: true }));
+  #removal = iconButton('leave', t.removal.action, () => this.client.attempt(removeFromChat(this.client, this.conversation.name)),
+    { class: 'icon-button danger quiet' });
 
   build() {
     const { client, conversation } = this;
-    const { name, isChannel, feed } = conversation;
+    const { isChannel, feed } = conversation;
     const timeline = Object.assign(this.#timeline, { client, conversation, feed });
     this.#pane.replaceChildren(
       h('header', null,
-        iconButton('back', t.sidebar.label, () => go(null), { class: 'icon-button back' }),
+        backButton(client),
         this.#symbol, h('div', { class: 'title' }, this.#title, this.#subject),
-        this.#pins, isChannel && this.#members,
-        !isChannel && client.admin && name !== client.user && button(t.removal.action, () => client.attempt(removeFromChat(client, name)), 'danger quiet')),
+        notificationButton(client, conversation), this.#pins, isChannel ? this.#members : this.#removal),
       timeline,
       Object.assign(new Composer(), { client, timeline }),
     );
@@ -56,6 +60,8 @@ export class ConversationView extends View {
     const { client, conversation } = this;
     const { panel: feed } = client.store;
     Object.assign(this.#pins, { hidden: !client.features.offers('pin'), ariaExpanded: String(!!feed?.pinned) });
+    const other = client.people.get(conversation.name);
+    this.#removal.hidden = !client.admin || !other || other.user === client.user || !!other.admin || !!other.removed;
     if ((this.#panel?.timeline.feed ?? null) === feed) return;
     this.#panel?.remove();
     this.#panel = feed ? new Panel(client, conversation, feed) : undefined;
@@ -66,7 +72,9 @@ export class ConversationView extends View {
   #drawHeader() {
     const { client, conversation } = this;
     const [kind, title, count] = [kindOf(client, conversation), titleOf(conversation), conversation.about?.users.length];
-    const subject = kind === 'online' ? t.online : conversation.about?.subject ?? '';
+    const { isChannel, name, about, ending } = conversation;
+    const subject = isChannel ? about?.subject ?? '' : [title !== name && isolate(`@${name}`), kind === 'online' && t.online].filter(Boolean).join(' · ');
+    this.#members.hidden = !!ending && !about;
     const drawn = JSON.stringify([kind, title, count, subject]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;

@@ -1,10 +1,12 @@
 /** Renaming, archiving, handing over and deleting a channel. */
 import { button, h, icon } from '../dom.js';
+import { channelIn, isolate } from '../logic/names.js';
 import { titleOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { confirm, openDialog } from './dialog.js';
-import { field, form, personInput } from './forms.js';
+import { field, form } from './forms.js';
+import { personInput } from './inputs.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
@@ -32,28 +34,25 @@ function ask({ title, text, action, isDangerous }, input, submit) {
   return accept;
 }
 
-/** People write a channel's name with or without its sign. @param {HTMLInputElement} input @returns {string} */
-const nameIn = ({ value }) => value.trim().replace(/^#/, '').normalize();
-
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
 async function rename(client, channel) {
   const input = h('input', { name: 'title', value: titleOf(channel), required: true, autofocus: true, autocomplete: 'off', maxLength: 100 });
   ask({ title: t.manage.rename, text: t.manage.renameText, action: t.save }, field(t.browse.name, input),
-    async () => nameIn(input) === titleOf(channel) || client.change('rename', channel.name, { title: nameIn(input) }));
+    async () => channelIn(input.value) === titleOf(channel) || client.change('rename', channel.name, { title: channelIn(input.value) }));
   input.select();
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
 async function transfer(client, channel) {
-  const [input, people] = personInput(client, 'owner');
+  const [input, people] = personInput(client, 'owner', (user) => user !== channel.about?.owner);
   input.autofocus = true;
   ask({ title: t.manage.transfer, text: t.manage.transferText, action: t.manage.transfer }, field(t.manage.newOwner, h('span', null, input, people)),
-    () => client.change('transfer', channel.name, { user: input.value.trim() }));
+    () => client.change('transfer', channel.name, { user: client.people.resolve(input.value) }));
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
 async function archive(client, channel) {
-  const question = { title: t.manage.archiveTitle(titleOf(channel)), text: t.manage.archiveText, action: t.manage.archive };
+  const question = { title: t.manage.archiveTitle(isolate(titleOf(channel))), text: t.manage.archiveText, action: t.manage.archive };
   if (await confirm(question)) await client.change('archive', channel.name);
 }
 
@@ -63,11 +62,11 @@ const unarchive = (client, channel) => client.change('unarchive', channel.name);
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
 async function remove(client, channel) {
   const title = titleOf(channel);
-  const input = h('input', { name: 'title', autocomplete: 'off', oninput: () => (accept.disabled = nameIn(input) !== title.replace(/^#/, '')) });
-  const question = { title: t.manage.deleteTitle(title), text: t.manage.deleteText, action: t.manage.delete_channel, isDangerous: true };
-  const accept = ask(question, field(t.manage.typeName(title), input), async () => {
-    await client.connection.ask('delete_channel', { channel: channel.name });
-    client.notice((t) => t.manage.deleted(title));
+  const input = h('input', { name: 'title', autocomplete: 'off', oninput: () => (accept.disabled = channelIn(input.value) !== channelIn(title)) });
+  const question = { title: t.manage.deleteTitle(isolate(title)), text: t.manage.deleteText, action: t.manage.delete_channel, isDangerous: true };
+  const accept = ask(question, field(t.manage.typeName(isolate(title)), input), async () => {
+    await client.endings.end('delete_channel', channel);
+    client.notice((t) => t.manage.deleted(isolate(title)));
     go(null);
   });
   accept.disabled = true;

@@ -1,8 +1,10 @@
 import { avatar, button, h, icon } from '../dom.js';
+import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
 import { t } from '../settings.js';
 import { drawTree } from './formatted.js';
 
+/** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/rows.js').Row} Row */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
@@ -15,9 +17,9 @@ const ONLY_EMOJI = /^[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Ind
 
 /**
  * Creates the element for a row of the timeline. Its buttons have no listeners: `MessageActions` handles their `data-action`.
- * @param {Exclude<Row, {type: 'editor'}>} row @param {string} user who reads it @returns {HTMLElement}
+ * @param {Exclude<Row, {type: 'editor'}>} row @param {Client} client @returns {HTMLElement}
  */
-export function drawRow(row, user) {
+export function drawRow(row, client) {
   switch (row.type) {
     case 'day':
       return h('div', { class: 'day' }, h('span', null, dayName(row.date)));
@@ -26,15 +28,18 @@ export function drawRow(row, user) {
     case 'replies':
       return h('div', { class: 'divider' }, h('span', null, row.count ? t.threads.replies(row.count) : t.threads.noReplies));
     case 'event':
-      return h('div', { class: 'event' }, sentence(row.entry));
+      return h('div', { class: 'event' }, sentence(row.entry, client));
+    case 'joins':
+      return h('div', { class: 'event' }, t.team.joined(row.users.map((user) => client.people.inSentence(user))));
     case 'message':
-      return drawMessage(row, user);
+      return drawMessage(row, client);
   }
 }
 
-/** @param {Extract<Row, {type: 'message'}>} row @param {string} user */
-function drawMessage({ key, entry, first, isFound, replies, unread }, user) {
+/** @param {Extract<Row, {type: 'message'}>} row @param {Client} client */
+function drawMessage({ key, entry, first, isFound, replies, unread }, client) {
   const { from, text, timestamp, own, edited, pinned, write } = entry;
+  const author = client.people.label(from);
   const date = new Date(timestamp);
   // There is no room for AM and PM beside the text.
   const clock = first ? time.format(date) : time.format(date).replace(/\s[AP]M$/, '');
@@ -42,18 +47,18 @@ function drawMessage({ key, entry, first, isFound, replies, unread }, user) {
   const failure = write?.failure;
   const isPending = !!write && !write.index && !failure;
   const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found'];
-  return h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, 'aria-label': from },
-    first ? avatar(from) : when,
+  return h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, 'aria-label': author },
+    first ? avatar(author) : when,
     h('div', { class: 'body' },
-      first && h('div', { class: 'head' }, button(from, null, 'author', { tabIndex: -1, 'data-action': 'talk' }), when),
-      text ? drawText(entry, user) : h('p', { class: 'deleted' }, t.timeline.deleted),
+      first && h('div', { class: 'head' }, button(author, null, 'author', { tabIndex: -1, dir: 'auto', title: `@${from}`, 'data-action': 'talk' }), when),
+      text ? drawText(entry, client) : h('p', { class: 'deleted' }, t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && h('p', { class: 'failure' }, `${whyFailed(write, failure)} `,
         button(t.retry, null, 'link', { 'data-action': 'retry' }), ' ',
         button(t.timeline.discard, null, 'link', { 'data-action': 'discard' })),
       own && text && !failure && (isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored)),
       pinned && h('p', { class: 'pinned' }, icon('pin'), t.pins.mark),
-      drawReactions(entry, user),
+      drawReactions(entry, client),
       replies > 0 && button([icon('thread'), t.threads.replies(replies), unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread))],
         null, 'replies', { tabIndex: -1, 'data-action': 'thread' })),
   );
@@ -72,20 +77,20 @@ function whyFailed(write, failure) {
   return `${t.timeline.failed} ${failure.reason === 'no_such_message' ? t.composer.closed : t.errorText(failure)}`;
 }
 
-/** A text has no tree until the chat has stored it. @param {Entry} entry @param {string} user */
-function drawText({ text, tree }, user) {
-  const element = h('div', { class: 'text' }, drawTree(tree ?? [{ type: 'paragraph', children: [text ?? ''] }], user));
+/** A text has no tree until the chat has stored it. @param {Entry} entry @param {Client} client */
+function drawText({ text, tree }, client) {
+  const element = h('div', { class: 'text' }, drawTree(tree ?? [{ type: 'paragraph', children: [text ?? ''] }], client));
   element.classList.toggle('large', ONLY_EMOJI.test(element.textContent ?? ''));
   return element;
 }
 
-/** @param {Entry} entry @param {string} user */
-function drawReactions({ reactions = {} }, user) {
+/** @param {Entry} entry @param {Client} client */
+function drawReactions({ reactions = {} }, { user, people }) {
   // An answer does not say which emoji came first, so all devices sort them.
   const chips = Object.keys(reactions).sort().map((emoji) => {
     const names = reactions[emoji];
     return button([h('span', null, emoji), String(names.length)], null, 'reaction', {
-      tabIndex: -1, title: t.reactions.given(names, emoji), 'aria-pressed': String(names.includes(user)),
+      tabIndex: -1, title: t.reactions.given(names.map((name) => people.inSentence(name)), emoji), 'aria-pressed': String(names.includes(user)),
       'data-action': 'toggle', 'data-emoji': emoji,
     });
   });
@@ -101,8 +106,11 @@ function dayName(date) {
   return (days < 300 ? day : dayOfYear).format(date);
 }
 
-/** The sentence for an operation that is not a message. @param {Entry} entry */
-function sentence({ service, from, user, subject, title }) {
+/** The sentence for an operation that is not a message. @param {Entry} entry @param {Client} client */
+function sentence(entry, { people }) {
+  const { service } = entry;
+  const [from, user] = [entry.from, entry.user ?? ''].map((name) => people.inSentence(name));
+  const [subject, title] = [entry.subject, entry.title].map((text) => text && isolate(text));
   switch (service) {
     case 'subject':
       return t.timeline.subject(from, subject);

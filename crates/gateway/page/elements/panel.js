@@ -3,6 +3,7 @@ import { labelOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { Composer } from './composer.js';
+import { backButton } from './page.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
 
@@ -27,7 +28,7 @@ export class Panel extends View {
     Object.assign(this, { className: 'pane', role: 'region', ariaLabel: title });
     this.replaceChildren(
       h('header', null,
-        iconButton('back', t.close, close, { class: 'icon-button back' }),
+        backButton(client, t.close, close),
         h('div', { class: 'title' }, h('h1', null, title), this.#place),
         iconButton('close', t.close, close, { class: 'icon-button close' })),
       timeline,

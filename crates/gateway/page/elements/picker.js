@@ -1,16 +1,31 @@
 import { h } from '../dom.js';
-import { search } from '../logic/text.js';
+import { channelIn, personIn } from '../logic/names.js';
+import { fold, search } from '../logic/text.js';
 import { openDialog } from './dialog.js';
 import { drawSymbol } from './symbol.js';
 
 /**
- * An item to choose. `kind` selects its icon.
- * @typedef {{kind: import('./symbol.js').SymbolKind | 'plus', name: string, hint?: string, keepsOpen?: boolean, choose: () => void}} Item
+ * An item to choose. `kind` selects its icon. `alias` is another name that finds it. `key` identifies it while the list changes.
+ * @typedef {{kind: import('./symbol.js').SymbolKind | 'plus', name: string, alias?: string, key?: string, hint?: string, keepsOpen?: boolean,
+ *   choose: () => void}} Item
  */
 
 /** The maximum number of items shown. */
 const SHOWN = 100;
 let pickers = 0;
+
+/** Finds items by either name. A leading # asks for channels, a leading @ for people. @param {Item[]} items @param {string} typed @returns {Item[]} */
+function find(items, typed) {
+  const [channel, person] = [channelIn(typed), personIn(typed)];
+  const plain = typed.trim().normalize();
+  const kinds = channel !== plain ? ['hash', 'lock', 'archive'] : person !== plain ? ['person', 'online', 'people'] : undefined;
+  const fitting = kinds ? items.filter(({ kind }) => kinds.includes(kind)) : items;
+  const wanted = channel !== plain ? channel : person;
+  const found = new Set([...search(fitting, wanted, ({ name }) => name), ...search(fitting, wanted, ({ alias = '' }) => alias)]);
+  // Enter takes the first one. Nobody's display name comes before the account that has exactly the typed name.
+  const rank = (/** @type {Item} */ { name, alias = name }) => (fold(alias) === fold(wanted) ? 2 : +(fold(name) === fold(wanted)));
+  return [...found].sort((a, b) => rank(b) - rank(a));
+}
 
 /**
  * A dialog with a list that users filter by typing, and navigate with the arrow keys and Enter.
@@ -29,9 +44,11 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
     'aria-label': placeholder, 'aria-expanded': 'true', 'aria-controls': id, 'aria-autocomplete': 'list',
     oninput: () => draw(),
     onkeydown: (/** @type {KeyboardEvent} */ event) => {
+      // Safari ends a composition before the Enter that confirms it, which then has this code.
+      if (event.isComposing || event.keyCode === 229) return;
       const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 }[event.key];
       if (step) choose(Math.max(0, Math.min(list.children.length - 1, chosen + step)));
-      else if (event.key === 'Enter' && !event.isComposing) take(chosen);
+      else if (event.key === 'Enter') take(chosen);
       else return;
       event.preventDefault();
     },
@@ -48,9 +65,12 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
   /** @param {number} index */
   function take(index) {
     if (!found[index]) return;
-    if (found[index].keepsOpen) input.value = '';
-    else dialog.close();
-    found[index].choose();
+    const item = found[index];
+    if (item.keepsOpen) {
+      input.value = '';
+      draw();
+    } else dialog.close();
+    item.choose();
   }
 
   /** @param {number} index */
@@ -63,17 +83,18 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
     input.setAttribute('aria-activedescendant', option?.id ?? '');
   }
 
-  function draw() {
-    const matching = search(items, input.value, (item) => item.name);
+  /** @param {string} [kept] the key of the item that stays chosen */
+  function draw(kept) {
+    const matching = find(items, input.value);
     found = [...matching.slice(0, SHOWN), ...extra(input.value.trim())];
     list.replaceChildren(...found.map(({ kind, name, hint }, index) =>
       h('div', { role: 'option', id: `${id}-${index}`, 'aria-selected': 'false' },
         drawSymbol(kind, name),
-        h('span', { class: 'name' }, name),
+        h('span', { class: 'name', dir: 'auto' }, name),
         hint && h('span', { class: 'hint' }, hint))));
     list.hidden = !found.length;
     note.textContent = !found.length ? nothing : matching.length > SHOWN && more ? more(matching.length - SHOWN) : '';
-    choose(0);
+    choose(Math.max(0, kept ? found.findIndex(({ key }) => key === kept) : 0));
   }
 
   const dialog = openDialog({ title }, h('div', { class: 'picker' }, input, list, note), footer);
@@ -82,8 +103,9 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
     dialog,
     /** Replaces the items. @param {Item[]} present */
     update(present) {
+      if (JSON.stringify(present) === JSON.stringify(items)) return;
       items = present;
-      draw();
+      draw(chosen ? found[chosen]?.key : undefined);
     },
   };
 }

@@ -1,10 +1,11 @@
 import { button, h, icon } from '../dom.js';
-import { titleOf } from '../logic/store.js';
+import { channelIn, isolate } from '../logic/names.js';
+import { isRoom, titleOf } from '../logic/store.js';
 import { fold } from '../logic/text.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
-import { openDialog } from './dialog.js';
-import { field, form } from './forms.js';
+import { openCreation } from './create-channel.js';
+import { form } from './forms.js';
 import { pick } from './picker.js';
 import { kindOf } from './symbol.js';
 
@@ -17,30 +18,69 @@ const MOST_OTHERS = 19;
 const byName = new Intl.Collator(t.locale, { numeric: true }).compare;
 
 /** @param {Client} client @param {import('../logic/store.js').Conversation} conversation @returns {Item} */
-const itemOf = (client, conversation) => ({
-  kind: kindOf(client, conversation),
-  name: titleOf(conversation),
-  hint: conversation.unread ? t.sidebar.unread(conversation.unread) : '',
-  choose: () => go(conversation.id),
-});
+function itemOf(client, conversation) {
+  const { id, name, group, isChannel, unread } = conversation;
+  const title = titleOf(conversation);
+  const hint = unread ? t.sidebar.unread(unread) : !isChannel && title !== name ? isolate(`@${name}`) : '';
+  return { key: id, kind: kindOf(client, conversation), name: title, alias: group ? `${group.join(', ')},` : name, hint, choose: () => go(id) };
+}
 
-/** @param {string} name @returns {Item} */
-const person = (name) => ({ kind: 'person', name, choose: () => go(`@${name}`) });
+/** Everybody who can log in, by name. @param {Client} client @returns {(Item & {alias: string})[]} */
+const peopleOf = ({ people }) => people.active().map(({ user }) => {
+  const name = people.label(user);
+  return { key: `@${user}`, kind: /** @type {const} */ ('person'), name, alias: user, hint: name === user ? '' : isolate(`@${user}`), choose: () => go(`@${user}`) };
+}).sort((a, b) => byName(a.name, b.name));
+
+/** All channels that the user can see, by name, and the archived ones last. @param {Client} client @returns {Item[]} */
+function channelsOf(client) {
+  const { store, directory } = client;
+  const joined = store.list().channels.filter(isRoom).map((channel) => ({ ...itemOf(client, channel), hint: channel.isArchived ? t.browse.archived : t.browse.joined }));
+  /** @type {Item[]} */
+  const listed = (directory.channels ?? []).map(({ channel, title, archived, private: isPrivate, members }) => ({
+    key: `#${channel}`, kind: archived ? 'archive' : isPrivate ? 'lock' : 'hash', name: title ?? channel, alias: channel,
+    hint: archived ? t.browse.archived : members === undefined ? '' : t.about.members(members), choose: () => go(`#${channel}`),
+  }));
+  return distinct([...joined, ...listed]).sort((a, b) => +(a.kind === 'archive') - +(b.kind === 'archive') || byName(a.name, b.name));
+}
+
+/** Keeps the first item of each key. @param {Item[]} items @returns {Item[]} */
+function distinct(items) {
+  const seen = new Set();
+  return items.filter(({ key }) => !seen.has(key?.toLowerCase()) && seen.add(key?.toLowerCase()));
+}
 
 /**
- * Opens a dialog to switch to any conversation: first those with unread messages, then the most recent, then all other users.
+ * Opens a picker whose items follow the lists of people and channels.
+ * @param {Client} client @param {Omit<Parameters<typeof pick>[0], 'items'>} options @param {() => Item[]} list @param {HTMLElement} [footer]
+ */
+function pickLive(client, options, list, footer) {
+  const { people, directory } = client;
+  const picker = pick({ ...options, items: list() }, footer);
+  // Items must not move under the pointer with every message.
+  const versions = () => `${people.version} ${directory.version}`;
+  let drawn = versions();
+  const update = () => {
+    if (drawn !== versions()) picker.update(list());
+    drawn = versions();
+  };
+  client.addEventListener('change', update);
+  picker.dialog.addEventListener('close', () => client.removeEventListener('change', update));
+  return picker;
+}
+
+/**
+ * Opens a dialog to switch to any conversation: first those with unread messages, then the most recent, then all other channels and people.
  * @param {Client} client
  */
 export function openSwitcher(client) {
   const { channels, people } = client.store.list();
-  const known = [...channels, ...people].filter(({ id }) => id !== client.store.shown);
-  known.sort((a, b) => +!!b.unread - +!!a.unread || b.last - a.last);
-  const items = known.map((conversation) => itemOf(client, conversation));
+  const { shown } = client.store;
+  const known = [...channels, ...people].sort((a, b) => +(a.id === shown) - +(b.id === shown) || +!!b.unread - +!!a.unread || b.last - a.last);
   const { nothing, title, search } = t.switcher;
-  const picker = pick({ title, placeholder: search, nothing, items });
-  const names = new Set([client.store.shown, ...known.map(({ id }) => id)]);
-  const others = (/** @type {string[]} */ users) => users.filter((name) => !names.has(`@${name}`)).map(person);
-  client.users((users) => picker.update([...items, ...others(users)])).catch(() => {});
+  pickLive(client, { title, placeholder: search, nothing },
+    () => distinct([...known.map((conversation) => itemOf(client, conversation)), ...channelsOf(client), ...peopleOf(client)]));
+  client.people.refresh();
+  client.directory.refresh();
 }
 
 /** @param {Client} client */
@@ -48,86 +88,47 @@ export function openPeople(client) {
   const { nothing, title, search, several } = t.people;
   /** @type {Item[]} */
   const first = client.features.offers('group') ? [{ kind: 'plus', name: several, choose: () => openGroup(client) }] : [];
-  const known = client.store.list().people.map((conversation) => itemOf(client, conversation));
-  const picker = pick({ title, placeholder: search, nothing, items: [...first, ...known] });
-  const names = new Set(known.map(({ name }) => name));
-  client.users((users) => picker.update([...first, ...known, ...users.filter((name) => !names.has(name)).sort(byName).map(person)])).catch(() => {});
+  pickLive(client, { title, placeholder: search, nothing },
+    () => distinct([...first, ...client.store.list().people.map((conversation) => itemOf(client, conversation)), ...peopleOf(client)]));
+  client.people.refresh();
 }
 
 /** Opens a dialog to choose several people for a private conversation. @param {Client} client */
 function openGroup(client) {
+  const { people } = client;
   /** @type {Set<string>} */
   const chosen = new Set();
-  /** @type {string[]} */
-  let others = [];
   const chips = h('div', { class: 'chips' });
   const start = h('button', { class: 'primary', disabled: true }, t.people.start);
   const submit = async () => go(await client.gather([...chosen]));
-  const picker = pick({ title: t.people.several, placeholder: t.people.add, nothing: t.people.nothing, items: [] },
+  /** @returns {Item[]} */
+  const others = () => peopleOf(client).filter(({ alias }) => alias !== client.user && !chosen.has(alias))
+    .map((item) => ({ ...item, keepsOpen: true, choose: () => toggle(item.alias) }));
+  const picker = pickLive(client, { title: t.people.several, placeholder: t.people.add, nothing: t.people.nothing }, others,
     form(submit, h('div', { class: 'buttons' }, chips, start)));
 
-  /** @param {string} name */
-  function toggle(name) {
-    if (!chosen.delete(name)) chosen.add(name);
-    draw();
+  /** @param {string} user */
+  function toggle(user) {
+    if (!chosen.delete(user)) chosen.add(user);
+    const isTooMany = chosen.size > MOST_OTHERS;
+    const chip = (/** @type {string} */ one) =>
+      button([people.inSentence(one), icon('close')], () => toggle(one), '', { 'aria-label': t.people.drop(people.inSentence(one)) });
+    picker.update(others());
+    chips.replaceChildren(...[...chosen].map(chip), isTooMany ? h('p', { class: 'error' }, t.people.tooMany(MOST_OTHERS)) : '');
+    start.disabled = !chosen.size || isTooMany;
     picker.dialog.querySelector('input')?.focus();
   }
-
-  function draw() {
-    const isTooMany = chosen.size > MOST_OTHERS;
-    picker.update(others.filter((name) => !chosen.has(name)).map((name) => ({ kind: 'person', name, keepsOpen: true, choose: () => toggle(name) })));
-    chips.replaceChildren(...[...chosen].map((name) => button([name, icon('close')], () => toggle(name), '', { 'aria-label': t.people.drop(name) })),
-      isTooMany ? h('p', { class: 'error' }, t.people.tooMany(MOST_OTHERS)) : '');
-    start.disabled = !chosen.size || isTooMany;
-  }
-
-  client.attempt(client.users((users) => {
-    others = users.filter((name) => name !== client.user).sort(byName);
-    draw();
-  }));
 }
 
 /** Opens a dialog to find a channel or create one. @param {Client} client */
-export async function openChannels(client) {
-  let items = client.store.list().channels.map((channel) => ({ ...itemOf(client, channel), hint: t.browse.joined }));
+export function openChannels(client) {
   const { title, search, nothing, more, create, createNew } = t.browse;
-  const picker = pick({
-    title, placeholder: search, nothing, more, items,
-    extra: (typed) => (items.some(({ name }) => fold(name) === fold(typed)) ? [] : [
-      { kind: 'plus', name: typed ? create(typed) : createNew, choose: () => openCreation(client, typed) },
-    ]),
-  });
-  /** @type {{channel: string, title?: string, archived: boolean, private: boolean, group: boolean}[]} */
-  let channels;
-  try {
-    ({ channels } = await client.connection.ask('directory'));
-  } catch (/** @type {any} */ error) {
-    return client.notice((t) => t.errorText(error));
-  }
-  items = channels.filter(({ group }) => !group).map(({ channel, title, archived, private: isPrivate }) => {
-    const known = client.store.find(`#${channel}`);
-    return {
-      kind: archived ? 'archive' : isPrivate || known?.isPrivate ? 'lock' : 'hash',
-      name: title ?? channel,
-      hint: archived ? t.browse.archived : known?.joined ? t.browse.joined : '',
-      choose: () => go(`#${channel}`),
-    };
-  });
-  picker.update(items.sort((a, b) => +(a.kind === 'archive') - +(b.kind === 'archive') || byName(a.name, b.name)));
-}
-
-/** @param {Client} client @param {string} name */
-function openCreation(client, name) {
-  const input = h('input', { name: 'channel', value: name, required: true, autofocus: !name, autocomplete: 'off', maxLength: 100 });
-  const isPrivate = h('input', { type: 'checkbox' });
-  const create = async () => {
-    await client.create(input.value.trim(), isPrivate.checked);
-    dialog.close();
-    go(`#${input.value.trim()}`);
+  /** @param {string} typed @returns {Item[]} */
+  const extra = (typed) => {
+    const wanted = channelIn(typed);
+    if (channelsOf(client).some(({ name, alias = name }) => [name, alias].map(fold).includes(fold(wanted)))) return [];
+    return [{ key: 'create', kind: 'plus', name: wanted ? create(isolate(wanted)) : createNew, choose: () => openCreation(client, wanted) }];
   };
-  const dialog = openDialog({ title: t.browse.createNew, kind: 'small' }, form(create,
-    field(t.browse.name, input),
-    h('label', { class: 'check' }, isPrivate, h('span', null, t.browse.private, h('span', { class: 'hint' }, t.browse.privateHint))),
-    h('div', { class: 'buttons' }, h('button', { class: 'primary', autofocus: !!name }, t.browse.createButton)),
-  ));
+  pickLive(client, { title, placeholder: search, nothing, more, extra }, () => channelsOf(client));
+  client.directory.refresh();
 }

@@ -1,7 +1,10 @@
-import { h } from '../dom.js';
+import { button, h, iconButton } from '../dom.js';
+import { isolate } from '../logic/names.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
+import { openDialog } from './dialog.js';
 import { field, form } from './forms.js';
+import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -10,16 +13,16 @@ import { field, form } from './forms.js';
  * @param {Client} client @param {string} name of the input, which must be unique on the page @param {() => void} [saved]
  * @returns {HTMLFormElement}
  */
-export function displayNameForm(client, name, saved) {
+function displayNameForm(client, name, saved) {
   const { user, people } = client;
   const input = h('input', { name, value: people.get(user)?.display_name ?? '', dir: 'auto', maxLength: 128, autocomplete: 'name' });
-  const result = h('span', { role: 'status' }, t.team.profile.hint(user));
+  const result = h('span', { role: 'status' }, t.team.profile.hint(isolate(user)));
   const save = async () => {
     const display_name = input.value.trim();
     if (display_name.includes(':') || [...display_name].length > 64) throw complaint(t.team.profile.rules);
     await client.connection.ask('profile', { display_name });
-    people.refresh();
-    result.textContent = t.team.profile.saved(display_name || user);
+    await people.fetch();
+    result.textContent = t.team.profile.saved(people.inSentence(user));
     saved?.();
   };
   return form(save, field(t.team.profile.displayName, h('span', { class: 'row' }, input, h('button', null, t.save)), result));
@@ -32,3 +35,27 @@ export function profileSection(client) {
   section.hidden = !client.features.offers('profile');
   return section;
 }
+
+/** Offers a newcomer to choose a display name. It goes when that is done, on any device, or declined. */
+export class NameOffer extends View {
+  build() {
+    const { client } = this;
+    const texts = t.team.profile;
+    const choose = () => {
+      const dialog = openDialog({ title: texts.choose, kind: 'small' }, displayNameForm(client, 'first-display-name', () => dialog.close()));
+      dialog.querySelector('input')?.focus();
+    };
+    this.setAttribute('role', 'region');
+    this.setAttribute('aria-label', texts.title);
+    this.replaceChildren(h('p', null, texts.offer(isolate(client.user)), ' ', button(texts.choose, choose, 'link')),
+      iconButton('close', texts.decline, () => this.remove()));
+  }
+
+  update() {
+    const { people, features, user } = this.client;
+    this.hidden = !features.offers('profile');
+    if (people.get(user)?.display_name) this.remove();
+  }
+}
+
+customElements.define('papo-name-offer', NameOffer);

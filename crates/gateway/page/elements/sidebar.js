@@ -1,8 +1,9 @@
 import { avatar, button, h, icon, iconButton, modifier, reconcile } from '../dom.js';
 import { callsOf, isRoom, titleOf } from '../logic/store.js';
-import { canAsk } from '../notifications.js';
-import { CLUSTER, routeTo, THREADS } from '../route.js';
+import { CHANNELS, CLUSTER, INVITATIONS, PEOPLE, routeTo, THREADS } from '../route.js';
 import { t } from '../settings.js';
+import { notificationOffer } from './notification-controls.js';
+import { isEqual } from './page.js';
 import { openChannels, openPeople, openSwitcher } from './pickers.js';
 import { openHelp, openSettings } from './settings-dialog.js';
 import { drawSymbol, kindOf } from './symbol.js';
@@ -11,7 +12,8 @@ import { View } from './view.js';
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
 /**
  * What the list shows of a conversation. `calls` are the unread messages that are meant for the user.
- * @typedef {{href: string, name: string, kind: Parameters<typeof drawSymbol>[0], unread: number, calls: number, label: string, isShown: boolean}} Item
+ * @typedef {{href: string, name: string, kind: Parameters<typeof drawSymbol>[0], unread: number, calls: number, label: string, isShown: boolean,
+ *   isMuted?: boolean, hasDraft?: boolean}} Item
  */
 
 /** If there are more conversations than this, only the most relevant ones are listed, but at least `FEWEST`. */
@@ -20,61 +22,66 @@ const FEWEST = 12;
 
 /** Lists the user's channels and private conversations. */
 export class Sidebar extends View {
-  /** Whether to offer notifications. */
-  #asks = false;
+  /** What a phone shows below the conversations, since it has no room beside them. */
+  below = h('div');
+  #self = h('span', { class: 'self' });
 
   build() {
     const { client } = this;
-    this.#asks = canAsk() && !client.drawer.get('quiet');
-    this.threads = h('div', { class: 'places' });
+    this.places = h('div', { class: 'places' });
     this.channels = h('div', { role: 'group', 'aria-label': t.sidebar.channels });
     this.people = h('div', { role: 'group', 'aria-label': t.sidebar.people });
     this.noChannels = h('p', { class: 'empty' }, t.sidebar.noChannels);
     this.moreChannels = button('', () => openChannels(client), 'link more');
     this.morePeople = button('', () => openPeople(client), 'link more');
     this.noPeople = h('p', { class: 'empty' }, t.sidebar.noPeople);
-    this.question = h('div', { class: 'question' }, h('p', null, t.sidebar.askNotify),
-      button(t.sidebar.notify, () => Notification.requestPermission().then(() => this.#dontAsk()), 'primary'),
-      button(t.sidebar.notNow, () => this.#dontAsk()));
     const { cluster } = t.sidebar;
-    this.cluster = client.admin && h('a', { href: CLUSTER, class: 'icon-button', title: cluster, 'aria-label': cluster }, icon('cluster'));
+    this.cluster = h('a', { href: CLUSTER, class: 'icon-button', title: cluster, 'aria-label': cluster }, icon('cluster'));
     this.replaceChildren(
       h('h1', null, 'Papo'),
       button([icon('search'), t.sidebar.jump, h('kbd', null, modifier('K'))], () => openSwitcher(client), 'jump'),
-      h('nav', { 'aria-label': t.sidebar.label },
-        this.threads,
+      h('div', { class: 'scroller' }, h('nav', { 'aria-label': t.sidebar.label },
+        this.places,
         h('header', null, h('h2', null, t.sidebar.channels), iconButton('plus', t.sidebar.browse, () => openChannels(client))),
         this.channels, this.moreChannels, this.noChannels,
         h('header', null, h('h2', null, t.sidebar.people), iconButton('plus', t.sidebar.talk, () => openPeople(client))),
-        this.people, this.morePeople, this.noPeople),
-      this.question,
-      h('footer', null, avatar(client.user), h('span', { class: 'name' }, client.user), this.cluster,
+        this.people, this.morePeople, this.noPeople), this.below),
+      notificationOffer(client),
+      h('footer', null, this.#self, this.cluster,
         iconButton('help', t.sidebar.help, openHelp), iconButton('gear', t.sidebar.settings, () => openSettings(client))),
     );
   }
 
   update() {
-    const { store, features } = this.client;
+    const { client } = this;
+    const { store, features, drawer } = client;
     const { channels, people } = store.list();
+    const drafts = new Set(drawer.keys('draft:').map((key) => key.slice('draft:'.length).split('\n')[0]));
     // A channel whose details are unknown may be a private conversation.
-    const isListed = (/** @type {Conversation} */ { id, isPrivate, isArchived }) => isPrivate !== null && (!isArchived || id === store.shown);
-    const unread = store.unreadThreads().reduce((sum, { counter }) => sum + counter.unread, 0);
-    /** @type {Item} */
-    const threads = {
-      href: THREADS, name: t.threads.title, kind: 'thread', unread, calls: unread, label: t.sidebar.unread(unread), isShown: location.hash === THREADS,
-    };
-    if (this.threads) drawItems(this.threads, features.offers('unread') ? [threads] : []);
-    this.#draw(this.channels, this.noChannels, this.moreChannels, channels.filter((channel) => channel.unread || isListed(channel)));
-    this.#draw(this.people, this.noPeople, this.morePeople, people);
-    if (this.question) this.question.hidden = !this.#asks || !people.length;
+    const isListed = (/** @type {Conversation} */ { id, unread, isPrivate, isArchived }) =>
+      unread > 0 || (isPrivate !== null && (!isArchived || id === store.shown || drafts.has(id)));
+    // A conversation that has ended stays within reach until its draft is discarded.
+    const ended = [...store.conversations.values()].filter(({ id, ending }) => ending && drafts.has(id));
+    const threads = store.unreadThreads().filter(({ conversation }) => !client.isMuted(conversation));
+    /** @param {string} href @param {string} name @param {Item['kind']} kind @returns {Item} */
+    const place = (href, name, kind, unread = 0) => ({ href, name, kind, unread, calls: unread, label: t.sidebar.unread(unread), isShown: location.hash === href });
+    if (this.places) drawItems(this.places, [
+      ...(features.offers('unread') ? [place(THREADS, t.threads.title, 'thread', threads.reduce((sum, { counter }) => sum + counter.unread, 0))] : []),
+      place(CHANNELS, t.team.channels.title, 'search'), place(PEOPLE, t.team.people.title, 'people'), place(INVITATIONS, t.team.invite.title, 'plus'),
+    ]);
+    this.#draw(this.channels, this.noChannels, this.moreChannels, [...channels.filter(isListed), ...ended.filter(isRoom)], drafts);
+    this.#draw(this.people, this.noPeople, this.morePeople, [...people, ...ended.filter((one) => !isRoom(one))], drafts);
+    if (this.cluster) this.cluster.hidden = !client.admin;
     if (this.cluster) this.cluster.ariaCurrent = location.hash === CLUSTER ? 'page' : null;
+    const name = client.people.label(client.user);
+    if (this.#self.lastChild?.textContent !== name) this.#self.replaceChildren(avatar(name), h('span', { class: 'name', dir: 'auto' }, name));
   }
 
   /**
    * @param {HTMLElement | undefined} list @param {HTMLElement | undefined} empty @param {HTMLElement | undefined} more
-   * @param {Conversation[]} conversations
+   * @param {Conversation[]} conversations @param {Set<string>} drafts the ids of those that have one
    */
-  #draw(list, empty, more, conversations) {
+  #draw(list, empty, more, conversations, drafts) {
     if (!list || !empty || !more) return;
     empty.hidden = conversations.length > 0 || this.client.connection.state === 'connecting';
     list.hidden = !conversations.length;
@@ -86,14 +93,9 @@ export class Sidebar extends View {
       const { id, unread, mentions } = conversation;
       const label = [t.sidebar.unread(unread), isRoom(conversation) && mentions && t.sidebar.mentions(mentions)].filter(Boolean).join(', ');
       const [name, kind] = [titleOf(conversation), kindOf(this.client, conversation)];
-      return { href: routeTo(id), name, kind, unread, calls: callsOf(conversation), label, isShown: id === shown };
+      const [isShown, isMuted] = [id === shown, this.client.isMuted(conversation)];
+      return { href: routeTo(id), name, kind, unread, calls: isMuted ? 0 : callsOf(conversation), label, isShown, isMuted, hasDraft: !isShown && drafts.has(id) };
     }));
-  }
-
-  #dontAsk() {
-    this.client.drawer.set('quiet', true);
-    this.#asks = false;
-    this.update();
   }
 }
 
@@ -112,13 +114,18 @@ function mostRelevant(conversations, shown) {
 
 /** @param {HTMLElement} list @param {Item[]} items */
 const drawItems = (list, items) =>
-  reconcile(list, items, { key: ({ href }) => href, create: draw, isSame: (item, before) => JSON.stringify(item) === JSON.stringify(before) });
+  reconcile(list, items, { key: ({ href }) => href, create: draw, isSame: isEqual });
+
+/** @param {Parameters<typeof icon>[0]} name @param {string} label */
+const mark = (name, label) => h('span', { class: 'mark', role: 'img', 'aria-label': label }, icon(name));
 
 /** @param {Item} item */
-function draw({ href, name, kind, unread, calls, label, isShown }) {
-  return h('a', { href, class: unread ? 'unread' : '', 'aria-current': isShown ? 'page' : null, title: name },
+function draw({ href, name, kind, unread, calls, label, isShown, isMuted, hasDraft }) {
+  return h('a', { href, class: isMuted ? 'muted' : unread ? 'unread' : '', 'aria-current': isShown ? 'page' : null, title: name },
     drawSymbol(kind, name),
-    h('span', { class: 'name' }, name),
+    h('span', { class: 'name', dir: 'auto' }, name),
+    hasDraft && mark('pencil', t.composer.draft),
+    isMuted && mark('bellOff', t.team.muted),
     unread > 0 && h('span', { class: calls ? 'badge calls' : 'badge' },
       h('span', { 'aria-hidden': 'true' }, String(Math.min(calls || unread, 999))), h('span', { class: 'spoken' }, label)),
   );

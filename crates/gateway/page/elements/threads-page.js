@@ -1,7 +1,8 @@
-import { h, icon, iconButton, reconcile } from '../dom.js';
+import { h, reconcile } from '../dom.js';
 import { labelOf } from '../logic/store.js';
-import { go, routeTo } from '../route.js';
+import { routeTo } from '../route.js';
 import { t } from '../settings.js';
+import { isEqual, pageHeader } from './page.js';
 import { View } from './view.js';
 
 /** The maximum number of threads listed. Each costs a request. */
@@ -16,14 +17,13 @@ export class ThreadsPage extends View {
 
   build() {
     this.replaceChildren(
-      h('header', null, iconButton('back', t.sidebar.label, () => go(null), { class: 'icon-button back' }),
-        h('span', { class: 'symbol' }, icon('thread')), h('div', { class: 'title' }, h('h1', null, t.threads.title))),
+      pageHeader(this.client, 'thread', t.threads.title),
       h('div', { class: 'page' }, this.#empty, this.#list),
     );
   }
 
   update() {
-    const { store } = this.client;
+    const { store, people } = this.client;
     const items = store.unreadThreads().slice(0, SHOWN).map(({ conversation, root, counter: { unread } }) => {
       if (!this.#roots.has(root)) {
         this.#roots.set(root, undefined);
@@ -32,15 +32,15 @@ export class ThreadsPage extends View {
       }
       const first = this.#roots.get(root);
       const text = first ? first.message ?? t.timeline.deleted : t.loading;
-      return { href: routeTo(conversation.id, { thread: root }), place: labelOf(conversation), unread, user: first?.user, text };
+      return { href: routeTo(conversation.id, { thread: root }), place: labelOf(conversation), unread, user: first && people.label(first.user), text };
     });
     this.#empty.hidden = items.length > 0;
     reconcile(this.#list, items, {
       key: ({ href }) => href,
-      isSame: (item, before) => JSON.stringify(item) === JSON.stringify(before),
+      isSame: isEqual,
       create: ({ href, place, unread, user, text }) => h('a', { href },
         h('span', { class: 'name hint' }, place), h('span', { class: 'badge calls' }, t.threads.unread(unread)),
-        h('span', { class: 'excerpt' }, h('strong', null, user), h('p', { dir: 'auto' }, text))),
+        h('span', { class: 'excerpt' }, h('strong', { dir: 'auto' }, user), h('p', { dir: 'auto' }, text))),
     });
   }
 }

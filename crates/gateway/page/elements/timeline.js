@@ -1,8 +1,10 @@
 import { button, h, icon, isTouch, reconcile } from '../dom.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
 import { isSame, keyOf, rowsOf } from '../logic/rows.js';
-import { labelOf } from '../logic/store.js';
+import { isRoom, labelOf } from '../logic/store.js';
+import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
+import { openAbout } from './about-channel.js';
 import { createEditor } from './editor.js';
 import { MessageActions } from './message-actions.js';
 import { drawRow } from './message.js';
@@ -35,6 +37,8 @@ export class Timeline extends View {
 
   /** The feed's version that the range belongs to. */
   #version = 0;
+  /** The versions of the people and channels that the rows name. */
+  #names = '';
   /** The entries that have elements, including the user's writes. @type {Entry[]} */
   #drawn = [];
   /** In a thread, the replies after this index were new when the user came. @type {number | null} */
@@ -187,8 +191,11 @@ export class Timeline extends View {
     // The line is left out while the place where it belongs is not drawn.
     const line = (isOldest && !feed.older) || drawn[0]?.index <= (this.#line ?? 0) ? this.#line : null;
     const rows = rowsOf(this.#drawn, { line, thread, isApart: feed.pinned, found, editing: this.#editor?.index, threads: conversation.threads });
-    const create = (/** @type {Row} */ row) => (row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client.user));
-    reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame });
+    const create = (/** @type {Row} */ row) => (row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client));
+    const names = `${client.people.version} ${client.directory.version}`;
+    const isRenamed = names !== this.#names;
+    this.#names = names;
+    reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame: isRenamed ? ({ type }) => type === 'editor' : isSame });
     this.#rows.classList.toggle('reacts', !!conversation.may?.others.includes('react'));
     this.#actions.refresh();
     this.#drawIntro(isOldest);
@@ -198,12 +205,16 @@ export class Timeline extends View {
   #drawIntro(isOldest) {
     const { client, conversation, feed } = this;
     const { failure, older } = feed;
-    const kind = failure ? 'failed' : older ? 'loading' : isOldest && feed === conversation.feed ? 'begin'
+    const { ending } = conversation;
+    // The place of the text field says why a conversation has ended.
+    const kind = failure ? (ending && ending.reason !== 'deleted' ? 'hidden' : 'failed') : older ? 'loading' : isOldest && feed === conversation.feed ? 'begin'
       : feed.pinned && !feed.entries.length ? 'empty' : 'hidden';
     const label = labelOf(conversation);
     const { dataset } = this.#intro;
-    if (dataset.kind === kind && dataset.label === label) return;
-    Object.assign(dataset, { kind, label });
+    const isAlone = client.people.hasAnswer && client.people.active().length === 1;
+    const offer = !isRoom(conversation) || !conversation.joined ? '' : isAlone ? 'invite' : client.may(conversation, 'invite') ? 'add' : '';
+    if (dataset.kind === kind && dataset.label === label && dataset.offer === offer) return;
+    Object.assign(dataset, { kind, label, offer });
     if (failure) {
       const text = failure.reason === 'no_such_channel' ? t.timeline.gone : t.errorText(failure);
       this.#intro.replaceChildren(h('p', null, text), button(t.retry, () => this.#retry()));
@@ -215,8 +226,10 @@ export class Timeline extends View {
     } else if (kind === 'begin') {
       const { isChannel, group, name } = conversation;
       const hint = group ? t.about.group : isChannel ? t.timeline.channelHint : name === client.user ? t.timeline.selfHint : t.timeline.privateHint;
-      const title = isChannel && !group ? t.timeline.beginChannel(label) : t.timeline.beginPrivate(group ?? [name]);
-      this.#intro.replaceChildren(h('h2', null, title), h('p', null, hint));
+      const title = isChannel && !group ? t.timeline.beginChannel(label) : t.timeline.beginPrivate((group ?? [name]).map((user) => client.people.inSentence(user)));
+      const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
+        : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation));
+      this.#intro.replaceChildren(h('h2', null, title), h('p', null, hint), action);
     }
   }
 

@@ -1,12 +1,16 @@
 import { Connection } from './connection.js';
+import { Directory } from './directory.js';
 import { Drawer } from './drawer.js';
+import { Endings } from './endings.js';
 import { HAPPENINGS } from './entry.js';
 import { Features } from './features.js';
 import { PAGE } from './feed.js';
 import { Markers } from './markers.js';
 import { isMessage } from './pending.js';
 import { People } from './people.js';
+import { Preferences } from './preferences.js';
 import { Presence } from './presence.js';
+import { Preview } from './preview.js';
 import { Replay } from './replay.js';
 import { Store } from './store.js';
 
@@ -43,8 +47,6 @@ export class Client extends EventTarget {
   #hasDiscovered = false;
   /** The number of missed messages that are new to this page. */
   #missed = 0;
-  /** @type {string[]} */
-  #users = [];
   /** The writes that are stored, but have not arrived as events. @type {Write[]} */
   #stored = [];
   #replay;
@@ -65,23 +67,43 @@ export class Client extends EventTarget {
     const connection = new Connection({ connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event) });
     this.connection = connection;
     this.features = new Features(() => connection.ask('features'), () => this.#featuresChanged(), features);
+    /** @type {import('./people.js').Chat} */
+    const chat = { ask: (service, keys) => connection.ask(service, keys), offers: (service) => this.features.offers(service), changed: () => this.changed() };
+    /** @type {Endings} */
+    this.endings = new Endings(this);
     /** @type {People} */
-    this.people = new People({
-      ask: (service, keys) => connection.ask(service, keys), offers: (service) => this.features.offers(service), changed: () => this.changed(),
-    }, people);
+    this.people = new People(chat, (index) => this.endings.checkAccounts(index), people);
+    this.directory = new Directory(chat);
+    /** @type {Preview} */
+    this.preview = new Preview(this);
     const ask = (/** @type {object} */ keys) => connection.ask('messages', keys).finally(() => this.changed());
-    this.store = new Store({ user, saved: conversations, ask, recount: () => this.markers.refresh() });
+    this.store = new Store({
+      user, saved: conversations, ask, recount: () => this.markers.refresh(), left: (channel) => this.endings.explain(channel),
+      nameOf: (name) => this.people.label(name),
+    });
     this.store.isCountedByAccount = this.features.offers('unread');
     /** @type {Markers} */
-    this.markers = new Markers(this.store, (service, keys) => connection.ask(service, keys), () => this.changed());
+    this.markers = new Markers(this.store, chat.ask, chat.changed);
     const signal = (/** @type {string} */ service, /** @type {object} */ keys) => this.features.offers(service) && connection.signal(service, keys);
     this.presence = new Presence(signal, () => this.#draw());
+    /** @type {Preferences} */
+    this.preferences = new Preferences(this);
   }
 
   /** Whether the user is an administrator. @returns {boolean} */
   get admin() {
     const person = this.people.hasAnswer && this.features.offers('people') && this.people.get(this.user);
     return person ? !!person.admin : this.#wasAdmin;
+  }
+
+  /** Whether the user wants no notifications of a conversation. @param {Conversation} conversation @returns {boolean} */
+  isMuted(conversation) {
+    return this.preferences.levelOf(conversation) === 'none';
+  }
+
+  /** The number of messages for the user, without muted conversations. @param {string | null} [except] a conversation's id @returns {number} */
+  waiting(except) {
+    return this.store.waiting((conversation) => conversation.id === except || this.isMuted(conversation));
   }
 
   /** @param {ChatEvent} event */
@@ -94,6 +116,7 @@ export class Client extends EventTarget {
     const { store } = this;
     const news = store.apply(event);
     this.people.hear(event);
+    this.preferences.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -144,6 +167,9 @@ export class Client extends EventTarget {
   }
 
   #caughtUp() {
+    // Signals of joins and leaves are not repeated.
+    const shown = this.store.shown && this.store.get(this.store.shown);
+    if (shown && shown.about) this.loadAbout(shown.id);
     this.#discover();
     const missed = this.#missed;
     if (missed) this.notice((t) => t.missed(missed));
@@ -155,6 +181,7 @@ export class Client extends EventTarget {
     store.isCountedByAccount = features.offers('unread');
     if (!this.markers.hasAnswer) this.markers.refresh();
     this.people.refresh();
+    this.directory.refresh();
     this.#discover();
     if (store.shown && store.get(store.shown).may) this.#loadRights(store.shown);
     this.changed();
@@ -229,6 +256,7 @@ export class Client extends EventTarget {
   /** Fetches what is shown and missing, updates the elements and saves the state. The last two happen once for many changes. */
   changed() {
     this.#loadShown();
+    this.preview.follow();
     this.#draw();
     if (this.#saving) return;
     this.#saving = true;
@@ -254,7 +282,7 @@ export class Client extends EventTarget {
       const { store } = this;
       const shown = store.shown ? store.get(store.shown) : undefined;
       const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel ? one.name : []));
-      this.presence.watch([...people, ...(shown?.about?.users ?? [])]);
+      this.presence.watch([...people, ...this.presence.listed, ...(shown?.about?.users ?? [])]);
       this.markers.send();
       this.dispatchEvent(new Event('change'));
     }, FRAME);
@@ -323,6 +351,7 @@ export class Client extends EventTarget {
       }
       if (before !== store.shown) {
         if (conversation.isChannel) this.loadAbout(id);
+        else if (this.people.hasAnswer) this.people.refresh();
         if (conversation.feed.loaded === 'yes') this.#loadRights(id);
       }
     }
@@ -344,11 +373,14 @@ export class Client extends EventTarget {
   async loadAbout(id) {
     const { store } = this;
     const conversation = store.get(id);
-    const { last } = conversation.journal;
+    const { journal } = conversation;
+    const { last, memberChanges } = journal;
     try {
       const answer = await this.connection.ask('about', { channel: conversation.name });
       // The answer has no index, so it may be older than a change that has arrived meanwhile.
-      if (conversation.journal.after(last).some(({ service }) => HAPPENINGS.includes(service))) return await this.loadAbout(id);
+      const hasChanged = journal.memberChanges !== memberChanges || journal.after(last).some(({ service }) => HAPPENINGS.includes(service));
+      if (hasChanged) return await this.loadAbout(id);
+      for (const user of answer.users) this.people.expect(user);
       const channel = store.get(`#${answer.channel ?? conversation.name}`);
       if (channel === conversation) store.adoptDetails(conversation, answer);
       else if (conversation.id === store.shown) this.dispatchEvent(new CustomEvent('alias', { detail: channel.id }));
@@ -447,6 +479,7 @@ export class Client extends EventTarget {
    */
   async change(service, channel, keys) {
     await this.connection.ask(service, { channel, ...keys });
+    this.directory.refresh();
     await Promise.all([this.loadAbout(`#${channel}`), this.#loadRights(`#${channel}`)]);
   }
 
@@ -454,6 +487,7 @@ export class Client extends EventTarget {
   async create(channel, isPrivate) {
     await this.connection.ask('channel', { channel, private: isPrivate });
     await this.connection.ask('join', { channel });
+    this.directory.refresh();
   }
 
   /** Finds or creates the private conversation with these people. @param {string[]} users @returns {Promise<string>} its id */
@@ -462,15 +496,5 @@ export class Client extends EventTarget {
     const { channel } = await this.connection.ask('group', { users });
     await this.change('join', channel);
     return `#${channel}`;
-  }
-
-  /**
-   * Passes all user names to `use`: first the known ones, then the current ones when they arrive.
-   * @param {(users: string[]) => void} use
-   */
-  async users(use) {
-    if (this.#users.length) use(this.#users);
-    this.#users = (await this.connection.ask('users')).users;
-    use(this.#users);
   }
 }

@@ -16,6 +16,7 @@
  * @property {string | null} [text]  Also null while the edit or deletion that erased it has not arrived.
  * @property {TextNode[]} [tree]
  * @property {string[]} [mentions]
+ * @property {boolean} [mentions_all]
  * @property {Record<string, string[]>} [reactions]
  * @property {number} [replies]
  * @property {number} [reply_to]
@@ -43,8 +44,8 @@ export const ofHappening = ({ by: from, ...rest }, reader, asOf) => ({ ...rest, 
 
 /** @param {ChatEvent} event @param {string} reader @returns {Entry} */
 export function ofEvent(event, reader) {
-  const { index, from, timestamp, service, user, subject, title, text, tree, mentions, reply_to, link, request_id } = event;
-  const rest = service ? { service, user, subject, title } : { text, tree, mentions, reply_to, link, request_id };
+  const { index, from, timestamp, service, user, subject, title, text, tree, mentions, mentions_all, reply_to, link, request_id } = event;
+  const rest = service ? { service, user, subject, title } : { text, tree, mentions, mentions_all, reply_to, link, request_id };
   return { index, from, timestamp, own: from === reader, asOf: index, ...rest };
 }
 
@@ -68,13 +69,15 @@ function changesOf({ index, service, replies = 0, reactions }, event) {
   switch (event.service) {
     case 'edit':
       if (event.message == null) return { edited: event.timestamp };
-      return { edited: event.timestamp, text: event.message, tree: event.tree, mentions: event.mentions };
+      return { edited: event.timestamp, text: event.message, tree: event.tree, mentions: event.mentions, mentions_all: event.mentions_all };
     case 'react':
       return { reactions: withReaction(reactions, event.emoji, event.from, !event.remove) };
     case 'pin':
       return { pinned: !event.remove };
     case 'delete':
-      return { deleted: true, text: null, tree: undefined, mentions: undefined, edited: undefined, pinned: false, reactions: {} };
+      return {
+        deleted: true, text: null, tree: undefined, mentions: undefined, mentions_all: undefined, edited: undefined, pinned: false, reactions: {},
+      };
   }
 }
 

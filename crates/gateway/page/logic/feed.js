@@ -86,7 +86,19 @@ export class Feed {
     if (this.pinned) return this.#followPins(event);
     if (this.newer || event.index <= this.through) return;
     this.through = event.index;
-    if (this.#shows(event)) this.entries.push(ofEvent(event, this.#source.user));
+    if (this.#shows(event)) this.#insert(event);
+  }
+
+  /** Shows that somebody has joined. The signal may overtake messages, so it does not move `through`. @param {ChatEvent} join */
+  announce(join) {
+    if (this.loaded !== 'yes' || this.newer || (this.older && join.index < this.#first)) return;
+    if (!this.entries.some(({ index }) => index === join.index)) this.#insert(join);
+  }
+
+  /** Adds an entry in its place. An invitation replaces the join that it has caused. @param {ChatEvent} event */
+  #insert(event) {
+    const at = this.entries.findLastIndex(({ index }) => index < event.index) + 1;
+    this.entries.splice(at, this.entries[at]?.index === event.index ? 1 : 0, ofEvent(event, this.#source.user));
   }
 
   /** Keeps only the newest entries, while the feed is not shown. */
@@ -133,6 +145,7 @@ export class Feed {
     this.#request = undefined;
     this.#add(page, request);
     for (const event of this.#source.journal.after(page.index)) this.apply(event);
+    if (!this.thread && !this.pinned) for (const join of this.#source.journal.joins) if (join.index > page.index) this.announce(join);
   }
 
   /** @param {ChatEvent} page @param {{before?: number, after?: number}} request */

@@ -5,6 +5,10 @@ const KEPT = 100;
 
 /** The latest events of one conversation. An answer may arrive after events that it does not reflect; they are then applied to it. */
 export class Journal {
+  /** The latest joins. They arrive as signals, so in no order with the events. @type {ChatEvent[]} */
+  joins = [];
+  /** Counts the signals of joins and leaves. */
+  memberChanges = 0;
   /** @type {ChatEvent[]} */
   #events = [];
   /** Events up to this index were dropped. */
@@ -23,6 +27,11 @@ export class Journal {
     return true;
   }
 
+  /** @param {ChatEvent} join */
+  addJoin(join) {
+    this.joins = [...this.joins.slice(1 - KEPT), join];
+  }
+
   /** Whether all events after an index are still here. @param {number} index @returns {boolean} */
   reaches(index) {
     return index >= this.#dropped;
@@ -39,6 +48,7 @@ export class Journal {
   }
 
   clear() {
+    this.joins = [];
     this.#events = [];
     this.#dropped = 0;
   }

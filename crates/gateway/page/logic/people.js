@@ -1,11 +1,18 @@
-import { labelsOf } from './names.js';
+import { isolate, labelsOf, personIn } from './names.js';
+import { fold } from './text.js';
 import { throttle } from './throttle.js';
 
 /**
  * An account, as the service `people` reports it.
  * @typedef {{user: string, display_name?: string, admin?: boolean, by_operator?: boolean, removed?: boolean}} Person
  */
+/**
+ * What a list needs of the client.
+ * @typedef {{ask: import('./connection.js').Connection['ask'], offers: (service: string) => boolean, changed: () => void}} Chat
+ */
 
+/** What the chat calls all deleted accounts. */
+export const DELETED = '(conta apagada)';
 /** The minimum time between two fetches of the list, in milliseconds. */
 const PAUSE = 1000;
 /** The time until a list that could not be fetched is requested again, in milliseconds. */
@@ -22,6 +29,8 @@ export class People {
   hasAnswer = false;
   /** Counts the changes of the list. */
   version = 0;
+  /** What to call deleted accounts, in the page's language. */
+  deletedLabel = DELETED;
 
   /** @type {Map<string, Person>} */
   #people = new Map();
@@ -29,21 +38,41 @@ export class People {
   #labels = new Map();
   /** Unknown names that have caused a fetch. One that stays unknown causes no more. @type {Set<string>} */
   #sought = new Set();
-  #refresh = throttle(() => this.#fetch(), PAUSE);
+  #refresh = throttle(() => this.fetch(), PAUSE);
+  /** The number of fetches begun, and the one whose answer is shown. Answers may overtake each other. */
+  #fetches = 0;
+  #adopted = 0;
   #chat;
+  #fetched;
 
-  /**
-   * @param {{ask: import('./connection.js').Connection['ask'], offers: (service: string) => boolean, changed: () => void}} chat
-   * @param {Person[]} [saved]
-   */
-  constructor(chat, saved = []) {
+  /** @param {Chat} chat @param {(index: number) => void} fetched gets the index that a new list reflects @param {Person[]} [saved] */
+  constructor(chat, fetched, saved = []) {
     this.#chat = chat;
+    this.#fetched = fetched;
     this.#adopt(saved);
   }
 
   /** What to call somebody: the display name, with the account's name if it could be taken for another person. @param {string} user @returns {string} */
   label(user) {
-    return this.#labels.get(keyOf(user)) ?? user;
+    return user === DELETED ? this.deletedLabel : this.#labels.get(keyOf(user)) ?? user;
+  }
+
+  /** The label for use within a sentence. @param {string} user @returns {string} */
+  inSentence(user) {
+    return isolate(this.label(user));
+  }
+
+  /** The label with the account's name, for questions that must leave no doubt. @param {string} user @returns {string} */
+  inFull(user) {
+    const [label, account] = [this.inSentence(user), `(${isolate(user)})`];
+    return this.label(user) === user || this.label(user).endsWith(account) ? label : `${label} ${account}`;
+  }
+
+  /** The account that a typed name or display name stands for. Unless exactly one fits, the chat decides. @param {string} typed @returns {string} */
+  resolve(typed) {
+    const name = this.get(typed.trim())?.user ?? personIn(typed);
+    const bearers = this.active().filter(({ user, display_name = user }) => [user, display_name].map(fold).includes(fold(name)));
+    return this.get(name)?.user ?? (bearers.length === 1 ? bearers[0].user : name);
   }
 
   /** @param {string} user @returns {Person | undefined} */
@@ -61,7 +90,7 @@ export class People {
     return this.all().filter(({ removed }) => !removed);
   }
 
-  /** Fetches the list. The client dispatches `change` when it has arrived. */
+  /** Fetches the list soon. The client dispatches `change` when it has arrived. */
   refresh() {
     this.#refresh();
   }
@@ -74,8 +103,9 @@ export class People {
   }
 
   /** @param {import('./connection.js').ChatEvent} event */
-  hear({ event, from, user }) {
-    if (event === 'person' || event === 'restored') this.refresh();
+  hear({ event, from, user, reason }) {
+    // The signal reaches only those who share a channel with the person. Others notice when a request is refused.
+    if (event === 'person' || event === 'restored' || reason === 'no_such_user') this.refresh();
     else if (event === 'member_joined') this.expect(user);
     else if (event === 'message' && from) this.expect(from);
   }
@@ -85,10 +115,15 @@ export class People {
     return this.#people.size > MOST_SAVED ? [] : this.all();
   }
 
-  /** @returns {Promise<void>} */
-  async #fetch() {
+  /** Fetches the list now. @returns {Promise<void>} */
+  async fetch() {
+    const number = ++this.#fetches;
     try {
-      this.#adopt(await this.#list());
+      const { people, index } = await this.#list();
+      if (number < this.#adopted) return;
+      this.#adopted = number;
+      this.#adopt(people);
+      this.#fetched(index);
     } catch {
       setTimeout(() => this.refresh(), RETRY);
       return;
@@ -97,19 +132,19 @@ export class People {
     this.#chat.changed();
   }
 
-  /** @returns {Promise<Person[]>} */
+  /** @returns {Promise<{people: Person[], index: number}>} */
   async #list() {
     const { ask, offers } = this.#chat;
-    if (!offers('people')) return (await ask('users')).users.map((/** @type {string} */ user) => ({ user }));
-    /** @type {Person[]} */
-    const people = [];
-    let after;
-    do {
+    if (!offers('people')) {
+      const { users, index } = await ask('users');
+      return { people: users.map((/** @type {string} */ user) => ({ user })), index };
+    }
+    for (let after, people = []; ;) {
       const page = await ask('people', { after });
       people.push(...page.people);
-      after = page.next ?? undefined;
-    } while (after !== undefined);
-    return people;
+      if (page.next == null) return { people, index: page.index };
+      after = page.next;
+    }
   }
 
   /** @param {Person[]} people */

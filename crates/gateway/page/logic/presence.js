@@ -12,6 +12,8 @@ const TYPING_LASTS = 5000;
 export class Presence {
   /** @type {Set<string>} */
   online = new Set();
+  /** The people of the list that is shown, if any. @type {string[]} */
+  listed = [];
   /** @type {{conversation: Conversation, thread?: number, user: string, until: number}[]} */
   #typing = [];
   /** The people that this connection reports on, as JSON. */

@@ -2,7 +2,7 @@
 /**
  * A row of the timeline. Rows with the same key share an element, even if their content has changed.
  * @typedef {{key: string, type: 'day', date: Date} | {key: string, type: 'line'} | {key: string, type: 'replies', count: number}
- *   | {key: string, type: 'event', entry: Entry} | {key: string, type: 'editor'}
+ *   | {key: string, type: 'event', entry: Entry} | {key: string, type: 'joins', users: string[]} | {key: string, type: 'editor'}
  *   | {key: string, type: 'message', entry: Entry, first: boolean, isFound: boolean, replies: number, unread: number}} Row
  */
 /**
@@ -25,7 +25,7 @@ export const keyOf = (entry) => (entry.own && entry.request_id) || String(entry.
 const GROUP = 5 * 60_000;
 
 /**
- * Turns entries into rows: groups messages by author, and adds a line between days and one before the new messages.
+ * Turns entries into rows: groups messages by author and joins that follow each other, and adds a line between days and one before the new messages.
  * @param {Entry[]} entries @param {Layout} layout @returns {Row[]}
  */
 export function rowsOf(entries, { line = null, thread, isApart, found, editing, threads }) {
@@ -55,7 +55,10 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
       separate({ key: 'line', type: 'line' });
       drawsLine = false;
     }
-    if (service) separate({ key: String(index), type: 'event', entry });
+    const previous = rows.at(-1);
+    if (service === 'join' && previous?.type === 'joins') previous.users = [...new Set([...previous.users, from])];
+    else if (service === 'join') separate({ key: String(index), type: 'joins', users: [from] });
+    else if (service) separate({ key: String(index), type: 'event', entry });
     else if (index === editing && text) separate({ key: `editor ${index}`, type: 'editor' });
     else {
       const first = group?.from !== from || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
@@ -70,6 +73,7 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
 
 /** Whether a row looks the same as before. @param {Row} row @param {Row} before */
 export function isSame(row, before) {
+  if (row.type === 'joins') return JSON.stringify(row) === JSON.stringify(before);
   // An editor keeps what the user has typed. Days are always drawn again: their dates differ, and today becomes yesterday.
   return row.type === 'editor' || Object.entries(row).every(([key, value]) => value === /** @type {any} */ (before)[key]);
 }

@@ -1,5 +1,6 @@
 import { Feed } from './feed.js';
 import { Journal } from './journal.js';
+import { isolate } from './names.js';
 import { adopt, advance, count, mentions, needsRecount, newCounter, threadOf } from './unread.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
@@ -14,7 +15,9 @@ import { adopt, advance, count, mentions, needsRecount, newCounter, threadOf } f
  * @property {boolean} joined  Whether the user is in the channel. Always true of private conversations.
  * @property {boolean | null} isPrivate  Whether only its members see the channel; null until the chat has said so.
  * @property {boolean} isArchived
- * @property {{subject: string | null, owner: string | null, users: string[]} | null} about
+ * @property {import('./endings.js').Ending | null} ending
+ * @property {(user: string) => string} nameOf  What to call a person.
+ * @property {{subject: string | null, owner: string | null, users: string[], isDefault: boolean} | null} about
  * @property {{own: string[], others: string[], here: string[], index: number} | null} may  What the user may do, as of `index`.
  * @property {Journal} journal
  * @property {Feed} feed
@@ -28,7 +31,7 @@ import { adopt, advance, count, mentions, needsRecount, newCounter, threadOf } f
 
 /** The properties that are saved between visits. */
 const KEPT = /** @type {const} */ ([
-  'joined', 'isPrivate', 'title', 'group', 'isArchived', 'heard', 'last', 'read', 'since', 'line', 'unread', 'mentions',
+  'joined', 'isPrivate', 'title', 'group', 'isArchived', 'ending', 'heard', 'last', 'read', 'since', 'line', 'unread', 'mentions',
 ]);
 const byName = new Intl.Collator(undefined, { numeric: true, sensitivity: 'base' });
 
@@ -36,13 +39,14 @@ const byName = new Intl.Collator(undefined, { numeric: true, sensitivity: 'base'
 export const placeOf = ({ isChannel, name }) => (isChannel ? { channel: name } : { with: name });
 
 /** The conversation's name for people. @param {Conversation} conversation */
-export const titleOf = ({ group, title, name }) => group?.join(', ') || (title ?? name);
+export const titleOf = ({ group, title, name, isChannel, nameOf }) =>
+  group?.map((user) => isolate(nameOf(user))).join(', ') || (isChannel ? title ?? name : nameOf(name));
 
 /** Whether people know the conversation as a channel, and not as a private conversation. @param {Conversation} conversation */
 export const isRoom = ({ isChannel, group }) => isChannel && !group;
 
 /** The conversation's name within a sentence. @param {Conversation} conversation */
-export const labelOf = (conversation) => (isRoom(conversation) ? '#' : '') + titleOf(conversation);
+export const labelOf = (conversation) => (isRoom(conversation) ? '#' : '') + isolate(titleOf(conversation));
 
 /** The number of unread messages that are meant for the user. @param {Conversation} conversation @param {Counter} [counter] */
 export const callsOf = (conversation, counter = conversation) => (isRoom(conversation) ? counter.mentions : counter.unread);
@@ -64,15 +68,21 @@ export class Store {
   #newest = 0;
   #ask;
   #recount;
+  #left;
+  #nameOf;
 
   /**
-   * `ask` sends the request `messages`. `recount` is called when the account's counts must be fetched again.
-   * @param {{user: string, saved?: Record<string, Partial<Conversation>>, ask: (keys: object) => Promise<ChatEvent>, recount?: () => void}} options
+   * `ask` sends the request `messages`. `recount` is called when the account's counts must be fetched again, and `left` when the user
+   * is no longer in a channel.
+   * @param {{user: string, saved?: Record<string, Partial<Conversation>>, ask: (keys: object) => Promise<ChatEvent>, recount?: () => void,
+   *   left?: (channel: Conversation) => void, nameOf?: Conversation['nameOf']}} options
    */
-  constructor({ user, saved = {}, ask, recount = () => {} }) {
+  constructor({ user, saved = {}, ask, recount = () => {}, left = () => {}, nameOf = (user) => user }) {
     this.user = user;
     this.#ask = ask;
     this.#recount = recount;
+    this.#left = left;
+    this.#nameOf = nameOf;
     // Release 2ec15c8 saved neither `last` nor `since`.
     for (const [id, kept] of Object.entries(saved)) Object.assign(this.get(id), { last: kept.heard ?? 0, since: kept.read ?? 0 }, kept);
   }
@@ -89,6 +99,7 @@ export class Store {
       const [isChannel, journal] = [id.startsWith('#'), new Journal()];
       conversation = {
         id, name: id.slice(1), title: null, group: null, isChannel, joined: !isChannel, isPrivate: null, isArchived: false, about: null,
+        ending: null, nameOf: this.#nameOf,
         may: null, journal, feed: this.#newFeed(id, journal), threads: new Map(), heard: 0, counted: 0, since: 0, line: null, ...newCounter(),
       };
       this.conversations.set(keyOf(id), conversation);
@@ -148,7 +159,7 @@ export class Store {
         const conversation = this.get(`#${event.channel}`);
         // What was fetched before has a gap, and the name may be that of a new channel by now.
         if (!conversation.joined) this.#forget(Object.assign(conversation, { isPrivate: null }));
-        Object.assign(conversation, { name: event.channel, joined: true });
+        Object.assign(conversation, { name: event.channel, joined: true, ending: null });
         this.#told.add(conversation);
         return;
       }
@@ -174,6 +185,10 @@ export class Store {
       case 'read':
         if (!event.request_id) this.#hearRead(event);
         return;
+      case 'member_joined':
+      case 'member_left':
+        this.#hearMember(event);
+        return;
       case 'message':
       case 'happened':
         return this.#hear(event);
@@ -187,8 +202,29 @@ export class Store {
 
   /** @param {Conversation} conversation */
   #leave(conversation) {
+    const { joined } = conversation;
     Object.assign(conversation, { joined: false, about: null, threads: new Map(), ...newCounter() });
     this.#forget(conversation);
+    if (joined) this.#left(conversation);
+  }
+
+  /** Somebody has joined or left a channel. @param {ChatEvent} signal */
+  #hearMember({ event, channel, user, at }) {
+    const conversation = this.get(`#${channel}`);
+    const { journal, feed } = conversation;
+    journal.memberChanges += 1;
+    if (event === 'member_left') return change(conversation, { event, service: 'leave', user });
+    const join = { event, service: 'join', from: user, index: at, timestamp: new Date(Date.now()).toISOString() };
+    change(conversation, join);
+    journal.addJoin(join);
+    feed.announce(join);
+  }
+
+  /** Applies a record of a channel that the user is not in. It counts as nothing unread. @param {Conversation} channel @param {ChatEvent} record */
+  preview(channel, record) {
+    if (!channel.journal.add(record)) return;
+    for (const feed of this.feedsOf(channel)) feed.apply(record);
+    if (record.service) change(channel, record);
   }
 
   /** Forgets all that happened after an index. @param {Conversation} conversation @param {number} index */
@@ -256,10 +292,12 @@ export class Store {
   }
 
   /** Adopts the answer to `about`. @param {Conversation} conversation @param {ChatEvent} answer */
-  adoptDetails(conversation, { subject, owner, private: isPrivate, users, title = null, archived = false, group }) {
+  adoptDetails(conversation, { subject, owner, private: isPrivate, users, title = null, archived = false, group, default: isDefault = false }) {
     const others = group ? users.filter((/** @type {string} */ user) => user !== this.user).sort(byName.compare) : null;
     const members = others?.length === 0 ? [this.user] : others;
-    Object.assign(conversation, { isPrivate, title, isArchived: archived, group: members, about: { subject, owner, users } });
+    Object.assign(conversation, { isPrivate, title, isArchived: archived, group: members, about: { subject, owner, users, isDefault } });
+    // A new channel has the name of one that is gone.
+    if (conversation.ending?.reason !== 'removed') conversation.ending = null;
   }
 
   /** Finds the private conversations in the records of `history`. @param {ChatEvent[]} records */
@@ -322,18 +360,19 @@ export class Store {
     return unread.sort((a, b) => b.root - a.root);
   }
 
-  /** The number of messages for the user: all private ones, and mentions in channels. */
-  waiting() {
+  /** The number of messages for the user: all private ones, and mentions in channels. @param {(conversation: Conversation) => boolean} [isLeftOut] */
+  waiting(isLeftOut = () => false) {
     let waiting = 0;
-    for (const conversation of this.conversations.values()) if (conversation.joined) waiting += callsOf(conversation);
-    for (const { conversation, counter } of this.unreadThreads()) waiting += callsOf(conversation, counter);
+    for (const conversation of this.conversations.values()) if (conversation.joined && callsOf(conversation) && !isLeftOut(conversation)) waiting += callsOf(conversation);
+    for (const { conversation, counter } of this.unreadThreads()) if (!isLeftOut(conversation)) waiting += callsOf(conversation, counter);
     return waiting;
   }
 
   /** The state to save between visits. */
   save() {
     const save = (/** @type {Conversation} */ conversation) => Object.fromEntries(KEPT.map((key) => [key, conversation[key]]));
-    return Object.fromEntries([...this.conversations.values()].filter(isListed).map((conversation) => [conversation.id, save(conversation)]));
+    const kept = [...this.conversations.values()].filter((conversation) => isListed(conversation) || conversation.ending);
+    return Object.fromEntries(kept.map((conversation) => [conversation.id, save(conversation)]));
   }
 
   /**
@@ -352,7 +391,7 @@ export class Store {
 const keyOf = (id) => id.normalize().toLowerCase();
 
 /** @param {Conversation} conversation */
-const isListed = ({ isChannel, joined, last }) => (isChannel ? joined : last > 0);
+const isListed = ({ isChannel, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending);
 
 /** Applies what an event changes about a channel. @param {Conversation} conversation @param {ChatEvent} event */
 function change(conversation, { service, from, user = from, subject, title }) {
@@ -362,7 +401,7 @@ function change(conversation, { service, from, user = from, subject, title }) {
   if (!about) return;
   if (service === 'subject') about.subject = subject ?? null;
   if (service === 'transfer') about.owner = user;
-  // Joining and leaving are not announced, but a user who writes is a member.
-  if (service === 'remove') about.users = about.users.filter((other) => other !== user);
-  else if ((!service || service === 'invite' || service === 'transfer') && !about.users.includes(user)) about.users = [...about.users, user];
+  // The signal of a join may be lost, but a user who writes is a member.
+  if (service === 'remove' || service === 'leave') about.users = about.users.filter((other) => other !== user);
+  else if ((!service || ['invite', 'transfer', 'join'].includes(service)) && !about.users.includes(user)) about.users = [...about.users, user];
 }

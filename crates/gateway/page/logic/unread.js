@@ -27,7 +27,7 @@ export function threadOf({ threads }, root) {
 }
 
 /** @param {{mentions?: string[], [key: string]: any}} message @param {string} user @returns {boolean} */
-export const mentions = (message, user) => !!message.mentions?.includes(user);
+export const mentions = (message, user) => !!message.mentions_all || !!message.mentions?.includes(user);
 
 /** Counts a message that is not a reply, unless it is counted already. @param {Conversation} conversation @param {ChatEvent} message @param {string} user */
 export function count(conversation, message, user) {

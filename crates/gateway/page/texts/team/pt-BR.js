@@ -1,9 +1,139 @@
+const list = new Intl.ListFormat('pt-BR');
+const either = new Intl.ListFormat('pt-BR', { type: 'disjunction' });
+
+/** @typedef {(name: string) => string} Named */
+
 export default {
+  deletedAccount: '(conta apagada)',
+  muted: 'Silenciada',
+  /** @param {string[]} names */
+  joined: (names) => `${list.format(names.length > 5 ? [...names.slice(0, 4), `mais ${names.length - 4}`] : names)} ${names.length > 1 ? 'entraram' : 'entrou'}`,
+
+  home: {
+    /** @type {Named} */
+    greeting: (name) => `Boas-vindas, ${name}`,
+    begin: 'Em dois passos, sua equipe está conversando.',
+    join: 'Entre em um canal, ou escreva para alguém da equipe.',
+    channelStep: ['Crie o primeiro canal', 'Quem chegar depois pode começar por ele.'],
+    invitationStep: ['Convide sua equipe', 'Um link basta para todo mundo.'],
+    firstChannel: 'geral',
+    channels: 'Canais deste chat',
+    people: 'Quem está aqui',
+  },
+
   profile: {
     title: 'Perfil',
     displayName: 'Nome de exibição',
-    hint: (/** @type {string} */ user) => `Os outros o veem no lugar de “${user}”, que continua sendo seu nome para entrar.`,
+    /** @type {Named} */
+    hint: (user) => `Os outros o veem no lugar de “${user}”, que continua sendo seu nome para entrar.`,
     rules: 'Um nome de exibição tem no máximo 64 letras, e não tem dois-pontos.',
-    saved: (/** @type {string} */ name) => `Salvo. Os outros veem você como “${name}”.`,
+    /** @type {Named} */
+    saved: (name) => `Salvo. Os outros veem você como “${name}”.`,
+    /** @type {Named} */
+    offer: (user) => `Os outros veem você como “${user}”.`,
+    choose: 'Escolher um nome de exibição',
+    decline: 'Manter este nome',
+  },
+
+  channels: {
+    title: 'Todos os canais',
+    none: 'Ainda não há nenhum canal.',
+    needsName: 'Dê um nome ao canal.',
+    join: 'Entrar',
+    /** @type {Named} */
+    joinNamed: (name) => `Entrar em #${name}`,
+    isDefault: 'padrão para quem chega',
+    default: 'Canal padrão',
+    defaultHint: 'Quem criar uma conta de agora em diante já entra nele.',
+    /** @type {Named} */
+    makeDefault: (name) => `Quem chega entra em #${name}`,
+    starHint: 'Quem cria uma conta já entra nos canais que você marca com uma estrela.',
+  },
+
+  people: {
+    title: 'Todas as pessoas',
+    admin: 'administra o chat',
+    removed: 'fora do chat',
+    write: 'Escrever',
+    /** @type {Named} */
+    manage: (name) => `Gerenciar ${name}`,
+  },
+
+  manage: {
+    appoint: 'Incluir na administração',
+    /** @type {Named} */
+    appointTitle: (name) => `Incluir ${name} na administração?`,
+    appointText: 'Quem administra convida e tira pessoas, redefine senhas, apaga contas e inclui outras pessoas na administração.',
+    /** @type {Named} */
+    appointed: (name) => `${name} agora administra o chat.`,
+    dismiss: 'Tirar da administração',
+    /** @type {Named} */
+    dismissTitle: (name) => `Tirar ${name} da administração?`,
+    dismissText: 'A conta continua. Os links de convite que ela criou deixam de valer.',
+    dismissSelf: 'Você não poderá voltar por conta própria. Os links de convite que você criou deixam de valer.',
+    /** @type {Named} */
+    dismissed: (name) => `${name} não administra mais o chat.`,
+    byOperator: 'Quem opera os servidores nomeou essa pessoa. Só ela mesma pode deixar a administração.',
+    dismissFirst: 'Para tirar essa pessoa do chat ou redefinir a senha dela, tire-a antes da administração.',
+    reset: 'Link para uma senha nova',
+    readmit: 'Deixar voltar',
+    link: 'Link pessoal',
+    /** @param {string} name @param {string} user */
+    linkText: (name, user) => `Mande este link só para ${name}. Quem o abrir e escrever o nome “${user}” escolhe uma senha nova para a conta. Ele vale uma vez, por 7 dias.`,
+    remove: 'Tirar do chat',
+    removeText: 'As sessões e a senha dessa pessoa deixam de valer. O que ela disse continua. Você pode deixá-la voltar, na lista de todas as pessoas.',
+    delete: 'Apagar a conta',
+    /** @type {Named} */
+    deleteTitle: (name) => `Apagar a conta de ${name}?`,
+    deleteText: 'O nome é apagado, e qualquer pessoa poderá usá-lo. As mensagens continuam, sem nome. Não dá para voltar atrás.',
+    /** @type {Named} */
+    deleted: (name) => `A conta de ${name} foi apagada.`,
+  },
+
+  invite: {
+    title: 'Convidar pessoas',
+    linkTitle: 'Crie um link de convite',
+    linkHint: 'Quem o abrir pode criar uma conta.',
+    singleHint: 'Com ele, uma pessoa cria uma conta, em até 7 dias.',
+    uses: 'Para quantas pessoas',
+    unlimited: 'Sem limite',
+    expiry: 'Vale por',
+    /** @param {number} days @returns {string} */
+    lifetime: (days) => (days === 1 ? '1 dia' : days ? `${days} dias` : 'Sem prazo'),
+    create: 'Criar link',
+    link: 'Link do convite',
+    /** @type {Named} */
+    linkBy: (name) => `Link de ${name}`,
+    open: 'Links que estão valendo',
+    none: 'Nenhum link está valendo.',
+    /** @param {number} used @param {number} [uses] */
+    used: (used, uses) => (uses === undefined ? `Usado ${used} ${used === 1 ? 'vez' : 'vezes'}` : `Usos: ${used} de ${uses}`),
+    /** @type {Named} */
+    until: (time) => `até ${time}`,
+    forever: 'sem prazo',
+    revoke: 'Revogar',
+    revokeTitle: 'Revogar este link?',
+    revokeText: 'Ninguém mais cria uma conta com ele. Quem já criou continua no chat.',
+    closed: 'O cadastro deste chat está fechado. Só quem opera os servidores cria convites, com “papo invite”.',
+    addressTitle: 'Mande este endereço para sua equipe',
+    addressHint: 'Quem conseguir abri-lo pode criar uma conta.',
+    address: 'Endereço do chat',
+    onlyAdmins: 'Só quem administra este chat pode convidar pessoas',
+    /** @param {string[]} names */
+    ask: (names) => `Peça um link a ${either.format(names)}.`,
+    becomeAdmin: ['Para administrar o chat, execute ', ' onde ele roda, e entre com o convite que aparecer.'],
+    /** @type {Named} */
+    loopback: (host) => `Os outros não conseguem abrir um endereço com “${host}”: ele só funciona neste computador. Abra o chat pelo endereço dele na rede, e convide de lá.`,
+  },
+
+  copy: { action: 'Copiar', done: 'Copiado.', failed: 'O navegador não deixa a página copiar. O texto está selecionado: copie-o você.' },
+
+  /** @type {Record<'removed' | 'deleted' | 'unknown' | 'account' | 'expelled', (place: string, by?: string) => string>} */
+  ended: {
+    removed: (place, by) => (by ? `${by} tirou você de ${place}.` : `Tiraram você de ${place}.`),
+    deleted: (place) => `${place} foi apagado.`,
+    unknown: (place) => `Você não está mais em ${place}: tiraram você, você saiu em outro aparelho, ou o canal foi apagado.`,
+    account: () => 'A conta dessa pessoa foi apagada.',
+    expelled: (name) => `${name} não está mais no chat, e não recebe mensagens.`,
   },
 };

@@ -1,0 +1,131 @@
+import { button, h, icon, reconcile } from '../dom.js';
+import { isLoopback, shellWord } from '../logic/addresses.js';
+import { addressOfInvitation, addressOfPage } from '../route.js';
+import { t } from '../settings.js';
+import { complaint } from './complaint.js';
+import { copyField } from './copy.js';
+import { confirm } from './dialog.js';
+import { field, form } from './forms.js';
+import { isEqual, page, pageHeader, setText } from './page.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** An open link, as the service `invitations` reports it. @typedef {{id: number, invitation: string, by: string, expires?: string, uses?: number, used: number}} Link */
+
+/** How often the links are fetched while they are shown, in milliseconds. */
+const PAUSE = 5000;
+const DAY = 24 * 3600;
+/** The lifetimes to choose from, in days. A link with 0 never expires. */
+const LIFETIMES = [1, 7, 30, 0];
+const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+
+/** Warns if the page's address, and so every link, opens only on this computer. @returns {HTMLElement | false} */
+export const loopbackWarning = () => isLoopback(location.hostname)
+  && h('p', { class: 'warning' }, icon('alert'), h('span', null, t.team.invite.loopback(location.hostname)));
+
+/** An administrator is refused an invitation only if registration is closed. @param {Client} client @param {{reason?: string}} failure @returns {unknown} */
+export const whyNoInvitation = (client, failure) =>
+  (failure.reason === 'denied' && client.admin && client.features.offers('people') ? complaint(t.team.invite.closed) : failure);
+
+/** Creates, lists and revokes invitation links. While an upgrade is unfinished, it creates single invitations. */
+class Links extends View {
+  /** @type {Link[] | undefined} */
+  #links;
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  #timer;
+  #list = h('ul', { class: 'links' });
+  #note = h('p', { class: 'hint', role: 'status' }, t.loading);
+
+  build() {
+    const texts = t.team.invite;
+    if (!this.client.features.offers('invitation_link')) return this.replaceChildren(this.#singleForm());
+    this.replaceChildren(this.#linkForm(), h('section', null, h('h2', null, texts.open), this.#note, this.#list));
+    this.#fetch();
+    this.#timer = setInterval(() => document.hidden || this.#fetch(), PAUSE);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    clearInterval(this.#timer);
+  }
+
+  update() {
+    const items = (this.#links ?? []).map((link) => ({ ...link, by: this.client.people.inSentence(link.by) })).reverse();
+    reconcile(this.#list, items, { key: ({ id }) => String(id), isSame: isEqual, create: (link) => this.#draw(link) });
+  }
+
+  /** @returns {Promise<void>} */
+  async #fetch() {
+    try {
+      this.#links = (await this.client.connection.ask('invitations')).invitations;
+      setText(this.#note, this.#links?.length ? '' : t.team.invite.none);
+    } catch (/** @type {any} */ failure) {
+      setText(this.#note, t.errorText(failure));
+    }
+    this.update();
+  }
+
+  /** @param {string} service @param {object} [keys] */
+  #create(service, keys) {
+    return this.client.connection.ask(service, keys).catch((failure) => Promise.reject(whyNoInvitation(this.client, failure)));
+  }
+
+  #linkForm() {
+    const texts = t.team.invite;
+    const uses = h('input', { name: 'uses', type: 'number', min: 1, max: 100_000, inputMode: 'numeric', placeholder: texts.unlimited });
+    const days = h('select', { name: 'days', id: 'field-days' }, LIFETIMES.map((value) => h('option', { value, selected: value === 7 }, texts.lifetime(value))));
+    const submit = h('button', { class: 'primary', name: 'create' }, texts.create);
+    const create = async () => {
+      submit.disabled = true;
+      const keys = { uses: uses.value ? Number(uses.value) : undefined, expires_in: Number(days.value) * DAY };
+      await this.#create('invitation_link', keys).finally(() => (submit.disabled = false));
+      await this.#fetch();
+      /** @type {HTMLElement | null} */ (this.#list.querySelector('.copy'))?.focus();
+    };
+    return h('section', { class: 'card' }, h('h2', null, texts.linkTitle), h('p', { class: 'hint' }, texts.linkHint),
+      form(create, h('div', { class: 'options' },
+        field(texts.uses, uses), h('div', { class: 'field' }, h('label', { htmlFor: days.id }, texts.expiry), days), submit)));
+  }
+
+  #singleForm() {
+    const texts = t.team.invite;
+    const result = h('div');
+    const create = async () => result.replaceChildren(copyField('invitation-link', texts.link, addressOfInvitation((await this.#create('invitation')).invitation)));
+    return h('section', { class: 'card' }, h('h2', null, texts.linkTitle), h('p', { class: 'hint' }, texts.singleHint),
+      form(create, h('div', null, h('button', { class: 'primary', name: 'create' }, texts.create))), result);
+  }
+
+  /** @param {Link} link @returns {HTMLElement} */
+  #draw({ id, invitation, by, expires, uses, used }) {
+    const { client } = this;
+    const texts = t.team.invite;
+    const revoke = async () => {
+      if (!(await confirm({ title: texts.revokeTitle, text: texts.revokeText, action: texts.revoke }))) return;
+      await client.connection.ask('revoke_invitation', { id }).finally(() => this.#fetch());
+    };
+    return h('li', { class: 'card' }, copyField(`invitation-${id}`, texts.linkBy(by), addressOfInvitation(invitation)),
+      h('div', { class: 'usage' },
+        h('span', null, texts.used(used, uses), ' · ', expires ? texts.until(moment.format(new Date(expires))) : texts.forever),
+        button(texts.revoke, () => client.attempt(revoke()), 'danger quiet', { name: 'revoke' })));
+  }
+}
+
+customElements.define('papo-links', Links);
+
+/** What somebody who is no administrator can do to bring people in. @param {Client} client @param {string} registration @returns {HTMLElement[]} */
+function adviceFor({ user, people }, registration) {
+  const texts = t.team.invite;
+  const admins = people.active().filter(({ admin }) => admin).map((admin) => people.inSentence(admin.user));
+  const [before, after] = texts.becomeAdmin;
+  return [
+    registration === 'open'
+      ? h('section', { class: 'card' }, h('h2', null, texts.addressTitle), h('p', { class: 'hint' }, texts.addressHint), copyField('address', texts.address, addressOfPage()))
+      : h('section', { class: 'card' }, h('h2', null, texts.onlyAdmins), admins.length > 0 && h('p', null, texts.ask(admins))),
+    h('p', { class: 'hint' }, before, h('code', null, `papo invite --admin ${shellWord(user)}`), after),
+  ];
+}
+
+/** The page for inviting people to the chat. @param {Client} client @param {string} registration @returns {HTMLElement} */
+export const invitationsPage = (client, registration) => page(pageHeader(client, 'plus', t.team.invite.title),
+  (client.admin || registration === 'open') && loopbackWarning(),
+  ...(client.admin ? [Object.assign(new Links(), { client })] : adviceFor(client, registration)));

@@ -1,0 +1,65 @@
+/** What all that fills the place beside the list of conversations has in common. */
+import { button, h, icon } from '../dom.js';
+import { go } from '../route.js';
+import { t } from '../settings.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../dom.js').Child} Child */
+
+/** A phone does not show the list of conversations beside one, so its back arrow counts the messages that wait there. */
+class BackButton extends View {
+  #count = h('span', { class: 'badge calls' });
+  #button;
+  #label;
+
+  /** @param {string} label @param {() => void} press */
+  constructor(label, press) {
+    super();
+    this.#label = label;
+    this.#button = button([icon('back'), this.#count], press, 'icon-button back', { title: label });
+  }
+
+  build() {
+    this.replaceChildren(this.#button);
+  }
+
+  update() {
+    const { store } = this.client;
+    // The shown conversation has a count of its own, unless a panel covers it.
+    const waiting = this.client.waiting(store.panel ? null : store.shown);
+    const label = waiting ? `${this.#label}, ${t.sidebar.unread(waiting)}` : this.#label;
+    if (this.#button.getAttribute('aria-label') === label) return;
+    this.#button.setAttribute('aria-label', label);
+    this.#count.textContent = waiting > 99 ? '99+' : String(waiting || '');
+  }
+}
+
+customElements.define('papo-back', BackButton);
+
+/** @param {Client} client @param {string} [label] @param {() => void} [press] @returns {HTMLElement} */
+export const backButton = (client, label = t.sidebar.label, press = () => go(null)) => Object.assign(new BackButton(label, press), { client });
+
+/** @param {Client} client @param {Parameters<typeof icon>[0]} symbol @param {string} title @param {Child} [action] @returns {HTMLElement} */
+export const pageHeader = (client, symbol, title, action) =>
+  h('header', null, backButton(client), h('span', { class: 'symbol' }, icon(symbol)), h('div', { class: 'title' }, h('h1', null, title)), action);
+
+/** @param {HTMLElement} header @param {...Child} content @returns {HTMLElement} */
+export const page = (header, ...content) => h('div', { class: 'pane team' }, header, h('div', { class: 'page' }, ...content));
+
+/** Whether two items of a list look the same, for `reconcile`. @param {unknown} item @param {unknown} before @returns {boolean} */
+export const isEqual = (item, before) => JSON.stringify(item) === JSON.stringify(before);
+
+/** Sets a text unless it is there, so that screen readers do not repeat it. @param {HTMLElement} element @param {string} text */
+export function setText(element, text) {
+  if (element.textContent !== text) element.textContent = text;
+}
+
+/** A field that filters a list. @param {View & {typed: string}} list @param {string} label @returns {HTMLElement} */
+export function filterField(list, label) {
+  const input = h('input', {
+    type: 'search', name: 'filter', placeholder: label, 'aria-label': label, autocomplete: 'off', spellcheck: false,
+    oninput: () => Object.assign(list, { typed: input.value }).update(),
+  });
+  return input;
+}

@@ -1,0 +1,79 @@
+import { button, h, iconButton, reconcile } from '../dom.js';
+import { isolate, personIn } from '../logic/names.js';
+import { search } from '../logic/text.js';
+import { go, INVITATIONS } from '../route.js';
+import { t } from '../settings.js';
+import { openManagement } from './manage-person.js';
+import { filterField, isEqual, page, pageHeader, setText } from './page.js';
+import { drawSymbol, kindOfPerson } from './symbol.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../logic/people.js').Person & {label: string, kind: import('./symbol.js').SymbolKind, manages: boolean}} Item */
+
+/** How often the list is fetched while it is shown, in milliseconds. */
+const PAUSE = 15_000;
+const byName = new Intl.Collator(t.locale, { numeric: true }).compare;
+
+/** Lists the people of the chat. Each can be written to. */
+export class PeopleList extends View {
+  typed = '';
+  /** The maximum number of people shown. */
+  limit = 150;
+  /** Whether administrators manage people here, and see those who were removed. */
+  manages = false;
+
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  #timer;
+  #list = h('ul', { class: 'listing' });
+  #note = h('p', { class: 'hint', role: 'status' });
+
+  build() {
+    const { people } = this.client;
+    this.replaceChildren(this.#list, this.#note);
+    people.refresh();
+    this.#timer = setInterval(() => document.hidden || people.refresh(), PAUSE);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    clearInterval(this.#timer);
+    this.client.presence.listed = [];
+  }
+
+  update() {
+    const { client } = this;
+    const { people, presence } = client;
+    const manages = this.manages && client.admin;
+    const all = (manages ? people.all() : people.active()).map((person) => ({ ...person, label: people.label(person.user) }));
+    all.sort((a, b) => +!!a.removed - +!!b.removed || byName(a.label, b.label));
+    const found = search(all, personIn(this.typed), ({ label, user }) => `${label} ${user}`);
+    const items = found.slice(0, this.limit).map((person) => ({ ...person, manages, kind: kindOfPerson(client, person.user) }));
+    reconcile(this.#list, items, { key: ({ user }) => user, isSame: isEqual, create: (item) => this.#draw(item) });
+    setText(this.#note, found.length > this.limit ? t.about.more(found.length - this.limit) : found.length ? '' : people.hasAnswer ? t.people.nothing : t.loading);
+    const listed = items.map(({ user }) => user);
+    if (isEqual(listed, presence.listed)) return;
+    presence.listed = listed;
+    client.changed();
+  }
+
+  /** @param {Item} item @returns {HTMLElement} */
+  #draw({ user, label, kind, admin, removed, manages }) {
+    const { client } = this;
+    const facts = [isolate(`@${user}`), admin && t.team.people.admin, removed && t.team.people.removed, user === client.user && t.about.you];
+    return h('li', { 'data-user': user },
+      button([drawSymbol(kind, label),
+        h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, label), h('span', { class: 'hint' }, facts.filter(Boolean).join(' · '))),
+        !removed && h('span', { class: 'write' }, t.team.people.write)], () => go(`@${user}`), 'entry'),
+      manages && iconButton('gear', t.team.people.manage(isolate(label)), () => openManagement(client, user), { name: 'manage' }));
+  }
+}
+
+customElements.define('papo-people-list', PeopleList);
+
+/** The page of all people. @param {Client} client @returns {HTMLElement} */
+export function peoplePage(client) {
+  const list = Object.assign(new PeopleList(), { client, manages: true });
+  const invite = button(t.about.inviteButton, () => location.assign(INVITATIONS), 'primary');
+  return page(pageHeader(client, 'people', t.team.people.title, invite), filterField(list, t.people.search), list);
+}

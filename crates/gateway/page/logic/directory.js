@@ -1,0 +1,50 @@
+import { throttle } from './throttle.js';
+
+/**
+ * A channel, as the service `directory` reports it. While an upgrade is unfinished, only its name may be known.
+ * @typedef {{channel: string, title?: string, subject?: string, private?: boolean, archived?: boolean, default?: boolean, joined?: boolean,
+ *   members?: number}} Listing
+ */
+
+/** The minimum time between two fetches, in milliseconds. */
+const PAUSE = 500;
+
+/** All channels that the user can see. No event announces a new one, so elements refresh the list while they show it. */
+export class Directory {
+  /** Without groups. Undefined until the first answer. @type {Listing[] | undefined} */
+  channels;
+  /** Why the last fetch failed. @type {import('./outbox.js').Failure | undefined} */
+  failure;
+  /** Counts the changes of the channels' names. */
+  version = 0;
+
+  #refresh = throttle(() => this.fetch(), PAUSE);
+  #chat;
+
+  /** @param {import('./people.js').Chat} chat */
+  constructor(chat) {
+    this.#chat = chat;
+  }
+
+  /** Fetches the list soon. The client dispatches `change` when it has arrived. */
+  refresh() {
+    this.#refresh();
+  }
+
+  /** Fetches the list now. @returns {Promise<void>} */
+  async fetch() {
+    const { ask, offers, changed } = this.#chat;
+    const names = () => JSON.stringify(this.channels?.map(({ channel, title }) => [channel, title]));
+    try {
+      const before = names();
+      this.channels = offers('directory')
+        ? (await ask('directory')).channels.filter((/** @type {{group: boolean}} */ { group }) => !group)
+        : (await ask('channels')).channels.map((/** @type {string} */ channel) => ({ channel }));
+      this.failure = undefined;
+      if (names() !== before) this.version += 1;
+    } catch (/** @type {any} */ failure) {
+      this.failure = failure;
+    }
+    changed();
+  }
+}

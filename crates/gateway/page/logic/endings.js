@@ -1,0 +1,79 @@
+import { DELETED } from './people.js';
+import { labelOf } from './store.js';
+
+/** @typedef {import('./store.js').Conversation} Conversation */
+/**
+ * Why a conversation has ended for the user. `unknown`: a private channel looks the same from outside whether it exists or not.
+ * @typedef {{reason: 'removed', by: string} | {reason: 'deleted' | 'unknown' | 'account'}} Ending
+ */
+
+/** The number of messages among which a removal is looked for. */
+const RECENT = 50;
+
+/** Finds out why a conversation has ended, and says so. The chat itself only reports that the user is no longer in it. */
+export class Endings {
+  /** The channels that the user is leaving or deleting on this page. @type {Set<Conversation>} */
+  #intended = new Set();
+  #client;
+
+  /** @param {import('./client.js').Client} client */
+  constructor(client) {
+    this.#client = client;
+  }
+
+  /** Leaves or deletes a channel, which then needs no explanation. @param {'leave' | 'delete_channel'} service @param {Conversation} channel */
+  async end(service, channel) {
+    if (channel.joined) this.#intended.add(channel);
+    try {
+      await this.#client.connection.ask(service, { channel: channel.name });
+    } catch (failure) {
+      this.#intended.delete(channel);
+      throw failure;
+    }
+  }
+
+  /** Explains why the user is no longer in a channel. @param {Conversation} channel @returns {Promise<void>} */
+  async explain(channel) {
+    // Nobody moderates a group, so the user has left it.
+    if (this.#intended.delete(channel) || channel.group) return;
+    const client = this.#client;
+    const ending = await this.#findEnding(channel);
+    if (!ending || channel.joined) return;
+    channel.ending = ending;
+    const by = ending.reason === 'removed' ? client.people.inSentence(ending.by) : '';
+    if (channel.id !== client.store.shown) client.notice((t) => t.team.ended[ending.reason](labelOf(channel), by));
+    client.changed();
+  }
+
+  /** Marks the private conversations whose other account was deleted. @param {number} index that the list of people reflects */
+  checkAccounts(index) {
+    const { store, people } = this.#client;
+    for (const conversation of store.conversations.values()) {
+      const { isChannel, name, last } = conversation;
+      if (isChannel || name === DELETED) continue;
+      if (people.get(name)) {
+        // The name may be that of a new account.
+        if (conversation.ending) conversation.feed.reset();
+        conversation.ending = null;
+      } else if (last && last <= index) Object.assign(conversation, { ending: { reason: 'account' }, unread: 0, mentions: 0 });
+    }
+  }
+
+  /** @param {Conversation} channel @returns {Promise<Ending | undefined>} nothing if the user has left on another device */
+  async #findEnding(channel) {
+    const { store, user } = this.#client;
+    /** @param {Record<string, any>[]} events @returns {Ending | undefined} */
+    const removalIn = (events) => {
+      const last = events.findLast(({ service, from, by = from, user: whom = by }) => whom === user && ['remove', 'invite', 'join'].includes(service));
+      return last?.service === 'remove' ? { reason: 'removed', by: last.by ?? last.from } : undefined;
+    };
+    const { isPrivate, journal } = channel;
+    try {
+      return removalIn((await store.fetch(channel.id, { limit: RECENT })).events ?? []);
+    } catch (/** @type {any} */ failure) {
+      if (failure.reason !== 'no_such_channel') return undefined;
+      // The removal may have arrived as the channel's last event.
+      return isPrivate === false ? { reason: 'deleted' } : removalIn(journal.after(journal.last - 1)) ?? { reason: 'unknown' };
+    }
+  }
+}
