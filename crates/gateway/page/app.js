@@ -6,75 +6,128 @@
  */
 import { ChatPage } from './elements/chat-page.js';
 import { LoginForm } from './elements/login-form.js';
+import { raiseNotice, showNotice } from './elements/notice.js';
+import { watchUncalled } from './elements/uncalled.js';
+import { UnsentBar } from './elements/unsent.js';
 import { h } from './dom.js';
+import { ignoreComposingKeys, refuseFiles } from './input.js';
 import { Client } from './logic/client.js';
+import { Diagnosis } from './logic/diagnosis.js';
 import { registerWorker } from './notifications.js';
 import { invitationOfAddress } from './route.js';
-import { session } from './session.js';
+import { finishLogout, probe, session } from './session.js';
 import { apply, t } from './settings.js';
+import { browserShelf } from './storage.js';
 import { followUpdates } from './updates.js';
+
+/** @typedef {import('./session.js').Session} Session */
 
 /** How often the session cookie is renewed. */
 const RENEWAL = 24 * 3600_000;
 const PAUSE = 2000;
-/** The session is checked after every so many failed connections. */
-const CHECKED = 4;
+
+/** Replaces everything on the page, also open dialogs. @param {HTMLElement} element */
+function show(element) {
+  document.body.replaceChildren(element);
+  raiseNotice();
+}
 
 /** Asks the gateway who is logged in, and shows the chat or the login form. */
 async function start() {
+  const slow = setTimeout(() => document.querySelector('.splash') && showWaiting(t.login.unreachableHint), PAUSE);
+  let who;
   try {
-    const who = await session('GET');
-    // A person who opens an invitation on a computer where someone else is logged in wants a new account.
-    if (invitationOfAddress()) showLogin(who.registration);
-    else showChat(who);
+    await finishLogout();
+    who = await session('GET');
   } catch (/** @type {any} */ error) {
-    if (error.status === 401) return showLogin(error.registration);
-    document.body.replaceChildren(
-      h('main', { class: 'unreachable' }, h('div', { class: 'welcome' }, h('img', { src: '/icon.svg', alt: '' }),
-        h('h1', null, t.login.unreachable), h('p', { role: 'status' }, t.login.unreachableHint))),
-    );
-    setTimeout(start, PAUSE);
+    if (error.reason === 'invalid_session') return showLogin({ registration: error.registration });
+    showWaiting(['offline', 'unavailable'].includes(error.reason) ? t.login.unreachableHint : t.errorText(error));
+    return void setTimeout(start, PAUSE);
+  } finally {
+    clearTimeout(slow);
   }
+  // An invitation may be opened by a member, or by a newcomer on a member's computer.
+  if (invitationOfAddress()) showLogin({ registration: who.registration, current: who });
+  else showChat(who);
 }
 
-/** @param {string} registration @param {string} [user] whose session has ended @param {string} [reason] */
-function showLogin(registration, user, reason) {
+/** @param {string} why */
+function showWaiting(why) {
+  if (document.querySelector('.unreachable p')?.textContent === why) return;
+  show(h('main', { class: 'unreachable' }, h('div', { class: 'welcome' }, h('img', { src: 'icon.svg', alt: '' }),
+    h('h1', null, t.login.unreachable), h('p', { role: 'status' }, why))));
+}
+
+/** @param {Partial<LoginForm>} options */
+function showLogin(options) {
   document.title = 'Papo';
-  document.body.replaceChildren(Object.assign(new LoginForm(), { registration, user, reason, done: showChat }));
+  show(Object.assign(new LoginForm(), { ...options, done: showChat }));
 }
 
-/** @param {import('./session.js').Session} who */
-function showChat({ user, admin, registration }) {
-  const address = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/chat`;
-  let failures = 0;
+/** @param {Session} who @param {boolean} [isNewcomer] whether the account is new */
+function showChat({ user, admin, registration }, isNewcomer = false) {
+  const address = new URL('chat', location.href).href.replace(/^http/, 'ws');
+  const diagnosis = new Diagnosis(async () => ((await endIfOver()) ? 'invalid_session' : probe()), (cause) => {
+    client.connection.explain(cause);
+    client.changed();
+  });
   const connect = () => {
     const socket = new WebSocket(address);
-    // Browsers do not say why a connection failed. So check from time to time whether the session has ended.
-    socket.onerror = () => ++failures % CHECKED === 0 && endIfOver();
+    let hasOpened = false;
+    socket.addEventListener('open', () => {
+      hasOpened = true;
+      diagnosis.opened();
+    });
+    socket.addEventListener('close', () => hasOpened || diagnosis.failed());
     return socket;
   };
-  const client = new Client({ user, admin, connect, shelf: localStorage });
-  const page = Object.assign(new ChatPage(), { client });
+  const client = new Client({ user, admin, connect, shelf: browserShelf });
+  const page = Object.assign(new ChatPage(), { client, registration, isNewcomer });
+  const listening = new AbortController();
+  const { signal } = listening;
 
-  /** Shows the login form if the session is over. After a change of the password there is a new session. */
+  /** @param {Partial<LoginForm>} options */
+  const end = (options) => {
+    listening.abort();
+    client.end();
+    showLogin({ registration, ...options });
+  };
+  /** Shows the login form if the session is over. After a change of the password there is a new session. @returns {Promise<boolean>} */
   const endIfOver = async () => {
-    const isOver = await session('GET').then((now) => now.user !== user, ({ status }) => status === 401);
-    if (isOver && page.isConnected) {
-      client.end();
-      showLogin(registration, user, 'invalid_session');
-    }
+    const isOver = await session('GET').then((now) => now.user !== user, ({ reason }) => reason === 'invalid_session');
+    if (isOver && page.isConnected) end({ user, reason: 'invalid_session' });
     return isOver;
   };
   client.addEventListener('session_rejected', async () => {
-    if (!(await endIfOver())) client.connection.restart();
+    if (!(await endIfOver()) && page.isConnected) client.connection.restart();
   });
+  client.addEventListener('logged_out', () => {
+    history.replaceState(null, '', location.pathname + location.search);
+    end({ note: t.login.loggedOutOffline });
+  });
+  client.addEventListener('notice', (event) => showNotice(/** @type {CustomEvent} */ (event).detail(t)), { signal });
+  addEventListener('storage', ({ key }) => {
+    if (!client.drawer.keyOf(key)?.startsWith('outbox:')) return;
+    client.connection.sendNext();
+    client.changed();
+  }, { signal });
+  addEventListener('beforeunload', (event) => client.drawer.hasUnsavedText && event.preventDefault(), { signal });
 
-  document.body.replaceChildren(page);
+  show(page);
+  page.prepend(Object.assign(new UnsentBar(), { client }));
+  watchUncalled(client);
   followUpdates(client);
   client.connection.start();
 }
 
 apply();
+ignoreComposingKeys();
+refuseFiles();
 registerWorker();
+// An invitation that is opened in this tab changes only the end of the address.
+addEventListener('hashchange', () => invitationOfAddress() && location.reload());
 setInterval(() => session('GET').catch(() => {}), RENEWAL);
-start();
+start().catch((error) => {
+  console.error(error);
+  showWaiting(t.login.broken(String(error)));
+});

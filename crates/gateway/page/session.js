@@ -1,23 +1,70 @@
 import { RequestError } from './logic/connection.js';
+import { Drawer } from './logic/drawer.js';
+import { browserShelf } from './storage.js';
 
 /** The user whom the cookie identifies. @typedef {{user: string, admin: boolean, registration: string}} Session */
+
+/** The gateway answers within 20 s. In milliseconds. */
+const PATIENCE = 25_000;
+/** The time between two attempts to end a session, in milliseconds. */
+const PAUSE = 5000;
+/** Remembers a logout that has not reached the gateway. */
+const memory = new Drawer('', browserShelf);
+
+/** @param {string} address @param {string} method @param {object} [body] @returns {Promise<any>} */
+async function call(address, method, body) {
+  const response = await fetch(address, {
+    method,
+    headers: body && { 'content-type': 'application/json' },
+    body: body && JSON.stringify(body),
+    signal: AbortSignal.timeout(PATIENCE),
+  }).catch(() => {
+    throw new RequestError({ reason: 'offline' });
+  });
+  const answer = await response.json().catch(() => null);
+  const { ok, status } = response;
+  if (ok && (answer || status === 204)) return answer;
+  // Responses of the gateway's rate limits and of reverse proxies have no JSON body.
+  const reason = answer?.reason ?? (status === 429 ? 'rate_limited' : status >= 500 || status === 408 ? 'unavailable' : 'intercepted');
+  throw Object.assign(new RequestError({ ...answer, reason }), { ...answer, reason, status });
+}
 
 /**
  * Calls the gateway's session API. The session itself is in a cookie that no script can read.
  * @param {'GET'|'POST'|'PUT'|'DELETE'} method @param {object} [body] @param {string} [query] @returns {Promise<Session>}
  */
-export async function session(method, body, query = '') {
-  const response = await fetch(`/session${query}`, {
-    method,
-    headers: body && { 'content-type': 'application/json' },
-    body: body && JSON.stringify(body),
-  }).catch(() => {
-    throw new RequestError({ reason: 'offline' });
-  });
-  const answer = await response.json().catch(() => ({}));
-  if (response.ok) return answer;
-  // Responses of the gateway's rate limits and of reverse proxies have no JSON body.
-  const { status } = response;
-  const reason = answer.reason ?? (status === 429 ? 'rate_limited' : status >= 500 ? 'unavailable' : 'other');
-  throw Object.assign(new RequestError({ ...answer, reason }), { ...answer, reason, status });
+export const session = (method, body, query = '') => call(`session${query}`, method, body);
+
+/** Logs in or registers, and checks that the browser has kept the cookie. @param {object} attempt @returns {Promise<Session>} */
+export async function logIn(attempt) {
+  const noCookies = new RequestError({ reason: 'cookies_blocked' });
+  if (!navigator.cookieEnabled) throw noCookies;
+  await finishLogout();
+  const who = await session('POST', attempt);
+  if (await session('GET').then(() => false, ({ status }) => status === 401)) throw noCookies;
+  return who;
+}
+
+/**
+ * Asks why WebSockets may fail. It is a POST because browsers send their origin with it, as they do with a WebSocket.
+ * @returns {Promise<string>} the reason of the refusal
+ */
+export const probe = () => call('chat', 'POST').then(() => 'intercepted', ({ reason }) => reason);
+
+/** Ends the session as soon as the gateway can be reached, even if that is at a later visit. Only the gateway can remove the cookie. */
+export function logOutLater() {
+  memory.set('logout', true);
+  const attempt = () => void setTimeout(() => finishLogout().catch(attempt), PAUSE);
+  attempt();
+}
+
+/** @type {Promise<void> | undefined} */
+let finishing;
+
+/** Carries out a logout that was put off, if there is one. @returns {Promise<void>} */
+export async function finishLogout() {
+  if (!memory.get('logout')) return;
+  // A second request could arrive after the next login, and end that.
+  finishing ??= session('DELETE').then(() => memory.set('logout', undefined)).finally(() => (finishing = undefined));
+  await finishing;
 }

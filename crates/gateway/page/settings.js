@@ -1,15 +1,18 @@
+import { chooseLanguage } from './logic/language.js';
+import { browserShelf, scope } from './storage.js';
 import en from './texts/en.js';
 import pt from './texts/pt-BR.js';
 
 /** The settings of this browser. They are shared by all users and survive a logout. */
-const KEY = 'papo-settings';
+const KEY = `papo${scope}-settings`;
 
-/** @typedef {{language?: 'pt-BR' | 'en', theme?: 'light' | 'dark'}} Settings */
+/** @typedef {{language?: import('./logic/language.js').Language, theme?: 'light' | 'dark'}} Settings */
 
 /** @returns {Settings} */
 function load() {
   try {
-    return JSON.parse(localStorage.getItem(KEY) ?? '{}');
+    const { language, theme } = JSON.parse(browserShelf.getItem(KEY) ?? '{}');
+    return { language, theme };
   } catch {
     return {};
   }
@@ -17,21 +20,31 @@ function load() {
 
 export const settings = load();
 
-/** The language of the page: Portuguese, unless the browser prefers English. */
-export const language = settings.language ?? (navigator.language.startsWith('en') ? 'en' : 'pt-BR');
+/** The language of the page: the chosen one, or else what the browser asks for. */
+export const language = chooseLanguage([new URLSearchParams(location.search).get('lang'), settings.language, ...navigator.languages, navigator.language]);
 
 /** All texts of the page. */
 export const t = language === 'en' ? en : pt;
 
-/** @param {Settings} changes */
+/** @param {Settings} changes @returns {boolean} whether they are stored. If not, they last until the page is closed. */
 export function change(changes) {
   Object.assign(settings, changes);
-  try {
-    localStorage.setItem(KEY, JSON.stringify(settings));
-  } catch {
-    // The setting then lasts until the page is closed.
-  }
   apply();
+  try {
+    browserShelf.setItem(KEY, JSON.stringify(settings));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Loads the page again in another language. Without storage, the address holds the choice. @param {Settings['language']} chosen */
+export function changeLanguage(chosen) {
+  const address = new URL(location.href);
+  if (change({ language: chosen })) address.searchParams.delete('lang');
+  else address.searchParams.set('lang', chosen ?? '');
+  history.replaceState(history.state, '', address);
+  location.reload();
 }
 
 /** Without a chosen theme, the page follows the system. */

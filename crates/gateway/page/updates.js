@@ -1,6 +1,7 @@
 /** Connects the `Reloader` to the browser. */
 import { Drawer } from './logic/drawer.js';
 import { Reloader } from './logic/reloader.js';
+import { tabShelf } from './storage.js';
 
 /** A user who did something within this time is not interrupted, in milliseconds. */
 const IDLE = 10_000;
@@ -18,7 +19,7 @@ for (const event of ['keydown', 'input', 'pointerdown', 'wheel']) {
 /** @returns {Promise<string | undefined>} */
 async function served() {
   try {
-    const response = await fetch('/version');
+    const response = await fetch('version');
     if (response.status === 404) return UNVERSIONED;
     return response.ok ? await response.text() : undefined;
   } catch {
@@ -37,7 +38,7 @@ const reloader = new Reloader({
   served,
   isBusy,
   reload: () => location.reload(),
-  memory: new Drawer('', sessionStorage),
+  memory: new Drawer('', tabShelf),
 });
 
 /** Keeps the page up to date. @param {import('./logic/client.js').Client} client */

@@ -1,7 +1,12 @@
 import { button, h, iconButton, isTouch } from '../dom.js';
+import { commandIn } from '../logic/commands.js';
+import { isolate } from '../logic/names.js';
 import { labelOf } from '../logic/store.js';
 import { t } from '../settings.js';
+import { whyClosed } from './closed.js';
 import { MessageField } from './message-field.js';
+import { send } from './sending.js';
+import { forgetUncalled, UncalledNote } from './uncalled.js';
 import { View } from './view.js';
 
 /** What is below a timeline: the field for new messages, or why there is none. Each conversation and thread keeps its draft. */
@@ -15,6 +20,8 @@ export class Composer extends View {
   #kind = '';
   #send = iconButton('send', t.composer.send, () => this.#field.submit(), { class: 'icon-button send' });
   #typing = h('p', { class: 'typing' });
+  #uncalled = new UncalledNote();
+  #listening = new AbortController();
 
   build() {
     const { client, timeline } = this;
@@ -22,28 +29,44 @@ export class Composer extends View {
     const draft = `draft:${conversation.id}${thread ? `\n${thread}` : ''}`;
     const written = () => {
       const { value } = this.#field.textarea;
-      client.drawer.set(draft, value || undefined);
+      const command = commandIn(value);
+      // A password must not stay on the disk.
+      client.drawer.set(draft, (command?.kind !== 'secret' && value) || undefined);
       this.#send.disabled = !value.trim();
-      if (value) client.presence.type(conversation, thread);
+      if (value && !value.startsWith('/')) client.presence.type(conversation, thread);
     };
-    this.#field = new MessageField({ client, conversation, written, submit: (text) => this.#submit(text), press: (event) => this.#press(event) }, this.#send);
-    this.#field.textarea.value = client.drawer.get(draft) ?? '';
-    this.#send.disabled = !this.#field.textarea.value.trim();
+    const submit = (/** @type {string} */ text) => this.#submit(text);
+    this.#field = new MessageField({ client, conversation, thread, written, submit, press: (event) => this.#press(event) }, this.#send);
+    const load = () => {
+      this.#field.textarea.value = client.drawer.get(draft) ?? '';
+      this.#send.disabled = !this.#field.textarea.value.trim();
+      this.#field.fit();
+    };
+    load();
+    // Otherwise a text that was sent in another tab would still wait here.
+    addEventListener('storage', ({ key }) => client.drawer.owns(key, draft) && load(), { signal: this.#listening.signal });
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#listening.abort();
   }
 
   update() {
+    const { client } = this;
     const { conversation, feed: { thread } } = this.timeline;
     const { textarea } = this.#field;
-    const label = thread ? t.threads.placeholder : t.composer.placeholder(labelOf(conversation));
+    const label = thread ? t.threads.placeholder : t.composer.placeholder(isolate(labelOf(conversation)));
     if (textarea.placeholder !== label) textarea.placeholder = textarea.ariaLabel = label;
-    const typing = t.composer.typing(this.client.presence.typing(conversation, thread));
+    const typing = t.composer.typing(client.presence.typing(conversation, thread).map((user) => isolate(client.people.label(user))));
     if (this.#typing.textContent !== typing) this.#typing.textContent = typing;
+    this.#uncalled.update(client, conversation, thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
 
     const kind = this.#choose();
     if (kind === this.#kind) return;
     this.#kind = kind;
     this.replaceChildren(...this.#draw(kind));
-    if (kind !== 'field') return;
+    if (kind !== 'field') return this.#showDraft();
     this.#field.fit();
     // On a phone, the keyboard would cover the messages.
     if (!isTouch()) this.#field.textarea.focus();
@@ -52,8 +75,9 @@ export class Composer extends View {
   #choose() {
     const { conversation, feed } = this.timeline;
     const { joined, about, may, isArchived } = conversation;
+    if (whyClosed(this.client, conversation)) return 'ended';
     // Until the channel's details have arrived, it is unknown whether the user is a member.
-    if (!joined && !about) return 'nothing';
+    if (!joined && !about) return feed.loaded === 'failed' ? 'nothing' : 'loading';
     if (isArchived) return this.client.may(conversation, 'unarchive') ? 'unarchive' : 'archived';
     if (!joined) return 'outside';
     if (feed.thread && feed.loaded === 'failed') return 'nothing';
@@ -70,7 +94,9 @@ export class Composer extends View {
     const note = (text, action) => [h('div', { class: 'outside' }, h('p', null, text), action)];
     switch (kind) {
       case 'field':
-        return [this.#field.element, this.#typing];
+        return [this.#uncalled.element, this.#field.element, this.#typing];
+      case 'ended':
+        return note(whyClosed(client, this.timeline.conversation));
       case 'outside':
         return note(t.composer.notJoined, button(t.composer.join, change('join'), 'primary'));
       case 'unarchive':
@@ -84,14 +110,29 @@ export class Composer extends View {
     }
   }
 
-  /** @param {string} text */
-  #submit(text) {
+  /** Keeps a text in sight that can no longer be sent. */
+  #showDraft() {
+    const { value } = this.#field.textarea;
+    if (!value.trim() || this.#kind === 'loading') return;
+    const discard = button(t.timeline.discard, () => {
+      this.#field.setText('');
+      draft.remove();
+      this.client.changed();
+    });
+    const draft = h('div', { class: 'outside kept' },
+      h('div', null, h('p', { class: 'hint' }, t.composer.kept), h('p', { class: 'kept-text', dir: 'auto', tabIndex: 0 }, value)), discard);
+    this.append(draft);
+  }
+
+  /** @param {string} text @returns {Promise<void>} */
+  async #submit(text) {
     if (!text) return;
-    const { conversation, feed } = this.timeline;
-    this.#field.clear();
-    this.client.say(conversation.id, text, feed.thread);
-    this.timeline.showNewest();
-    this.#field.textarea.focus();
+    const { textarea } = this.#field;
+    const typed = textarea.value;
+    forgetUncalled(this.timeline.conversation);
+    // The user may have typed on while a command waited for the chat.
+    if ((await send(this.timeline, text)) && textarea.value.startsWith(typed)) this.#field.setText(textarea.value.slice(typed.length));
+    textarea.focus();
   }
 
   /** @param {KeyboardEvent} event */

@@ -1,39 +1,55 @@
+import { catchBackKey } from '../back.js';
 import { button, h, iconButton } from '../dom.js';
 import { t } from '../settings.js';
+import { raiseNotice } from './notice.js';
+
+let dialogs = 0;
 
 /**
  * Opens a dialog above the page. Closing it removes it.
  * @param {{title: string, kind?: 'sheet' | 'small'}} options @param {...(import('../dom.js').Child)} content
  */
 export function openDialog({ title, kind }, ...content) {
-  const heading = h('h2', { id: `dialog-${document.querySelectorAll('dialog').length}` }, title);
+  const heading = h('h2', { id: `dialog-${++dialogs}` }, title);
   const dialog = h('dialog', {
     class: kind ?? '',
     'aria-labelledby': heading.id,
-    onclose: () => dialog.remove(),
+    onclose: () => {
+      dialog.remove();
+      raiseNotice();
+    },
     // The event's target is the dialog itself only if the click was outside its content.
     onmousedown: (/** @type {MouseEvent} */ event) => event.target === dialog && dialog.close(),
   }, h('div', { class: 'dialog' }, h('header', null, heading, iconButton('close', t.close, () => dialog.close())), ...content));
   document.body.append(dialog);
   dialog.showModal();
+  raiseNotice();
+  catchBackKey();
   return dialog;
 }
 
 /**
- * Asks for confirmation of an action that cannot be undone.
- * Cancel has the focus, so that a stray Enter does nothing.
- * @param {{title: string, text?: string, action: string}} question @param {HTMLElement} [subject] what it is about @returns {Promise<boolean>}
+ * Asks the user to choose an action, each of which is a label and a class. Cancel has the focus, so that a stray Enter does nothing.
+ * @param {{title: string, text?: string, actions: [string, string][]}} question @param {HTMLElement} [subject] what it is about
+ * @returns {Promise<number | undefined>} the position of the chosen action
  */
-export function confirm({ title, text, action }, subject) {
+export function choose({ title, text, actions }, subject) {
   return new Promise((resolve) => {
-    const answer = (/** @type {boolean} */ yes) => () => {
-      resolve(yes);
+    const answer = (/** @type {number | undefined} */ choice) => () => {
+      resolve(choice);
       dialog.close();
     };
     const dialog = openDialog({ title, kind: 'small' }, subject, text && h('p', null, text), h('div', { class: 'buttons' },
-      button(t.cancel, answer(false), '', { autofocus: true }),
-      button(action, answer(true), 'danger'),
+      button(t.cancel, answer(undefined), '', { autofocus: true }),
+      actions.map(([label, className], choice) => button(label, answer(choice), className)),
     ));
-    dialog.addEventListener('close', () => resolve(false));
+    dialog.addEventListener('close', () => resolve(undefined));
   });
 }
+
+/**
+ * Asks for confirmation of an action. Unless it `isSafe`, its button warns that it cannot be undone.
+ * @param {{title: string, text?: string, action: string, isSafe?: boolean}} question @param {HTMLElement} [subject] @returns {Promise<boolean>}
+ */
+export const confirm = async ({ title, text, action, isSafe }, subject) =>
+  (await choose({ title, text, actions: [[action, isSafe ? 'primary' : 'danger']] }, subject)) === 0;

@@ -1,18 +1,24 @@
 import { avatar, button, h } from '../dom.js';
+import { commandIn } from '../logic/commands.js';
 import { t } from '../settings.js';
 import { MessageField } from './message-field.js';
+import { confirmAsText } from './sending.js';
 
 /**
  * Creates the row in which the user edits a message.
  * @param {import('./timeline.js').Timeline} timeline @param {import('../logic/entry.js').Entry} entry @param {() => void} close
  * @returns {{element: HTMLElement, focus: () => void}}
  */
-export function createEditor({ client, conversation }, entry, close) {
+export function createEditor(timeline, entry, close) {
+  const { client, conversation } = timeline;
   const field = new MessageField({
     client,
     conversation,
-    submit(text) {
+    thread: entry.reply_to,
+    async submit(text) {
       if (!text) return client.notice((t) => t.editor.empty);
+      const command = commandIn(text);
+      if (command && command.word !== commandIn(entry.text ?? '')?.word && !(await confirmAsText(timeline, command))) return;
       if (text !== entry.text || entry.write?.failure) client.edit(conversation.id, entry, text);
       close();
     },
@@ -24,7 +30,7 @@ export function createEditor({ client, conversation }, entry, close) {
   const { textarea } = field;
   textarea.value = entry.text ?? '';
   textarea.ariaLabel = t.editor.label;
-  const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, avatar(entry.from), h('div', null, field.element,
+  const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, avatar(client.people.label(entry.from)), h('div', null, field.element,
     h('div', { class: 'buttons' }, h('span', { class: 'hint' }, t.editor.hint), button(t.cancel, close), button(t.save, () => field.submit(), 'primary'))));
   const focus = () => {
     field.fit();

@@ -51,7 +51,6 @@ export function pickEmoji({ drawer }, title, use) {
     'aria-label': t.emoji.search, 'aria-expanded': 'true', 'aria-controls': 'emoji', 'aria-autocomplete': 'list',
     oninput: () => draw(),
     onkeydown: (/** @type {KeyboardEvent} */ event) => {
-      if (event.isComposing || event.keyCode === 229) return;
       const step = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: COLUMNS, ArrowUp: -COLUMNS }[event.key];
       if (step) choose(Math.max(0, Math.min(shown.length - 1, chosen + step)));
       else if (event.key === 'Enter') take(chosen);

@@ -15,29 +15,24 @@ export function field(label, control, hint) {
 }
 
 /**
- * An input for a user's name, with suggestions.
- * @param {import('../logic/client.js').Client} client @param {string} name @returns {[HTMLInputElement, HTMLElement]}
- */
-export function personInput(client, name) {
-  const people = h('datalist', { id: `${name}-people` });
-  client.users((users) => people.replaceChildren(...users.map((value) => h('option', { value })))).catch(() => {});
-  return [h('input', { name, list: people.id, required: true, autocomplete: 'off' }), people];
-}
-
-/**
  * A form that shows errors below its fields, and can be submitted again.
  * @param {() => Promise<any>} submit @param {...(import('../dom.js').Child)} content
  */
 export function form(submit, ...content) {
   const error = h('p', { class: 'error', role: 'alert' });
+  // A second Enter must not do it twice.
+  let isBusy = false;
   const onsubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
+    if (isBusy) return;
+    isBusy = true;
     error.textContent = '';
     try {
       await submit();
     } catch (/** @type {any} */ failure) {
       error.textContent = t.errorText(failure);
     }
+    isBusy = false;
   };
   return h('form', { onsubmit }, ...content, error);
 }

@@ -1,44 +1,98 @@
 import { button, h, icon, iconButton } from '../dom.js';
+import { codeIn, readInvitation } from '../logic/invitation.js';
+import { LANGUAGES } from '../logic/language.js';
+import { isolate } from '../logic/names.js';
 import { newId } from '../logic/outbox.js';
-import { go, invitationOfAddress } from '../route.js';
-import { session } from '../session.js';
-import { t } from '../settings.js';
+import { invitationOfAddress, routeTo } from '../route.js';
+import { logIn } from '../session.js';
+import { changeLanguage, language, t } from '../settings.js';
 import { field } from './forms.js';
 
-/** @typedef {'login' | 'register' | 'invited' | 'forgotten'} Mode */
+/** `named` is an invitation for one name, which may have an account. @typedef {'login' | 'register' | 'invited' | 'named' | 'forgotten'} Mode */
+/** @typedef {import('../session.js').Session} Session */
 
-/** The texts of the form in each mode. */
+/** The texts of the form in each mode. @type {Record<Mode, {title: string, action: string, hint?: string}>} */
 const MODES = {
   login: { title: t.login.welcomeBack, action: t.login.enter },
   register: { title: t.login.newHere, action: t.login.register },
-  invited: { title: t.login.invited, action: t.login.enter, hint: t.login.invitedHint },
+  invited: { title: t.login.invited, action: t.login.register, hint: t.login.invitedHint },
+  named: { title: t.login.named, action: t.login.enter, hint: t.login.namedHint },
   forgotten: { title: t.login.forgotten, action: t.login.reset, hint: t.login.resetHint },
 };
+/** The field that each refusal is about. @type {Record<string, string>} */
+const MISTAKEN = { wrong_password: 'password', invitation_used: 'invitation', invitation_required: 'invitation' };
 
 /** Logs in, creates an account, or resets a forgotten password. */
 export class LoginForm extends HTMLElement {
   /** Who may register: everybody (`open`), or people with an invitation (`invite`). */
   registration = 'open';
-  /** @type {string | undefined} */
+  /** The name that the form begins with. @type {string | undefined} */
   user;
   /** Why the user must log in again. @type {string | undefined} */
   reason;
-  /** @type {(session: import('../session.js').Session) => void} */
+  /** What has just happened. @type {string | undefined} */
+  note;
+  /** Who is logged in already, when an invitation is opened. @type {Session | undefined} */
+  current;
+  /** @type {(session: Session, isNewcomer: boolean) => void} */
   done = () => {};
 
   /** A repeated attempt keeps its id, so that it creates only one account. */
   #attempt = { text: '', id: '' };
+  #code = codeIn(invitationOfAddress());
+  #invitation = readInvitation(this.#code);
+  /** Whether the invitation in the address is known or likely to be refused. */
+  #isSpent = this.#invitation.hasExpired;
 
   connectedCallback() {
-    this.#show(invitationOfAddress() ? 'invited' : 'login');
+    this.user ||= this.#invitation.user;
+    if (this.current && !this.#invitation.user && !this.#invitation.isAdmin) return this.#showCurrent(this.current);
+    this.#show(this.#code ? this.#invitedMode : 'login');
     if (this.reason) this.#complain({ reason: this.reason });
+  }
+
+  /** @returns {Mode} */
+  get #invitedMode() {
+    return this.#invitation.user ? 'named' : 'invited';
+  }
+
+  /** @param {...(import('../dom.js').Child)} content */
+  #frame(...content) {
+    const others = LANGUAGES.filter(([tag]) => tag !== language);
+    this.replaceChildren(h('main', { class: 'login' },
+      h('div', { class: 'brand' }, h('img', { src: 'icon.svg', alt: '' }), 'Papo'),
+      h('p', { class: 'tagline' }, t.login.tagline),
+      ...content,
+      h('p', { class: 'languages' }, others.map(([tag, name]) => button(name, () => changeLanguage(tag), 'link', { lang: tag })))));
+  }
+
+  /** @param {Session} current */
+  #showCurrent(current) {
+    const onsubmit = (/** @type {SubmitEvent} */ event) => {
+      event.preventDefault();
+      this.#finish(current);
+    };
+    const name = isolate(current.user);
+    const proceed = h('button', { class: 'primary', type: 'submit' }, t.login.continueAs(name));
+    this.#frame(h('form', { onsubmit }, h('h1', null, t.login.alreadyIn), h('p', { class: 'hint' }, t.login.alreadyInHint(name)), proceed,
+      button(t.login.anotherAccount, () => this.#show('invited'))));
+    proceed.focus();
   }
 
   /** @param {Mode} mode */
   #show(mode) {
-    const { title, action, hint } = /** @type {{title: string, action: string, hint?: string}} */ (MODES[mode]);
+    const { title, action, hint = this.note } = MODES[mode];
     const isNew = mode !== 'login';
-    const asksInvitation = mode === 'invited' || mode === 'forgotten' || (mode === 'register' && this.registration !== 'open');
+    const isInvited = mode === 'invited' || mode === 'named';
+    const asksInvitation = isInvited || mode === 'forgotten' || (mode === 'register' && this.registration !== 'open');
+    const invitation = field(t.login.invitation, h('input', { name: 'invitation', value: this.#code, autocomplete: 'off', spellcheck: false }),
+      t.login.invitationHint);
+    // The code means nothing to a newcomer, unless it has to be replaced.
+    invitation.hidden = isInvited && !this.#isSpent;
+    const name = h('input', {
+      name: 'user', value: this.user ?? '', required: true, maxLength: 200, autocomplete: 'username', autocapitalize: 'none', spellcheck: false,
+      oninput: () => (this.user = name.value),
+    });
     const password = h('input', {
       name: 'password', type: 'password', required: true, maxLength: 1000, autocomplete: isNew ? 'new-password' : 'current-password',
     });
@@ -46,38 +100,35 @@ export class LoginForm extends HTMLElement {
       password.type = password.type === 'password' ? 'text' : 'password';
       reveal.setAttribute('aria-pressed', String(password.type === 'text'));
     }, { 'aria-pressed': 'false' });
-    this.replaceChildren(h('main', { class: 'login' },
-      h('div', { class: 'brand' }, h('img', { src: '/icon.svg', alt: '' }), 'Papo'),
-      h('p', { class: 'tagline' }, t.login.tagline),
+    const hasExpired = isInvited && this.#invitation.hasExpired;
+    this.#frame(
       h('form', { noValidate: true, onsubmit: (/** @type {SubmitEvent} */ event) => this.#submit(event, mode) },
-        h('h1', null, title),
-        hint && h('p', { class: 'hint' }, hint),
-        asksInvitation && field(t.login.invitation, h('input', {
-          name: 'invitation', value: invitationOfAddress(), autocomplete: 'off', spellcheck: false,
-        }), mode === 'invited' ? '' : t.login.invitationHint),
-        field(t.login.name, h('input', {
-          name: 'user', value: this.user ?? '', required: true, maxLength: 200,
-          autocomplete: 'username', autocapitalize: 'none', spellcheck: false,
-        }), mode === 'register' || mode === 'invited' ? t.login.nameHint : ''),
+        h('h1', null, hasExpired ? t.login.expired : title),
+        hint && h('p', { class: 'hint' }, hasExpired ? t.login.expiredHint : hint),
+        asksInvitation && invitation,
+        field(t.login.name, name, mode === 'register' || mode === 'invited' ? t.login.nameHint : ''),
         field(isNew ? t.login.newPassword : t.login.password, h('span', { class: 'with-button' }, password, reveal)),
         h('p', { class: 'error', role: 'alert' }),
         h('button', { class: 'primary', type: 'submit' }, action),
       ),
       this.#others(mode),
-    ));
-    const first = [...this.querySelectorAll('input')].find((input) => !input.value);
-    first?.focus();
+    );
+    [...this.querySelectorAll('input')].find((input) => !input.value)?.focus();
+    if (!navigator.cookieEnabled) this.#complain({ reason: 'cookies_blocked' });
   }
 
   /** The links to the other modes. @param {Mode} mode */
   #others(mode) {
+    const { current } = this;
     /** @param {string} text @param {Mode} to */
     const link = (text, to) => button(text, () => this.#show(to), 'link');
-    if (mode !== 'login') return h('p', { class: 'others' }, t.login.toLogin, ' ', link(t.login.enter, 'login'));
     return h('div', { class: 'others' },
-      h('p', null, t.login.toRegister, ' ', link(t.login.register, 'register')),
-      h('p', null, link(t.login.forgotten, 'forgotten')),
-    );
+      mode === 'login' ? [
+        h('p', null, t.login.toRegister, ' ', link(t.login.register, this.#code && !this.#isSpent ? this.#invitedMode : 'register')),
+        h('p', null, link(t.login.forgotten, 'forgotten')),
+      ] : h('p', null, t.login.toLogin, ' ', link(t.login.enter, 'login')),
+      mode === 'invited' && this.#isSpent && this.registration === 'open' && h('p', null, link(t.login.withoutInvitation, 'register')),
+      current && h('p', null, button(t.login.continueAs(isolate(current.user)), () => this.#finish(current), 'link')));
   }
 
   /** @param {SubmitEvent} event @param {Mode} mode */
@@ -86,8 +137,9 @@ export class LoginForm extends HTMLElement {
     const form = /** @type {HTMLFormElement} */ (event.target);
     const { user = '', password, invitation = '' } = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form)));
     if (!user.trim() || !password) return this.#complain({ description: t.login.missing, reason: 'missing' });
-    // Users may paste the whole link.
-    const code = /convite\.[^\s&]+/.exec(invitation)?.[0] ?? invitation.trim();
+    const code = codeIn(invitation);
+    // Without a code, a mistyped name would become a new account.
+    if (mode === 'forgotten' && !code) return this.#complain({ description: t.login.resetHint, reason: 'missing' });
     const attempt = { user: user.trim(), password, register: mode !== 'login', ...(code && { invitation: code }) };
     const text = JSON.stringify(attempt);
     if (this.#attempt.text !== text) this.#attempt = { text, id: newId() };
@@ -95,18 +147,28 @@ export class LoginForm extends HTMLElement {
     submit.disabled = true;
     this.#complain(null);
     try {
-      const answer = await session('POST', { ...attempt, request_id: this.#attempt.id });
-      if (invitationOfAddress()) go(null);
-      this.done(answer);
+      this.#finish(await logIn({ ...attempt, request_id: this.#attempt.id }), mode === 'register' || mode === 'invited');
     } catch (/** @type {any} */ error) {
       this.#complain(error);
       submit.disabled = false;
       // After a refusal, the next attempt needs a new id, since the old id would get the same answer.
       if (error.status < 500) this.#attempt.text = '';
-      const mistaken = /** @type {HTMLInputElement} */ (form.elements.namedItem(error.reason === 'wrong_password' ? 'password' : 'user'));
-      mistaken.focus();
-      mistaken.select();
+      if (error.reason === 'invitation_used') {
+        this.#isSpent = true;
+        this.querySelector('.others')?.replaceWith(this.#others(mode));
+      }
+      const mistaken = /** @type {HTMLInputElement | null} */ (form.elements.namedItem(MISTAKEN[error.reason] ?? 'user'));
+      mistaken?.closest('.field')?.removeAttribute('hidden');
+      mistaken?.focus();
+      mistaken?.select();
     }
+  }
+
+  /** @param {Session} who @param {boolean} [isNewcomer] */
+  #finish(who, isNewcomer = false) {
+    // The back key must not lead to the invitation again.
+    if (invitationOfAddress()) history.replaceState(null, '', routeTo(null));
+    this.done(who, isNewcomer);
   }
 
   /** @param {{reason?: string, description?: string} | null} error */

@@ -1,9 +1,9 @@
 import { h, iconButton, isTouch } from '../dom.js';
 import { addressOfMessage, go } from '../route.js';
 import { t } from '../settings.js';
+import { copyField } from './copy.js';
 import { confirm, openDialog } from './dialog.js';
 import { pickEmoji } from './emoji-picker.js';
-import { field } from './forms.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
@@ -136,7 +136,7 @@ export class MessageActions {
       show: () => location.assign(addressOfMessage(entry.link ?? '')),
       link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
       delete: async () => {
-        if (!(await askToDelete(entry))) return;
+        if (!(await askToDelete(client, entry))) return;
         client.delete(id, entry);
         // The message that has the focus is about to go.
         if (!isTouch()) timeline.focusField();
@@ -157,9 +157,9 @@ function focusControl(message, step) {
   all.at((all.findIndex((control) => control === document.activeElement) + step) % all.length)?.focus();
 }
 
-/** @param {Entry} entry @returns {Promise<boolean>} */
-function askToDelete({ from, text }) {
-  const quote = h('blockquote', { class: 'excerpt' }, h('strong', null, from), h('p', { dir: 'auto' }, text));
+/** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
+function askToDelete({ people }, { from, text }) {
+  const quote = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.label(from)), h('p', { dir: 'auto' }, text));
   return confirm({ title: t.timeline.deleteTitle, text: t.timeline.deleteText, action: t.actions.delete }, quote);
 }
 
@@ -170,8 +170,6 @@ async function copyLink(client, address) {
     client.notice((t) => t.actions.copied);
   } catch {
     // Browsers have a clipboard only over TLS, and may refuse it.
-    const input = h('input', { name: 'link', value: address, readOnly: true, autofocus: true });
-    openDialog({ title: t.actions.link, kind: 'small' }, field(t.actions.address, input));
-    input.select();
+    openDialog({ title: t.actions.link, kind: 'small' }, copyField('link', t.actions.address, address)).querySelector('input')?.focus();
   }
 }

@@ -1,47 +1,48 @@
-import { avatar, h, iconButton, isTouch } from '../dom.js';
-import { findEmoji, inTone } from '../logic/emoji.js';
-import { search } from '../logic/text.js';
+import { button, h, iconButton, isTouch, modifier } from '../dom.js';
+import { begunIn } from '../logic/completion.js';
+import { endsInBlock, flawOf, tidy, withoutControls } from '../logic/outgoing.js';
 import { t } from '../settings.js';
-import { catalog, loadEmoji, nameOf, pickEmoji } from './emoji-picker.js';
+import { pickEmoji } from './emoji-picker.js';
+import { refreshSuggestions, suggestionsFor } from './suggestions.js';
 
-/** The maximum size of a message. */
-const MOST_BYTES = 8192;
-/** The beginning of a name or an emoji right before the cursor. */
-const BEGUN = /(?:^|[\s(])([@:])([\p{L}\d_.+-]{1,30})$/u;
-const SUGGESTED = 6;
 let fields = 0;
 
-/** @typedef {{text: string, label: string, image: Node | string}} Suggestion */
+/** @typedef {import('./suggestions.js').Suggestion} Suggestion */
 /**
- * @typedef {object} Owner
- * @property {import('../logic/client.js').Client} client
- * @property {import('../logic/store.js').Conversation} conversation
- * @property {(text: string) => void} submit
+ * @typedef {object} Handlers
+ * @property {(text: string) => unknown} submit  If it throws, the field shows the error.
  * @property {(event: KeyboardEvent) => boolean} press  Handles other keys, and returns whether it did.
  * @property {() => void} [written]
  */
 
-/** A field for the text of a message, which completes names and emoji. It changes nothing that the user does not choose. */
+/** A field for the text of a message, which completes names, channels and emoji. It changes nothing that the user does not choose. */
 export class MessageField {
   /** @type {Suggestion[]} */
   #suggestions = [];
   #chosen = 0;
+  /** The sign of the word that is being completed; empty if none is. */
+  #sign = '';
+  #isSubmitting = false;
   #owner;
+  #refresh = () => this.#suggest();
 
   #list = h('div', { role: 'listbox', id: `suggestions-${++fields}`, class: 'suggestions', 'aria-label': t.composer.suggestions, hidden: true });
   #error = h('p', { class: 'error', role: 'alert' });
+  #hint = h('p', { class: 'hint', role: 'status' });
   textarea = h('textarea', {
     rows: 1, dir: 'auto', autocomplete: 'off', 'aria-autocomplete': 'list', 'aria-controls': this.#list.id,
-    oninput: () => this.#written(),
+    // What was pasted is complete, so the Enter after it must send it.
+    oninput: (/** @type {InputEvent} */ { inputType }) => this.#written(!inputType?.startsWith('insertFrom')),
     onkeydown: (/** @type {KeyboardEvent} */ event) => this.#press(event),
-    onblur: () => this.#suggest([]),
+    onblur: () => this.#complete(''),
+    onclick: () => this.#complete(''),
   });
 
-  /** @param {Owner} owner @param {HTMLElement} [end] is shown after the text */
+  /** @param {import('./suggestions.js').Place & Handlers} owner @param {HTMLElement} [end] is shown after the text */
   constructor(owner, end) {
     this.#owner = owner;
     const smile = iconButton('smile', t.composer.emoji, () => pickEmoji(owner.client, t.composer.emoji, (emoji) => this.#insert(emoji)));
-    this.element = h('div', { class: 'writing' }, this.#list, this.#error, h('div', { class: 'field' }, smile, this.textarea, end));
+    this.element = h('div', { class: 'writing' }, this.#list, this.#error, this.#hint, h('div', { class: 'field' }, smile, this.textarea, end));
   }
 
   /** Makes the field as high as its text, up to the limit in the style sheet. */
@@ -50,79 +51,96 @@ export class MessageField {
     this.textarea.style.height = `${this.textarea.scrollHeight}px`;
   }
 
-  clear() {
-    this.textarea.value = '';
-    this.#written();
+  /** @param {string} text */
+  setText(text) {
+    this.textarea.value = text;
+    this.#written(false);
   }
 
-  submit() {
-    const text = this.textarea.value.trim();
-    if (new TextEncoder().encode(text).length > MOST_BYTES) this.#error.textContent = t.composer.tooLong;
-    else this.#owner.submit(text);
+  /** @returns {Promise<void>} */
+  async submit() {
+    if (this.#isSubmitting) return;
+    const text = tidy(this.textarea.value);
+    const flaw = flawOf(text);
+    if (flaw && 'excess' in flaw) return this.#error.replaceChildren(t.composer.tooLong(flaw.excess));
+    if (flaw) {
+      const remove = () => {
+        this.setText(withoutControls(this.textarea.value));
+        this.textarea.focus();
+      };
+      return this.#error.replaceChildren(t.composer.control(flaw.code, flaw.line), ' ', button(t.composer.removeControls, remove, 'link'));
+    }
+    this.#isSubmitting = true;
+    try {
+      await this.#owner.submit(text);
+    } catch (/** @type {any} */ error) {
+      this.#error.replaceChildren(t.errorText(error));
+    } finally {
+      this.#isSubmitting = false;
+    }
   }
 
-  #written() {
+  get #beforeCursor() {
+    return this.textarea.value.slice(0, this.textarea.selectionStart);
+  }
+
+  /** @param {boolean} isTyped */
+  #written(isTyped) {
     this.#error.textContent = '';
+    const hint = endsInBlock(this.textarea.value) && !isTouch() ? t.composer.inBlock(modifier('Enter')) : '';
+    if (this.#hint.textContent !== hint) this.#hint.textContent = hint;
     this.fit();
-    this.#suggest(this.#find());
+    this.#suggestions = [];
+    this.#complete(isTyped ? begunIn(this.#beforeCursor)[0] ?? '' : '');
     this.#owner.written?.();
   }
 
   /** @param {KeyboardEvent} event */
   #press(event) {
-    // Safari ends a composition before the Enter that confirms it, which then has this code.
-    if (event.isComposing || event.keyCode === 229) return;
     const { key, shiftKey } = event;
     const count = this.#suggestions.length;
-    const isComplete = count > 0 && this.#suggestions[this.#chosen].text.trim() === this.#begun().join('');
-    if (count && key === 'ArrowDown') this.#choose((this.#chosen + 1) % count);
+    const isComplete = count > 0 && this.#suggestions[this.#chosen].text.trim().toLowerCase() === begunIn(this.#beforeCursor).join('').toLowerCase();
+    if (/^(ArrowLeft|ArrowRight|Home|End)$/.test(key)) this.#complete('');
+    if (key === 'Enter' && (event.ctrlKey || event.metaKey)) this.submit();
+    else if (count && key === 'ArrowDown') this.#choose((this.#chosen + 1) % count);
     else if (count && key === 'ArrowUp') this.#choose((this.#chosen + count - 1) % count);
-    else if (count && ((key === 'Enter' && !isComplete) || key === 'Tab')) this.#take(this.#suggestions[this.#chosen]);
-    else if (count && key === 'Escape') this.#suggest([]);
+    else if (count && !shiftKey && ((key === 'Enter' && !isComplete) || key === 'Tab')) this.#take(this.#suggestions[this.#chosen]);
+    else if (count && key === 'Escape') this.#complete('');
     // On a touch screen, Enter begins a new line, as it does in other apps there.
-    else if (key === 'Enter' && !shiftKey && !isTouch()) this.submit();
+    else if (key === 'Enter' && !shiftKey && !isTouch() && !endsInBlock(this.#beforeCursor)) this.submit();
     else if (!this.#owner.press(event)) return;
     event.preventDefault();
     event.stopPropagation();
   }
 
-  /** @returns {string[]} the sign and the word before the cursor, if they can be completed */
-  #begun() {
-    return BEGUN.exec(this.textarea.value.slice(0, this.textarea.selectionStart))?.slice(1) ?? [];
+  /** Begins, continues or ends the suggestions. They follow what the client fetches meanwhile. @param {string} sign */
+  #complete(sign) {
+    const { client } = this.#owner;
+    if (sign && sign !== this.#sign) refreshSuggestions(this.#owner, sign);
+    this.#sign = sign;
+    if (sign) client.addEventListener('change', this.#refresh);
+    else client.removeEventListener('change', this.#refresh);
+    this.#suggest();
   }
 
-  /** @returns {Suggestion[]} */
-  #find() {
-    const { client, conversation } = this.#owner;
-    const [sign, begun] = this.#begun();
-    if (sign === '@') {
-      const users = conversation.about?.users ?? (conversation.isChannel ? [] : [conversation.name]);
-      return search(users, begun, (name) => name).slice(0, SUGGESTED).map((name) => ({ text: `@${name} `, label: name, image: avatar(name) }));
-    }
-    if (sign !== ':') return [];
-    const known = catalog;
-    loadEmoji().then(() => catalog !== known && document.activeElement === this.textarea && this.#suggest(this.#find()));
-    // Enter must send a text that ends in ":D", ":-D" or ":80".
-    if (!/^(\p{L}.|[+-]1)/u.test(begun)) return [];
-    return findEmoji(catalog, begun).slice(0, SUGGESTED).map((item) => {
-      const emoji = inTone(item, client.drawer.get('tone'));
-      return { text: `${emoji} `, label: nameOf(item), image: emoji };
-    });
-  }
-
-  /** @param {Suggestion[]} suggestions */
-  #suggest(suggestions) {
+  #suggest() {
+    const [sign, begun] = begunIn(this.#beforeCursor);
+    const suggestions = sign === this.#sign ? suggestionsFor(this.#owner, sign, begun) : [];
+    const before = this.#suggestions;
+    if (before.length && before.map(({ text }) => text).join() === suggestions.map(({ text }) => text).join()) return;
+    const chosen = suggestions.findIndex(({ text }) => this.#chosen && text === before[this.#chosen]?.text);
     this.#suggestions = suggestions;
     this.#list.hidden = !suggestions.length;
     this.#list.replaceChildren(...suggestions.map((suggestion, index) => h('div', {
       role: 'option', id: `${this.#list.id}-${index}`, 'aria-selected': 'false',
       // A click would be too late: the text field would already have lost the focus.
-      onpointerdown: (/** @type {Event} */ event) => {
+      onmousedown: (/** @type {Event} */ event) => {
         event.preventDefault();
         this.#take(suggestion);
       },
-    }, h('span', { class: 'image' }, suggestion.image), suggestion.label)));
-    this.#choose(0);
+    }, h('span', { class: 'image' }, suggestion.image), h('span', { class: 'name' }, suggestion.label),
+    suggestion.hint && h('span', { class: 'hint' }, suggestion.hint))));
+    this.#choose(Math.max(0, chosen));
   }
 
   /** @param {number} index */
@@ -138,14 +156,14 @@ export class MessageField {
   /** @param {Suggestion} suggestion */
   #take({ text }) {
     const end = this.textarea.selectionStart;
-    this.textarea.setRangeText(text, end - this.#begun().join('').length, end, 'end');
-    this.#written();
+    this.textarea.setRangeText(text, end - begunIn(this.#beforeCursor).join('').length, end, 'end');
+    this.#written(false);
   }
 
   /** @param {string} emoji */
   #insert(emoji) {
     this.textarea.setRangeText(emoji, this.textarea.selectionStart, this.textarea.selectionEnd, 'end');
-    this.#written();
+    this.#written(false);
     if (!isTouch()) this.textarea.focus();
   }
 }

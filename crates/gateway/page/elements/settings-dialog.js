@@ -1,9 +1,13 @@
 import { button, h, modifier } from '../dom.js';
-import { canAsk } from '../notifications.js';
-import { session } from '../session.js';
-import { change, language, settings, t } from '../settings.js';
+import { LANGUAGES } from '../logic/language.js';
+import { forgetDevice } from '../notifications.js';
+import { logOutLater, session } from '../session.js';
+import { change, changeLanguage, language, settings, t } from '../settings.js';
+import { complaint } from './complaint.js';
 import { confirm, openDialog } from './dialog.js';
 import { field, form } from './forms.js';
+import { notificationSettings } from './notification-controls.js';
+import { profileSection } from './profile.js';
 
 export function openHelp() {
   const named = (/** @type {string} */ keys) => keys.replace(/mod (.)/, (_, key) => modifier(key));
@@ -15,13 +19,11 @@ export function openHelp() {
 export function openSettings(client) {
   const { system, light, dark } = t.settings;
   openDialog({ title: t.settings.title }, h('div', { class: 'settings' },
+    profileSection(client),
+    notificationSettings(client),
     choice(t.settings.theme, [['', system], ['light', light], ['dark', dark]], settings.theme ?? '', (theme) =>
       change({ theme: /** @type {any} */ (theme || undefined) })),
-    choice(t.settings.language, [['pt-BR', 'Português'], ['en', 'English']], language, (chosen) => {
-      change({ language: /** @type {any} */ (chosen) });
-      location.reload();
-    }),
-    notifications(),
+    choice(t.settings.language, LANGUAGES, language, (chosen) => changeLanguage(/** @type {any} */ (chosen))),
     passwordForm(client.user),
     h('div', { class: 'buttons' },
       button(t.settings.logoutAll, () => logout(client, '?all'), 'quiet'),
@@ -40,31 +42,24 @@ function choice(label, options, chosen, choose) {
     options.map(([value, text]) => h('label', null, radio(value), h('span', null, text)))));
 }
 
-function notifications() {
-  const section = h('section', null);
-  const draw = () => {
-    const { notifications, notificationsHint, notificationsOn, notificationsDenied, notificationsButton } = t.settings;
-    const isOn = 'Notification' in window && Notification.permission === 'granted';
-    section.replaceChildren(h('h3', null, notifications),
-      h('p', { class: 'hint' }, canAsk() ? notificationsHint : isOn ? notificationsOn : notificationsDenied),
-      canAsk() ? button(notificationsButton, () => Notification.requestPermission().then(draw)) : '');
-  };
-  draw();
-  return section;
-}
-
 /** @param {string} user */
 function passwordForm(user) {
   // Password managers need the user name that belongs to the password.
   const name = h('input', { autocomplete: 'username', value: user, hidden: true });
-  const input = h('input', { name: 'new-password', type: 'password', autocomplete: 'new-password', required: true, maxLength: 1000 });
+  const [current, input] = ['current-password', 'new-password'].map((name) =>
+    h('input', { name, type: 'password', autocomplete: name, required: true, maxLength: 1000 }));
   const result = h('span', { role: 'status' }, t.settings.passwordHint);
   const save = async () => {
-    await session('PUT', { password: input.value });
-    input.value = '';
+    result.textContent = t.settings.passwordHint;
+    await session('PUT', { current: current.value, password: input.value }).catch((error) => {
+      if (error.reason !== 'wrong_password') throw error;
+      current.select();
+      throw complaint(t.settings.wrongPassword);
+    });
+    current.value = input.value = '';
     result.textContent = t.settings.passwordChanged;
   };
-  return form(save, h('h3', null, t.settings.password), name,
+  return form(save, h('h3', null, t.settings.password), name, field(t.settings.currentPassword, current),
     field(t.settings.newPassword, h('span', { class: 'row' }, input, h('button', null, t.save)), result));
 }
 
@@ -73,14 +68,17 @@ function passwordForm(user) {
  * @param {import('../logic/client.js').Client} client @param {string} query
  */
 async function logout(client, query) {
-  const unsent = client.drawer.keys('outbox:').length;
+  const unsent = client.drawer.keys('outbox:').length + client.drawer.keys('draft:').length;
   const question = { title: t.settings.logoutTitle, text: t.settings.unsent(unsent), action: t.settings.logout };
   if (unsent && !(await confirm(question))) return;
-  try {
-    await session('DELETE', undefined, query);
-  } catch (/** @type {any} */ error) {
-    return client.notice(() => t.errorText(error));
-  }
+  const failure = await session('DELETE', undefined, query).then(() => undefined, (error) => error);
+  // The user must know that the other devices are still logged in.
+  if (failure && query) return client.notice((t) => `${t.settings.notLoggedOut} ${t.errorText(failure)}`);
+  if (failure) logOutLater();
   client.forget();
-  location.replace('/');
+  await forgetDevice();
+  // Without a connection, the page could not be loaded again.
+  if (failure) return void client.dispatchEvent(new Event('logged_out'));
+  history.replaceState(null, '', location.pathname + location.search);
+  location.reload();
 }

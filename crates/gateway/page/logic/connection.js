@@ -8,6 +8,10 @@ import { newId, Outbox } from './outbox.js';
 const SILENCE = 60_000;
 /** Timers are late after a laptop's sleep. A user who returns should not have to wait for them. */
 const SUSPICIOUS_SILENCE = 30_000;
+/** A proxy may hold a WebSocket's request without ever answering. */
+const OPEN_DEADLINE = 10_000;
+/** After so many failed attempts, a page that was never connected says that it is offline. */
+const PATIENT_ATTEMPTS = 4;
 const SHORTEST_PAUSE = 300;
 const LONGEST_PAUSE = 10_000;
 /** A write is sent again if there is no answer after this time. Its request id makes that harmless. */
@@ -38,8 +42,9 @@ export class RequestError extends Error {
  */
 export class Connection {
   /**
-   * `connecting`: not connected yet. `lost`: the gateway answers, but the chat behind it does not.
-   * @type {'connecting'|'online'|'offline'|'lost'}
+   * `connecting`: not connected yet. `lost`: the gateway answers, but the chat behind it does not. The others say why
+   * there is no connection.
+   * @type {'connecting'|'online'|'lost'|import('./diagnosis.js').Cause}
    */
   state = 'connecting';
   /** How far this page has received everything. Only the gateway interprets this value. */
@@ -81,6 +86,8 @@ export class Connection {
     this.#socket = socket;
     socket.onopen = () => {
       this.#open = true;
+      this.#expectMore();
+      if (this.state !== 'connecting') this.state = 'offline';
       this.#send({ service: 'resume', positions: this.positions, understands: UNDERSTANDS });
       for (const { request } of this.#asked.values()) this.#send(request);
     };
@@ -99,6 +106,11 @@ export class Connection {
   restart() {
     this.#stopped = false;
     this.#lose();
+  }
+
+  /** Notes why there is no connection, unless there is one by now. @param {import('./diagnosis.js').Cause} cause */
+  explain(cause) {
+    if (!this.#open) this.state = cause;
   }
 
   /** Ends the connection permanently. */
@@ -131,15 +143,19 @@ export class Connection {
    * @param {string} service @param {object} keys
    */
   write(service, keys) {
+    this.outbox.sync(this.#sending);
     this.outbox.add(service, keys);
     this.sendNext();
   }
 
-  /** Sends the next write, unless one is in flight. */
+  /** Sends the next write, unless one is in flight. It may be another tab's. */
   sendNext() {
+    this.outbox.sync(this.#sending);
     if (!this.#caughtUp || this.#sending) return;
     const write = this.outbox.next();
     if (!write) return;
+    const delay = this.outbox.delayOf(write);
+    if (delay) return this.#sendAgainIn(delay);
     this.#sending = write;
     this.outbox.markSent(write);
     this.#send(write.request);
@@ -216,7 +232,7 @@ export class Connection {
   #expectMore() {
     this.#heardAt = Date.now();
     clearTimeout(this.#timers.silence);
-    this.#timers.silence = setTimeout(() => this.#lose(), SILENCE);
+    this.#timers.silence = setTimeout(() => this.#lose(), this.#open ? SILENCE : OPEN_DEADLINE * (this.#attempts < PATIENT_ATTEMPTS ? 1 : 3));
   }
 
   /** Closes the connection, and schedules the next one. */
@@ -233,7 +249,7 @@ export class Connection {
     const longest = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE * 2 ** this.#attempts++);
     // Jitter: thousands of pages that lost the same gateway must not reconnect at the same moment.
     this.#timers.reconnect = setTimeout(() => this.start(), longest * (0.5 + Math.random() / 2));
-    if (this.state !== 'connecting') this.state = 'offline';
+    if (['online', 'lost'].includes(this.state) || (this.state === 'connecting' && this.#attempts >= PATIENT_ATTEMPTS)) this.state = 'offline';
     this.#listener({ event: 'offline' });
   }
 

@@ -12,20 +12,47 @@ export const newId = () => Array.from(crypto.getRandomValues(new Uint8Array(16))
 
 /** The chat remembers request ids for 24 hours. After that, a repeated request could take effect twice. */
 const REMEMBERED = 23 * 3600_000;
+/** After this time, a tab sends what another tab has not. In milliseconds. */
+const TAKEOVER = 2000;
 
 /**
  * The unconfirmed writes, in order. Each is stored until the chat has answered it, so that it survives a reload.
+ *
+ * All tabs of a browser share it, so a closed tab leaves nothing behind. They need no lock: each sends only the oldest write, and the
+ * request id makes it harmless if two do.
  */
 export class Outbox {
   #drawer;
   /** @type {Write[]} */
-  writes;
+  writes = [];
+  /** When this tab first saw each write of another tab. @type {WeakMap<Write, number>} */
+  #seen = new WeakMap();
 
   /** @param {Drawer} drawer */
   constructor(drawer) {
     this.#drawer = drawer;
-    this.writes = drawer.keys('outbox:').map((key) => drawer.get(key)).filter(Boolean);
-    this.writes.sort((a, b) => a.written - b.written);
+    this.sync();
+    // What a page finds when it loads may be its own.
+    this.#seen = new WeakMap();
+  }
+
+  /** Adopts what other tabs have added, changed and removed. @param {Write} [sending] stays, since its answer is on the way */
+  sync(sending) {
+    /** @type {Write[]} */
+    const stored = this.#drawer.keys('outbox:').map((key) => this.#drawer.get(key)).filter(Boolean);
+    const writes = stored.map((write) => {
+      const known = this.find(write.request.request_id);
+      if (!known) this.#seen.set(write, Date.now());
+      return Object.assign(known ?? write, write);
+    });
+    if (sending && this.writes.includes(sending) && !writes.includes(sending)) writes.push(sending);
+    this.writes = writes.sort((a, b) => a.written - b.written || a.request.request_id.localeCompare(b.request.request_id));
+  }
+
+  /** How long this tab leaves a write to the tab that made it, in milliseconds. It never delays its own. @param {Write} write @returns {number} */
+  delayOf(write) {
+    const hasOwn = this.writes.some((other) => !other.failure && !this.#seen.has(other));
+    return hasOwn ? 0 : Math.max(0, (this.#seen.get(write) ?? 0) + TAKEOVER - Date.now());
   }
 
   /** @param {string} service @param {object} keys @returns {Write} */

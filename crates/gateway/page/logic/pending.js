@@ -42,3 +42,15 @@ export function awaitedIn({ entries, thread, through }, writes, user) {
     return { index, asOf: 0, from: user, own: true, text, timestamp: new Date(written).toISOString(), request_id, write };
   });
 }
+
+/**
+ * The user's texts that are not stored and not on the screen, failed ones first. `thread` is where a reply that waits is shown.
+ * @param {import('./store.js').Store} store @param {Write[]} writes
+ * @returns {{write: Write, conversation: import('./store.js').Conversation, thread?: number}[]}
+ */
+export function unsentElsewhere(store, writes) {
+  const unsent = writes.filter(({ request }) => request.message).map((write) =>
+    ({ write, conversation: store.get(store.idOf(write.request) ?? ''), thread: write.failure ? undefined : write.request.reply_to }));
+  return unsent.filter(({ conversation, thread }) => conversation.id !== store.shown || (thread && thread !== store.panel?.thread))
+    .sort((a, b) => +!a.write.failure - +!b.write.failure);
+}

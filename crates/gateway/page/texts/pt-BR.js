@@ -11,8 +11,8 @@ const errors = {
   user_exists: 'Esse nome já é de alguém. Escolha outro, ou entre se ele for seu.',
   password_required: 'Escolha uma senha.',
   invitation_required: 'Para criar uma conta aqui é preciso um convite. Peça um a quem administra o chat.',
-  invitation_used: 'Esse convite já foi usado ou venceu. Peça outro a quem administra o chat.',
-  invalid_session: 'Sua sessão terminou. Entre de novo.',
+  invitation_used: 'Esse convite venceu, se esgotou, foi revogado ou não foi copiado inteiro. Peça outro a quem administra o chat.',
+  invalid_session: 'Sua sessão terminou: ela venceu, a senha foi trocada, você saiu, ou a conta foi tirada do chat. Entre de novo.',
   unavailable: 'O chat não respondeu. Tente de novo em alguns segundos.',
   not_ordered: 'O chat está sem maioria de servidores agora. Nada foi gravado; tente de novo daqui a pouco.',
   channel_exists: 'Já existe um canal com esse nome. Escolha outro, ou entre nele.',
@@ -33,6 +33,12 @@ const errors = {
   no_such_invitation: 'Esse link de convite se esgotou, venceu ou foi revogado.',
   bad_endpoint: 'O chat não pode enviar notificações ao serviço de push deste navegador.',
   offline: 'Não consegui falar com o chat. Confira sua conexão e tente de novo.',
+  cookies_blocked: 'Este navegador não guarda o cookie do chat, e sem ele não dá para continuar. Permita cookies deste site e entre.',
+  foreign_origin: 'Um proxy na frente do chat muda o cabeçalho Host. Quem opera o chat precisa repassá-lo como veio, com a porta (docs/proxies.md).',
+  unknown_host: 'O chat não atende por este nome sem HTTPS. Quem o opera precisa configurar HTTPS, ou --behind-proxy (docs/proxies.md).',
+  https_required: 'Este chat exige HTTPS. Abra-o com https://. Se já abriu, o proxy dele precisa enviar X-Forwarded-Proto (docs/proxies.md).',
+  websocket_required: 'O chat responde, mas um proxy ou firewall barra o WebSocket dele. Quem opera o chat pode corrigir isso (docs/proxies.md).',
+  intercepted: 'Quem respondeu não foi o chat, e sim um proxy ou a página de entrada de uma rede. Recarregue a página.',
   other: 'Não deu certo. Tente de novo.',
 };
 
@@ -66,12 +72,26 @@ export default {
     reset: 'Guardar a senha nova',
     welcomeBack: 'Que bom ver você',
     newHere: 'Crie sua conta',
-    invited: 'Você foi convidado',
+    invited: 'Você recebeu um convite',
     forgotten: 'Esqueceu a senha?',
     nameHint: 'É como os outros verão você. Pode ter espaços e acentos.',
     invitationHint: 'O código que começa com “convite.”, ou o link inteiro.',
     resetHint: 'Peça um convite com o seu nome a quem administra o chat. Com ele você escolhe outra senha, e suas mensagens continuam lá.',
-    invitedHint: 'Escolha um nome e uma senha. Se você já tem conta e esqueceu a senha, escreva seu nome e escolha outra.',
+    invitedHint: 'Sua equipe está esperando. Escolha um nome e uma senha, e pronto.',
+    named: 'Escolha sua senha',
+    namedHint: 'Este convite é para um só nome. Se ele já tem conta, a senha é trocada e as mensagens continuam lá.',
+    expired: 'Este convite venceu',
+    expiredHint: 'Peça outro a quem administra o chat, e abra-o ou cole-o aqui.',
+    withoutInvitation: 'Continuar sem convite',
+    alreadyIn: 'Você já está neste chat',
+    /** @param {string} name */
+    alreadyInHint: (name) => `Este navegador já entrou como ${name}, que não precisa de convite.`,
+    /** @param {string} name */
+    continueAs: (name) => `Continuar como ${name}`,
+    anotherAccount: 'Usá-lo para uma conta nova',
+    loggedOutOffline: 'Você saiu, e seus dados foram apagados deste navegador. O chat não respondeu: a sessão termina assim que esta página falar com ele.',
+    /** @param {string} error */
+    broken: (error) => `A página não conseguiu começar. Recarregue-a, ou tente outro navegador. (${error})`,
     toRegister: 'Ainda não tem conta?',
     toLogin: 'Já tem conta?',
     missing: 'Preencha seu nome e sua senha.',
@@ -104,6 +124,10 @@ export default {
   },
 
   status: {
+    websocket_required: errors.websocket_required,
+    foreign_origin: errors.foreign_origin,
+    unknown_host: errors.unknown_host,
+    https_required: errors.https_required,
     connecting: 'Conectando…',
     offline: 'Sem conexão. O que você escrever será enviado quando ela voltar.',
     lost: 'O chat está se recuperando. O que você escrever será enviado em seguida.',
@@ -232,7 +256,22 @@ export default {
     send: 'Enviar',
     emoji: 'Emojis',
     suggestions: 'Sugestões',
-    tooLong: 'A mensagem é longa demais. Divida-a em duas.',
+    /** @param {number} n */
+    tooLong: (n) => `A mensagem é longa demais: passa do limite em ${count(n, 'caractere', 'caracteres')}. Encurte-a, ou envie em partes.`,
+    /** @param {string} code @param {number} line */
+    control: (code, line) => `A linha ${line} tem um caractere de controle invisível (${code}), que não pode ser enviado.`,
+    removeControls: 'Tirar esses caracteres',
+    /** @param {string} keys */
+    inBlock: (keys) => `Num bloco de código, Enter abre outra linha. Feche-o com \`\`\`, ou envie com ${keys}.`,
+    noFiles: 'O Papo ainda não envia arquivos nem imagens. Compartilhe um link.',
+    /** @type {Record<string, string>} */
+    everybody: { todos: 'todos desta conversa', aqui: 'quem está on-line' },
+    notHere: 'não está nesta conversa',
+    callTitle: 'Avisar o canal inteiro?',
+    /** @param {string} word @param {number} n */
+    callText: (word, n) => `${word} chama até ${count(n - 1, 'pessoa', 'pessoas')}.`,
+    draft: 'Rascunho',
+    kept: 'Seu texto não foi enviado:',
     notJoined: 'Você está vendo este canal de fora.',
     join: 'Entrar no canal',
     archived: 'Este canal está arquivado.',
@@ -241,6 +280,59 @@ export default {
     /** @param {string[]} names */
     typing: (names) => (names.length > 3 ? 'Várias pessoas estão digitando…'
       : names.length ? `${list.format(names)} ${names.length > 1 ? 'estão' : 'está'} digitando…` : ''),
+  },
+
+  commands: {
+    title: 'Enviar isto como mensagem?',
+    /** @param {string} word */
+    unknown: (word) => `${word} parece um comando, mas esta página não o executa. /ajuda lista os que ela executa.`,
+    /** @param {string} word */
+    secret: (word) => `${word} parece um comando com senha. O Papo nunca recebe senhas em mensagens: a sua se troca nas configurações.`,
+    /** @param {string} word */
+    buried: (word) => `Uma linha começa com ${word}. No meio de uma mensagem, isso não é um comando, nem é particular.`,
+    /** @param {string} word */
+    correct: (word) => `${word} parece uma correção, mas não há uma última mensagem sua que ela mudaria.`,
+    /** @param {string} place */
+    seenIn: (place) => `O texto inteiro ficaria visível na conversa ${place}.`,
+    asText: 'Enviar como texto',
+    /** @param {string} word */
+    needsName: (word) => `Escreva um nome depois de ${word}.`,
+    needsChannel: 'Isso só funciona num canal.',
+    /** @param {string} word */
+    onlyName: (word) => `Escreva só um nome depois de ${word}. A pessoa entra neste canal.`,
+    /** @param {string} name */
+    nobody: (name) => `Ninguém se chama “${name}”. Nada foi enviado.`,
+    /** @param {string} word @param {string[]} names */
+    several: (word, names) => `Isso serve para ${list.format(names)}. Nada foi enviado. Ponha o nome entre aspas: ${word} "${names[0]}"`,
+    /** @param {string} name */
+    leaveTitle: (name) => `Sair de ${name}?`,
+    leave: 'Sair',
+    /** @param {string} name */
+    subjectTitle: (name) => `Mudar o assunto de ${name}?`,
+    correctTitle: 'Corrigir sua última mensagem?',
+    correctAction: 'Corrigir',
+  },
+
+  uncalled: {
+    /** @param {string} name */
+    outside: (name) => `${name} não está nesta conversa, e não recebeu aviso.`,
+    /** @param {string} text */
+    ambiguous: (text) => `${text} serve para várias pessoas, e ninguém recebeu aviso. Escreva o nome inteiro.`,
+    /** @param {string} text */
+    everybody: (text) => `${text} não funciona aqui, e ninguém recebeu aviso.`,
+    /** @param {string} text */
+    nobody: (text) => `Ninguém aqui se chama ${text}, e ninguém recebeu aviso.`,
+    /** @param {string} name */
+    add: (name) => `Incluir ${name}`,
+  },
+
+  unsent: {
+    /** @param {number} n */
+    failed: (n) => `${count(n, 'mensagem não foi enviada', 'mensagens não foram enviadas')}.`,
+    /** @param {number} n */
+    waiting: (n) => `${count(n, 'mensagem espera', 'mensagens esperam')} o envio.`,
+    /** @param {string} name */
+    show: (name) => `Ver em ${name}`,
   },
 
   about: {
@@ -317,7 +409,11 @@ export default {
       ['R, T, E, L', 'Reagir, responder, editar, copiar o link'],
       ['Delete', 'Apagar a mensagem escolhida'],
       ['Esc', 'Cancelar a edição, fechar o painel, ou voltar às mais novas'],
-      ['@  e  :', 'Completar um nome ou um emoji'],
+      ['@  #  :', 'Completar um nome, um canal ou um emoji'],
+      ['@todos  @aqui', 'Avisar todos, ou quem está on-line'],
+      ['/msg nome texto', 'Escrever para alguém em particular'],
+      ['/entrar  /sair-do-canal', 'Entrar num canal ou sair dele; também /convidar e /assunto'],
+      ['/dizer texto', 'Enviar um texto que parece um comando'],
       ['**negrito**  _itálico_', 'Formatar com Markdown; também listas e citações'],
       ['`código`', 'Escrever código; com ``` em várias linhas'],
       ['mod /', 'Mostrar estes atalhos'],
@@ -331,11 +427,9 @@ export default {
     light: 'Clara',
     dark: 'Escura',
     language: 'Idioma',
-    notifications: 'Avisos',
-    notificationsHint: 'Quando falarem com você e esta página não estiver à vista.',
-    notificationsOn: 'Ligados neste navegador.',
-    notificationsDenied: 'O navegador os bloqueou. Permita avisos desta página nas configurações dele.',
-    notificationsButton: 'Ligar avisos',
+    currentPassword: 'Senha atual',
+    wrongPassword: 'Essa não é a sua senha atual. Nada mudou.',
+    notLoggedOut: 'Você não saiu de nenhum aparelho.',
     password: 'Trocar a senha',
     passwordHint: 'Seus outros aparelhos terão de entrar de novo.',
     newPassword: 'Senha nova',
@@ -343,7 +437,7 @@ export default {
     logout: 'Sair',
     logoutAll: 'Sair em todos os aparelhos',
     /** @param {number} n */
-    unsent: (n) => `${count(n, 'mensagem ainda não foi enviada e será perdida', 'mensagens ainda não foram enviadas e serão perdidas')}.`,
+    unsent: (n) => `${count(n, 'mensagem ou rascunho ainda não foi enviado e será perdido', 'mensagens ou rascunhos ainda não foram enviados e serão perdidos')}.`,
     logoutTitle: 'Sair mesmo assim?',
   },
 

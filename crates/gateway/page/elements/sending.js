@@ -1,0 +1,154 @@
+/** What happens to a text when the user sends it. Nothing that looks like a command is published without a question. */
+import { h } from '../dom.js';
+import { addressees, commandIn, correct } from '../logic/commands.js';
+import { channelIn, isolate } from '../logic/names.js';
+import { callToAll, flawOf } from '../logic/outgoing.js';
+import { isRoom, labelOf } from '../logic/store.js';
+import { go } from '../route.js';
+import { t } from '../settings.js';
+import { complaint } from './complaint.js';
+import { choose, confirm } from './dialog.js';
+import { openHelp } from './settings-dialog.js';
+
+/** @typedef {import('./timeline.js').Timeline} Timeline */
+/** @typedef {import('../logic/commands.js').Command} Command */
+/** Returns whether the text is used up, and can leave the field. @typedef {(timeline: Timeline, command: Command, text: string) => Promise<boolean>} Action */
+
+/** In a channel with more members than this, the user confirms a call to all of them. */
+const LARGE = 10;
+const SHRUG = '¯\\_(ツ)_/¯';
+
+/**
+ * Sends a text, or carries out its command. Throws what the user must correct.
+ * @param {Timeline} timeline @param {string} text @returns {Promise<boolean>} whether the text is used up
+ */
+export function send(timeline, text) {
+  const command = commandIn(text);
+  return command ? ACTIONS[command.kind](timeline, command, text) : say(timeline, text);
+}
+
+/** Asks whether a command is meant as text. @param {Timeline} timeline @param {Command} command @returns {Promise<boolean>} */
+export function confirmAsText({ conversation }, { kind, word }) {
+  const why = kind === 'secret' || kind === 'buried' || kind === 'correct' ? t.commands[kind] : t.commands.unknown;
+  return confirm({ title: t.commands.title, text: `${why(word)} ${t.commands.seenIn(isolate(labelOf(conversation)))}`, action: t.commands.asText });
+}
+
+/** @param {Timeline} timeline @param {string} text @returns {Promise<boolean>} */
+async function say(timeline, text) {
+  const { client, conversation, feed: { thread } } = timeline;
+  const members = conversation.about?.users.length ?? 0;
+  const word = members > LARGE && isRoom(conversation) && !thread && client.features.offers('people') && callToAll(text);
+  if (word && !(await confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true }))) return false;
+  client.say(conversation.id, text, thread);
+  timeline.showNewest();
+  return true;
+}
+
+/** @type {Action} */
+const asText = async (timeline, command, text) => (await confirmAsText(timeline, command)) && say(timeline, text);
+
+/** The one person whose name begins a command's arguments. @param {Timeline} timeline @param {Command} command @returns {Promise<{user: string, rest: string}>} */
+async function addressee({ client }, { word, rest }) {
+  if (!rest) throw complaint(t.commands.needsName(word));
+  const known = client.people.active();
+  // The list may lack somebody who has just registered.
+  const users = client.connection.state === 'online' ? (await client.connection.ask('users')).users : [];
+  const found = addressees(rest, [...known, ...users.filter((/** @type {string} */ user) => !client.people.get(user)).map((/** @type {string} */ user) => ({ user }))]);
+  if (found.length > 1) throw complaint(t.commands.several(word, found.map(({ user }) => user)));
+  if (!found.length) throw complaint(t.commands.nobody(rest.split(/\s/, 1)[0]));
+  return found[0];
+}
+
+/** @param {Timeline} timeline @returns {import('../logic/store.js').Conversation} */
+function channelOf({ conversation }) {
+  if (!conversation.isChannel) throw complaint(t.commands.needsChannel);
+  return conversation;
+}
+
+/** Commands are not put off like messages: they would take effect when nobody expects it. @param {Timeline} timeline */
+function requireConnection({ client }) {
+  if (client.connection.state !== 'online') throw complaint(t.errorText({ reason: 'offline' }));
+}
+
+/** @type {Record<Command['kind'], Action>} */
+const ACTIONS = {
+  unknown: asText,
+  secret: asText,
+  buried: asText,
+  say: (timeline, command, text) => (command.rest ? say(timeline, command.rest) : asText(timeline, command, text)),
+  me: (timeline, command, text) => (command.rest ? say(timeline, `_${command.rest}_`) : asText(timeline, command, text)),
+  shrug: (timeline, { rest }) => say(timeline, `${rest} ${SHRUG}`.trim()),
+
+  async help() {
+    openHelp();
+    return true;
+  },
+
+  async message(timeline, command) {
+    const { user, rest } = await addressee(timeline, command);
+    if (rest) timeline.client.say(`@${user}`, rest);
+    go(`@${user}`);
+    return true;
+  },
+
+  async join(timeline, { word, rest }) {
+    if (!rest) throw complaint(t.commands.needsName(word));
+    requireConnection(timeline);
+    const name = channelIn(rest);
+    await timeline.client.change('join', name);
+    go(`#${name}`);
+    return true;
+  },
+
+  async leave(timeline, { rest }) {
+    const { client } = timeline;
+    const named = (/** @type {import('../logic/store.js').Conversation} */ one) => labelOf(one).toLowerCase() === `#${channelIn(rest).toLowerCase()}`;
+    const channel = rest ? client.store.list().channels.find(named) : channelOf(timeline);
+    if (!channel) throw complaint(t.timeline.gone);
+    requireConnection(timeline);
+    const text = channel.group ? t.about.leaveGroupText : channel.isPrivate ? t.about.leavePrivate : t.about.leavePublic;
+    if (!(await confirm({ title: t.commands.leaveTitle(isolate(labelOf(channel))), text, action: t.commands.leave }))) return false;
+    await client.connection.ask('leave', { channel: channel.name });
+    if (channel === timeline.conversation) go(null);
+    return true;
+  },
+
+  async subject(timeline, { rest }) {
+    const { client } = timeline;
+    const channel = channelOf(timeline);
+    if (!rest) {
+      client.notice((t) => channel.about?.subject || t.about.noSubject);
+      return true;
+    }
+    requireConnection(timeline);
+    const question = { title: t.commands.subjectTitle(isolate(labelOf(channel))), action: t.save, isSafe: true };
+    if (!(await confirm(question, excerpt(rest)))) return false;
+    await client.change('subject', channel.name, { subject: rest });
+    return true;
+  },
+
+  async invite(timeline, command) {
+    const channel = channelOf(timeline);
+    requireConnection(timeline);
+    const { user, rest } = await addressee(timeline, command);
+    // Elsewhere, a channel may follow the name. The person must not end up in this one instead.
+    if (rest) throw complaint(t.commands.onlyName(command.word));
+    await timeline.client.change('invite', channel.name, { user });
+    return true;
+  },
+
+  async correct(timeline, command, text) {
+    const { client, conversation, feed } = timeline;
+    const entry = feed.newer ? undefined : feed.entries.findLast(({ own, text }) => own && text);
+    // A message that is still on its way is the last one, and cannot be edited yet.
+    const isLast = entry && !client.writes(conversation).some(({ request, failure }) => request.message && !failure);
+    const corrected = isLast && client.may(conversation, 'edit', entry) ? correct(text, entry.text ?? '') : '';
+    if (!entry || !corrected.trim() || corrected === entry.text || flawOf(corrected)) return asText(timeline, command, text);
+    const choice = await choose({ title: t.commands.correctTitle, actions: [[t.commands.asText, ''], [t.commands.correctAction, 'primary']] }, excerpt(corrected));
+    if (choice === 1) client.edit(conversation.id, entry, corrected);
+    return choice === 0 ? say(timeline, text) : choice === 1;
+  },
+};
+
+/** @param {string} text */
+const excerpt = (text) => h('blockquote', { class: 'excerpt' }, h('p', { dir: 'auto' }, text));

@@ -1,0 +1,67 @@
+/** What the text field offers after `@`, `#` and `:`. */
+import { avatar, icon } from '../dom.js';
+import { complete } from '../logic/completion.js';
+import { findEmoji, inTone } from '../logic/emoji.js';
+import { t } from '../settings.js';
+import { catalog, loadEmoji, nameOf } from './emoji-picker.js';
+
+/** `text` replaces what was begun. @typedef {{text: string, label: string, image: Node | string, hint?: string}} Suggestion */
+/** @typedef {{client: import('../logic/client.js').Client, conversation: import('../logic/store.js').Conversation, thread?: number}} Place */
+
+const SUGGESTED = 6;
+
+/** @param {Place} place @param {string} sign @param {string} begun @returns {Suggestion[]} */
+export function suggestionsFor(place, sign, begun) {
+  if (sign === '@') return people(place, begun);
+  if (sign === '#') return channels(place, begun);
+  return sign === ':' ? emoji(place, begun) : [];
+}
+
+/**
+ * Fetches what can follow a sign. Somebody may have joined, or created a channel, without this page hearing of it.
+ * @param {Place} place @param {string} sign
+ */
+export function refreshSuggestions({ client, conversation }, sign) {
+  if (sign === '#') client.directory.refresh();
+  if (sign === ':') loadEmoji().then(() => client.changed());
+  if (sign !== '@' || !conversation.isChannel) return;
+  client.loadAbout(conversation.id);
+  client.people.refresh();
+}
+
+/** The members, the words for all of them, and then the rest of the chat. @param {Place} place @param {string} begun @returns {Suggestion[]} */
+function people({ client, conversation, thread }, begun) {
+  const { isChannel, about, name } = conversation;
+  const members = new Set(isChannel ? about?.users : [name]);
+  const others = begun && isChannel && about ? client.people.active().map(({ user }) => user).filter((user) => !members.has(user)) : [];
+  const callsAll = isChannel && !thread && client.features.offers('people');
+  const words = new Map(Object.entries(callsAll ? t.composer.everybody : {}));
+  // The English words also work in other languages.
+  if (callsAll && begun) for (const [n, word] of ['all', 'here'].entries()) words.set(word, Object.values(t.composer.everybody)[n]);
+  const listed = [...members].filter((user) => begun || user !== client.user);
+  const names = [...new Set([...(begun ? listed : listed.slice(0, SUGGESTED)), ...words.keys(), ...others])];
+  return complete(names, begun, (user) => [user, client.people.label(user)]).slice(0, SUGGESTED + 2).map((user) => {
+    const text = `@${user} `;
+    if (words.has(user) && !members.has(user)) return { text, label: `@${user}`, image: icon('people'), hint: words.get(user) };
+    const label = client.people.label(user);
+    return { text, label, image: avatar(label), hint: !members.has(user) ? t.composer.notHere : label === user ? '' : `@${user}` };
+  });
+}
+
+/** @param {Place} place @param {string} begun @returns {Suggestion[]} */
+function channels({ client }, begun) {
+  // Enter must send a text that ends in the number of an issue.
+  if (/^\d+$/.test(begun)) return [];
+  const titles = (client.directory.channels ?? []).filter(({ archived }) => !archived).map(({ channel, title }) => title ?? channel);
+  return complete(titles, begun, (title) => [title]).slice(0, SUGGESTED).map((title) => ({ text: `#${title} `, label: title, image: icon('hash') }));
+}
+
+/** @param {Place} place @param {string} begun @returns {Suggestion[]} */
+function emoji({ client }, begun) {
+  // Enter must send a text that ends in ":D", ":-D" or ":80".
+  if (!/^(\p{L}.|[+-]1)/u.test(begun)) return [];
+  return findEmoji(catalog, begun).slice(0, SUGGESTED).map((item) => {
+    const image = inTone(item, client.drawer.get('tone'));
+    return { text: `${image} `, label: nameOf(item), image };
+  });
+}

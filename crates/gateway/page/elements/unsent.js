@@ -1,0 +1,29 @@
+import { h, icon } from '../dom.js';
+import { isolate } from '../logic/names.js';
+import { unsentElsewhere } from '../logic/pending.js';
+import { labelOf } from '../logic/store.js';
+import { routeTo } from '../route.js';
+import { t } from '../settings.js';
+import { View } from './view.js';
+
+/** A bar that leads to the user's unsent messages in conversations that are not on the screen. */
+export class UnsentBar extends View {
+  build() {
+    this.setAttribute('role', 'status');
+  }
+
+  update() {
+    const { store, connection } = this.client;
+    const unsent = unsentElsewhere(store, connection.outbox.writes);
+    const [first] = unsent;
+    const hasFailed = !!first?.write.failure;
+    const count = unsent.filter(({ write }) => !!write.failure === hasFailed).length;
+    const text = first ? `${t.unsent[hasFailed ? 'failed' : 'waiting'](count)} ` : '';
+    const link = first && h('a', { href: routeTo(first.conversation.id, { thread: first.thread }) }, t.unsent.show(isolate(labelOf(first.conversation))));
+    if (this.textContent === text + (link?.textContent ?? '') && this.querySelector('a')?.href === link?.href) return;
+    this.classList.toggle('has-failed', hasFailed);
+    this.replaceChildren(...(link ? [icon(hasFailed ? 'alert' : 'clock'), h('span', null, text, link)] : []));
+  }
+}
+
+customElements.define('papo-unsent', UnsentBar);

@@ -1,0 +1,81 @@
+/** Recognizes what people type from the habits of other chats, and of the terminal client. */
+import { withoutCode } from './outgoing.js';
+
+/**
+ * `secret` is a command that takes a password, `buried` a private one after other lines, and `unknown` any other.
+ * @typedef {keyof typeof WORDS | 'correct' | 'buried' | 'unknown'} Kind
+ */
+/** `word` is as it was typed. @typedef {{kind: Kind, word: string, rest: string}} Command */
+
+const WORDS = {
+  message: 'msg m dm pm w whisper tell query privmsg message',
+  me: 'me eu',
+  shrug: 'shrug',
+  join: 'join j entrar',
+  leave: 'leave part sair-do-canal',
+  subject: 'topic subject assunto',
+  invite: 'invite convidar',
+  help: 'help ajuda ? shortcuts',
+  say: 'say dizer',
+  secret: 'password senha passwd pass login identify id auth register oper nickserv ns chanserv cs',
+};
+const KINDS = new Map(Object.entries(WORDS).flatMap(([kind, words]) => words.split(' ').map((word) => [word, /** @type {Kind} */ (kind)])));
+
+/** A slash and a word, after blanks and invisible marks. Input methods have a wide slash. */
+const SLASHED = /^[\s\p{Cf}]*([/／]\p{Cf}*([\p{L}?]\S*))\s*([^]*)$/u;
+/** A slip of the fingers before a command: another slash, a space, or the quotes of a copied example. */
+const MISTYPED = /^[\s\p{Cf}"'“.]*((?:[/／]{1,2} ?|\\)(\p{L}+))(?:\s+([^]*))?$/u;
+/** Paths and file names. */
+const PATH = /[/*]|\.\w/;
+const CORRECTION = /^s\/((?:\\.|[^\\/\n])+)\/((?:\\.|[^\\/\n])*)(?:\/(g?))?$/;
+/** IRC's services, to which people send their passwords. Anybody could register such a name here. */
+const SERVICE = /^@?(nick|chan|auth|oper)serv\b/i;
+
+/** @param {string | undefined} word @returns {Kind | undefined} */
+const kindOf = (word) => KINDS.get(word?.normalize('NFKC').toLowerCase() ?? '');
+/** @param {Kind | undefined} kind */
+const isPrivate = (kind) => kind === 'message' || kind === 'secret';
+
+/** Returns the command that a text looks like, if any. @param {string} text @returns {Command | undefined} */
+export function commandIn(text) {
+  const [, word, name, rest] = SLASHED.exec(text) ?? [];
+  if (word && !PATH.test(name)) {
+    const kind = kindOf(name) ?? 'unknown';
+    return { kind: kind === 'message' && SERVICE.test(rest) ? 'secret' : kind, word, rest };
+  }
+  const [, slip, meant] = MISTYPED.exec(text) ?? [];
+  // `// help` is a comment in a program.
+  if (slip && (slip.startsWith('// ') ? isPrivate(kindOf(meant)) : kindOf(meant))) return { kind: kindOf(meant) === 'secret' ? 'secret' : 'unknown', word: slip, rest: '' };
+  if (CORRECTION.test(text)) return { kind: 'correct', word: text, rest: '' };
+  for (const line of withoutCode(text).split('\n').slice(1)) {
+    const [, word, name, rest] = SLASHED.exec(line) ?? [];
+    if (rest && isPrivate(kindOf(name))) return { kind: 'buried', word, rest: '' };
+  }
+  return undefined;
+}
+
+/** Applies `s/old/new/` to a text. Both parts are plain text. @param {string} command @param {string} text @returns {string} */
+export function correct(command, text) {
+  const [old, fresh, flags] = (CORRECTION.exec(command) ?? []).slice(1).map((part) => part?.replaceAll('\\/', '/'));
+  return flags ? text.replaceAll(old, () => fresh) : text.replace(old, () => fresh);
+}
+
+/**
+ * Finds the people whose name or display name begins a text. Names may have spaces, so several can fit; quotes say where the name ends.
+ * @param {string} text @param {{user: string, display_name?: string}[]} people @returns {{user: string, rest: string}[]}
+ */
+export function addressees(text, people) {
+  const typed = text.normalize().replace(/^@/, '');
+  const [, quoted, after] = /^["“]@?(.+?)["”]\s*([^]*)$/.exec(typed) ?? [];
+  /** @param {string} user @param {string | undefined} name */
+  const fit = (user, name) => {
+    if (!name) return [];
+    const { length } = name.normalize();
+    if ((quoted ?? typed.slice(0, length)).toLowerCase() !== name.normalize().toLowerCase()) return [];
+    const rest = quoted ? after : /^[,:]?(?:\s+([^]*))?$/.exec(typed.slice(length))?.map((part) => part ?? '')[1];
+    return rest === undefined ? [] : [{ user, rest, length, isAccount: name === user }];
+  };
+  const found = people.flatMap(({ user, display_name }) => [...fit(user, display_name), ...fit(user, user)].sort((a, b) => b.length - a.length).slice(0, 1));
+  // Nobody can take another's messages by choosing their name as a display name.
+  return found.filter((one) => one.isAccount || !found.some((other) => other.isAccount && other.length === one.length)).map(({ user, rest }) => ({ user, rest }));
+}

@@ -1,0 +1,12 @@
+/** The code in what a user has pasted: a whole link, or a code with the punctuation of a sentence. @param {string} text @returns {string} */
+export const codeIn = (text) => /convite\.[\w.-]*[\w-]/.exec(text)?.[0] ?? text.trim();
+
+/**
+ * Reads what an invitation for one person says about itself, for the login form. Only the servidor can check it. Links for a team say nothing.
+ * @param {string} code @returns {{hasExpired: boolean, isAdmin: boolean, user: string}}
+ */
+export function readInvitation(code) {
+  const [, nanos, role, hex = ''] = /^convite\.[\da-f]+\.(\d+)\.(admin|user)\.((?:[\da-f]{2})*)\./.exec(code) ?? [];
+  const bytes = Uint8Array.from(hex.match(/../g) ?? [], (byte) => parseInt(byte, 16));
+  return { hasExpired: Number(nanos) / 1e6 < Date.now(), isAdmin: role === 'admin', user: new TextDecoder().decode(bytes) };
+}
