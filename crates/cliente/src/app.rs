@@ -316,6 +316,8 @@ fn urgency(notice: &Notice) -> Urgency {
         | Notice::Unfollowed { .. }
         | Notice::CaughtUp { .. }
         | Notice::Unread(_)
+        | Notice::Member { .. }
+        | Notice::Welcome(_)
         | Notice::Message { .. } => Urgency::InTurn,
         _ => Urgency::Now,
     }

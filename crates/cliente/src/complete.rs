@@ -2,9 +2,13 @@
 
 use papo_wire::names;
 
-use crate::command::{Command, OLDER, Takes, command, is_blank, offered, quoted, split_word};
+use crate::command::{Command, LEVELS, NEVER, OLDER, Takes, command, is_blank, offered, quoted, split_word};
 use crate::emoji;
 use crate::known::KnownNames;
+use crate::language::Both;
+
+/// The words after an `@` that call all members of a channel, and those who are online.
+const CROWDS: [Both; 2] = [Both("todos", "all"), Both("aqui", "here")];
 
 /// Returns where the word to complete begins, and its candidates. `open` says whether a channel is open, in which
 /// commands need their slash.
@@ -24,6 +28,10 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
         _ if !line.contains(is_blank) => return (0, commands(line, known, open)),
         (Some((_, Takes::Emoji)), _) => return in_last(shortcodes(last)),
         (Some((_, Takes::Users)), _) => return in_last(signed(last, '@', known.users.iter())),
+        (Some((_, Takes::Limits)), _) => return in_last(fitting(last, [NEVER.said()])),
+        (Some((_, Takes::Level)), _) if begun.contains(is_blank) && !levels(last).is_empty() => {
+            return in_last(levels(last));
+        }
         _ => {}
     }
     let start = line.len() - begun.len();
@@ -31,12 +39,23 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
     let users = known.users.iter();
     let channels = known.channels.iter().filter(|channel| known.titles.is_present(channel));
     let fits = match takes {
-        Some(Takes::User) => signed(begun, '@', users),
+        Some(Takes::User) => match signed(begun, '@', users) {
+            fits if fits.is_empty() => {
+                displayed(begun, known).map(|user| format!("{} ", quoted(user))).collect()
+            }
+            fits => fits,
+        },
         Some(Takes::Channel) => signed(begun, '#', channels),
-        Some(Takes::Conversation | Takes::History) if is_begun(begun, '@') => signed(begun, '@', users),
-        Some(Takes::Conversation | Takes::History) if is_begun(begun, '#') => signed(begun, '#', channels),
+        Some(Takes::Conversation | Takes::History | Takes::Level) if is_begun(begun, '@') => {
+            signed(begun, '@', users)
+        }
+        Some(Takes::Conversation | Takes::History | Takes::Level) if is_begun(begun, '#') => {
+            signed(begun, '#', channels)
+        }
         Some(Takes::Conversation) => fitting(begun, channels.chain(users)),
         Some(Takes::History) => return history(line, start, channels.chain(users)),
+        Some(Takes::Level) => [levels(begun), fitting(begun, channels.chain(users))].concat(),
+        Some(Takes::Invitation) => fitting(begun, known.invitations.iter().map(String::as_str)),
         Some(Takes::Command) => fitting(begun, offered(&known.features).map(Command::name)),
         _ => Vec::new(),
     };
@@ -54,8 +73,19 @@ fn shortcodes(begun: &str) -> Vec<String> {
 }
 
 fn mentions(begun: &str, known: &KnownNames) -> Vec<String> {
-    let all = known.users.iter().map(|user| format!("@{user} "));
-    all.filter(|mention| names::key(mention).starts_with(&names::key(begun))).collect()
+    let crowds = CROWDS.into_iter().filter(|_| known.features.offers("people")).map(Both::said);
+    let all = known.users.iter().chain(crowds.map(|crowd| -> &str { crowd })).map(|user| format!("@{user} "));
+    let fits: Vec<_> = all.filter(|mention| names::key(mention).starts_with(&names::key(begun))).collect();
+    if fits.is_empty() { displayed(begun, known).map(|user| format!("@{user} ")).collect() } else { fits }
+}
+
+/// The accounts whose display names fit. They are offered only if no account's name does, so that they cannot take its place.
+fn displayed<'a>(begun: &str, known: &'a KnownNames) -> impl Iterator<Item = &'a str> {
+    known.display_names.beginning(begun.trim_start_matches('@')).into_iter()
+}
+
+fn levels(begun: &str) -> Vec<String> {
+    fitting(begun, LEVELS.map(|(word, _)| word.said()))
 }
 
 /// The names that begin with `begun`, quoted if necessary.
@@ -148,6 +178,15 @@ mod tests {
         assert_eq!(complete("/entrar #g"), (8, vec!["#geral ".to_owned()]));
         assert_eq!(complete("/msg @a").1, ["@ana ", "@\"Ana Maria\" "]);
         assert_eq!(complete("/historico @b").1, ["@bia "]);
+    }
+
+    #[test]
+    fn levels_and_the_numbers_of_invitations_are_completed() {
+        assert_eq!(complete("/avisos #g").1, ["#geral "]);
+        assert_eq!(complete("/avisos geral m"), (14, vec!["menções ".to_owned()]));
+        assert_eq!(complete("/link-de-convite 5 n").1, ["nunca "]);
+        let known = KnownNames { invitations: vec!["4711".to_owned()], ..known() };
+        assert_eq!(super::complete("/revogar 4", &known, true).1, ["4711 "]);
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! The users, channels and messages known so far.
 
+mod people;
 mod seen;
 mod titles;
 
@@ -8,6 +9,7 @@ use std::collections::BTreeMap;
 use papo_client::Features;
 use papo_wire::names;
 
+pub(crate) use self::people::DisplayNames;
 use self::seen::Seen;
 pub(crate) use self::seen::SeenMessage;
 use self::titles::Titles;
@@ -22,7 +24,10 @@ pub(crate) struct Names {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownNames {
     pub(crate) users: Names,
+    pub(crate) display_names: DisplayNames,
     pub(crate) channels: Names,
+    /// The numbers of the invitation links that were listed last.
+    pub(crate) invitations: Vec<String>,
     pub(crate) titles: Titles,
     pub(crate) seen: Seen,
     pub(crate) features: Features,

@@ -19,6 +19,9 @@ use crate::language::Language;
 /// by its index, like ^1234. Up, right after sending a message, edits it. Only at a terminal are you online, and is what
 /// you are shown of the current channel marked as read.
 ///
+/// The terminal's bell rings for private messages, mentions and replies in your threads. `/notify` and `/pause` change that, for
+/// all your devices. An invitation, or a page's address with one, can be pasted in place of a name or a password.
+///
 /// Without a terminal, the client reads the same commands, one per line, waits for the result of each, and prints plain
 /// lines. It exits at the end of its input, with code 1 if a command failed. With --stay it keeps printing messages
 /// instead.
@@ -74,7 +77,7 @@ JSON events (--json): each has `event`, and
   entered             channel: it is now the current channel
   message             index, channel or to, from, text (null if it was erased),
                       timestamp, clock, missed (it is shown late), own, link, and
-                      if present request_id, reply_to, mentions
+                      if present request_id, reply_to, mentions, mentions_all
   happened            another operation in a channel or in private: like message,
                       with service and its fields instead of text
   restored            index: a backup was put back; what was shown after index may be gone
@@ -82,23 +85,37 @@ JSON events (--json): each has `event`, and
   pending             request_id, service, channel or to, text: sent, not answered
   answer              request_id, service, index, outcome (stored, refused, unknown
                       or failed); reason and description unless stored; channel
-                      or to, and text, if it was a message; title of a renamed channel
+                      or to, and text, if it was a message; title of a renamed channel;
+                      invitation of a new link; uncalled, if an @word called nobody:
+                      each with text, and user (not in the conversation) or ambiguous
   users, channels     users; channels: lists of names
   about               channel, subject, owner, private, users (its members), and if
-                      present title, archived, group
+                      present title, archived, group, default
   history             channel or with, messages (as above), more (older ones exist)
   messages            a page of /messages, /thread, /open or /pins: channel or with,
                       older, newer, events, may, root of a thread, and messages as
                       they are now: index, user, message, timestamp, link, reactions,
-                      replies, and if present edited, reply_to, mentions, pinned
+                      replies, and if present edited, reply_to, mentions, mentions_all,
+                      pinned
   directory           channels: each with channel, title, subject, private, archived,
-                      group, joined, users
+                      group, joined, members (a count), and if present users, default
   unread              conversations: each with channel or with, unread, mentions,
                       upto, last, threads
   read                channel or with, thread, upto: the account has read up to there
   typing              user, channel (none if it is to you), thread
                       (`read` and `typing` with a request_id only confirm a command)
   presence            online: a list of names
+  people              people: each with user, and if present display_name, admin,
+                      by_operator, removed; next, if another such event follows
+  invitations         invitations: each with id, invitation, by, created, used, and
+                      if limited expires, uses
+  preferences         conversations: each with channel or with, level; paused, and if
+                      present paused_until
+  member_joined       channel, user, at (the index of the join)
+  member_left         channel, user
+  person              user: their display name, role or access has changed
+  preferences_changed (none): /notify or /pause was used on some device
+                      (these four, `read` and `typing` may be lost or repeated)
   link                index, link
   emoji               emoji: each with emoji, name, shortcodes
   invitation          user (null if it is for anybody), invitation

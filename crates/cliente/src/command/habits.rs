@@ -36,3 +36,15 @@ pub(super) fn is_private(line: &str) -> bool {
     let (word, rest) = words::split_word(line);
     is_among(word, PRIVATE) && !words::split_word(rest).1.is_empty()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_habit_leads_to_a_command_and_is_none_itself() {
+        for word in HABITS.iter().flat_map(|(_, names)| *names).map(|name| format!("/{name}")) {
+            assert!(meant(&word).is_some() && command(&word, true).is_none(), "{word}");
+        }
+    }
+}

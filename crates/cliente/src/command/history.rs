@@ -63,7 +63,7 @@ pub(super) fn place(text: &str) -> ConversationArgument {
 }
 
 /// Splits off the last word.
-fn last_word(text: &str) -> (&str, &str) {
+pub(super) fn last_word(text: &str) -> (&str, &str) {
     text.rsplit_once(is_blank).map_or(("", text), |(before, last)| (before.trim_end_matches(is_blank), last))
 }
 

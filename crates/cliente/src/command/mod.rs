@@ -1,8 +1,8 @@
 //! Parses input lines.
 //!
-//! [`table`], [`messages`] and [`conversations`] describe each command once. Commands may always begin with `/`. Outside a
-//! channel, those of [`table`] also work without it. In a channel, lines without `/` are messages, except for a few commands
-//! whose names no sentence begins with.
+//! The tables in [`SECTIONS`] describe each command once. Commands may always begin with `/`. Outside a channel, those of
+//! [`table`] also work without it. In a channel, lines without `/` are messages, except for a few commands whose names no
+//! sentence begins with.
 
 mod conversations;
 mod habits;
@@ -10,7 +10,10 @@ mod help;
 mod history;
 mod label;
 mod messages;
+mod notifications;
+mod period;
 mod table;
+mod team;
 mod words;
 
 use papo_client::{ConversationName, Features};
@@ -21,7 +24,9 @@ pub(crate) use self::help::help;
 pub(crate) use self::history::{HistoryArguments, MOST_HISTORY, OLDER, ReadHistory};
 pub(crate) use self::label::{Label, MessageArgument};
 pub(crate) use self::messages::{EDIT, MessageAction};
+pub(crate) use self::notifications::{LEVELS, NOT_CHANGED};
 pub(crate) use self::table::{Action, LOGIN, NOT_SENT, TALK};
+pub(crate) use self::team::NEVER;
 use self::words::{begins_with_slash, is_mark};
 pub(crate) use self::words::{is_blank, quoted, split_word, without_colours};
 use crate::known::KnownNames;
@@ -32,7 +37,7 @@ use crate::language::{Both, Language, say};
 const UNSAID: [&str; 4] = ["msg", "publicar", "publish", "sair-do-canal"];
 
 /// All commands, under their headings in the help.
-const SECTIONS: [(Both, &[Command]); 3] = [
+const SECTIONS: [(Both, &[Command]); 5] = [
     (
         Both("Comandos (o que faltar é perguntado):", "Commands (missing arguments are asked for):"),
         table::COMMANDS,
@@ -45,6 +50,14 @@ const SECTIONS: [(Both, &[Command]); 3] = [
         messages::COMMANDS,
     ),
     (Both("Conversas (sempre com a /):", "Conversations (always with the /):"), conversations::COMMANDS),
+    (Both("Pessoas (sempre com a /):", "People (always with the /):"), team::COMMANDS),
+    (
+        Both(
+            "Avisos (sempre com a /; valem para a campainha do terminal e para todos os aparelhos):",
+            "Notifications (always with the /; for the terminal's bell and for all your devices):",
+        ),
+        notifications::COMMANDS,
+    ),
 ];
 
 /// The description of a command.
@@ -83,6 +96,12 @@ pub(crate) enum Takes {
     Conversation,
     /// The arguments of `historico`.
     History,
+    /// A conversation, which may be left out, and one of [`LEVELS`].
+    Level,
+    /// The uses and the lifetime of an invitation link.
+    Limits,
+    /// The number of an invitation link.
+    Invitation,
     Command,
 }
 
@@ -345,6 +364,7 @@ impl Form {
 
     /// Returns the action of the command, or an error message.
     pub(crate) fn run(&self, here: &Here<'_>, known: &KnownNames) -> Result<Action, String> {
+        self.refuse_display_name(known)?;
         let given = self.with_long_name(known).unwrap_or_else(|| self.given.clone());
         let mut fields = given.iter().zip(self.command.fields).map(|(given, (_, takes))| match takes {
             Takes::User => known.users.meant(given, '@'),
@@ -356,6 +376,26 @@ impl Form {
         (self.command.run)(here, &field(), &field())
     }
 
+    /// `msg Tom Baker oi` must not reach an account `Tom`, nor whoever has chosen that display name.
+    fn refuse_display_name(&self, known: &KnownNames) -> Result<(), String> {
+        let ([(_, Takes::User), _], Some(text)) = (self.command.fields, &self.unquoted) else {
+            return Ok(());
+        };
+        let text = text.strip_prefix('@').unwrap_or(text);
+        let mut begins = name_ends(text).chain([text.len()]).rev().map(|end| &text[..end]);
+        let is_name =
+            |name: &&str| known.users.find(name).is_some() || !known.display_names.owners(name).is_empty();
+        let Some(name) = begins.find(is_name).filter(|name| known.users.find(name).is_none()) else {
+            return Ok(());
+        };
+        let owners: Vec<_> = known.display_names.owners(name).into_iter().map(quoted).collect();
+        let owners = owners.join(", ");
+        Err(say!(
+            "{name} é o apelido de {owners}; nada foi enviado. Use o nome de uma conta; entre aspas, ele vale como está.",
+            "{name} is the display name of {owners}; nothing was sent. Use an account's name; in quotes, it is taken as it is."
+        ))
+    }
+
     /// The arguments, if they begin with a known name of several words: `msg Ana Maria oi` is not for Ana.
     fn with_long_name(&self, known: &KnownNames) -> Option<Vec<String>> {
         let text = self.unquoted.as_ref()?;
@@ -364,12 +404,16 @@ impl Form {
             Takes::Channel => (&known.channels, '#'),
             _ => return None,
         };
-        let ends = text.char_indices().filter(|(at, c)| *at <= NAME_BYTES && is_blank(*c)).map(|(at, _)| at);
-        ends.collect::<Vec<_>>().into_iter().rev().find_map(|end| {
+        name_ends(text).rev().find_map(|end| {
             let name = names.spelled(&text[..end], sign).filter(|name| name.contains(' '))?;
             Some(vec![name.to_owned(), text[end..].trim_start_matches(is_blank).to_owned()])
         })
     }
+}
+
+/// Where a name at the beginning of the text may end, if something follows it.
+fn name_ends(text: &str) -> impl DoubleEndedIterator<Item = usize> {
+    text.char_indices().filter(|(at, c)| *at <= NAME_BYTES && is_blank(*c)).map(|(at, _)| at)
 }
 
 #[cfg(test)]

@@ -1,10 +1,11 @@
 //! The basic commands, which also work without `/`, and the actions of all commands.
 //!
-//! A new word here would change what scripts mean, so new commands go to `messages.rs` or `conversations.rs`.
+//! A new word here would change what scripts mean, so new commands go to the other tables.
 //! `output/records.rs` defines what other users see of them.
 
 use papo_client::operation::{
-    Ban, DeleteAccount, DeleteMessage, InviteToChannel, Leave, Logout, SendMessage, SendToChannel, SetSubject,
+    Ban, DeleteAccount, DeleteMessage, InviteToChannel, Leave, LevelChoice, Logout, SendMessage,
+    SendToChannel, SetSubject,
 };
 use papo_client::query::{About, Query, Users};
 use papo_client::{ConversationName, Operation};
@@ -33,6 +34,9 @@ pub(crate) enum Action {
     /// Enter the private conversation with these users.
     Group(Vec<String>),
     Channels,
+    People,
+    /// Choose what notifies the user in a conversation.
+    Notify(ConversationArgument, LevelChoice),
     /// Send a query, and show its reply.
     Query(Query),
     /// Show a conversation: to people as it is now, to scripts as a list of what happened.

@@ -291,3 +291,31 @@ fn the_sign_before_a_name_is_ignored_unless_it_belongs_to_the_name() {
         assert_eq!(action, expected, "{line}");
     }
 }
+
+#[test]
+fn the_limits_of_links_and_pauses_are_understood_or_refused() {
+    use papo_client::operation::{CreateInvitationLink, PauseNotifications};
+
+    for (limits, uses, seconds) in [
+        ("", None, None),
+        ("20", Some(20), None),
+        ("2h 5", Some(5), Some(7200)),
+        ("1 nunca", Some(1), Some(0)),
+    ] {
+        assert_eq!(
+            said(&format!("/invitation-link {limits}")),
+            done(CreateInvitationLink::new(uses, seconds))
+        );
+    }
+    for (line, seconds) in [("/pause", None), ("/pausar 30 min", Some(1800)), ("/resume", Some(0))] {
+        assert_eq!(said(line), done(PauseNotifications { seconds }));
+    }
+    assert_eq!(said("/avisos bate papo MENCOES"), r#"Notify(Named("bate papo"), Mentions)"#);
+    let links = ["0", "0d", "20 days", "5 6", "1d never", "9999d"].map(|it| format!("/invitation-link {it}"));
+    for line in
+        links.iter().map(String::as_str).chain(["/pause off", "/pause 30", "/notify geral", "/revoke x"])
+    {
+        let Line::Command(form) = parse(line, true, &TALK) else { panic!("{line} is incomplete") };
+        assert!(form.run(&OPEN, &KnownNames::default()).is_err(), "{line}");
+    }
+}

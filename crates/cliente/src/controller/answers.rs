@@ -1,5 +1,7 @@
 //! Handles the answers to requests.
 
+use std::time::Duration;
+
 use papo_client::operation::{DeleteAccount, OperationReply};
 use papo_client::query::QueryReply;
 use papo_client::{Answer, Answered, ConversationName, Operation, Reason, Record, Refusal, RequestOutcome};
@@ -7,6 +9,7 @@ use papo_wire::names;
 
 use super::pages::Purpose;
 use super::pending::{HistoryQuery, Pending, is_speech};
+use super::team::AFTER_FAILURE;
 use super::{Chat, Controller, Notice, Question};
 use crate::command::{ReadHistory, new_channel, quoted};
 use crate::language::say;
@@ -84,6 +87,18 @@ impl<C: Chat> Controller<C> {
                 }
                 _ => return Some(Pending::Page(reading)),
             },
+            Pending::People(mut reading) => {
+                let RequestOutcome::Stored(Answer::Read(QueryReply::People(page))) = outcome else {
+                    return Some(Pending::People(reading));
+                };
+                if reading.is_shown {
+                    self.notices.push(Notice::Reply(Box::new(answered.clone())));
+                }
+                if !reading.take(page) {
+                    return Some(Pending::People(reading));
+                }
+                Pending::People(reading)
+            }
             pending => return Some(pending),
         };
         self.request(next);
@@ -244,6 +259,9 @@ impl<C: Chat> Controller<C> {
             }
             (Pending::Features { .. }, RequestOutcome::Stored(Answer::Features(features))) => {
                 self.known.features = features;
+                // Before the titles, for which missed messages wait.
+                self.ask_for_people();
+                self.ask_for_preferences();
                 self.ask_for_titles();
             }
             (Pending::Marker(place, upto), RequestOutcome::Unknown(_) | RequestOutcome::Failed(_)) => {
@@ -251,6 +269,8 @@ impl<C: Chat> Controller<C> {
                     me.markers.retry(place, upto);
                 }
             }
+            (Pending::People(reading), _) if !reading.is_shown => self.refresh_people(AFTER_FAILURE),
+            (Pending::Preferences, _) => self.refresh_preferences(AFTER_FAILURE),
             (Pending::Titles, _) => self.me.iter_mut().for_each(|me| me.lacks_titles = true),
             (Pending::Page(reading), _) => drop(self.read_all(*reading)),
             (Pending::History(reading), RequestOutcome::Stored(_)) => {
@@ -276,6 +296,14 @@ impl<C: Chat> Controller<C> {
                     me.leave(channel);
                 }
             }
+            (Operation::SetProfile(_), _) => {
+                self.refresh_people(Duration::ZERO);
+                self.ask_for_people();
+            }
+            (Operation::SetNotifyLevel(_) | Operation::PauseNotifications(_), _) => {
+                self.refresh_preferences(Duration::ZERO);
+                self.ask_for_preferences();
+            }
             _ => self.stored(index, own),
         }
     }
@@ -286,6 +314,7 @@ impl<C: Chat> Controller<C> {
         self.learn(reply);
         let result = match (pending, &*reply) {
             (Pending::Page(reading), _) => self.read_all(*reading),
+            (Pending::People(reading), _) => return self.learn_people(reading),
             (Pending::MarkAll { of, or_user }, Answer::Read(QueryReply::Unread(counts))) => {
                 self.mark_all(&of, or_user, counts, answered.index)
             }
@@ -322,6 +351,12 @@ impl<C: Chat> Controller<C> {
                 }
             }
             Answer::Read(QueryReply::Unread(counts)) => self.learn_unread(counts),
+            Answer::Read(QueryReply::Preferences(chosen)) => {
+                self.me.iter_mut().for_each(|me| me.bell.preferences = Some((**chosen).clone()));
+            }
+            Answer::Read(QueryReply::Invitations(open)) => {
+                self.known.invitations = open.invitations.iter().map(|it| it.id.to_string()).collect();
+            }
             _ => {}
         }
     }

@@ -6,9 +6,11 @@ use papo_client::query::{Channels, Users};
 use papo_client::{Ask, Failure, RequestId, Saved};
 use papo_wire::{Secret, names};
 
+use super::bell::Bell;
 use super::markers::Markers;
 use super::pending::{Login, Pending};
 use super::presence::Activity;
+use super::team::Team;
 use super::{Chat, Controller, Notice, Question};
 use crate::invitation;
 use crate::known::Names;
@@ -56,6 +58,8 @@ pub(super) struct Me {
     pub(super) has_just_written: bool,
     pub(super) markers: Markers,
     pub(super) activity: Activity,
+    pub(super) team: Team,
+    pub(super) bell: Bell,
 }
 
 impl Me {
@@ -231,6 +235,8 @@ impl<C: Chat> Controller<C> {
         // They were another user's, or another chat's.
         self.known.seen.clear();
         self.known.titles = Default::default();
+        self.known.display_names = Default::default();
+        self.known.invitations.clear();
         self.me = Some(Me {
             name: user,
             following,
@@ -247,6 +253,8 @@ impl<C: Chat> Controller<C> {
             has_just_written: false,
             markers: Markers::default(),
             activity: Activity::default(),
+            team: Team::default(),
+            bell: Bell::default(),
         });
     }
 

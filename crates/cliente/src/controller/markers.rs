@@ -100,6 +100,7 @@ impl<C: Chat> Controller<C> {
             }
             for thread in &counts.threads {
                 self.known.seen.refer_to(thread.thread, &of, None);
+                me.bell.threads.insert(thread.thread);
                 let place = (of.clone(), Some(thread.thread));
                 if me.markers.upto.contains_key(&place) {
                     me.markers.unsent.insert(place);

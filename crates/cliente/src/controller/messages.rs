@@ -217,6 +217,9 @@ impl<C: Chat> Controller<C> {
     /// Called when an operation of the user is stored under this index.
     pub(super) fn stored(&mut self, index: u64, own: &Record) {
         self.note(index, own);
+        if own.operation.extensions().is_some() {
+            self.follow_thread(own.thread().unwrap_or(index));
+        }
         let written = match &own.operation {
             Operation::SendToChannel(_) => index,
             Operation::SendMessage(SendMessage { dst, .. }) => {

@@ -5,6 +5,7 @@
 //! result.
 
 mod answers;
+mod bell;
 mod logins;
 mod markers;
 mod messages;
@@ -12,6 +13,7 @@ mod notice;
 mod pages;
 mod pending;
 mod presence;
+mod team;
 #[cfg(test)]
 mod tests;
 
@@ -19,7 +21,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use papo_client::operation::{CreateGroup, RenameChannel};
+use papo_client::operation::{CreateGroup, RenameChannel, SetNotifyLevel};
 use papo_client::query::{Channels, Directory};
 use papo_client::{
     Ask, ConversationName, Event, Handle, Operation, Record, RequestId, SessionId, SessionOptions, Shown,
@@ -28,13 +30,15 @@ use papo_core::clock::Lamport;
 use papo_wire::Secret;
 
 use self::logins::Me;
+pub(crate) use self::messages::conversation;
 pub(crate) use self::notice::Notice;
 pub(crate) use self::pages::PageKind;
 use self::pages::PageQuery;
 use self::pending::{HistoryQuery, Pending, is_speech};
+use self::team::PeopleQuery;
 use crate::command::{
-    Action, ConversationArgument, Form, Here, HistoryArguments, LOG_IN_FIRST, LOGIN, Line, ReadHistory, TALK,
-    all, help, offered, parse, pasted,
+    Action, ConversationArgument, Form, Here, HistoryArguments, LOG_IN_FIRST, LOGIN, Line, NOT_CHANGED,
+    ReadHistory, TALK, all, help, offered, parse, pasted,
 };
 use crate::emoji;
 use crate::known::KnownNames;
@@ -183,6 +187,9 @@ impl<C: Chat> Controller<C> {
     pub(crate) fn tick(&mut self, now: Instant) {
         self.now = now;
         if self.interactive && !self.is_holding_back() {
+            self.greet();
+            self.ask_for_people();
+            self.ask_for_preferences();
             self.tick_markers();
             self.tick_presence();
         }
@@ -383,6 +390,11 @@ impl<C: Chat> Controller<C> {
             // Only the directory has groups.
             Action::Channels if can("directory") => self.request(Pending::Query(Directory {}.into())),
             Action::Channels => self.request(Pending::Query(Channels {}.into())),
+            Action::People => self.request_as_user(Pending::People(PeopleQuery::shown())),
+            Action::Notify(of, level) => {
+                let (channel, with) = messages::keys(&self.place(of, false)?.0);
+                self.do_it(SetNotifyLevel { channel, with, level }.into(), NOT_CHANGED);
+            }
             Action::Query(query) => {
                 // The unread counts must not include what was just shown.
                 self.send_markers();
@@ -435,6 +447,11 @@ impl<C: Chat> Controller<C> {
             Event::Connected => {
                 let again = self.connected.replace(true) == Some(false);
                 self.back = again && self.me.is_some();
+                // Signals are not fetched later.
+                if again {
+                    self.refresh_people(Duration::ZERO);
+                    self.refresh_preferences(Duration::ZERO);
+                }
                 self.notices.push(Notice::Connected { again });
             }
             Event::Lost => {
@@ -488,8 +505,9 @@ impl<C: Chat> Controller<C> {
 
     fn message(&mut self, shown: Shown) {
         let record = &shown.record;
-        self.known.users.insert(&record.from);
+        self.meet(&record.from);
         self.note(record.index, record);
+        self.note_members(record.index, record);
         if let Operation::RenameChannel(RenameChannel { channel, title, .. }) = &record.operation
             && let Some(title) = title.as_str()
         {
@@ -503,7 +521,8 @@ impl<C: Chat> Controller<C> {
             }
         }
         let settled = shown.own.as_ref().is_some_and(|request| self.doubtful.remove(request));
-        self.notices.push(Notice::Message { shown, settled });
+        let rings = self.ring(&shown);
+        self.notices.push(Notice::Message { shown, settled, rings });
     }
 
     fn unfollowed(&mut self, channel: String) {

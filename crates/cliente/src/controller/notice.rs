@@ -1,6 +1,6 @@
 use std::sync::Arc;
 
-use papo_client::query::{MessagePage, UnreadCounts};
+use papo_client::query::{MessagePage, Person, UnreadCounts};
 use papo_client::{Answered, ConversationName, Failure, Record, RequestId, Shown, Signal};
 use papo_markup::Emoji;
 use papo_wire::Secret;
@@ -54,6 +54,8 @@ pub(crate) enum Notice {
         shown: Shown,
         /// Whether it is an own message whose result was unknown until now.
         settled: bool,
+        /// Whether it rings the bell.
+        rings: bool,
     },
     /// The user has sent a message.
     Pending {
@@ -83,6 +85,15 @@ pub(crate) enum Notice {
         page: Box<MessagePage>,
         kind: PageKind,
     },
+    People(Vec<Person>),
+    /// Somebody else has joined or left a channel.
+    Member {
+        channel: String,
+        user: String,
+        has_joined: bool,
+    },
+    /// A person has logged in without a current channel, and follows these.
+    Welcome(Vec<String>),
     /// What is unread after a login.
     Unread(Box<UnreadCounts>),
     History(ReadHistory),

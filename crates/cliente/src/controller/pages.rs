@@ -150,6 +150,9 @@ impl<C: Chat> Controller<C> {
         for message in page.root.iter().chain(&page.messages) {
             message.reply_to.inspect(|root| self.known.seen.refer_to(*root, &of, None));
             self.known.seen.insert(SeenMessage::present(message, &of));
+            if self.user() == Some(&message.user) {
+                self.follow_thread(message.reply_to.unwrap_or(message.index));
+            }
         }
         let thread = page.root.as_ref().map(|root| root.index);
         if let (PageKind::Newest | PageKind::Thread, Some(last)) = (kind, page.messages.last()) {

@@ -1,12 +1,13 @@
 use std::sync::Arc;
 
 use papo_client::operation::{CreateChannel, Join};
-use papo_client::query::{Directory, PAGE_ITEMS, Query, Unread};
+use papo_client::query::{Directory, PAGE_ITEMS, People, Preferences, Query, Unread};
 use papo_client::{self as client, Ask, ConversationName, HistoryPage, Operation, Record, Saved};
 use papo_wire::Secret;
 
 use super::markers::{Place, marker};
 use super::pages::PageQuery;
+use super::team::PeopleQuery;
 use crate::command::{Action, ReadHistory};
 use crate::language::Both;
 use crate::state::{UserFile, UserState};
@@ -38,6 +39,9 @@ pub(super) enum Pending {
     },
     /// Learn what the user's channels are called.
     Titles,
+    People(PeopleQuery),
+    /// Learn what rings the bell.
+    Preferences,
     UnreadAtLogin,
     /// Note that the user has read up to this index.
     Marker(Place, u64),
@@ -106,6 +110,8 @@ impl Pending {
             Self::Features { .. } => Ask::Features,
             Self::Titles => Ask::Read(Directory {}.into()),
             Self::UnreadAtLogin | Self::MarkAll { .. } => Ask::Read(Unread {}.into()),
+            Self::People(reading) => Ask::read(People { after: reading.after }),
+            Self::Preferences => Ask::read(Preferences {}),
             Self::Marker(place, upto) => Ask::Read(marker(place, *upto).into()),
             Self::Page(reading) => Ask::Read(reading.query.clone().into()),
             Self::History(reading) => reading.ask(),
@@ -133,6 +139,8 @@ impl Pending {
             Self::Background(_)
                 | Self::Features { .. }
                 | Self::Titles
+                | Self::People(PeopleQuery { is_shown: false, .. })
+                | Self::Preferences
                 | Self::UnreadAtLogin
                 | Self::Marker(..)
         )

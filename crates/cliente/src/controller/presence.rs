@@ -9,6 +9,7 @@ use papo_client::query::{Presence, Typing};
 use super::markers::Place;
 use super::messages::keys;
 use super::pending::Pending;
+use super::team::AFTER_SIGNAL;
 use super::{Chat, Controller, Notice};
 use crate::command::{Action, Form, Line, MessageAction, may_become_a_command};
 use crate::language::say;
@@ -90,10 +91,15 @@ impl<C: Chat> Controller<C> {
     }
 
     pub(super) fn signal(&mut self, signal: Signal) {
-        if let (Signal::Typing { user, channel, .. }, Some(me)) = (&signal, &mut self.me)
-            && self.interactive
-        {
-            me.activity.typists.insert((user.clone(), channel.clone()), self.now + TYPING_SHOWN);
+        match (&signal, &mut self.me) {
+            (Signal::Typing { user, channel, .. }, Some(me)) if self.interactive => {
+                me.activity.typists.insert((user.clone(), channel.clone()), self.now + TYPING_SHOWN);
+            }
+            (Signal::MemberJoined { channel, user, at }, _) => self.member_changed(channel, user, Some(*at)),
+            (Signal::MemberLeft { channel, user }, _) => self.member_changed(channel, user, None),
+            (Signal::Person { .. }, _) => self.refresh_people(AFTER_SIGNAL),
+            (Signal::PreferencesChanged, _) => self.refresh_preferences(AFTER_SIGNAL),
+            _ => {}
         }
         self.notices.push(Notice::Signal(signal));
     }

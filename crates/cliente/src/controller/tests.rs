@@ -2,6 +2,7 @@ mod conversations;
 mod habits;
 mod messages;
 mod person;
+mod team;
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

@@ -51,6 +51,10 @@ impl Titles {
         }
     }
 
+    pub(crate) fn is_group(&self, channel: &str) -> bool {
+        matches!(self.0.get(&names::key(channel)), Some(Title::Group(_)))
+    }
+
     /// The channel as people see it: `#name`, or `@bia,caio` for a group.
     pub(crate) fn shown(&self, channel: &str) -> String {
         match self.0.get(&names::key(channel)) {

@@ -29,6 +29,9 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         | Notice::Remark(_)
         | Notice::Channels { .. }
         | Notice::Page { .. }
+        | Notice::People(_)
+        | Notice::Member { .. }
+        | Notice::Welcome(_)
         | Notice::Unread(_) => return None,
         Notice::Pending { request, own, late: false } => {
             let mut keys = said_keys(own);

@@ -23,6 +23,8 @@ impl Writer<'_> {
                     directory.channels.iter().partition(|entry| entry.group);
                 list(channels.into_iter().chain(groups).map(|entry| self.entry(entry)))
             }
+            QueryReply::Invitations(open) => self.invitations(&open.invitations),
+            QueryReply::Preferences(chosen) => self.preferences(chosen),
             QueryReply::Presence(presence) => {
                 let names: Vec<_> = presence.online.iter().map(|user| self.name(user)).collect();
                 self.remark(&format!("online: {}", names.join(", ")))
@@ -74,7 +76,7 @@ impl Writer<'_> {
         let subject = subject.map(|subject| self.text.paint.dim(&format!(" — {}", clean::line(subject))));
         format!(
             "{name}{joined}{}{}",
-            kind(entry.private, entry.group, entry.archived),
+            kind(entry.private, entry.group, entry.archived, entry.default),
             subject.unwrap_or_default()
         )
     }
@@ -101,11 +103,12 @@ impl Writer<'_> {
 }
 
 /// What is special about a channel, to follow its name.
-pub(super) fn kind(private: bool, group: bool, archived: bool) -> String {
+pub(super) fn kind(private: bool, group: bool, archived: bool, default: bool) -> String {
     let kinds = [
         (private && !group, Both(" (privado)", " (private)")),
         (group, Both(" (grupo)", " (group)")),
         (archived, Both(" (arquivado)", " (archived)")),
+        (default, Both(" (padrão)", " (default)")),
     ];
     kinds.into_iter().filter(|(is, _)| *is).map(|(_, kind)| kind.said()).collect()
 }

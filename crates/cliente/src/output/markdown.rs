@@ -1,16 +1,36 @@
 //! Shows the Markdown of a message with a terminal's styles.
 
-use papo_markup::Node;
-use papo_wire::names;
+use papo_client::mentioned;
+use papo_markup::{Crowd, Node};
 
 use super::clean;
 use super::paint::{Paint, Style};
+use crate::known::DisplayNames;
 
-/// Returns the lines of a message. `mentions` are the people that the servidor found in it.
-pub(super) fn lines(text: &str, mentions: &[String], me: Option<&str>, paint: Paint) -> Vec<String> {
-    let find = |name: &str| mentions.iter().find(|user| names::key(user) == names::key(name)).cloned();
-    let nodes = papo_markup::parse(text, find);
-    let shown = Markdown { paint, me }.nodes(&nodes, &[]);
+/// The people that the servidor found in a message.
+pub(super) struct Mentioned<'a> {
+    pub(super) users: Vec<&'a str>,
+    /// Whether it calls all members.
+    pub(super) all: bool,
+}
+
+/// Returns the lines of a message.
+pub(super) fn lines(
+    text: &str,
+    mentions: &Mentioned<'_>,
+    display_names: &DisplayNames,
+    me: Option<&str>,
+    paint: Paint,
+) -> Vec<String> {
+    let users = || mentions.users.iter().copied();
+    let by_display_name = |spelling: &str| {
+        let name = mentioned(spelling, users().filter_map(|user| display_names.of(user)))?;
+        users().find(|user| display_names.of(user) == Some(&name)).map(str::to_owned)
+    };
+    let nodes = papo_markup::parse(text, |spelling| {
+        mentioned(spelling, users()).or_else(|| by_display_name(spelling))
+    });
+    let shown = Markdown { paint, me, mentions }.nodes(&nodes, &[]);
     let mut lines: Vec<_> = shown.split('\n').map(str::to_owned).collect();
     // The first line of a list or of code belongs above the others, not beside the author's name.
     if lines.len() > 1
@@ -24,6 +44,7 @@ pub(super) fn lines(text: &str, mentions: &[String], me: Option<&str>, paint: Pa
 struct Markdown<'a> {
     paint: Paint,
     me: Option<&'a str>,
+    mentions: &'a Mentioned<'a>,
 }
 
 impl Markdown<'_> {
@@ -49,6 +70,15 @@ impl Markdown<'_> {
             Node::Emphasis { children } => self.nodes(children, &and(Style::Italic)),
             Node::Strike { children } => self.nodes(children, &and(Style::Strike)),
             Node::Code { text } | Node::Block { text, .. } => self.text(text, &and(Style::Code)),
+            Node::Mention { user, text } if user.is_empty() => {
+                let is_listed = self.me.is_some_and(|me| self.mentions.users.contains(&me));
+                let is_here = Crowd::of(text.trim_start_matches('@')) == Some(Crowd::Here);
+                if self.mentions.all || is_here && is_listed {
+                    self.text(text, &and(Style::Alert))
+                } else {
+                    self.text(text, styles)
+                }
+            }
             Node::Mention { user, text } if Some(user.as_str()) == self.me => {
                 self.text(text, &and(Style::Alert))
             }
@@ -107,12 +137,38 @@ fn prefixed(text: &str, first: &str, others: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use papo_client::query::Person;
     use proptest::prelude::*;
 
     use super::*;
 
     fn shown(text: &str, colours: bool) -> Vec<String> {
-        lines(text, &["ana".to_owned(), "bia".to_owned()], Some("ana"), Paint::new(colours, |_| None))
+        calling(text, &Mentioned { users: vec!["ana", "bia"], all: false }, colours)
+    }
+
+    /// What `ana`, who is displayed as Aninha Lima, sees.
+    fn calling(text: &str, mentions: &Mentioned<'_>, colours: bool) -> Vec<String> {
+        let ana = Person {
+            user: "ana".to_owned(),
+            display_name: Some("Aninha Lima".to_owned()),
+            ..Person::default()
+        };
+        lines(text, mentions, &DisplayNames::new(&[ana]), Some("ana"), Paint::new(colours, |_| None))
+    }
+
+    #[test]
+    fn a_crowd_or_a_display_name_is_highlighted_if_it_calls_the_user() {
+        for (text, users, all, is_highlighted) in [
+            ("@all", vec![], true, true),
+            ("@todos", vec!["ana"], false, false),
+            ("@here", vec!["ana"], false, true),
+            ("@here", vec!["bia"], false, false),
+            ("@aninha", vec!["ana"], false, true),
+            ("@aninha", vec![], false, false),
+        ] {
+            let expected = if is_highlighted { format!("\x1b[1;7m{text}\x1b[0m") } else { text.to_owned() };
+            assert_eq!(calling(text, &Mentioned { users, all }, true), [expected]);
+        }
     }
 
     #[test]

@@ -7,6 +7,7 @@ mod markdown;
 mod pages;
 mod paint;
 mod records;
+mod team;
 mod text;
 
 pub(crate) use self::paint::Paint;
@@ -53,6 +54,6 @@ mod tests {
 
     pub(super) fn shown(record: Record, to: ConversationName) -> Notice {
         let shown = Shown { record: record.into(), to, missed: false, own: None };
-        Notice::Message { shown, settled: false }
+        Notice::Message { shown, settled: false, rings: false }
     }
 }

@@ -5,7 +5,9 @@ use papo_client::query::{MessagePage, PresentMessage};
 use papo_core::clock::timestamp;
 
 use super::clean;
+use super::markdown::Mentioned;
 use super::records::{Message, channel_change};
+use super::team::membership;
 use super::text::Writer;
 use crate::controller::PageKind;
 use crate::language::say;
@@ -30,7 +32,10 @@ impl Writer<'_> {
             (message.index, mark + &self.present(of, message, page.root.is_none()))
         };
         let events = page.events.iter().filter_map(|event| {
-            let what = channel_change(&event.service, event.details.values().next().map(String::as_str))?;
+            let what = match event.service.as_str() {
+                "join" => membership(true).to_owned(),
+                service => channel_change(service, event.details.values().next().map(String::as_str))?,
+            };
             Some((event.index, self.did(&event.by, Some(of), &what)))
         });
         let mut rows: Vec<_> = page.messages.iter().map(message).chain(events).collect();
@@ -116,7 +121,10 @@ impl Writer<'_> {
             to,
             answers: message.reply_to.map(|root| self.label(root)),
             text: message.message.as_deref(),
-            mentions: &message.mentions,
+            mentions: Mentioned {
+                users: message.mentions.iter().map(String::as_str).collect(),
+                all: message.mentions_all,
+            },
         });
         if notes.is_empty() {
             return line;

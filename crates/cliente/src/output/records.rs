@@ -2,13 +2,14 @@
 
 use jiff::Timestamp;
 use papo_client::operation::{
-    Ban, DeleteAccount, EditMessage, InviteToChannel, Mentions, Pin, React, RenameChannel, SetSubject,
-    TransferChannel,
+    Ban, DeleteAccount, EditMessage, InviteToChannel, Mentions, MentionsAll, Pin, React, RenameChannel,
+    SetSubject, TransferChannel,
 };
 use papo_client::{ConversationName, Operation, Record};
 use papo_core::clock::WallTime;
-use papo_core::log::Text;
+use papo_core::log::{NameRef, Text};
 
+use super::markdown::Mentioned;
 use super::text::{INDENT, Writer};
 use super::{clean, markdown};
 use crate::language::{Both, say};
@@ -27,7 +28,7 @@ pub(super) struct Message<'a> {
     /// The name of the message that it answers, if that is to be shown.
     pub(super) answers: Option<String>,
     pub(super) text: Option<&'a str>,
-    pub(super) mentions: &'a [String],
+    pub(super) mentions: Mentioned<'a>,
 }
 
 impl Writer<'_> {
@@ -41,6 +42,7 @@ impl Writer<'_> {
                 let label = |index| {
                     self.known.seen.label(index).filter(|_| self.text.terminal).map(|it| it.to_string())
                 };
+                let extensions = record.operation.extensions()?;
                 Some(self.message(&Message {
                     label: label(record.index),
                     time: Some(record.time),
@@ -48,15 +50,15 @@ impl Writer<'_> {
                     to: &record.conversation()?,
                     answers: record.thread().and_then(label),
                     text: record.text(),
-                    mentions: &names(&record.operation.extensions()?.mentions),
+                    mentions: mentioned(&extensions.mentions, extensions.mentions_all),
                 }))
             }
-            Operation::EditMessage(EditMessage { target, message, mentions, .. }) => {
+            Operation::EditMessage(EditMessage { target, message, mentions, mentions_all, .. }) => {
                 let message_name = self.label(*target);
                 let head = did(&say!("editou {message_name}", "edited {message_name}"))?;
                 // A later edit or a deletion has erased the text.
                 let Some(text) = message.as_str() else { return Some(head) };
-                Some(format!("{head}: {}", self.body(text, &names(mentions))))
+                Some(format!("{head}: {}", self.body(text, &mentioned(mentions, *mentions_all))))
             }
             Operation::React(React { target, emoji, remove, .. }) => {
                 let (emoji, message) = (clean::line(emoji), self.quote(*target));
@@ -94,7 +96,9 @@ impl Writer<'_> {
                 let user = clean::line(user.display());
                 did(&say!("apagou a conta {user}", "deleted the account {user}"))
             }
-            _ => change(None),
+            operation => {
+                self.setting(operation).map(|setting| self.remark(&setting)).or_else(|| change(None))
+            }
         }
     }
 
@@ -111,7 +115,7 @@ impl Writer<'_> {
 
     pub(super) fn message(&self, message: &Message<'_>) -> String {
         let paint = self.text.paint;
-        let from = paint.person(message.from, &clean::line(message.from));
+        let from = self.person(message.from);
         let head = match message.to {
             ConversationName::Channel(channel) => format!("{} {from}", paint.dim(&self.channel(channel))),
             ConversationName::User(user) if self.me == Some(message.from) => {
@@ -120,7 +124,7 @@ impl Writer<'_> {
             ConversationName::User(user) => format!("{from} → {}", self.name(user)),
         };
         let text = match message.text {
-            Some(text) => self.body(text, message.mentions),
+            Some(text) => self.body(text, &message.mentions),
             None => paint.dim(&say!("(mensagem apagada)", "(deleted message)")),
         };
         let time = message.time.map(|time| self.time(time)).unwrap_or_default();
@@ -131,11 +135,12 @@ impl Writer<'_> {
     }
 
     /// The text of a message. Without styles, the marks of Markdown say more than their absence.
-    fn body(&self, text: &str, mentions: &[String]) -> String {
+    fn body(&self, text: &str, mentions: &Mentioned<'_>) -> String {
         if !self.text.paint.is_on() {
             return clean::lines(text, INDENT);
         }
-        markdown::lines(text, mentions, self.me, self.text.paint).join(&format!("\n{INDENT}"))
+        markdown::lines(text, mentions, &self.known.display_names, self.me, self.text.paint)
+            .join(&format!("\n{INDENT}"))
     }
 
     /// The name of a message in commands: its label for people, its index for scripts.
@@ -154,7 +159,7 @@ impl Writer<'_> {
     }
 
     /// The time of day, with the date if it is not today.
-    fn time(&self, time: WallTime) -> String {
+    pub(super) fn time(&self, time: WallTime) -> String {
         let Ok(timestamp) = Timestamp::from_nanosecond(i128::from(time.as_nanos())) else {
             return String::new();
         };
@@ -186,6 +191,6 @@ pub(super) fn channel_change(service: &str, detail: Option<&str>) -> Option<Stri
     })
 }
 
-fn names(mentions: &Mentions) -> Vec<String> {
-    mentions.0.iter().map(|user| user.display().to_owned()).collect()
+fn mentioned(mentions: &Mentions, MentionsAll(all): MentionsAll) -> Mentioned<'_> {
+    Mentioned { users: mentions.0.iter().map(NameRef::display).collect(), all }
 }

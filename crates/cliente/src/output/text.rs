@@ -3,7 +3,8 @@
 use jiff::tz::TimeZone;
 use papo_client::json::is_message;
 use papo_client::{
-    Answer, Answered, ChannelInfo, ConversationName, Failure, Reason, Record, Refusal, RequestOutcome,
+    Answer, Answered, ChannelInfo, ConversationName, Failure, Operation, Reason, Record, Refusal,
+    RequestOutcome,
 };
 
 use super::clean;
@@ -16,6 +17,8 @@ use crate::language::{Both, say};
 
 /// The prefix of every further line of a message.
 pub(super) const INDENT: &str = "      │ ";
+
+const BELL: &str = "\x07";
 
 /// The settings of text output.
 #[derive(Clone, Debug)]
@@ -102,19 +105,21 @@ impl Writer<'_> {
                 "{missed} mensagens de enquanto você esteve fora",
                 "{missed} messages while you were away"
             )),
-            Notice::Message { shown, settled: true } => {
+            Notice::Message { shown, settled: true, .. } => {
                 let settled = say!("foi guardada, afinal", "was stored after all");
                 marked(&self.record(&shown.record)?, &self.text.paint.good("✓"), &settled)
             }
             // It was already shown when it was answered.
             Notice::Message { shown, .. } if shown.own.is_some() => return None,
-            Notice::Message { shown, .. } => self.record(&shown.record)?,
+            Notice::Message { shown, rings, .. } => self.record(&shown.record)? + if *rings { BELL } else { "" },
             Notice::Pending { late: false, .. } => return None,
             Notice::Pending { own, late: true, .. } => {
                 marked(&self.record(own)?, &self.text.paint.open("…"), "")
             }
             Notice::Answered { answered, own, failed, hint } => {
-                return self.answered(answered, own.as_deref(), failed.said(), hint.as_deref());
+                let status = self.answered(answered, own.as_deref(), failed.said(), hint.as_deref());
+                let lines: Vec<_> = status.into_iter().chain(self.results(answered, own.as_deref())).collect();
+                return (!lines.is_empty()).then(|| lines.join("\n"));
             }
             Notice::Channels { all, .. } if all.is_empty() => self.no_channels(),
             Notice::Channels { all, followed } => list(all.iter().map(|channel| {
@@ -131,6 +136,9 @@ impl Writer<'_> {
                 _ => return None,
             },
             Notice::Page { of, page, kind } => self.present_page(of, page, *kind),
+            Notice::People(people) => self.people(people),
+            Notice::Member { channel, user, has_joined } => self.member(channel, user, *has_joined),
+            Notice::Welcome(channels) => self.welcome(channels),
             Notice::Unread(counts) => self.unread(counts)?,
             Notice::Link { index, link } => {
                 let (message, link) = (self.quote(*index), clean::line(link));
@@ -185,6 +193,19 @@ impl Writer<'_> {
         Some(text + &hint)
     }
 
+    /// What the answer to an operation holds beside its outcome.
+    fn results(&self, answered: &Answered, own: Option<&Record>) -> Vec<String> {
+        let (RequestOutcome::Stored(Answer::Done(_, done)), Some(own)) = (&answered.outcome, own) else {
+            return Vec::new();
+        };
+        match (&own.operation, &done.invitation) {
+            (Operation::CreateInvitationLink(link), Some(invitation)) => {
+                vec![self.new_link(link, invitation)]
+            }
+            _ => done.uncalled.iter().map(|it| self.uncalled(it, own.conversation().as_ref())).collect(),
+        }
+    }
+
     /// The subject of a channel that was just entered.
     fn subject(&self, answered: &Answered) -> Option<String> {
         let RequestOutcome::Stored(Answer::Done(_, done)) = &answered.outcome else { return None };
@@ -199,12 +220,15 @@ impl Writer<'_> {
             Some(subject) => about(subject),
             None => say!("sem assunto; diga um: /assunto TEXTO", "no subject; set one: /subject TEXT"),
         };
-        let kind = kind(info.private, info.group, info.archived);
+        let kind = kind(info.private, info.group, info.archived, info.default && self.text.terminal);
         let head = self.remark(&format!("{}{kind}: {subject}", self.channel(channel)));
         let people = users.iter().map(|user| {
             let is_owner = Some(user) == owner.as_ref();
             let role = Both(" (quem cuida do canal)", " (owner of the channel)");
-            clean::line(user) + if is_owner { role.said() } else { "" }
+            // Behind a colon, which no name has, a display name cannot imitate the role.
+            let display_name =
+                self.known.display_names.of(user).map(|name| format!(": {}", clean::line(name)));
+            clean::line(user) + if is_owner { role.said() } else { "" } + &display_name.unwrap_or_default()
         });
         format!("{head}\n{}", list(people)).trim_end().to_owned()
     }

@@ -12,24 +12,31 @@ use crate::harness::{Client, until};
 const UP: &str = "\x1b[A";
 const DOWN: &str = "\x1b[B";
 
-fn cluster() -> Cluster {
+pub(crate) fn cluster() -> Cluster {
     let shape = Shape { servidores: 1, newcomers: 0, brokers: 1, proxies: 1 };
     let cluster = Cluster::start_as(shape, &std::env::temp_dir());
     fs::write(cluster.folder().join("password"), "a good password").expect("it is written");
     cluster
 }
 
-/// The client of a user on one of their devices.
-fn command(cluster: &Cluster, user: &str, device: &str) -> Command {
+/// The client on a device, without a user.
+pub(crate) fn bare_command(cluster: &Cluster, device: &str) -> Command {
     let address = |name| local(cluster.port(name)).to_string();
     let mut command = Command::new(env!("CARGO_BIN_EXE_cliente"));
     command.env_clear().env("TERM", "xterm").current_dir(cluster.folder());
     command.args(["--broker", &address("broker-1"), "--proxy", &address("proxy-1"), "--language", "en"]);
-    command.args(["--user", user, "--password-file", "password", "--channel", "geral", "--state", device]);
+    command.args(["--state", device]);
     command
 }
 
-fn script(cluster: &Cluster, user: &str, device: &str) -> Client {
+/// The client of a user on one of their devices.
+fn command(cluster: &Cluster, user: &str, device: &str) -> Command {
+    let mut command = bare_command(cluster, device);
+    command.args(["--user", user, "--password-file", "password", "--channel", "geral"]);
+    command
+}
+
+pub(crate) fn script(cluster: &Cluster, user: &str, device: &str) -> Client {
     let mut command = command(cluster, user, device);
     command.arg("--json");
     let mut client = Client::start(command);
@@ -37,14 +44,14 @@ fn script(cluster: &Cluster, user: &str, device: &str) -> Client {
     client
 }
 
-fn ask(script: &mut Client, line: &str, event: &str) -> Value {
+pub(crate) fn ask(script: &mut Client, line: &str, event: &str) -> Value {
     script.write(&format!("{line}\n"));
     script.event(event)
 }
 
 /// Sends a line that makes one request, and returns the answer, which must be a success.
 #[track_caller]
-fn store(script: &mut Client, line: &str) -> Value {
+pub(crate) fn store(script: &mut Client, line: &str) -> Value {
     let answer = ask(script, line, "answer");
     assert_eq!(answer["outcome"], "stored", "{line}: {answer}");
     answer

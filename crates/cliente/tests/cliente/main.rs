@@ -9,4 +9,5 @@ mod harness;
 mod json;
 mod lines;
 mod restart;
+mod team;
 mod terminal;

@@ -34,6 +34,8 @@ impl Harness {
 
     pub(super) fn learn(&mut self, directory: ChannelDirectory) {
         self.answer_all("features", &Answer::Features(Features::at(CLUSTER_VERSION)));
+        self.answer_all("people", &Answer::Read(QueryReply::People(Box::default())));
+        self.answer_all("preferences", &Answer::Read(QueryReply::Preferences(Box::default())));
         self.answer_all("directory", &Answer::Read(QueryReply::Directory(directory.into())));
     }
 
