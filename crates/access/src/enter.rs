@@ -71,6 +71,7 @@ impl Received {
             _ if is_ours => Ok(Step::Answer(self.done(chat, at))),
             None => Ok(Step::Check { password: known, tried: vec![password] }),
             Some(Some(_)) => Ok(Step::Answer(self.done(chat, at))),
+            Some(None) if self.open_invitation(chat, at.now).is_some() => Err(Refusal::UserExists.into()),
             Some(None) if self.invitation.is_some() => Err(Refusal::InvitationUsed.into()),
             Some(None) => Err(Reason::WrongPassword),
         }
@@ -100,9 +101,16 @@ impl Received {
     /// Returns what the request's invitation allows, if it is valid for the author's name. An invitation
     /// without a name is not valid for a name that is in use.
     fn invitation_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
-        let author = self.author();
-        let grant = chat.invitation_grant(self.invitation.as_ref()?.reveal(), &author, now)?;
-        (grant.is_named() || !chat.has_account(&author)).then_some(grant)
+        self.open_invitation(chat, now).filter(|grant| grant.is_named() || !chat.has_account(&self.author()))
+    }
+
+    /// Returns what the request's invitation allows, if it can still be used. Links are made by administrators, so they end
+    /// when registration is closed.
+    fn open_invitation(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
+        let invitation = self.invitation.as_ref()?.reveal();
+        let is_closed = self.access.registration == Registration::Closed;
+        let link = || chat.invitation_link_grant(invitation, now).filter(|_| !is_closed);
+        chat.invitation_grant(invitation, &self.author(), now).or_else(link)
     }
 
     /// Logs the author in, with an invitation and a new password.

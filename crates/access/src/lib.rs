@@ -8,7 +8,7 @@ mod keys;
 mod mentions;
 mod serve;
 
-pub use mentions::find_mentions;
+pub use mentions::{IsOnline, find_mentions};
 pub use serve::{Checked, Moment, Step};
 
 use std::ops::{Deref, DerefMut};

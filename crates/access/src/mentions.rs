@@ -1,25 +1,157 @@
-use papo_core::chat::operation::ConversationRef;
-use papo_core::chat::{ChatState, Operation};
-use papo_core::log::{Name, NameKind};
+//! Whom a text calls.
+
+use papo_core::chat::operation::{ConversationRef, Uncalled};
+use papo_core::chat::{ChatState, ConversationId, Operation};
+use papo_core::log::{Index, Name, NameKind, Text};
+use papo_markup::{Crowd, MAX_MENTIONS};
 use papo_wire::names;
 
-/// Sets whom the text of an operation mentions: only people who may read it.
-pub fn find_mentions(chat: &ChatState, operation: &mut Operation) {
-    let Some((text, _)) = operation.handler_mut().mentions_mut() else { return };
-    let Some(text) = text.as_str().filter(|text| text.contains('@')).map(str::to_owned) else { return };
-    let id = |kind, name: Option<&Name>| chat.id_of(kind, name?);
-    let find = |spelling: &str| {
-        let name = names::refer(spelling).ok()?;
-        let display = chat.user(&name)?.to_owned();
-        let user = id(NameKind::User, Some(&name));
-        let may_read = match operation.handler().conversation()? {
-            ConversationRef::Channel(channel) => chat.may_read(user, id(NameKind::Channel, channel.name())?),
-            ConversationRef::User(dst) => id(NameKind::User, dst.name()) == user,
+/// The most mentions that an author is warned of. A pasted log may have hundreds.
+const MAX_UNCALLED: usize = 10;
+
+/// Tells whether a user has a client open.
+pub type IsOnline<'a> = &'a dyn Fn(Index) -> bool;
+
+/// What a name after an `@` means.
+#[derive(PartialEq)]
+enum Meant {
+    User(Index),
+    /// With the word that was written.
+    Crowd(Crowd, String),
+    /// Several members fit these words.
+    Ambiguous(String),
+}
+
+/// The conversation of a text.
+struct Readers<'a> {
+    chat: &'a ChatState,
+    of: ConversationId,
+    author: Option<Index>,
+    is_thread: bool,
+}
+
+impl<'a> Readers<'a> {
+    /// Returns the text of an operation and its conversation, if the text may mention anybody.
+    fn of(chat: &'a ChatState, author: Option<&Name>, operation: &mut Operation) -> Option<(String, Self)> {
+        let (text, ..) = operation.handler_mut().mentions_mut()?;
+        let text = text.as_str().filter(|text| text.contains('@'))?.to_owned();
+        let of = match operation.handler().conversation()? {
+            ConversationRef::Channel(name) => {
+                ConversationId::Channel(chat.id_of(NameKind::Channel, name.name()?)?)
+            }
+            ConversationRef::User(name) => ConversationId::User(chat.id_of(NameKind::User, name.name()?)?),
         };
-        may_read.then_some(Name { display, key: name.key })
-    };
-    let found = papo_markup::mentions(&text, find);
-    if let Some((_, mentions)) = operation.handler_mut().mentions_mut() {
-        mentions.0 = found.into_iter().map(Into::into).collect();
+        let thread = match &*operation {
+            Operation::EditMessage(edit) => edit.thread,
+            message => message.extensions()?.reply_to,
+        };
+        let author = author.and_then(|author| chat.id_of(NameKind::User, author));
+        Some((text, Self { chat, of, author, is_thread: thread.is_some() }))
     }
+
+    fn has(&self, user: Index) -> bool {
+        match self.of {
+            _ if self.chat.is_removed(user) => false,
+            ConversationId::Channel(channel) => self.chat.is_member(user, channel),
+            ConversationId::User(other) => user == other,
+        }
+    }
+
+    fn may_read(&self, user: Index) -> bool {
+        match self.of {
+            ConversationId::Channel(channel) => self.chat.may_read(Some(user), channel),
+            ConversationId::User(other) => user == other,
+        }
+    }
+
+    /// The channel whose members a [`Crowd`] means, where that works.
+    fn crowd(&self) -> Option<Index> {
+        let ConversationId::Channel(channel) = self.of else { return None };
+        (!self.is_thread).then_some(channel)
+    }
+
+    /// The name of an account comes first, because nobody else can take it.
+    fn find(&self, spelling: &str) -> Option<Meant> {
+        let name = names::refer(spelling).ok()?;
+        if self.chat.user(&name).is_some() {
+            return self.chat.id_of(NameKind::User, &name).map(Meant::User);
+        }
+        if let Some(crowd) = Crowd::of(spelling) {
+            return Some(Meant::Crowd(crowd, spelling.to_owned()));
+        }
+        let mut fitting = self.chat.also_known_as(&name).filter(|user| self.has(*user));
+        let first = fitting.next()?;
+        Some(if fitting.all(|user| user == first) {
+            Meant::User(first)
+        } else {
+            Meant::Ambiguous(spelling.to_owned())
+        })
+    }
+}
+
+/// Sets whom the text of an operation mentions: only people who may read it.
+pub fn find_mentions(
+    chat: &ChatState,
+    author: Option<&Name>,
+    operation: &mut Operation,
+    is_online: IsOnline<'_>,
+) {
+    let Some((text, readers)) = Readers::of(chat, author, operation) else { return };
+    let (meant, _) = papo_markup::all_mentions(&text, |spelling| readers.find(spelling));
+    let crowd = |kind| {
+        readers.crowd().filter(|_| meant.iter().any(|it| matches!(it, Meant::Crowd(it, _) if *it == kind)))
+    };
+    let named =
+        meant.iter().filter_map(|meant| if let Meant::User(user) = meant { Some(*user) } else { None });
+    let mut users: Vec<_> = named.filter(|user| readers.may_read(*user)).take(MAX_MENTIONS).collect();
+    let members = crowd(Crowd::Here).into_iter().flat_map(|channel| chat.members(channel));
+    let here =
+        members.filter(|user| is_online(*user) && Some(*user) != readers.author && !users.contains(user));
+    let here: Vec<_> = here.take(MAX_MENTIONS + 1).collect();
+    // More names would not fit into an entry, and calling some of them would be arbitrary.
+    let is_crowded = users.len() + here.len() > MAX_MENTIONS;
+    users.extend(here.into_iter().filter(|_| !is_crowded));
+    if let Some((_, mentions, all)) = operation.handler_mut().mentions_mut() {
+        mentions.0 = users.into_iter().map(|user| chat.account_name(user).into()).collect();
+        all.0 = is_crowded || crowd(Crowd::All).is_some();
+    }
+}
+
+/// Whether an operation has a text with an `@`. Most have none, and cost nothing more.
+pub(crate) fn may_mention(operation: &Operation) -> bool {
+    let text =
+        if let Operation::EditMessage(edit) = operation { Some(&edit.message) } else { operation.text() };
+    text.and_then(Text::as_str).is_some_and(|text| text.contains('@'))
+}
+
+/// Returns the mentions that called nobody, in an operation that [`find_mentions`] has completed.
+pub(crate) fn uncalled(chat: &ChatState, author: &Name, mut operation: Operation) -> Vec<Uncalled> {
+    let Some((text, readers)) = Readers::of(chat, Some(author), &mut operation) else { return Vec::new() };
+    let Some((_, mentions, all)) = operation.handler_mut().mentions_mut() else { return Vec::new() };
+    let (meant, unknown) = papo_markup::all_mentions(&text, |spelling| readers.find(spelling));
+    let written = |word: &str| Uncalled { text: format!("@{word}"), ..Uncalled::default() };
+    let missed = meant.into_iter().filter_map(|meant| match meant {
+        Meant::User(user) if Some(user) == readers.author => None,
+        Meant::User(user) => {
+            let name = chat.account_name(user);
+            let is_called =
+                readers.has(user) && (all.0 || mentions.0.iter().any(|it| it.name() == Some(&name)));
+            let is_outside = !readers.has(user) && !chat.is_removed(user);
+            (!is_called).then(|| Uncalled {
+                user: is_outside.then(|| name.display.clone()),
+                ..written(&name.display)
+            })
+        }
+        Meant::Crowd(_, word) => {
+            (readers.crowd().is_none() || !all.0 && mentions.is_empty()).then(|| written(&word))
+        }
+        Meant::Ambiguous(words) => Some(Uncalled { ambiguous: true, ..written(&words) }),
+    });
+    let mut uncalled = Vec::new();
+    for mention in missed.chain(unknown.iter().map(|word| written(word))) {
+        if uncalled.len() < MAX_UNCALLED && !uncalled.contains(&mention) {
+            uncalled.push(mention);
+        }
+    }
+    uncalled
 }

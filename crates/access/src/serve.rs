@@ -7,13 +7,14 @@ use papo_core::chat::{
     SessionClaims,
 };
 use papo_core::clock::WallTime;
-use papo_core::log::{Entry, Index, Name, NameKind, Payload, RequestId, Salt};
+use papo_core::log::{Entry, Index, Name, NameKind, RequestId, Salt};
 use papo_core::replica::{Answer as Verdict, ClientRequest, WriteRequest};
 use papo_wire::Secret;
 use papo_wire::reply::{Answer, Features, Reason};
 use papo_wire::request::{Body, Registration, Sender};
 
-use crate::{Received, find_mentions};
+use crate::mentions::{may_mention, uncalled};
+use crate::{IsOnline, Received, find_mentions};
 
 /// What a decision depends on, besides the state of the chat.
 #[derive(Clone, Copy, Debug)]
@@ -78,6 +79,7 @@ impl Received {
         seen: Index,
         fallback: &RequestId,
         salt: Salt,
+        is_online: IsOnline<'_>,
     ) -> ClientRequest {
         // A client that refers to an entry has seen it, even if `seen` is lower.
         let target = self.target_entry();
@@ -86,7 +88,8 @@ impl Received {
         // The client may also have seen the end of an upgrade that is not applied here yet.
         let is_supported =
             |write: &WriteRequest| write.payload.required_version() <= chat.cluster_version().max(1);
-        match is_settled.then(|| self.write_request(chat, fallback, salt)).flatten().filter(is_supported) {
+        let write = is_settled.then(|| self.write_request(chat, fallback, salt, is_online)).flatten();
+        match write.filter(is_supported) {
             Some(write) => ClientRequest::Write(Box::new(write)),
             None => {
                 let valid_from = self.session.as_deref().and_then(|session| chat.session_valid_from(session));
@@ -109,15 +112,22 @@ impl Received {
     }
 
     /// Returns the write to order, or `None` for a request that only reads.
-    pub fn write_request(&self, chat: &ChatState, fallback: &RequestId, salt: Salt) -> Option<WriteRequest> {
-        let mut payload = self.body.payload()?;
-        if let Payload::Chat(operation) = &mut payload {
+    pub fn write_request(
+        &mut self,
+        chat: &ChatState,
+        fallback: &RequestId,
+        salt: Salt,
+        is_online: IsOnline<'_>,
+    ) -> Option<WriteRequest> {
+        if let Body::Write(operation) = &mut self.0.body {
             // Releases before version 2 could not read a message with mentions.
             if chat.cluster_version() >= 2 {
-                find_mentions(chat, operation);
+                find_mentions(chat, self.0.author.as_ref(), operation, is_online);
             }
             operation.handler_mut().use_random(salt);
+            operation.handler_mut().use_state(chat);
         }
+        let payload = self.body.payload()?;
         let request_id = self.id(fallback);
         let (author, authenticated_user) = (self.author.clone(), self.authenticated_user);
         Some(WriteRequest { author, authenticated_user, request_id, payload, lamport: self.clock, salt })
@@ -196,7 +206,13 @@ impl Received {
     /// Returns why the request did not succeed.
     pub fn told(&self, chat: &ChatState, at: &Moment, verdict: Verdict) -> Result<Answer, Reason> {
         Err(match verdict {
-            Verdict::Written { outcome: Outcome::Done, .. } => return Ok(self.done(chat, at)),
+            Verdict::Written { outcome: Outcome::Done, index } => {
+                let mut done = self.reply(chat, at);
+                if matches!(self.body, Body::Write(Operation::CreateInvitationLink(_))) {
+                    done.invitation = chat.invitation_link_at(index);
+                }
+                return Ok(Answer::Done(self.service(), done));
+            }
             Verdict::Written { outcome: Outcome::Refused(refusal), .. } => refusal.into(),
             Verdict::IdReused => Reason::IdReused,
             Verdict::Overloaded => Reason::RateLimited,
@@ -215,6 +231,10 @@ impl Received {
     }
 
     pub(crate) fn done(&self, chat: &ChatState, at: &Moment) -> Answer {
+        Answer::Done(self.service(), self.reply(chat, at))
+    }
+
+    fn reply(&self, chat: &ChatState, at: &Moment) -> OperationReply {
         let author = self.author();
         let mut done =
             self.handler().map_or_else(OperationReply::default, |handler| handler.answer(chat, &author));
@@ -224,7 +244,13 @@ impl Received {
             let id = before.filter(|session| chat.owns(&author, session)).map(|session| session.id());
             done.session = chat.sign_session(&author, at.now, id.unwrap_or(at.random));
         }
-        Answer::Done(self.service(), done)
+        if let Body::Write(operation) = &self.body
+            && chat.cluster_version() >= 2
+            && may_mention(operation)
+        {
+            done.uncalled = uncalled(chat, &author, operation.clone());
+        }
+        done
     }
 
     fn is_about_a_session(&self) -> bool {
@@ -276,13 +302,17 @@ impl Received {
         if self.takes_proof(chat) {
             let session = self.proof(chat, now).ok_or(Reason::InvalidSession)?;
             if let Body::Invitation { is_admin, user } = &self.body {
-                // Only operators make administrators, or let somebody else take the name of one.
+                // Only operators invite administrators, or let somebody else take the name of one.
                 let is_open = self.access.registration != Registration::Closed;
                 let is_other_admin =
                     user.as_ref().is_some_and(|user| user.key != self.author().key && chat.is_admin(user));
                 if *is_admin || is_other_admin || !is_open || !chat.is_admin(&self.author()) {
                     return Err(Refusal::Denied.into());
                 }
+            }
+            let is_link = matches!(self.body, Body::Write(Operation::CreateInvitationLink(_)));
+            if is_link && self.access.registration == Registration::Closed {
+                return Err(Refusal::Denied.into());
             }
             if let Body::Write(operation) = &mut self.body {
                 operation.handler_mut().use_session(&session);

@@ -112,7 +112,7 @@ impl Ask {
         let bad = |part: BadPart| {
             let english = match &part {
                 BadPart::Name { error, .. } => error.to_string(),
-                BadPart::Text(_) | BadPart::Hash | BadPart::Emoji => part.to_string(),
+                BadPart::Text(_) | BadPart::Hash | BadPart::Emoji | BadPart::Key(_) => part.to_string(),
             };
             Failure::explained(service, Reason::BadRequest, part.description()).in_english(english)
         };

@@ -106,6 +106,10 @@ pub const fn signal_name(signal: &Signal) -> &'static str {
     match signal {
         Signal::Read { .. } => "read",
         Signal::Typing { .. } => "typing",
+        Signal::MemberJoined { .. } => "member_joined",
+        Signal::MemberLeft { .. } => "member_left",
+        Signal::Person { .. } => "person",
+        Signal::PreferencesChanged => "preferences_changed",
     }
 }
 
@@ -203,10 +207,13 @@ pub fn answer_keys(answered: &Answered) -> Map<String, Value> {
     };
     keys.insert("outcome".to_owned(), outcome.into());
     if let RequestOutcome::Stored(Answer::Done(_, done)) = &answered.outcome {
-        let names = [("channel", &done.channel), ("title", &done.title)];
+        let names = [("channel", &done.channel), ("title", &done.title), ("invitation", &done.invitation)];
         keys.extend(
             names.into_iter().filter_map(|(key, name)| Some((key.to_owned(), name.as_deref()?.into()))),
         );
+        if !done.uncalled.is_empty() {
+            keys.insert("uncalled".to_owned(), json!(done.uncalled));
+        }
     }
     if let Some(failure) = answered.outcome.failure() {
         keys.extend(failure_keys(failure));

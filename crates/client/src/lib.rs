@@ -36,6 +36,7 @@ mod client;
 mod driver;
 mod event;
 pub mod json;
+mod mentions;
 mod message_list;
 mod recent;
 mod saved;
@@ -46,9 +47,10 @@ mod timing;
 pub use ask::Ask;
 pub use client::{Client, Events, Handle, SessionId, StartError};
 pub use event::{Answered, Event, RequestId, RequestOutcome, Shown};
+pub use mentions::mentioned;
 pub use message_list::{MessageList, posted_message};
 pub use papo_core::chat::{
-    ChannelInfo, ConversationName, Operation, Record, Refusal, Rights, Signal, operation, query,
+    ChannelInfo, ConversationName, NotifyLevel, Operation, Record, Refusal, Rights, Signal, operation, query,
 };
 pub use papo_wire::reply::{Answer, Failure, Features, HistoryPage, Reason};
 pub use papo_wire::request::PageRange;

@@ -249,6 +249,7 @@ impl Item {
                 message.edited = Some(timestamp::format(record.time));
                 if let Some(text) = edit.message.as_str() {
                     (message.message, message.mentions) = (Some(text.to_owned()), names(&edit.mentions));
+                    message.mentions_all = edit.mentions_all.0;
                 }
             }
             Operation::React(react) => {
@@ -264,7 +265,7 @@ impl Item {
             Operation::DeleteMessage(delete) if delete.target == message.index => {
                 self.is_deleted = true;
                 (message.message, message.edited, message.pinned) = (None, None, false);
-                message.mentions.clear();
+                (message.mentions, message.mentions_all) = Default::default();
                 message.reactions.clear();
             }
             Operation::DeleteMessage(_) => message.replies = message.replies.saturating_sub(1),
@@ -285,6 +286,7 @@ pub fn posted_message(record: &Record) -> Option<PresentMessage> {
         request_id: record.request_id.clone(),
         reply_to: extensions.reply_to,
         mentions: names(&extensions.mentions),
+        mentions_all: extensions.mentions_all.0,
         ..PresentMessage::default()
     })
 }

@@ -16,6 +16,7 @@ mod tree;
 mod words;
 
 pub use emoji::{Emoji, all_emoji, emoji};
+pub use mention::Crowd;
 pub use node::Node;
 
 /// The most levels of a tree, counting its leaves. Deeper nesting is flattened.
@@ -25,7 +26,7 @@ pub const MAX_MENTIONS: usize = 50;
 
 /// Parses a message. `find` returns the user that a name after an `@` refers to.
 pub fn parse(text: &str, find: impl Fn(&str) -> Option<String>) -> Vec<Node> {
-    tree::build(text, &mut |name| find(name))
+    tree::build(text, &mut |name| find(name)).0
 }
 
 /// Returns who is mentioned, each once, in order, and at most [`MAX_MENTIONS`].
@@ -33,17 +34,25 @@ pub fn parse(text: &str, find: impl Fn(&str) -> Option<String>) -> Vec<Node> {
 /// A mention is `@name` outside code, links and e-mail addresses. The longest name that `find` knows and that ends at a
 /// word boundary wins. `find` is called at most 1024 times, whatever the text.
 pub fn mentions<T: PartialEq>(text: &str, find: impl Fn(&str) -> Option<T>) -> Vec<T> {
-    let mut mentioned = Vec::new();
-    if text.contains('@') {
-        tree::build(text, &mut |name| {
-            let user = find(name)?;
-            if mentioned.len() < MAX_MENTIONS && !mentioned.contains(&user) {
-                mentioned.push(user);
-            }
-            Some(String::new())
-        });
-    }
+    let (mut mentioned, _) = all_mentions(text, find);
+    mentioned.truncate(MAX_MENTIONS);
     mentioned
+}
+
+/// Returns the [`mentions`] without their limit, and the word after each `@` that named nobody.
+pub fn all_mentions<T: PartialEq>(text: &str, find: impl Fn(&str) -> Option<T>) -> (Vec<T>, Vec<String>) {
+    let mut mentioned = Vec::new();
+    if !text.contains('@') {
+        return (mentioned, Vec::new());
+    }
+    let (_, unknown) = tree::build(text, &mut |name| {
+        let user = find(name)?;
+        if !mentioned.contains(&user) {
+            mentioned.push(user);
+        }
+        Some(String::new())
+    });
+    (mentioned, unknown)
 }
 
 /// Whether a letter can be part of a longer word. Chinese, Japanese and Korean put no space around marked text.

@@ -13,6 +13,27 @@ const CANDIDATES: usize = 16;
 const LOOKUPS: usize = 1024;
 const LOOKUP_BYTES: usize = 48 * 1024;
 
+/// A word after an `@` that means several members of a channel, unless an account has that name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Crowd {
+    /// All of them.
+    All,
+    /// Those who are online.
+    Here,
+}
+
+impl Crowd {
+    /// Knows the words of other chats, in English and Portuguese.
+    pub fn of(word: &str) -> Option<Self> {
+        let is_among = |words: &[&str]| words.iter().any(|known| known.eq_ignore_ascii_case(word));
+        if is_among(&["all", "everyone", "channel", "todos", "canal"]) {
+            Some(Self::All)
+        } else {
+            is_among(&["here", "aqui"]).then_some(Self::Here)
+        }
+    }
+}
+
 /// Returns the user with a name.
 pub(crate) type Find<'a> = &'a mut dyn FnMut(&str) -> Option<String>;
 
@@ -21,11 +42,13 @@ pub(crate) struct Names<'a> {
     find: Find<'a>,
     lookups: usize,
     bytes: usize,
+    /// The word after each `@` that named nobody.
+    pub(crate) unknown: Vec<String>,
 }
 
 impl<'a> Names<'a> {
     pub(crate) fn new(find: Find<'a>) -> Self {
-        Self { find, lookups: 0, bytes: 0 }
+        Self { find, lookups: 0, bytes: 0, unknown: Vec::new() }
     }
 
     /// Returns the user that the `@` at `at` mentions, and where the name ends.
@@ -40,7 +63,14 @@ impl<'a> Names<'a> {
         if self.is_exhausted() {
             return None;
         }
-        names.into_iter().rev().find_map(|name| Some(((self.find)(name)?, at + 1 + name.len())))
+        let found = names.iter().rev().find_map(|name| Some(((self.find)(name)?, at + 1 + name.len())));
+        // `@10:30` is not meant as a mention.
+        if let Some(word) =
+            names.first().filter(|word| found.is_none() && word.starts_with(char::is_alphabetic))
+        {
+            self.unknown.push((*word).to_owned());
+        }
+        found
     }
 
     const fn is_exhausted(&self) -> bool {

@@ -16,7 +16,8 @@ const MAX_PARTS: usize = 16;
 
 type Events<'a> = Vec<(Event<'a>, Range<usize>)>;
 
-pub(crate) fn build(source: &str, find: Find<'_>) -> Vec<Node> {
+/// Returns the nodes, and the word after each `@` that named nobody.
+pub(crate) fn build(source: &str, find: Find<'_>) -> (Vec<Node>, Vec<String>) {
     let masked = mask(source);
     let mut builder = Builder {
         source,
@@ -38,7 +39,7 @@ pub(crate) fn build(source: &str, find: Find<'_>) -> Vec<Node> {
         let Some(end) = end else { break };
         start = end;
     }
-    builder.nodes
+    (builder.nodes, builder.names.unknown)
 }
 
 fn parse(text: &str, part: Range<usize>) -> Events<'_> {

@@ -1,12 +1,12 @@
 //! Checks the names and texts in every incoming message, from any sender.
 
-use papo_core::chat::operation::{Field, Login};
+use papo_core::chat::operation::{CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, Subscribe};
 use papo_core::chat::query::Query;
-use papo_core::chat::{Operation, PasswordHash};
+use papo_core::chat::{Operation, PasswordHash, Subscription};
 use papo_core::log::{Name, NameKind, NameRef, Text};
 use thiserror::Error;
 
-use crate::limits::{EMOJI_BYTES, HASH_BYTES};
+use crate::limits::{EMOJI_BYTES, HASH_BYTES, SUBSCRIPTION_BYTES};
 use crate::names::{self, NameError};
 use crate::text::{self, TextError};
 
@@ -30,6 +30,9 @@ pub enum BadPart {
     /// A reaction is not one emoji.
     #[error("a reaction is one emoji, or its :shortcode:")]
     Emoji,
+    /// A key is missing, or has a value that cannot be used.
+    #[error("{0} is missing or not valid")]
+    Key(&'static str),
 }
 
 impl BadPart {
@@ -40,6 +43,7 @@ impl BadPart {
             Self::Text(error) => error.reason(),
             Self::Hash => "hash",
             Self::Emoji => "emoji",
+            Self::Key(_) => "key",
         }
     }
 
@@ -50,6 +54,7 @@ impl BadPart {
             Self::Text(error) => error.description(),
             Self::Hash => "A senha importada não é um hash de argon2id.".to_owned(),
             Self::Emoji => "Uma reação é um emoji, ou o seu :código:.".to_owned(),
+            Self::Key(key) => format!("O campo {key} falta ou não é válido."),
         }
     }
 }
@@ -70,8 +75,10 @@ pub enum Origin {
 /// # Errors
 /// Returns the first field that is not valid.
 pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPart> {
-    if let Some((_, mentions)) = operation.handler_mut().mentions_mut().filter(|_| origin != Origin::Backup) {
-        mentions.0.clear();
+    if let Some((_, mentions, all)) =
+        operation.handler_mut().mentions_mut().filter(|_| origin != Origin::Backup)
+    {
+        (*mentions, *all) = Default::default();
     }
     match operation {
         // A backup may have an emoji that this release does not know.
@@ -83,6 +90,17 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         Operation::RenameChannel(rename) if origin != Origin::Backup => {
             let name = takes(NameKind::Channel, rename.title.as_str().unwrap_or_default())?;
             (rename.title, rename.name) = (name.display.as_str().into(), Some(name.into()));
+        }
+        Operation::SetProfile(profile) => *profile = self::profile(profile, origin)?,
+        Operation::SetNotifyLevel(SetNotifyLevel { channel: None, with: None, .. }) => {
+            return Err(BadPart::Key("channel"));
+        }
+        Operation::CreateInvitationLink(link) if origin != Origin::Backup => *link = invitation_link(link)?,
+        Operation::Subscribe(subscribe) if origin != Origin::Backup => return subscription(subscribe),
+        Operation::Unsubscribe(unsubscribe) if origin != Origin::Backup => {
+            let endpoint =
+                unsubscribe.endpoint.as_ref().and_then(Text::as_str).ok_or(BadPart::Key("endpoint"))?;
+            unsubscribe.id = Subscription::id_of(endpoint);
         }
         _ => {}
     }
@@ -112,6 +130,45 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     if let Operation::Login(Login { hash: hash @ None, grant: Some(_) }) = operation {
         *hash = Some(PasswordHash::ERASED);
     }
+    Ok(())
+}
+
+/// A display name follows the rules for names. Spaces around and between its words are forgiven.
+fn profile(profile: &SetProfile, origin: Origin) -> Result<SetProfile, BadPart> {
+    let words: Vec<_> =
+        profile.display_name.iter().filter_map(Text::as_str).flat_map(str::split_whitespace).collect();
+    if words.is_empty() {
+        return Ok(SetProfile::default());
+    }
+    // A backup may have a letter that this release does not know.
+    let check = if origin == Origin::Backup { refers } else { takes };
+    let Name { display, key } = check(NameKind::User, &words.join(" "))?;
+    Ok(SetProfile { display_name: Some(display.into()), display_key: Some(key.into()) })
+}
+
+fn invitation_link(link: &CreateInvitationLink) -> Result<CreateInvitationLink, BadPart> {
+    if link.uses == Some(0) {
+        Err(BadPart::Key("uses"))
+    } else if link.expires_in > Some(CreateInvitationLink::MAX_SECONDS) {
+        Err(BadPart::Key("expires_in"))
+    } else {
+        Ok(CreateInvitationLink::new(link.uses, link.expires_in))
+    }
+}
+
+/// Whether pushes can be sent there is for the servidor to decide, because that depends on its settings.
+fn subscription(subscribe: &mut Subscribe) -> Result<(), BadPart> {
+    let Subscribe { endpoint, p256dh, auth, language, page, .. } = &*subscribe;
+    let texts =
+        [("endpoint", endpoint), ("p256dh", p256dh), ("auth", auth), ("language", language), ("page", page)];
+    let is_valid = |text: &str| {
+        (1..=SUBSCRIPTION_BYTES).contains(&text.len()) && text.bytes().all(|it| it.is_ascii_graphic())
+    };
+    if let Some((key, _)) = texts.into_iter().find(|(_, text)| !text.as_str().is_some_and(is_valid)) {
+        return Err(BadPart::Key(key));
+    }
+    subscribe.id = Subscription::id_of(endpoint.as_str().unwrap_or_default());
+    (subscribe.signing_key, subscribe.session_id, subscribe.valid_from) = ("".into(), 0, None);
     Ok(())
 }
 

@@ -19,6 +19,8 @@ pub const NAME_BYTES: usize = 512;
 pub const MESSAGE_BYTES: usize = 8192;
 /// Longest emoji of a reaction, in bytes.
 pub const EMOJI_BYTES: usize = 64;
+/// Longest text of a subscription to Web Push, in bytes.
+pub const SUBSCRIPTION_BYTES: usize = 2048;
 /// Longest request id, in bytes.
 pub const REQUEST_ID_BYTES: usize = 64;
 /// Longest password, in bytes.

@@ -1,10 +1,13 @@
 //! A chat in memory: the real rules, views and queries, without a replica or a disk.
 
-use papo_core::chat::operation::{ConversationRef, Field, Requester};
+use std::time::Duration;
+
+use papo_core::chat::operation::{ConversationRef, Field, Login, Requester};
 use papo_core::chat::query::{Asker, Plan, Query, QueryReply};
 use papo_core::chat::views::{List, Rows, Tables, was_accepted};
 use papo_core::chat::{
-    CLUSTER_VERSION, ChatState, Live, NameResolver, Operation, Outcome, Record, Refusal, Timeline, ViewUpdate,
+    CLUSTER_VERSION, ChatState, Invitation, Live, NameResolver, Operation, Outcome, PasswordHash, Record,
+    Refusal, Timeline, ViewUpdate,
 };
 use papo_core::clock::{Instant, Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
@@ -104,6 +107,7 @@ impl MemoryChat {
             handler.check_limits(&self.tables, self.user(author).unwrap_or(0))?;
         }
         handler.use_random(self.salt());
+        handler.use_state(&self.state);
         Ok(operation.into())
     }
 
@@ -133,6 +137,16 @@ impl MemoryChat {
         self.tries(author, service, keys).expect(service)
     }
 
+    /// Logs the user in with an invitation for the name, and a new password.
+    pub fn invite(&mut self, user: &str, is_admin: bool) {
+        let (id, until) = (self.state.last_applied(), self.time.plus(Duration::from_secs(60)));
+        let invitation =
+            self.state.sign_invitation(&Invitation { id, until, is_admin, user: Some(user.to_owned()) });
+        let grant = self.state.invitation_grant(&invitation.expect("it is founded"), &name(user), self.time);
+        let hash = Some(PasswordHash::new(&format!("$argon2id${id}")));
+        self.write(user, false, Login { hash, grant }.into()).expect("an invitation opens every name");
+    }
+
     /// Asks a query that has a reply of its own, and returns the keys of that.
     pub fn ask(&mut self, user: &str, service: &str, keys: Value) -> Result<Value, Refusal> {
         let mut query = Query::read(service, keys).expect("its keys").expect("a query");
@@ -144,6 +158,7 @@ impl MemoryChat {
             chat: &self.state,
             live: &mut self.live,
             now: self.now,
+            time: self.time,
             user,
         })? {
             Plan::Reply(reply) | Plan::AfterMarkers(reply) => reply,
@@ -208,9 +223,17 @@ impl MemoryChat {
             "message": text, "subject": text, "hash": format!("$argon2id${text}"), "title": title,
             "private": random.bool(), "remove": random.u8(..4) == 0, "emoji": random.choice(["👍", "🎉"]),
             "target": target.map_or(1, |it| it.index), "upto": self.state.last_applied().saturating_sub(random.u64(..6)),
+            "display_name": text, "admin": random.u8(..3) > 0, "uses": random.u8(1..3), "expires_in": 0,
+            "level": random.choice(["all", "mentions", "none", "default"]), "seconds": random.choice([0, 1_000_000]),
+            "id": self.any_id(service, random),
         });
         let keys = keys.as_object_mut().expect("a map");
         keys.retain(|_, _| random.u8(..10) > 0);
+        for key in
+            ["endpoint", "p256dh", "auth", "language", "page"].into_iter().filter(|_| service == "subscribe")
+        {
+            keys.insert(key.to_owned(), json!(text));
+        }
         if random.u8(..3) == 0 {
             keys.insert("mentions".to_owned(), json!([user]));
         }
@@ -231,7 +254,24 @@ impl MemoryChat {
                 _ => {}
             }
         }
+        if service == "publish" && !keys.contains_key("reply_to") && random.u8(..5) == 0 {
+            keys.insert("mentions_all".to_owned(), json!(true));
+        }
+        if ["role", "default_channel", "invitation_link", "revoke_invitation"].contains(&service)
+            && random.bool()
+        {
+            author = USERS.into_iter().find(|user| self.state.is_admin(&name(user))).unwrap_or(author);
+        }
         self.attempt(author, service, json!(keys), random);
+    }
+
+    /// The id of an invitation link or of a subscription, whichever the service needs.
+    fn any_id(&self, service: &str, random: &mut fastrand::Rng) -> u64 {
+        let records = self.records().filter(|_| service == "revoke_invitation");
+        let links = records.filter_map(|it| {
+            if let Operation::CreateInvitationLink(it) = it.operation { Some(it.id) } else { None }
+        });
+        random.choice(links.collect::<Vec<_>>()).unwrap_or_else(|| random.u64(..3))
     }
 
     fn attempt(&mut self, author: &str, service: &str, keys: Value, random: &mut fastrand::Rng) {
@@ -244,7 +284,7 @@ impl MemoryChat {
             }
             let Ok(Payload::Chat(authorized)) = self.authorize(author, operation.clone()) else { return };
             let conversation = authorized.handler().conversation();
-            if let (Some(conversation), Some((_, mentions))) =
+            if let (Some(conversation), Some((_, mentions, _))) =
                 (conversation, operation.handler_mut().mentions_mut())
             {
                 mentions.0.retain(|user| self.may_be_mentioned(user.display(), conversation));

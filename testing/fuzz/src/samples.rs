@@ -55,7 +55,10 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "target": if service == "delete" { 1 } else { 2 }, "reply_to": 2, "thread": 3, "mentions": [user],
             "emoji": "👍", "title": "Sala", "name": "Sala", "users": [user, "dora", "eva"],
             "channel": if service == "group" { "grupo-1" } else { channel },
-            "markers": [{"channel": channel, "upto": 2, "users": [user]}],
+            "markers": [{"channel": channel, "upto": 2, "users": [user]}], "mentions_all": true,
+            "display_name": "Ana Lima", "display_key": "ana lima", "admin": true, "uses": 5, "expires_in": 3600, "id": 7, "secret": text,
+            "level": "mentions", "seconds": 1800, "endpoint": "https://push.example/1", "p256dh": "BAc", "auth": "c2Fs",
+            "language": "pt-BR", "page": "https://papo.example/", "signing_key": "07".repeat(32),
         }),
     ];
     let fields: Value =
@@ -79,7 +82,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
     let keys = json!({
         "channel": channel, "with": channel.is_none().then_some(user), "users": [user], "since": index,
         "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
-        "link": "29-642b73c0a8a00", "limit": index % 200 + 1,
+        "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
     });
     let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut query = read.unwrap_or_else(|| panic!("there is no query {service}"));
@@ -97,7 +100,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
     let time = "2025-11-03T21:14:07.123456Z";
     let message = json!({
         "index": index, "user": user, "message": text, "timestamp": time, "link": "29-642b73c0a8a00",
-        "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user],
+        "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user], "mentions_all": true,
         "reactions": {"👍": [user]}, "replies": 3, "pinned": true,
     });
     let deleted = json!({
@@ -105,7 +108,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
     });
     let entry = json!({
         "channel": channel, "title": "Sala", "subject": text, "private": true, "archived": true, "group": true,
-        "joined": true, "users": [user], "owner": user,
+        "joined": true, "users": [user], "owner": user, "default": true, "members": 3,
     });
     let unread = |key: &str, name| {
         let threads = json!([{"thread": 2, "unread": 3, "mentions": 1}]);
@@ -114,7 +117,16 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
     let keys = match service {
         "about" => entry,
         "directory" => json!({"channels": [entry]}),
+        "preferences" => json!({
+            "conversations": [{"channel": channel, "level": "all"}, {"with": user, "level": "none"}], "paused": true,
+            "paused_until": time,
+        }),
         _ => json!({
+            "people": [{"user": user, "display_name": text, "admin": true, "by_operator": true, "removed": true}],
+            "invitations": [{
+                "id": 7, "invitation": "convite.7.c2Fs", "by": user, "created": time, "expires": time, "uses": 5, "used": 2,
+            }],
+            "next": index, "key": "BAc", "subscribed": true,
             "users": [user], "channels": [channel], "online": [user], "channel": channel, "title": "Sala",
             "with": user, "messages": [message], "root": deleted, "older": true, "newer": false, "more": true,
             "events": [{"index": 3, "timestamp": time, "service": "subject", "by": user, "subject": text}],
@@ -135,7 +147,11 @@ pub fn signals(
     let with = channel.is_none().then(|| user.clone());
     [
         Signal::Read { channel: channel.clone(), with, thread, upto: 70_000 },
-        Signal::Typing { user, channel, thread },
+        Signal::Typing { user: user.clone(), channel: channel.clone(), thread },
+        Signal::MemberJoined { channel: channel.clone().unwrap_or_default(), user: user.clone(), at: 70_000 },
+        Signal::MemberLeft { channel: channel.unwrap_or_default(), user: user.clone() },
+        Signal::Person { user },
+        Signal::PreferencesChanged,
     ]
 }
 
@@ -203,6 +219,14 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let logins = ["dora", "eva"].into_iter().filter(|_| version >= 2).map(|user| {
         (Some(name(user)), RequestId::Client(user.to_owned()), operation("login", "", "", "").into())
     });
+    // Nobody in the sample is an administrator, so only a backup can hold what they do.
+    let administered = ["role", "invitation_link", "revoke_invitation"].into_iter().filter(|_| version >= 2);
+    let restored = restored.chain(administered.map(|service| {
+        let (operation, clock) = (operation(service, "Geral", "bia", "segredo"), Lamport::new(5));
+        let step =
+            RestoreStep::Record { operation, time: TIME, clock, is_authenticated: true, is_tracked: false };
+        (Some(name("caio")), RequestId::Client(service.to_owned()), Payload::Restore(step))
+    }));
     let purge = (version >= 2).then(|| operator(Payload::Purge { channel: 1, entries: vec![2, 3] }));
     let all = operators.into_iter().chain(logins).chain(people).chain(imported).chain(about_others);
     // These delete the channel and then Ana's account, so they must come last.

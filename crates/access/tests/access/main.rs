@@ -1,4 +1,6 @@
 //! Tests what a servidor decides about a request from the state of the chat.
 
+mod links;
+mod mentions;
 mod targets;
 mod versions;

@@ -33,7 +33,7 @@ fn only_people_who_may_read_a_message_are_mentioned() {
         ("message", "", json!(["bia"])),
     ] {
         let mut said = operation(service, channel, "bia", "@caio, @bia, @zeca e `@ana`");
-        find_mentions(&chat.state, &mut said);
+        find_mentions(&chat.state, None, &mut said, &|_| false);
         assert_eq!(json!(said.fields())["mentions"], expected, "{service} {channel}");
     }
 }

@@ -81,8 +81,8 @@ impl World {
         let mentions = Mentions(USERS[..random.usize(..3)].iter().map(|user| name(user).into()).collect());
         let (is_rare, emoji) = (random.u8(..4) == 0, ["👍", "🎉"][random.usize(..2)]);
         match random.u8(..13) {
-            0..=2 => self.post(user, is_rare, Extensions { reply_to: None, mentions }),
-            3..=5 => self.post(user, false, Extensions { reply_to: Some(target), mentions }),
+            0..=2 => self.post(user, is_rare, Extensions { mentions, ..Extensions::default() }),
+            3..=5 => self.post(user, false, Extensions { mentions, ..Extensions::reply(target) }),
             6 | 7 => {
                 let text = format!("edit {}", random.u16(..)).into();
                 self.write(user, EditMessage { mentions, ..EditMessage::new(target, text) });

@@ -9,7 +9,7 @@
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -69,6 +69,8 @@ impl Password {
     }
 }
 
+static UNUSABLE: LazyLock<Password> = LazyLock::new(Password::unusable);
+
 /// Compares the entries only: a replica that learned the log later may lack the hash of a replaced password.
 impl PartialEq for Password {
     fn eq(&self, other: &Self) -> bool {
@@ -86,7 +88,18 @@ struct Account {
     valid_from: Index,
     /// Sessions that were ended one by one, each with the time at which it would have expired.
     revoked_sessions: BTreeMap<u64, WallTime>,
-    is_admin: bool,
+    role: Role,
+}
+
+/// What a user may do in the whole chat.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Role {
+    #[default]
+    Member,
+    /// An administrator whom another one has appointed.
+    Admin,
+    /// An administrator whom an operator has appointed. No other can dismiss them, and so none can take over their account.
+    AdminByOperator,
 }
 
 /// The accounts of all users, by id.
@@ -122,7 +135,7 @@ impl Accounts {
 
     /// Whether the user was banned from the chat. Only an invitation ends that.
     pub(super) fn is_disabled(&self, user: Index) -> bool {
-        self.password(user).is_some_and(|password| password.hash == Password::unusable().hash)
+        self.password(user).is_some_and(|password| password.hash == UNUSABLE.hash)
     }
 
     /// Ends all sessions of the user, and disables the password.
@@ -136,20 +149,29 @@ impl Accounts {
     }
 
     fn replace(&mut self, user: Index, password: Option<Password>, valid_from: Index) {
-        let is_admin = self.is_admin(user);
+        let role = self.role(user);
         let revoked_sessions = BTreeMap::new();
-        self.0.insert(user, Account { password, valid_from, revoked_sessions, is_admin });
+        self.0.insert(user, Account { password, valid_from, revoked_sessions, role });
     }
 
     /// Whether the user is an administrator.
     pub(super) fn is_admin(&self, user: Index) -> bool {
-        self.0.get(&user).is_some_and(|account| account.is_admin)
+        self.role(user) != Role::Member
     }
 
-    /// Makes a user who has an account an administrator.
-    pub(super) fn make_admin(&mut self, user: Index) {
+    pub(super) fn role(&self, user: Index) -> Role {
+        self.0.get(&user).map_or(Role::Member, |account| account.role)
+    }
+
+    /// The administrators.
+    pub(super) fn admins(&self) -> impl Iterator<Item = Index> {
+        self.0.iter().filter(|(_, account)| account.role != Role::Member).map(|(user, _)| *user)
+    }
+
+    /// Changes the role of a user who has an account.
+    pub(super) fn set_role(&mut self, user: Index, role: Role) {
         if let Some(account) = self.0.get_mut(&user) {
-            account.is_admin = true;
+            account.role = role;
         }
     }
 

@@ -90,6 +90,7 @@ impl ChatState {
             Ok(()) => self.accepted(entry, context, erases, result),
             Err(refusal) => {
                 self.changes.clear();
+                self.erasures.clear();
                 let is_erased = operation.is_some_and(|operation| operation.handler().is_erased_if_refused());
                 // Deleting an archived channel would not find what it has refused.
                 let is_discarded = is_erased || refusal == Refusal::Archived;
@@ -136,7 +137,12 @@ impl ChatState {
             Payload::RaiseClusterVersion(version) => self.raise_cluster_version(*version),
             Payload::AddDesiredMember { name } => self.desired_members.add(name)?,
             Payload::RemoveDesiredMember { name } => self.desired_members.remove(name)?,
-            Payload::SessionKey(key) => self.session_key = Some(SessionKey::new(key)),
+            Payload::SessionKey(key) => {
+                self.session_key = Some(SessionKey::new(key));
+                for user in self.subscribers().collect::<Vec<_>>() {
+                    self.end_subscriptions(user, None);
+                }
+            }
             Payload::Chat(operation) | Payload::Imported { operation, .. } => {
                 let is_deleted = self.users.is_deleted(context.author);
                 if is_deleted || !context.is_authenticated && self.needs_proof(operation, context.author) {
@@ -152,6 +158,7 @@ impl ChatState {
                 if entries.is_empty() {
                     self.purging.remove(channel);
                 }
+                self.erasures.extend(entries.iter().copied().map(ErasableData::Text));
                 self.note(Change::Purged { channel: *channel, entries: entries.clone() });
             }
             // The voters belong to the log, not to this state.
@@ -177,17 +184,18 @@ impl ChatState {
         &mut self,
         entry: &Entry,
         context: ApplyContext,
-        erases: Vec<ErasableData>,
+        mut erases: Vec<ErasableData>,
         result: ApplyResult,
     ) -> ApplyResult {
         let index = entry.index;
         let mut changes = std::mem::take(&mut self.changes);
-        if let Payload::Purge { entries, .. } = &entry.payload {
-            let erases = entries.iter().copied().map(ErasableData::Text).collect();
-            let view_update = Some(ViewUpdate { index, timelines: Vec::new(), erases, changes });
+        erases.append(&mut self.erasures);
+        let Some(operation) = entry.payload.operation() else {
+            let has_changed = !changes.is_empty() || !erases.is_empty();
+            let view_update =
+                has_changed.then(|| ViewUpdate { index, timelines: Vec::new(), erases, changes });
             return ApplyResult { view_update, ..result };
-        }
-        let Some(operation) = entry.payload.operation() else { return result };
+        };
         let is_message = operation.text().is_some();
         if context.is_imported && is_message {
             let (time, clock) = entry.first_written();

@@ -9,7 +9,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::operation::{Marker, SaveMarkers};
-use super::{ChatState, ConversationId, ConversationTopic};
+use super::views::Change;
+use super::{ChatState, ConversationId, ConversationTopic, ViewUpdate};
 use crate::clock::Instant;
 use crate::log::{Index, NameRef};
 
@@ -48,11 +49,35 @@ pub enum Signal {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         thread: Option<Index>,
     },
+    /// Somebody has joined a channel without an invitation.
+    MemberJoined {
+        /// The channel.
+        channel: String,
+        /// Who.
+        user: String,
+        /// The index of the event in `messages`. Clients of earlier releases would take a key `index` for a tip.
+        at: Index,
+    },
+    /// Somebody has left a channel.
+    MemberLeft {
+        /// The channel.
+        channel: String,
+        /// Who.
+        user: String,
+    },
+    /// The display name, the role or the access of somebody has changed.
+    Person {
+        /// Who.
+        user: String,
+    },
+    /// The receiver has changed what they are notified of, perhaps on another device.
+    PreferencesChanged,
 }
 
 impl Signal {
     /// The values of `service` that signals have.
-    pub const WIRE_NAMES: [&str; 2] = ["read", "typing"];
+    pub const WIRE_NAMES: [&str; 6] =
+        ["read", "typing", "member_joined", "member_left", "person", "preferences_changed"];
 }
 
 /// A conversation as its reader sees it, and one of its threads.
@@ -142,7 +167,8 @@ impl Live {
         self.online_until.insert(user, now + ONLINE);
     }
 
-    pub(super) fn is_online(&self, user: Index, now: Instant) -> bool {
+    /// Whether the user has a client open.
+    pub fn is_online(&self, user: Index, now: Instant) -> bool {
         self.online_until.get(&user).is_some_and(|until| *until > now)
     }
 
@@ -150,6 +176,41 @@ impl Live {
     pub(super) fn signal(&mut self, chat: &ChatState, to: ConversationId, signal: Signal) {
         if matches!(to, ConversationId::Channel(_)) || chat.private_topics.is_private(to) {
             self.signals.push((chat.topic(to), signal));
+        }
+    }
+
+    /// Signals the changes of an applied entry that have no record in a conversation. The coordinator calls this.
+    pub fn announce(&mut self, chat: &ChatState, update: &ViewUpdate) {
+        let names =
+            |user, channel| (chat.users.display(user).to_owned(), chat.channels.display(channel).to_owned());
+        for change in update.changes.iter().filter(|_| chat.cluster_version >= 2) {
+            match *change {
+                Change::Arrived { user, channel: id } if chat.channels.is_listed(id) => {
+                    let (user, channel) = names(user, id);
+                    self.signal(
+                        chat,
+                        ConversationId::Channel(id),
+                        Signal::MemberJoined { channel, user, at: update.index },
+                    );
+                }
+                Change::Left { user, channel: id } if chat.channels.is_listed(id) => {
+                    let (user, channel) = names(user, id);
+                    self.signal(chat, ConversationId::Channel(id), Signal::MemberLeft { channel, user });
+                }
+                Change::Person { user } => {
+                    for to in chat
+                        .channels_of(user)
+                        .map(ConversationId::Channel)
+                        .chain([ConversationId::User(user)])
+                    {
+                        self.signal(chat, to, Signal::Person { user: chat.users.display(user).to_owned() });
+                    }
+                }
+                Change::Preferences { user } => {
+                    self.signal(chat, ConversationId::User(user), Signal::PreferencesChanged)
+                }
+                _ => {}
+            }
         }
     }
 

@@ -31,7 +31,7 @@ impl NameResolver {
         });
         if let Some(operation) = payload.operation_mut() {
             self.resolve_operation(chat, index, operation, salt);
-            if let Some((_, mentions)) = operation.handler_mut().mentions_mut() {
+            if let Some((_, mentions, _)) = operation.handler_mut().mentions_mut() {
                 // The account may have been deleted since the request arrived.
                 mentions.0.retain(|user| *user != NameRef::NONE);
             }

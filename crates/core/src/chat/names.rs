@@ -1,4 +1,5 @@
 use std::collections::BTreeMap;
+use std::ops::Bound;
 use std::sync::Arc;
 
 use super::outcome::Refusal;
@@ -80,6 +81,12 @@ impl Names {
         self.spellings.get(name.key.as_str()).or_else(|| self.spellings.get(name.display.as_str())).copied()
     }
 
+    /// The ids of the names with a spelling that begins so.
+    pub(super) fn beginning_with(&self, beginning: &str) -> impl Iterator<Item = Index> {
+        let later = self.spellings.range::<str, _>((Bound::Included(beginning), Bound::Unbounded));
+        later.take_while(move |(spelling, _)| spelling.starts_with(beginning)).map(|(_, id)| *id)
+    }
+
     pub(super) fn find_listed(&self, name: &Name) -> Option<Index> {
         self.find(name).filter(|id| self.by_id[id].listed)
     }
@@ -111,6 +118,12 @@ impl Names {
     /// The ids of all listed names, in the order in which they were listed.
     pub(super) fn listed(&self) -> impl Iterator<Item = Index> {
         self.listed.iter().copied()
+    }
+
+    /// The ids above `id` of all listed names, ascending.
+    pub(super) fn listed_after(&self, id: Index) -> impl Iterator<Item = Index> {
+        let later = self.by_id.range((Bound::Excluded(id), Bound::Unbounded));
+        later.filter(|(_, known)| known.listed).map(|(id, _)| *id)
     }
 
     /// The display names of all listed names, in the order in which they were listed.

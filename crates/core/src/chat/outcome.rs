@@ -96,6 +96,18 @@ refusals! {
     /// The channel has had as many names as allowed.
     TooManyNames = 18, "too_many_names", "Este canal já teve 20 nomes. Escolha um deles.",
         "This channel has had 20 names already. Choose one of them.";
+    /// The chat would have no administrator left.
+    LastAdmin = 19, "last_admin", "O chat ficaria sem administrador. Nomeie outro antes.",
+        "The chat would have no administrator left. Appoint another one first.";
+    /// As many invitation links are open as allowed.
+    TooManyInvitations = 20, "too_many_invitations", "Já há 100 links de convite abertos. Revogue algum antes.",
+        "There are 100 open invitation links already. Revoke one first.";
+    /// There is no such invitation link.
+    NoSuchInvitation = 21, "no_such_invitation", "Link de convite não existe.",
+        "There is no such invitation link.";
+    /// Servidores do not send pushes to that address.
+    BadEndpoint = 22, "bad_endpoint", "O chat só envia notificações a endereços públicos com HTTPS, e só se o operador permitir.",
+        "The chat sends notifications only to public addresses with HTTPS, and only if its operator allows that.";
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";

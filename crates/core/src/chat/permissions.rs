@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::operation::{ApplyContext, Subject};
+use super::erasable_text::ErasableText;
+use super::operation::ApplyContext;
 use super::outcome::Refusal;
 use super::state::ChatState;
 use super::tips::ConversationId;
@@ -37,6 +38,9 @@ pub struct ChannelInfo {
     /// Whether it is a private conversation of several people.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub group: bool,
+    /// Whether new accounts join it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub default: bool,
     /// Its members, by id: in the order in which their names entered the log.
     pub users: Vec<String>,
 }
@@ -55,7 +59,7 @@ pub(super) struct ChannelAccess {
     /// The members, if it is a group.
     pub(super) group: Option<BTreeSet<Index>>,
     /// The name that it was last given.
-    pub(super) title: Option<Subject>,
+    pub(super) title: Option<ErasableText>,
     /// The entries that introduced its later names.
     pub(super) aliases: Vec<Index>,
 }
@@ -74,6 +78,29 @@ impl ChatState {
         self.may_read(Some(user), channel)
             && !self.is_group(channel)
             && (is_owner || self.accounts.is_admin(user))
+    }
+
+    /// Whether the user may make others members of that channel. Since version 2, every member of a public channel may.
+    pub(super) fn may_invite(&self, user: Index, channel: Index) -> bool {
+        let is_open = self.cluster_version >= 2 && self.may_read(None, channel) && !self.is_archived(channel);
+        self.may_moderate(user, channel) || is_open && self.is_member(user, channel)
+    }
+
+    /// Whether the user may decide if new accounts join that channel. Without an administrator, nobody else could.
+    pub(super) fn may_set_default(&self, user: Index, channel: Index) -> bool {
+        self.may_read(None, channel)
+            && self.may_moderate(user, channel)
+            && (self.accounts.is_admin(user) || self.accounts.admins().next().is_none())
+    }
+
+    /// Whether the user has joined that channel.
+    pub fn is_member(&self, user: Index, channel: Index) -> bool {
+        self.channel_members.contains(&(user, channel))
+    }
+
+    /// Whether an administrator has removed the user from the chat.
+    pub fn is_removed(&self, user: Index) -> bool {
+        self.accounts.is_disabled(user)
     }
 
     /// Whether the conversation still exists, and the user may read it.
@@ -102,7 +129,8 @@ impl ChatState {
         (!title.is_empty() && title != self.channels.display(channel)).then_some(title)
     }
 
-    pub(super) fn members(&self, channel: Index) -> impl Iterator<Item = Index> {
+    /// The members of a channel.
+    pub fn members(&self, channel: Index) -> impl Iterator<Item = Index> {
         self.channel_members.iter().filter(move |(_, joined)| *joined == channel).map(|(user, _)| *user)
     }
 
@@ -131,6 +159,7 @@ impl ChatState {
             title: self.title(channel).map(str::to_owned),
             archived: self.is_archived(channel),
             group: self.is_group(channel),
+            default: self.default_channels.contains(&channel),
             subject: self.subjects.get(&channel).map(|subject| subject.text.to_string()),
             owner: owner.map(|owner| self.users.display(owner).to_owned()),
             private: access.is_some_and(|access| access.is_private),
@@ -177,9 +206,23 @@ impl ChatState {
         }
     }
 
+    /// Refuses an author who is no administrator. An import from another system must not act as one.
+    pub(super) fn require_admin(&self, context: ApplyContext) -> Result<(), Refusal> {
+        let is_admin = !context.is_imported && self.accounts.is_admin(context.author);
+        if is_admin || context.is_restored { Ok(()) } else { Err(Refusal::Denied) }
+    }
+
     pub(super) fn add_member(&mut self, user: Index, channel: Index) {
         if self.channel_members.insert((user, channel)) {
             self.note(Change::Joined { user, channel });
+        }
+    }
+
+    /// Makes a user a member without an invitation, which the channel shows.
+    pub(super) fn join(&mut self, user: Index, channel: Index) {
+        if !self.is_member(user, channel) {
+            self.add_member(user, channel);
+            self.note(Change::Arrived { user, channel });
         }
     }
 

@@ -131,6 +131,7 @@ impl ChatState {
     pub(super) fn context_of(&self, entry: &Entry) -> ApplyContext {
         let native = ApplyContext {
             index: entry.index,
+            time: entry.first_written().0,
             author: entry.author.id(entry.index),
             is_authenticated: entry.is_authenticated,
             is_imported: false,

@@ -19,12 +19,13 @@ pub struct Rights {
 impl ChatState {
     /// What `user` may do in a conversation that they may read.
     pub fn rights(&self, user: Index, conversation: ConversationId) -> Rights {
-        let (writes, is_channel, moderates, manages, is_archived) = match conversation {
-            ConversationId::User(_) => (true, false, false, false, false),
+        let takes_part = |channel| !self.is_banned(user, channel);
+        let (writes, channel, moderates, manages, is_archived) = match conversation {
+            ConversationId::User(_) => (true, None, false, false, false),
             ConversationId::Channel(channel) => {
-                let (takes_part, is_archived) = (!self.is_banned(user, channel), self.is_archived(channel));
+                let (takes_part, is_archived) = (takes_part(channel), self.is_archived(channel));
                 let moderates = self.may_moderate(user, channel);
-                (takes_part && !is_archived, true, moderates, moderates && takes_part, is_archived)
+                (takes_part && !is_archived, Some(channel), moderates, moderates && takes_part, is_archived)
             }
         };
         let allowed = |rights: &[(&str, bool)]| {
@@ -43,14 +44,15 @@ impl ChatState {
         };
         let here = allowed(&[
             ("post", writes),
-            ("subject", writes && is_channel),
-            ("invite", manages),
+            ("subject", writes && channel.is_some()),
+            ("invite", channel.is_some_and(|channel| takes_part(channel) && self.may_invite(user, channel))),
             ("remove", manages),
             ("rename", manages),
             ("archive", manages && !is_archived),
             ("unarchive", manages && is_archived),
             ("transfer", manages),
             ("delete_channel", manages),
+            ("default_channel", writes && channel.is_some_and(|channel| self.may_set_default(user, channel))),
         ]);
         Rights { own: on_message(writes, true), others: on_message(false, moderates), here }
     }

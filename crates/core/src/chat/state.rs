@@ -5,18 +5,25 @@ use super::accounts::{Accounts, Password};
 use super::dedup_table::{DedupTable, RecordedOutcome};
 use super::desired_members::DesiredMembers;
 use super::digest::HistoryDigest;
+use super::erasable_text::ErasableText;
 use super::fingerprint::RequestKey;
+use super::invitation_links::InvitationLinks;
 use super::invitations::UsedInvitations;
 use super::names::Names;
-use super::operation::{Field, Operation, Subject};
+use super::operation::{Field, Operation};
 use super::permissions::ChannelAccess;
+use super::preferences::NotifyPreferences;
+use super::profiles::Profiles;
 use super::record::Record;
 use super::sessions::{SessionClaims, SessionKey};
+use super::subscriptions::Subscriptions;
 use super::tips::{ConversationId, Tips};
 use super::topic::PrivateTopics;
 use super::views::Change;
 use crate::clock::{Lamport, WallTime};
-use crate::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, NameRef, Payload, RequestId};
+use crate::log::{
+    Bootstrap, ClusterId, Entry, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId,
+};
 
 /// The newest cluster version that this build supports. It cannot apply a log that needs a newer one.
 pub const CLUSTER_VERSION: u32 = 2;
@@ -36,11 +43,16 @@ pub struct ChatState {
     pub(super) session_key: Option<SessionKey>,
     pub(super) users: Names,
     pub(super) accounts: Accounts,
+    pub(super) profiles: Profiles,
+    pub(super) preferences: BTreeMap<Index, NotifyPreferences>,
+    pub(super) subscriptions: Subscriptions,
     pub(super) channels: Names,
+    /// The channels that new accounts join.
+    pub(super) default_channels: BTreeSet<Index>,
     /// Pairs of a user and a channel that the user joined.
     pub(super) channel_members: BTreeSet<(Index, Index)>,
     /// The subjects of channels.
-    pub(super) subjects: BTreeMap<Index, Subject>,
+    pub(super) subjects: BTreeMap<Index, ErasableText>,
     pub(super) channel_access: BTreeMap<Index, ChannelAccess>,
     /// Deleted channels whose texts are not all erased yet.
     pub(super) purging: BTreeSet<Index>,
@@ -55,8 +67,11 @@ pub struct ChatState {
     pub(super) tracked_since: Option<Index>,
     /// What the entry that is being applied changes in the views. Empty between entries.
     pub(super) changes: Vec<Change>,
+    /// What it has removed from the state, and erases besides what its operation names. Empty between entries.
+    pub(super) erasures: Vec<ErasableData>,
     pub(super) private_topics: PrivateTopics,
     pub(super) invitations: UsedInvitations,
+    pub(super) invitation_links: InvitationLinks,
     pub(super) tips: Tips,
     pub(super) dedup_table: DedupTable,
 }
@@ -94,7 +109,11 @@ impl ChatState {
             session_key: None,
             users: Names::default(),
             accounts: Accounts::default(),
+            profiles: Profiles::default(),
+            preferences: BTreeMap::new(),
+            subscriptions: Subscriptions::default(),
             channels: Names::default(),
+            default_channels: BTreeSet::new(),
             channel_members: BTreeSet::new(),
             subjects: BTreeMap::new(),
             channel_access: BTreeMap::new(),
@@ -104,8 +123,10 @@ impl ChatState {
             textless: BTreeSet::new(),
             tracked_since: None,
             changes: Vec::new(),
+            erasures: Vec::new(),
             private_topics: PrivateTopics::default(),
             invitations: UsedInvitations::default(),
+            invitation_links: InvitationLinks::new(),
             tips: Tips::default(),
             dedup_table: DedupTable::new(),
         }

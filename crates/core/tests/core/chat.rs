@@ -2,7 +2,10 @@
 
 mod channels;
 mod live;
+mod notifications;
 mod paging;
+mod people;
+mod subscriptions;
 mod targets;
 mod unread;
 

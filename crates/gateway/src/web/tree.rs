@@ -18,11 +18,7 @@ pub(super) fn add_trees(event: &mut Value) {
 fn add_tree(object: &mut Value) {
     let Some(text) = object["text"].as_str().or_else(|| object["message"].as_str()) else { return };
     let mentioned = object["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str);
-    let users: Vec<_> = mentioned.map(|user| (names::key(user), user)).collect();
-    let tree = papo_markup::parse(text, |name| {
-        let key = (!users.is_empty()).then(|| names::key(name))?;
-        users.iter().find(|(known, _)| *known == key).map(|(_, user)| (*user).to_owned())
-    });
+    let tree = papo_markup::parse(text, |name| papo_client::mentioned(name, mentioned.clone()));
     object["tree"] = json!(tree);
 }
 

@@ -18,6 +18,9 @@ pub(super) fn tell(request: &Request, answer: &Result<Answer, Failure>) {
             | Operation::Ban(_)
             | Operation::TransferChannel(_)
             | Operation::DeleteChannel(_)
+            | Operation::SetRole(_)
+            | Operation::CreateInvitationLink(_)
+            | Operation::RevokeInvitation(_)
             | Operation::DeleteAccount(_),
         )
         | Body::Invitation { .. } => true,

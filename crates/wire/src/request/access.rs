@@ -50,7 +50,13 @@ impl Body {
         let is_private =
             |field: &Field<'_>| matches!(field, Field::Hash(Some(_)) | Field::InvitationGrant(Some(_)));
         matches!(operation, Operation::CreateChannel(channel) if channel.private)
-            || matches!(operation, Operation::CreateGroup(_))
+            || matches!(
+                operation,
+                Operation::CreateGroup(_)
+                    | Operation::SetRole(_)
+                    | Operation::CreateInvitationLink(_)
+                    | Operation::Subscribe(_)
+            )
             || operation.clone().fields_mut().iter().any(is_private)
     }
 }

@@ -73,6 +73,9 @@ fn small_messages_that_claim_to_be_large_take_little_memory() {
         ("presence", "users"),
         ("group", "users"),
         ("edit", "mentions"),
+        ("publish", "uncalled"),
+        ("people", "people"),
+        ("invitations", "invitations"),
     ] {
         for bomb in bombs(key) {
             everybody_reads_within_bounds(&bomb);

@@ -10,6 +10,7 @@ use papo_core::chat::{
 };
 use papo_core::clock::{Lamport, WallTime};
 use papo_fuzz::samples::{self, name, operations_added_in};
+use papo_wire::check;
 use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, ToBroker, ToServidor, Trust};
 use papo_wire::publication::{Announcement, Publication, Tip};
 use papo_wire::reply::{
@@ -105,7 +106,10 @@ fn asked() -> Vec<(String, Request)> {
         ("invitation", Body::Invitation { user: Some(name("bia")), is_admin: true }),
         ("export", Body::Export { after: 0, limit: 200 }),
     ];
-    let import = |operation| Body::Import { operation, time: TIME, clock: CLOCK };
+    let import = |mut operation| {
+        check::operation(&mut operation, check::Origin::Elsewhere).expect("the sample is valid");
+        Body::Import { operation, time: TIME, clock: CLOCK }
+    };
     let writes = requestable().map(|(service, operation)| (service, Body::Write(taken(operation))));
     let elsewhere = requestable().filter(|(_, operation)| operation.handler().target_entry().is_none());
     let imports = elsewhere.map(|(service, operation)| (format!("import-{service}"), import(operation)));

@@ -63,6 +63,8 @@ fn done() -> impl Strategy<Value = Answer> {
             let mut word = || words.pop().expect("there are seven");
             let admin = status.len() % 2 == 1;
             let done = OperationReply {
+                invitation: None,
+                uncalled: Vec::new(),
                 status: status.into(),
                 message: word().map(Cow::Owned),
                 user: word(),

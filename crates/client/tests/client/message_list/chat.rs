@@ -88,7 +88,13 @@ impl Chat {
             *typed = name(typed.display()).into();
         }
         let user = self.state.id_of(NameKind::User, &name("ana"));
-        let asker = Asker { chat: &self.state, live: &mut Live::default(), now: Instant::ZERO, user };
+        let asker = Asker {
+            chat: &self.state,
+            live: &mut Live::default(),
+            now: Instant::ZERO,
+            time: self.state.time(),
+            user,
+        };
         let Ok(Plan::Read(read)) = query.plan(asker) else { panic!("{query:?} does not read the views") };
         match read.run(&self.tables).run(&self.state, &|_| {}) {
             Ok(QueryReply::Messages(page)) => (self.state.last_applied(), *page),

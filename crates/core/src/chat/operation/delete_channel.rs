@@ -51,6 +51,7 @@ impl OperationHandler for DeleteChannel {
         }
         chat.channel_access.remove(&channel);
         chat.subjects.remove(&channel);
+        chat.default_channels.remove(&channel);
         chat.tips.remove(ConversationId::Channel(channel));
         chat.private_topics.drop_notices(ConversationId::Channel(channel));
         chat.purging.insert(channel);

@@ -1,6 +1,6 @@
 use serde::{Deserialize, Serialize};
 
-use super::{ApplyContext, ConversationRef, Field, Mentions, OperationHandler, Requester, target};
+use super::{ApplyContext, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester, target};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{ErasableData, Index, Name, NameRef, Text};
@@ -21,12 +21,16 @@ pub struct EditMessage {
     /// Set by the servidor; a client's value is ignored.
     #[serde(default)]
     pub mentions: Mentions,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default, skip_serializing_if = "MentionsAll::is_unset")]
+    pub mentions_all: MentionsAll,
 }
 
 impl EditMessage {
     /// The request, without what the servidor sets.
     pub fn new(target: Index, message: Text) -> Self {
-        Self { target, message, channel: None, dst: None, thread: None, mentions: Mentions::default() }
+        let (mentions, mentions_all) = Default::default();
+        Self { target, message, channel: None, dst: None, thread: None, mentions, mentions_all }
     }
 }
 
@@ -46,8 +50,8 @@ impl OperationHandler for EditMessage {
         fields
     }
 
-    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions)> {
-        Some((&self.message, &mut self.mentions))
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions, &mut MentionsAll)> {
+        Some((&self.message, &mut self.mentions, &mut self.mentions_all))
     }
 
     fn conversation(&self) -> Option<ConversationRef<'_>> {
@@ -79,7 +83,7 @@ impl OperationHandler for EditMessage {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_changeable(chat, context, self.target, self.conversation())?;
         chat.revisions.insert(self.target, Some(context.index));
-        let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids());
+        let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
         chat.note(Change::Edited { message, author: context.author, thread, mentions });
         Ok(())
     }

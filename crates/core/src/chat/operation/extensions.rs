@@ -9,7 +9,7 @@ use serde::ser::SerializeMap;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::{ApplyContext, ConversationRef, Field, Requester, target};
-use crate::chat::views::Change;
+use crate::chat::views::{Change, EVERYBODY};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef};
 
@@ -33,8 +33,25 @@ impl Mentions {
         self.0.iter_mut().map(|user| Field::ExistingName(NameKind::User, "mentions", user))
     }
 
-    pub(super) fn ids(&self) -> Vec<Index> {
-        self.0.iter().map(|user| user.id(0)).collect()
+    /// Whom the views notify.
+    pub(super) fn ids(&self, all: MentionsAll) -> Vec<Index> {
+        if all.0 { vec![EVERYBODY] } else { self.0.iter().map(|user| user.id(0)).collect() }
+    }
+}
+
+/// Whether a text mentions all members of its channel. It is found like [`Mentions`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct MentionsAll(pub bool);
+
+/// Hashes nothing, for the same reason as [`Mentions`].
+impl Hash for MentionsAll {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl MentionsAll {
+    pub(super) const fn is_unset(&self) -> bool {
+        !self.0
     }
 }
 
@@ -46,6 +63,8 @@ pub struct Extensions {
     pub reply_to: Option<Index>,
     /// Set by the servidor; a client's value is ignored.
     pub mentions: Mentions,
+    /// Set by the servidor; a client's value is ignored.
+    pub mentions_all: MentionsAll,
 }
 
 impl Serialize for Extensions {
@@ -56,6 +75,9 @@ impl Serialize for Extensions {
         }
         if !self.mentions.is_empty() {
             map.serialize_entry("mentions", &self.mentions)?;
+        }
+        if self.mentions_all.0 {
+            map.serialize_entry("mentions_all", &true)?;
         }
         map.end()
     }
@@ -68,7 +90,9 @@ impl Extensions {
     }
 
     pub(super) fn len(&self) -> usize {
-        usize::from(self.reply_to.is_some()) + usize::from(!self.mentions.is_empty())
+        usize::from(self.reply_to.is_some())
+            + usize::from(!self.mentions.is_empty())
+            + usize::from(self.mentions_all.0)
     }
 
     pub(super) fn since_version(&self) -> u32 {
@@ -109,7 +133,7 @@ impl Extensions {
         chat.note(Change::Posted {
             author,
             thread: self.reply_to,
-            mentions: self.mentions.ids(),
+            mentions: self.mentions.ids(self.mentions_all),
             is_tracked,
         });
         Ok(())
@@ -156,12 +180,19 @@ macro_rules! message_encoding {
                     reply_to: Option<Index>,
                     #[serde(default)]
                     mentions: Mentions,
+                    #[serde(default)]
+                    mentions_all: MentionsAll,
                 }
                 #[derive(serde::Deserialize)]
                 struct Stored(NameRef, Text, #[serde(default)] Extensions);
                 if deserializer.is_human_readable() {
-                    let Flat { $to, message, reply_to, mentions } = Flat::deserialize(deserializer)?;
-                    return Ok(Self { $to, message, extensions: Extensions { reply_to, mentions } });
+                    let Flat { $to, message, reply_to, mentions, mentions_all } =
+                        Flat::deserialize(deserializer)?;
+                    return Ok(Self {
+                        $to,
+                        message,
+                        extensions: Extensions { reply_to, mentions, mentions_all },
+                    });
                 }
                 let Stored($to, message, extensions) = Stored::deserialize(deserializer)?;
                 Ok(Self { $to, message, extensions })

@@ -1,6 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
 
@@ -54,10 +55,15 @@ impl OperationHandler for DeleteAccount {
         }
         for channel in chat.channels_of(user).collect::<Vec<_>>() {
             chat.leave(user, channel, context.index);
+            chat.note(Change::Left { user, channel });
         }
         // Public channels get no new owner.
         let owned = chat.channel_access.values_mut().filter(|access| access.owner == user);
         owned.for_each(|access| access.owner = 0);
+        chat.remove_display_name(user);
+        chat.end_subscriptions(user, None);
+        chat.revoke_invitation_links(|_, link| link.author == user);
+        chat.preferences.remove(&user);
         chat.accounts.remove(user);
         chat.users.release_name(user);
         Ok(())

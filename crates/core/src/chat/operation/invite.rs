@@ -4,10 +4,10 @@ use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
-/// Makes a user a member of a channel. Also ends a ban.
+/// Makes a user a member of a channel. From its owner or an administrator, this also ends a ban.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct InviteToChannel {
-    /// The channel, which the author moderates.
+    /// The channel. The author moderates it, or is a member and it is public.
     pub channel: NameRef,
     /// The user who is invited.
     pub user: NameRef,
@@ -38,9 +38,12 @@ impl OperationHandler for InviteToChannel {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_moderator(context, &self.channel)?;
+        let (channel, user) = (chat.require_participant(context, &self.channel)?, self.user.id(context.index));
+        if chat.is_banned(user, channel) || !chat.may_invite(context.author, channel) {
+            chat.require_moderator(context, &self.channel)?;
+        }
         chat.users.require(&self.user, Refusal::NoSuchUser)?;
-        chat.admit(self.user.id(context.index), channel, context.index);
+        chat.admit(user, channel, context.index);
         Ok(())
     }
 }

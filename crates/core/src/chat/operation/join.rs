@@ -28,7 +28,7 @@ impl OperationHandler for Join {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         let channel = chat.require_participant(context, &self.channel)?;
-        chat.add_member(context.author, channel);
+        chat.join(context.author, channel);
         chat.private_topics.notify_devices(context.author, context.index);
         Ok(())
     }

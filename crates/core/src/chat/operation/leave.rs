@@ -1,6 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Name, NameKind, NameRef};
 
@@ -32,6 +33,9 @@ impl OperationHandler for Leave {
         let channel = self.channel.id(context.index);
         if !chat.may_read(Some(context.author), channel) {
             return Err(Refusal::NoSuchChannel);
+        }
+        if chat.is_member(context.author, channel) {
+            chat.note(Change::Left { user: context.author, channel });
         }
         chat.leave(context.author, channel, context.index);
         Ok(())

@@ -1,6 +1,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::accounts::Role;
+use crate::chat::views::Change;
 use crate::chat::{ChatState, InvitationGrant, PasswordHash, Refusal};
 use crate::log::{ErasableData, Name};
 
@@ -50,17 +52,26 @@ impl OperationHandler for Login {
         if is_taken && !replaces && !context.is_restored {
             return Err(Refusal::UserExists);
         }
-        if !context.is_restored && self.grant.is_some_and(|grant| !chat.invitations.take(grant, chat.time)) {
+        if self.grant.is_some_and(|grant| !chat.use_invitation(grant, context.is_restored)) {
             return Err(Refusal::InvitationUsed);
         }
         if !context.is_imported || self.hash.is_some() {
             chat.accounts.set_password(context, self.hash.as_ref());
         }
         if self.grant.is_some_and(|grant| grant.is_admin) {
-            chat.accounts.make_admin(context.author);
+            chat.accounts.set_role(context.author, Role::AdminByOperator);
         }
         if self.hash.is_some() {
             chat.replace_topics_of(context.author, context.index);
+            chat.end_subscriptions(context.author, None);
+        }
+        if chat.users.is_listed(context.author) {
+            chat.note(Change::Person { user: context.author });
+        } else {
+            let open = chat.default_channels.iter().filter(|channel| !chat.is_archived(**channel));
+            for channel in open.copied().collect::<Vec<_>>() {
+                chat.join(context.author, channel);
+            }
         }
         chat.users.list(context.author);
         Ok(())

@@ -36,6 +36,7 @@ impl OperationHandler for Logout {
             chat.accounts.end(context.author, self.session_id, chat.time);
         }
         chat.replace_topics_of(context.author, context.index);
+        chat.end_subscriptions(context.author, (!self.all).then_some(self.session_id));
         Ok(())
     }
 }

@@ -9,9 +9,8 @@
 //! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
 
 mod extensions;
+mod reply;
 mod target;
-
-use std::borrow::Cow;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -22,8 +21,8 @@ use super::record::Record;
 use super::sessions::SessionClaims;
 use super::state::{CLUSTER_VERSION, ChatState};
 use super::tips::ConversationId;
-use super::topic::ConversationTopic;
 use super::views::Rows;
+use crate::clock::WallTime;
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Salt, Text};
 
 operations! {
@@ -50,10 +49,20 @@ operations! {
     "delete_channel" delete_channel::DeleteChannel,
     "group" group::CreateGroup,
     "markers" markers::SaveMarkers,
+    "profile" profile::SetProfile,
+    "role" role::SetRole,
+    "default_channel" default_channel::SetDefaultChannel,
+    "invitation_link" invitation_link::CreateInvitationLink,
+    "revoke_invitation" revoke_invitation::RevokeInvitation,
+    "notify" notify::SetNotifyLevel,
+    "pause" pause::PauseNotifications,
+    "subscribe" subscribe::Subscribe,
+    "unsubscribe" unsubscribe::Unsubscribe,
 }
-pub use extensions::{Extensions, Mentions};
+pub use extensions::{Extensions, Mentions, MentionsAll};
 pub use markers::Marker;
-pub(super) use subject::Subject;
+pub use notify::LevelChoice;
+pub use reply::{OperationReply, Uncalled};
 
 /// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
 const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [&[
@@ -83,8 +92,8 @@ pub trait OperationHandler {
         None
     }
 
-    /// Its text and the users whom that mentions, if it can mention anybody.
-    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions)> {
+    /// Its text, the users whom that mentions, and whether it mentions all members; `None` if it cannot mention anybody.
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions, &mut MentionsAll)> {
         None
     }
 
@@ -103,6 +112,9 @@ pub trait OperationHandler {
 
     /// Sets fields from the random salt of its request, because applying must draw nothing.
     fn use_random(&mut self, _salt: Salt) {}
+
+    /// Copies fields from the state in which its request arrives.
+    fn use_state(&mut self, _chat: &ChatState) {}
 
     /// The earlier entry that it refers to. That entry is looked up before this one is appended.
     fn target_entry(&self) -> Option<Index> {
@@ -223,6 +235,8 @@ impl ConversationRef<'_> {
 pub struct ApplyContext {
     /// The index of the entry.
     pub index: Index,
+    /// When it first happened, which for an imported operation is not the time of its entry.
+    pub time: WallTime,
     /// The id of its author, 0 for none.
     pub author: Index,
     /// Whether the author was authenticated. This is true for all entries from other systems.
@@ -233,94 +247,6 @@ pub struct ApplyContext {
     pub is_restored: bool,
     /// Whether it was written in a chat that had read markers. Older and imported messages count as read.
     pub is_tracked: bool,
-}
-
-/// The reply to the author of an operation that has taken effect: the keys of the reply's `data`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OperationReply {
-    /// `sucesso` or `OK`. Existing clients check it.
-    #[serde(default)]
-    pub status: Cow<'static, str>,
-    /// A sentence for users.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub message: Option<Cow<'static, str>>,
-    /// The author's display name.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub user: Option<String>,
-    /// A session that authenticates the author from now on.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub session: Option<String>,
-    /// Whether the author is an administrator.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub admin: bool,
-    /// The cluster in which the session is valid. What a client has seen of one cluster says nothing about
-    /// another.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub cluster: Option<String>,
-    /// The display name of the channel. The author may have spelled it differently.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub channel: Option<String>,
-    /// The present name of that channel, if it was renamed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub title: Option<String>,
-    /// The subject of that channel.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub subject: Option<String>,
-    /// The topic to subscribe to for that channel.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub topic: Option<Box<ConversationTopic>>,
-    /// The topic to subscribe to for the author's private messages.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub inbox: Option<Box<ConversationTopic>>,
-}
-
-impl Default for OperationReply {
-    fn default() -> Self {
-        Self {
-            status: Cow::Borrowed("sucesso"),
-            message: None,
-            user: None,
-            session: None,
-            admin: false,
-            cluster: None,
-            channel: None,
-            title: None,
-            subject: None,
-            topic: None,
-            inbox: None,
-        }
-    }
-}
-
-impl OperationReply {
-    /// The reply to an author who gets a session. The caller adds the session.
-    pub(super) fn welcome(chat: &ChatState, author: &Name) -> Self {
-        let cluster = chat.cluster.map(|cluster| cluster.to_string());
-        let inbox = chat.users.find(author).map(|user| Box::new(chat.topic(ConversationId::User(user))));
-        let admin = chat.is_admin(author);
-        Self { user: chat.user(author).map(str::to_owned), admin, cluster, inbox, ..Self::default() }
-    }
-
-    /// The reply to a join, leave or subject change. It describes the channel only if the author may still
-    /// read it.
-    pub(super) fn channel(chat: &ChatState, channel: &NameRef, author: &Name) -> Self {
-        let (user, id) = (chat.users.find(author), channel.name().and_then(|name| chat.channels.find(name)));
-        let Some(id) = id.filter(|id| chat.may_read(user, *id)) else {
-            return Self::default();
-        };
-        Self {
-            channel: Some(chat.channels.display(id).to_owned()),
-            title: chat.title(id).map(str::to_owned),
-            subject: chat.subjects.get(&id).map(|subject| subject.text.to_string()),
-            topic: Some(Box::new(chat.topic(ConversationId::Channel(id)))),
-            ..Self::default()
-        }
-    }
-
-    /// The reply to an author who sent a message.
-    pub(super) fn message_sent(message: &'static str) -> Self {
-        Self { status: Cow::Borrowed("OK"), message: Some(Cow::Borrowed(message)), ..Self::default() }
-    }
 }
 
 impl Operation {

@@ -46,6 +46,7 @@ impl OperationHandler for SetPassword {
         }
         chat.accounts.set_password(context, Some(self.hash.as_ref().ok_or(Refusal::Denied)?));
         chat.replace_topics_of(context.author, context.index);
+        chat.end_subscriptions(context.author, None);
         Ok(())
     }
 

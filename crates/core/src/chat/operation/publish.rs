@@ -1,5 +1,5 @@
 use super::extensions::message_encoding;
-use super::{ApplyContext, ConversationRef, Extensions, Field, Mentions, OperationHandler, OperationReply, Requester};
+use super::{ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
@@ -35,8 +35,8 @@ impl OperationHandler for SendToChannel {
         Some(&self.message)
     }
 
-    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions)> {
-        Some((&self.message, &mut self.extensions.mentions))
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions, &mut MentionsAll)> {
+        Some((&self.message, &mut self.extensions.mentions, &mut self.extensions.mentions_all))
     }
 
     fn conversation(&self) -> Option<ConversationRef<'_>> {

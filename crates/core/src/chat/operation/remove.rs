@@ -1,6 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, NameKind, NameRef};
 
@@ -59,6 +60,8 @@ impl OperationHandler for Ban {
             }
             chat.accounts.disable(user, context.index);
             chat.replace_topics_of(user, context.index);
+            chat.end_subscriptions(user, None);
+            chat.note(Change::Person { user });
             return Ok(());
         };
         // Owners cannot be banned, but can leave.

@@ -2,7 +2,8 @@ use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 
-use super::{ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester, Subject};
+use super::{ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::erasable_text::ErasableText;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Name, NameKind, NameRef, Text};
 
@@ -75,7 +76,7 @@ impl OperationHandler for RenameChannel {
             _ => return Err(Refusal::ChannelExists),
         }
         chat.channel_access.entry(channel).or_default().title =
-            Some(Subject::new(context.index, &self.title));
+            Some(ErasableText::new(context.index, &self.title));
         Ok(())
     }
 

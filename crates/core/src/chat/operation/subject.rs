@@ -1,33 +1,9 @@
-use std::sync::Arc;
-
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::erasable_text::ErasableText;
 use crate::chat::{ChatState, Refusal};
-use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Text};
-
-/// The subject or the title of a channel.
-#[derive(Clone, Debug)]
-pub(in crate::chat) struct Subject {
-    /// The entry that set it.
-    set: Index,
-    pub(in crate::chat) text: Arc<str>,
-}
-
-impl Subject {
-    pub(super) fn new(set: Index, text: &Text) -> Self {
-        Self { set, text: text.as_str().unwrap_or_default().into() }
-    }
-}
-
-/// Compares the entries only: a replica that learned the log later lacks a text that was replaced since.
-impl PartialEq for Subject {
-    fn eq(&self, other: &Self) -> bool {
-        self.set == other.set
-    }
-}
-
-impl Eq for Subject {}
+use crate::log::{ErasableData, Name, NameKind, NameRef, Text};
 
 /// Sets or removes the subject of a channel. Users who join the channel see it.
 ///
@@ -67,7 +43,7 @@ impl OperationHandler for SetSubject {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_writer(context, &self.channel)?;
         match &self.subject {
-            Some(text) => chat.subjects.insert(channel, Subject::new(context.index, text)),
+            Some(text) => chat.subjects.insert(channel, ErasableText::new(context.index, text)),
             None => chat.subjects.remove(&channel),
         };
         Ok(())

@@ -1,7 +1,10 @@
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::chat::Refusal;
+use crate::log::Index;
 
 /// Describes all channels and groups that the asker may see.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,6 +36,12 @@ pub struct ChannelEntry {
     pub group: bool,
     /// Whether the asker is a member.
     pub joined: bool,
+    /// Whether new accounts join it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub default: bool,
+    /// The number of its members.
+    #[serde(default)]
+    pub members: u64,
     /// The members, if it is a group.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub users: Vec<String>,
@@ -48,6 +57,10 @@ impl QueryHandler for Directory {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
+        let mut members = BTreeMap::<Index, u64>::new();
+        for (_, channel) in &chat.channel_members {
+            *members.entry(*channel).or_default() += 1;
+        }
         let entry = |id| {
             let subject = chat.subjects.get(&id).map(|subject| &*subject.text);
             let group = chat.channel_access.get(&id).and_then(|access| access.group.as_ref());
@@ -59,6 +72,8 @@ impl QueryHandler for Directory {
                 archived: chat.is_archived(id),
                 group: group.is_some(),
                 joined: chat.channel_members.contains(&(user, id)),
+                default: chat.default_channels.contains(&id),
+                members: members.get(&id).copied().unwrap_or(0),
                 users: group.into_iter().flatten().map(|user| chat.users.display(*user).to_owned()).collect(),
             }
         };

@@ -98,6 +98,9 @@ pub struct PresentMessage {
     /// The users whom it mentions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mentions: Vec<String>,
+    /// Whether it mentions all members.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub mentions_all: bool,
     /// The users who reacted with each emoji, in the order in which they did.
     pub reactions: BTreeMap<String, Vec<String>>,
     /// The number of its replies.

@@ -9,10 +9,14 @@ mod plan;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub use self::directory::{ChannelDirectory, ChannelEntry};
+pub use self::invitations::{OpenInvitation, OpenInvitations};
 pub use self::messages::{ChannelEvent, MessagePage, PresentMessage};
 pub use self::page::{Limit, PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS, PageRange};
+pub use self::people::{PeoplePage, Person};
 pub use self::plan::{Asker, Finish, Plan, SyncTopics, TableRead};
+pub use self::preferences::{ChosenLevel, ChosenPreferences};
 pub use self::presence::Online;
+pub use self::push::PushInfo;
 pub use self::unread::{UnreadConversation, UnreadCounts, UnreadThread};
 pub use self::{channels::ChannelNames, users::UserNames};
 use super::{ChannelInfo, Refusal};
@@ -32,6 +36,10 @@ queries! {
     "typing" 2 typing::Typing => Done,
     "presence" 2 presence::Presence => Online,
     "save_markers" 2 save_markers::SaveMarkersNow => Done,
+    "people" 2 people::People => PeoplePage,
+    "invitations" 2 invitations::Invitations => OpenInvitations,
+    "preferences" 2 preferences::Preferences => ChosenPreferences,
+    "push" 2 push::PushStatus => PushInfo,
 }
 
 /// Handles one kind of query.

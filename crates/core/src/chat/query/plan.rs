@@ -17,6 +17,8 @@ pub struct Asker<'a> {
     pub live: &'a mut Live,
     /// The servidor's monotonic time.
     pub now: Instant,
+    /// The agreed time.
+    pub time: WallTime,
     /// The id of the user, if a session has proved it.
     pub user: Option<Index>,
 }

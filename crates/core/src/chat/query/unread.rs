@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::chat::live::Place;
-use crate::chat::views::{ALL, List, Order, RowKind, Tables};
+use crate::chat::views::{ALL, EVERYBODY, List, Order, RowKind, Tables};
 use crate::chat::{ConversationId, Refusal, Timeline};
 use crate::log::Index;
 
@@ -129,10 +129,12 @@ impl Reader<'_> {
         );
         if counts.unread > 0 {
             let newer = counts.upto + 1..=*ALL.end();
-            self.tables.scan(List::Mentions(self.user, of), newer, Order::Descending, &mut |_| {
-                counts.mentions += 1;
-                counts.mentions < counts.unread
-            });
+            for mentioned in [self.user, EVERYBODY] {
+                self.tables.scan(List::Mentions(mentioned, of), newer.clone(), Order::Descending, &mut |row| {
+                    counts.mentions += u64::from(row.value != self.user && counts.mentions < counts.unread);
+                    counts.mentions < counts.unread
+                });
+            }
         }
         counts
     }

@@ -18,6 +18,9 @@ use crate::log::{Entry, Index};
 /// Every index that a row can have.
 pub const ALL: RangeInclusive<Index> = 0..=i64::MAX as Index;
 
+/// Stands for all members of a channel where a mentioned user is expected. No user has this id.
+pub const EVERYBODY: Index = 0;
+
 /// A list of rows, sorted by their index. A conversation is named as its reader sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum List {
@@ -35,7 +38,7 @@ pub enum List {
     Followers(Index),
     /// The users who have a row for a message in [`List::Mentions`] or [`List::Replies`].
     Notified(Index),
-    /// The messages outside threads that mention a user.
+    /// The messages outside threads that mention a user or [`EVERYBODY`], each with its author.
     Mentions(Index, ConversationId),
     /// The unread replies in the threads that a user follows. The value is twice the root, plus one for a mention.
     Replies(Index, ConversationId),
@@ -47,6 +50,8 @@ pub enum List {
     Partners(Index),
     /// The imported messages that were first written in this microsecond, each with its Lamport clock of then.
     Imported(u64),
+    /// The entries by which people joined a channel without an invitation. `history` has never had them, so no timeline does.
+    Arrivals(Index),
 }
 
 impl List {
@@ -75,6 +80,7 @@ impl List {
             Self::Joined(user) => (17, user, 0),
             Self::Partners(user) => (18, user, 0),
             Self::Imported(micros) => (19, micros, 0),
+            Self::Arrivals(channel) => (20, channel, 0),
         }
     }
 }

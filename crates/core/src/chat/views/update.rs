@@ -22,6 +22,14 @@ pub enum Change {
     Pinned { message: Index, remove: bool },
     /// A user became a member of a channel.
     Joined { user: Index, channel: Index },
+    /// A user joined a channel without an invitation.
+    Arrived { user: Index, channel: Index },
+    /// A user left a channel. This and the next two change no list, but are [signalled](crate::chat::Live::announce).
+    Left { user: Index, channel: Index },
+    /// A user's display name, role or access has changed.
+    Person { user: Index },
+    /// A user has changed what they are notified of.
+    Preferences { user: Index },
     /// A user has read a conversation or a thread up to an index.
     Read { user: Index, conversation: ConversationId, thread: Option<Index>, upto: Index },
     /// These entries of a deleted channel are erased.
@@ -40,7 +48,7 @@ impl Change {
             | Self::Deleted { .. }
             | Self::Reacted { .. }
             | Self::Pinned { .. } => Some(RowKind::Hidden),
-            Self::Imported { .. } | Self::Joined { .. } | Self::Read { .. } | Self::Purged { .. } => None,
+            _ => None,
         }
     }
 }
@@ -57,10 +65,12 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
         match (change, update.timelines.first()) {
             (&Change::Imported { micros, clock }, _) => rows.put(List::Imported(micros), Row::new(at, clock)),
             (&Change::Joined { user, channel }, _) => rows.put(List::Joined(user), Row::new(channel, at)),
+            (&Change::Arrived { user, channel }, _) => rows.put(List::Arrivals(channel), Row::new(at, user)),
             (&Change::Read { user, conversation, thread, upto }, _) => {
                 mark_read(rows, user, conversation, thread, upto);
             }
             (Change::Purged { channel, entries }, _) => {
+                rows.remove(List::Arrivals(*channel), ALL);
                 for &entry in entries {
                     rows.remove(List::Timeline(Timeline::Channel(*channel)), entry..=entry);
                     rows.remove(List::Reactions(entry), ALL);
@@ -131,8 +141,7 @@ impl Conversation<'_> {
                 let kind = RowKind::Message { author: 0, is_tracked: false };
                 self.rows.put(List::Pins(self.timeline), Row::new(message, kind.value()));
             }
-            Change::Imported { .. } | Change::Joined { .. } | Change::Read { .. } | Change::Purged { .. } => {
-            }
+            _ => {}
         }
     }
 
@@ -156,7 +165,7 @@ impl Conversation<'_> {
         for &user in users.iter().filter(|user| **user != author) {
             let conversation = self.timeline.seen_by(user);
             match thread {
-                None => self.notify(List::Mentions(user, conversation), user, Row::new(message, 0)),
+                None => self.notify(List::Mentions(user, conversation), user, Row::new(message, author)),
                 Some(root) => {
                     self.rows.put(List::Followers(root), Row::new(user, 0));
                     self.notify(List::Replies(user, conversation), user, Row::new(message, 2 * root + 1));

@@ -67,7 +67,13 @@ fn sync_shows_that_a_channel_is_gone_before_it_lists_a_new_one_of_that_name() {
     let mut chat = team();
     let deletion = chat.must("ana", "delete_channel", json!({"channel": "geral"}));
     let sync = |chat: &mut MemoryChat, since| {
-        let asker = Asker { user: chat.user("bia"), chat: &chat.state, live: &mut chat.live, now: chat.now };
+        let asker = Asker {
+            user: chat.user("bia"),
+            chat: &chat.state,
+            live: &mut chat.live,
+            now: chat.now,
+            time: chat.time,
+        };
         let Ok(Plan::Since { topics, .. }) = Sync { since, ..Sync::default() }.plan(asker) else {
             panic!("no page")
         };

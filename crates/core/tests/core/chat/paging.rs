@@ -6,9 +6,10 @@ use super::*;
 
 /// Fills `geral`. Returns the indices of the messages that are shown, and of the events.
 fn fill(chat: &mut MemoryChat, seed: u64) -> (Vec<Index>, Vec<Index>) {
-    let (mut random, mut messages, mut events) = (fastrand::Rng::with_seed(seed), Vec::new(), Vec::new());
+    let (mut random, mut messages) = (fastrand::Rng::with_seed(seed), Vec::new());
+    let mut events = indices(&page(chat, json!({}))["events"]);
     for _ in 0..60 {
-        match (random.u8(..8), messages.last().copied()) {
+        match (random.u8(..9), messages.last().copied()) {
             (0, _) => {
                 events.push(chat.must("ana", "subject", json!({"channel": "geral", "subject": "tudo"})));
             }
@@ -19,6 +20,10 @@ fn fill(chat: &mut MemoryChat, seed: u64) -> (Vec<Index>, Vec<Index>) {
                 chat.must("ana", "delete", json!({"target": said}));
             }
             (4, _) => _ = say(chat, "ana", "cofre", "segredo"),
+            (5, _) => {
+                chat.must("caio", "leave", json!({"channel": "geral"}));
+                events.push(chat.must("caio", "join", json!({"channel": "geral"})));
+            }
             _ => messages.push(say(chat, "ana", "geral", "oi")),
         }
     }

@@ -38,7 +38,7 @@ fn messages(chat: &MemoryChat, user: &str, timeline: Timeline) -> BTreeMap<Index
                 }
                 let is_followed = thread.is_some_and(|root| followed.contains(&root));
                 messages.insert(record.index, Message { is_own, thread, is_followed, ..Message::default() });
-                (record.index, is_among(&extensions.mentions.0))
+                (record.index, extensions.mentions_all.0 || is_among(&extensions.mentions.0))
             }
         };
         let message = messages.get_mut(&index).expect("a deleted message is not edited");

@@ -8,7 +8,7 @@ use crate::chat::views::{ALL, List, Order, Row, RowKind, Tables, present};
 use crate::chat::{ConversationId, Timeline};
 use crate::log::{Entry, Index};
 
-/// The most events on each side of a page's starting point.
+/// The most events, and the most arrivals, on each side of a page's starting point.
 const MAX_EVENTS: usize = 100;
 
 /// A message and what belongs to it, with ids instead of names.
@@ -140,7 +140,7 @@ impl Finder<'_> {
 
     fn scan(&self, list: List, range: RangeInclusive<Index>, order: Order, count: usize) -> Indices {
         let mut found = Indices::default();
-        self.tables.scan(list, range, order, &mut |row| {
+        self.tables.scan(list, range.clone(), order, &mut |row| {
             match RowKind::of(row.value) {
                 kind if kind.is_shown() && found.messages.len() == count => found.more = true,
                 kind if kind.is_shown() => found.messages.push(row.index),
@@ -149,7 +149,30 @@ impl Finder<'_> {
             }
             !found.more
         });
+        if let List::Timeline(Timeline::Channel(channel)) = list
+            && count > 0
+        {
+            self.add_arrivals(channel, range, order, &mut found);
+        }
         found
+    }
+
+    /// Adds those who joined in the stretch of the range that was scanned.
+    fn add_arrivals(&self, channel: Index, range: RangeInclusive<Index>, order: Order, found: &mut Indices) {
+        let range = match (found.messages.last().filter(|_| found.more), order) {
+            (None, _) => range,
+            (Some(last), Order::Ascending) => *range.start()..=*last,
+            (Some(last), Order::Descending) => *last..=*range.end(),
+        };
+        let most = found.events.len() + MAX_EVENTS;
+        self.tables.scan(List::Arrivals(channel), range, order, &mut |row| {
+            found.events.push(row.index);
+            found.events.len() < most
+        });
+        found.events.sort_unstable();
+        if order == Order::Descending {
+            found.events.reverse();
+        }
     }
 
     fn load(&self, Indices { messages, events, more }: Indices) -> Side {

@@ -59,10 +59,10 @@ fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record
         find_mentions(&mut record);
     }
     let edit = stored.last_edit.as_ref().and_then(|edit| chat.record(edit));
-    let mentions = match (&edit, record.text()) {
-        (_, None) => &[][..],
-        (Some(Record { operation: Operation::EditMessage(edit), .. }), _) => &edit.mentions.0,
-        _ => &record.operation.extensions()?.mentions.0,
+    let (mentions, mentions_all) = match (&edit, record.text()) {
+        (_, None) => (&[][..], false),
+        (Some(Record { operation: Operation::EditMessage(edit), .. }), _) => (&edit.mentions.0[..], edit.mentions_all.0),
+        _ => record.operation.extensions().map(|it| (&it.mentions.0[..], it.mentions_all.0))?,
     };
     let mut reactions: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for row in &stored.reactions {
@@ -76,6 +76,7 @@ fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record
         edited: edit.as_ref().map(|edit| timestamp::format(edit.time)),
         reply_to: record.thread(),
         mentions: mentions.iter().map(|user| user.display().to_owned()).collect(),
+        mentions_all,
         reactions,
         replies: stored.replies,
         pinned: stored.is_pinned,
@@ -92,7 +93,8 @@ fn size(message: &PresentMessage) -> usize {
 
 fn event(chat: &ChatState, entry: &Entry) -> Option<ChannelEvent> {
     let Record { index, time, from, mut operation, .. } = chat.record(entry)?;
-    let service = operation.wire_name().to_owned();
+    // A login is shown in the default channels that it joined.
+    let service = if matches!(operation, Operation::Login(_)) { "join" } else { operation.wire_name() }.to_owned();
     let details = operation.fields_mut().into_iter().filter_map(|field| match field {
         Field::ExistingName(NameKind::User, key, user) => Some((key.to_owned(), user.display().to_owned())),
         Field::Text(key, text) => Some((key.to_owned(), text.as_str()?.to_owned())),

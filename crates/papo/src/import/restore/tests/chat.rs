@@ -5,9 +5,9 @@ use std::ops::{Deref, DerefMut};
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
-use papo_core::chat::operation::{Login, OperationReply, Requester};
+use papo_core::chat::operation::{OperationReply, Requester};
 use papo_core::chat::query::{Query, QueryReply};
-use papo_core::chat::{CLUSTER_VERSION, Invitation, Operation, PasswordHash, Record, Timeline, ViewUpdate};
+use papo_core::chat::{CLUSTER_VERSION, Operation, Record, Timeline, ViewUpdate};
 use papo_core::clock::Lamport;
 use papo_core::log::{Index, NameKind, RequestId};
 use papo_fuzz::chat::{CHANNELS, USERS};
@@ -50,16 +50,6 @@ impl MemoryChat {
         static CHATS: AtomicI64 = AtomicI64::new(0);
         let time = samples::TIME.shifted(CHATS.fetch_add(1000, Ordering::Relaxed));
         Self { chat: papo_fuzz::MemoryChat::new(time), answers_left: usize::MAX, during_export: None }
-    }
-
-    /// Logs the user in with an invitation for the name, and a new password.
-    pub(super) fn invite(&mut self, user: &str, is_admin: bool) {
-        let (id, until) = (self.state.last_applied(), self.time.plus(Duration::from_secs(60)));
-        let invitation =
-            self.state.sign_invitation(&Invitation { id, until, is_admin, user: Some(user.to_owned()) });
-        let grant = self.state.invitation_grant(&invitation.expect("it is founded"), &name(user), self.time);
-        let hash = Some(PasswordHash::new(&format!("$argon2id${id}")));
-        self.write(user, false, Login { hash, grant }.into()).expect("an invitation opens every name");
     }
 
     /// Lets days pass, so that no request id is remembered.
@@ -131,8 +121,9 @@ impl MemoryChat {
             seen.push(format!("{user} asks {service}: {shown}"));
             reply.unwrap_or_default()
         };
-        ask("directory", json!({}));
-        ask("unread", json!({}));
+        for service in ["directory", "unread", "people", "invitations", "preferences"] {
+            ask(service, json!({}));
+        }
         let channels = self.state.channels().chain(CHANNELS).map(|channel| ("channel", channel));
         for (key, place) in channels.chain(USERS.map(|other| ("with", other))) {
             ask("messages", json!({key: place, "pinned": true}));
@@ -159,6 +150,11 @@ impl MemoryChat {
             seen.extend(self.queries(user));
             let who = name(user);
             let password = state.password(&who).map(|password| &password.hash);
+            let subscriptions = state.subscriptions(self.user(user).expect("it is listed"));
+            seen.extend(
+                subscriptions
+                    .map(|it| format!("{user}: {:?}", (it.id, it.endpoint, it.auth, it.signing_key))),
+            );
             seen.push(format!("{user}: admin {}, {password:?}", state.is_admin(&who)));
             seen.extend(
                 CHANNELS

@@ -1,0 +1,35 @@
+use std::fmt;
+use std::sync::Arc;
+
+use crate::log::{Index, Text};
+
+/// A text in the state that a later entry may erase, such as a subject or a display name. Applying must never depend on it.
+#[derive(Clone)]
+pub(super) struct ErasableText {
+    /// The entry that set it.
+    pub(super) set: Index,
+    /// Empty if it was erased already when that entry was applied.
+    pub(super) text: Arc<str>,
+}
+
+impl ErasableText {
+    pub(super) fn new(set: Index, text: &Text) -> Self {
+        Self { set, text: text.as_str().unwrap_or_default().into() }
+    }
+}
+
+/// Compares the entries only: a replica that learned the log later lacks a text that was replaced since.
+impl PartialEq for ErasableText {
+    fn eq(&self, other: &Self) -> bool {
+        self.set == other.set
+    }
+}
+
+impl Eq for ErasableText {}
+
+/// Without the text, which may be a secret.
+impl fmt::Debug for ErasableText {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "ErasableText(of entry {})", self.set)
+    }
+}

@@ -1,0 +1,115 @@
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::{ChatState, ConversationId, ConversationTopic};
+use crate::log::{Name, NameRef};
+
+/// The reply to the author of an operation that has taken effect: the keys of the reply's `data`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OperationReply {
+    /// `sucesso` or `OK`. Existing clients check it.
+    #[serde(default)]
+    pub status: Cow<'static, str>,
+    /// A sentence for users.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub message: Option<Cow<'static, str>>,
+    /// The author's display name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user: Option<String>,
+    /// A session that authenticates the author from now on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub session: Option<String>,
+    /// Whether the author is an administrator.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub admin: bool,
+    /// The cluster in which the session is valid. What a client has seen of one cluster says nothing about
+    /// another.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cluster: Option<String>,
+    /// The display name of the channel. The author may have spelled it differently.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// The present name of that channel, if it was renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The subject of that channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
+    /// The topic to subscribe to for that channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub topic: Option<Box<ConversationTopic>>,
+    /// The topic to subscribe to for the author's private messages.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub inbox: Option<Box<ConversationTopic>>,
+    /// The invitation of a new link.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub invitation: Option<String>,
+    /// The mentions in the author's text that called nobody.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub uncalled: Vec<Uncalled>,
+}
+
+/// A mention that called nobody.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Uncalled {
+    /// What was written, with the `@`.
+    pub text: String,
+    /// The account with that name, if it exists but is not in the conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user: Option<String>,
+    /// Whether several members could be meant.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub ambiguous: bool,
+}
+
+impl Default for OperationReply {
+    fn default() -> Self {
+        Self {
+            status: Cow::Borrowed("sucesso"),
+            message: None,
+            user: None,
+            session: None,
+            admin: false,
+            cluster: None,
+            channel: None,
+            title: None,
+            subject: None,
+            topic: None,
+            inbox: None,
+            invitation: None,
+            uncalled: Vec::new(),
+        }
+    }
+}
+
+impl OperationReply {
+    /// The reply to an author who gets a session. The caller adds the session.
+    pub(super) fn welcome(chat: &ChatState, author: &Name) -> Self {
+        let cluster = chat.cluster.map(|cluster| cluster.to_string());
+        let inbox = chat.users.find(author).map(|user| Box::new(chat.topic(ConversationId::User(user))));
+        let admin = chat.is_admin(author);
+        Self { user: chat.user(author).map(str::to_owned), admin, cluster, inbox, ..Self::default() }
+    }
+
+    /// The reply to a join, leave or subject change. It describes the channel only if the author may still
+    /// read it.
+    pub(super) fn channel(chat: &ChatState, channel: &NameRef, author: &Name) -> Self {
+        let (user, id) = (chat.users.find(author), channel.name().and_then(|name| chat.channels.find(name)));
+        let Some(id) = id.filter(|id| chat.may_read(user, *id)) else {
+            return Self::default();
+        };
+        Self {
+            channel: Some(chat.channels.display(id).to_owned()),
+            title: chat.title(id).map(str::to_owned),
+            subject: chat.subjects.get(&id).map(|subject| subject.text.to_string()),
+            topic: Some(Box::new(chat.topic(ConversationId::Channel(id)))),
+            ..Self::default()
+        }
+    }
+
+    /// The reply to an author who sent a message.
+    pub(super) fn message_sent(message: &'static str) -> Self {
+        Self { status: Cow::Borrowed("OK"), message: Some(Cow::Borrowed(message)), ..Self::default() }
+    }
+}

@@ -1,0 +1,57 @@
+use serde::{Deserialize, Serialize};
+
+use super::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::accounts::Role;
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Appoints or dismisses an administrator. The author is one. A dismissal also revokes that person's invitation links.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct SetRole {
+    /// The user, who may be the author.
+    pub user: NameRef,
+    /// Whether they are an administrator from now on.
+    pub admin: bool,
+}
+
+impl OperationHandler for SetRole {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.require_admin(context)?;
+        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        let user = self.user.id(context.index);
+        let role = chat.accounts.role(user);
+        match (self.admin, role) {
+            _ if context.is_restored => {}
+            (true, _) if chat.accounts.password(user).is_none() => return Err(Refusal::NoPassword),
+            (true, _) if chat.is_removed(user) => return Err(Refusal::Denied),
+            (false, Role::AdminByOperator) if user != context.author => return Err(Refusal::Denied),
+            (false, _) if chat.accounts.admins().eq([user]) => return Err(Refusal::LastAdmin),
+            _ => {}
+        }
+        if !self.admin {
+            chat.accounts.set_role(user, Role::Member);
+            chat.revoke_invitation_links(|_, link| link.author == user);
+        } else if role == Role::Member {
+            chat.accounts.set_role(user, Role::Admin);
+        }
+        chat.note(Change::Person { user });
+        Ok(())
+    }
+}

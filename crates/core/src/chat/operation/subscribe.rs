@@ -1,0 +1,98 @@
+use serde::{Deserialize, Serialize};
+
+use super::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::sessions::hex;
+use crate::chat::subscriptions::StoredSubscription;
+use crate::chat::{ChatState, Refusal, SessionClaims};
+use crate::clock::WallTime;
+use crate::log::{Index, Text};
+
+/// Stores or renews a browser's [subscription](crate::chat::Subscription) to Web Push. Its endpoint has no other owner afterwards.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Subscribe {
+    /// The address at the browser's push service.
+    pub endpoint: Text,
+    /// The browser's public key, in base64url.
+    pub p256dh: Text,
+    /// The browser's authentication secret, in base64url.
+    pub auth: Text,
+    /// The language of the page.
+    pub language: Text,
+    /// The address of the page.
+    pub page: Text,
+    /// The private VAPID key, in hexadecimal. Set by the servidor; a client's value is ignored.
+    pub signing_key: Text,
+    /// Identifies the endpoint. Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    pub id: u64,
+    /// The session that it ends with. Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    pub session_id: u64,
+    /// The entry since which that session is valid. Set by the servidor; a client's value is ignored.
+    pub valid_from: Option<Index>,
+}
+
+impl Subscribe {
+    /// The most subscriptions of an account. The oldest makes room.
+    pub const MAX_PER_USER: usize = 20;
+}
+
+impl OperationHandler for Subscribe {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![
+            Field::Text("endpoint", &mut self.endpoint),
+            Field::Text("p256dh", &mut self.p256dh),
+            Field::Text("auth", &mut self.auth),
+            Field::Text("language", &mut self.language),
+            Field::Text("page", &mut self.page),
+            Field::Text("signing_key", &mut self.signing_key),
+        ]
+    }
+
+    fn use_session(&mut self, session: &SessionClaims) {
+        (self.session_id, self.valid_from) = (session.id, Some(session.valid_from));
+    }
+
+    fn use_state(&mut self, chat: &ChatState) {
+        self.signing_key = hex(&chat.push_signing_key().unwrap_or_default()).into();
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let (user, session_id) = (context.author, self.session_id);
+        if context.is_restored {
+            // It had ended when the backup was made. A text that was erased in this log has its hash.
+            if self.endpoint == Text::Erased([0; 16]) {
+                return Ok(());
+            }
+        } else {
+            // Without a password nobody can log out, so nothing would end it.
+            chat.accounts.password(user).ok_or(Refusal::NoPassword)?;
+            // The session may have ended after it was checked.
+            let session = |valid_from| SessionClaims { user, valid_from, until: WallTime::NEVER, id: session_id };
+            let has_ended = self.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time));
+            if has_ended || context.is_imported {
+                return Err(Refusal::NotAuthenticated);
+            }
+        }
+        let texts = [&self.endpoint, &self.p256dh, &self.auth, &self.language, &self.page, &self.signing_key];
+        let texts = texts.map(|text| ErasableText::new(context.index, text));
+        chat.add_subscription(self.id, StoredSubscription { user, session_id, since: context.time, texts });
+        for id in chat.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
+            chat.end_subscription(id);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,45 @@
+//! Of which messages each user wants to be notified.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::state::ChatState;
+use super::tips::ConversationId;
+use crate::clock::WallTime;
+use crate::log::Index;
+
+/// Of which messages of a conversation a user is notified.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum NotifyLevel {
+    /// Of every message.
+    All,
+    /// Of mentions, and of replies in the threads that they follow.
+    Mentions,
+    /// Of none.
+    None,
+}
+
+/// The choices of one user.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct NotifyPreferences {
+    pub(super) levels: BTreeMap<ConversationId, NotifyLevel>,
+    pub(super) paused_until: Option<WallTime>,
+}
+
+impl ChatState {
+    /// The level that the user has chosen for a conversation, or else its default.
+    pub fn notify_level(&self, user: Index, conversation: ConversationId) -> NotifyLevel {
+        let chosen = self.preferences.get(&user).and_then(|chosen| chosen.levels.get(&conversation));
+        chosen.copied().unwrap_or(match conversation {
+            ConversationId::Channel(channel) if !self.is_group(channel) => NotifyLevel::Mentions,
+            _ => NotifyLevel::All,
+        })
+    }
+
+    /// Whether the user has paused all notifications.
+    pub fn is_paused(&self, user: Index, now: WallTime) -> bool {
+        self.preferences.get(&user).is_some_and(|chosen| chosen.paused_until > Some(now))
+    }
+}

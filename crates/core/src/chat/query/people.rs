@@ -1,0 +1,67 @@
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::Refusal;
+use crate::chat::accounts::Role;
+use crate::log::Index;
+
+/// The most people in one reply.
+const PAGE: usize = 500;
+
+/// Describes the people of the chat.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct People {
+    /// The `next` of the page before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after: Option<Index>,
+}
+
+/// A page of people.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PeoplePage {
+    /// In the order in which their names entered the log.
+    pub people: Vec<Person>,
+    /// Where the next page begins, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<Index>,
+}
+
+/// One person.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Person {
+    /// The name of their account.
+    pub user: String,
+    /// The name that they have chosen to be shown by.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub display_name: Option<String>,
+    /// Whether they are an administrator.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub admin: bool,
+    /// Whether an operator appointed them, so that no other administrator can dismiss them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_operator: bool,
+    /// Whether they were removed from the chat.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub removed: bool,
+}
+
+impl QueryHandler for People {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let chat = asker.chat;
+        let mut later = chat.users.listed_after(self.after.unwrap_or(0));
+        let ids: Vec<_> = later.by_ref().take(PAGE).collect();
+        let person = |&user: &Index| Person {
+            user: chat.users.display(user).to_owned(),
+            display_name: chat.display_name(user).map(str::to_owned),
+            admin: chat.accounts.is_admin(user),
+            by_operator: chat.accounts.role(user) == Role::AdminByOperator,
+            removed: chat.is_removed(user),
+        };
+        let (people, next) = (ids.iter().map(person).collect(), later.next().and(ids.last().copied()));
+        Ok(Plan::Reply(QueryReply::People(Box::new(PeoplePage { people, next }))))
+    }
+}

@@ -1,0 +1,54 @@
+use serde::{Deserialize, Serialize};
+
+use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::{NotifyLevel, Refusal};
+use crate::clock::{WallTime, timestamp};
+
+/// Tells what the asker has chosen to be notified of.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Preferences {}
+
+/// The choices of a user.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChosenPreferences {
+    /// The conversations whose level they have chosen.
+    pub conversations: Vec<ChosenLevel>,
+    /// Whether all notifications are paused.
+    pub paused: bool,
+    /// When the pause ends by itself, if it does.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paused_until: Option<String>,
+}
+
+/// The level of one conversation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChosenLevel {
+    /// The first name of the channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// The other person of a private conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    /// The level.
+    pub level: NotifyLevel,
+}
+
+impl QueryHandler for Preferences {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, user) = (asker.chat, asker.user()?);
+        let chosen = chat.preferences.get(&user);
+        let levels = chosen.into_iter().flat_map(|chosen| &chosen.levels);
+        let conversations = levels.filter(|(of, _)| chat.may_open(user, **of)).map(|(&of, &level)| {
+            let (channel, with) = chat.conversation_keys(of);
+            ChosenLevel { channel, with, level }
+        });
+        let paused = chat.is_paused(user, asker.time);
+        let until = chosen.and_then(|chosen| chosen.paused_until).filter(|until| paused && *until != WallTime::NEVER);
+        let (conversations, paused_until) = (conversations.collect(), until.map(timestamp::format));
+        Ok(Plan::Reply(QueryReply::Preferences(Box::new(ChosenPreferences { conversations, paused, paused_until }))))
+    }
+}
