@@ -16,6 +16,7 @@ use std::process::ExitCode;
 
 use papo_client::ClientSettings;
 use papo_service::{Boot, Failure};
+use papo_transport::listening_address;
 
 use crate::people::People;
 pub use crate::settings::GatewaySettings;
@@ -29,7 +30,7 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
     let Boot { settings, shutdown, health, metrics, context, .. } = boot;
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let people = People::start(&context, &chat, &metrics)?;
-    let listener = std::net::TcpListener::bind(settings.listen)
+    let listener = std::net::TcpListener::bind(listening_address(settings.listen))
         .map_err(|error| Failure::config(format!("listen: cannot listen on {}: {error}", settings.listen)))?;
     let address: SocketAddr = listener.local_addr()?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;

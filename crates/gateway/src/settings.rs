@@ -39,14 +39,27 @@ pub struct GatewaySettings {
     #[arg(long, value_name = "N", default_value_t = 1000)]
     #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
     pub connections_per_address: u32,
-    /// Trust the headers X-Forwarded-For and X-Forwarded-Proto. Use this behind a reverse proxy, such as an Ingress
+    /// Trust the headers X-Forwarded-For, -Host and -Proto, or Forwarded. Use this behind a reverse proxy, such as an Ingress
     #[arg(long)]
     pub behind_proxy: bool,
+    /// With --behind-proxy: the place of the client's address in X-Forwarded-For, counted from the end. Usually the number of proxies
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=16))]
+    pub proxy_hops: u8,
+    /// Redirect to HTTPS if a proxy reports plain HTTP, and tell browsers to keep to HTTPS (HSTS)
+    #[arg(long)]
+    pub https_only: bool,
 }
 
 impl Settings for GatewaySettings {
     fn mistakes(&self) -> Vec<Mistake> {
-        Vec::new()
+        let mut mistakes = Vec::new();
+        if self.proxy_hops > 1 && !self.behind_proxy {
+            mistakes.push(Mistake::new("proxy-hops", "needs --behind-proxy"));
+        }
+        if self.https_only && !self.behind_proxy && self.certificate.is_none() {
+            mistakes.push(Mistake::new("https-only", "needs --behind-proxy or --certificate"));
+        }
+        mistakes
     }
 }
 

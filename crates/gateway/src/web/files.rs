@@ -15,6 +15,9 @@ struct PageFiles;
 
 const INDEX: &str = "index.html";
 
+const NOT_FOUND: &str = "Esta página não existe. Se um proxy serve o Papo sob um caminho, ele precisa remover esse caminho (docs/proxies.md).\n\
+                         There is no such page. If a proxy serves Papo under a path, it must strip that path (docs/proxies.md).\n";
+
 /// The version of the page: a hash of all its files.
 static VERSION: LazyLock<String> = LazyLock::new(|| {
     let mut paths: Vec<_> = PageFiles::iter().collect();
@@ -38,7 +41,7 @@ pub(super) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
     let path = uri.path().trim_start_matches('/');
     let path = if path.is_empty() { INDEX } else { path };
     let Some(mut file) = PageFiles::get(path) else {
-        return StatusCode::NOT_FOUND.into_response();
+        return (StatusCode::NOT_FOUND, NOT_FOUND).into_response();
     };
     let mut hash: String =
         file.metadata.sha256_hash()[..16].iter().map(|byte| format!("{byte:02x}")).collect();
@@ -51,11 +54,37 @@ pub(super) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
 
 /// Answers with a body, unless the browser has the one with this hash.
 pub(super) fn cacheable(headers: &HeaderMap, hash: &str, mime: &str, body: impl IntoResponse) -> Response {
-    let tag = format!("\"{hash}\"");
     // Browsers revalidate each file every time, so that all files of a page are from the same release.
-    let about = [(CACHE_CONTROL, "no-cache".to_owned()), (ETAG, tag.clone())];
-    if headers.get(IF_NONE_MATCH).is_some_and(|known| known.as_bytes() == tag.as_bytes()) {
+    let about = [(CACHE_CONTROL, "no-cache".to_owned()), (ETAG, format!("\"{hash}\""))];
+    if is_known(headers, hash) {
         return (StatusCode::NOT_MODIFIED, about).into_response();
     }
     (about, [(CONTENT_TYPE, mime.to_owned())], body).into_response()
+}
+
+/// Compares weakly (RFC 9110, 13.1.2). Proxies that compress make a tag weak, or append the encoding to it.
+fn is_known(headers: &HeaderMap, hash: &str) -> bool {
+    let lists = headers.get_all(IF_NONE_MATCH).into_iter().filter_map(|list| list.to_str().ok());
+    let mut tags = lists.flat_map(|list| list.split(',')).map(str::trim);
+    tags.any(|tag| {
+        tag == "*" || tag.trim_start_matches("W/").trim_matches('"').split('-').next() == Some(hash)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::forwarded::tests::headers;
+    use super::*;
+
+    #[test]
+    fn a_tag_is_recognized_after_a_proxy_has_changed_it() {
+        let status =
+            |tags| cacheable(&headers(&format!("if-none-match: {tags}")), "ab12", "text/plain", "").status();
+        for tags in [r#""ab12""#, r#"W/"ab12""#, r#""ab12-gzip""#, r#""cd34", W/"ab12""#, "*"] {
+            assert_eq!(status(tags), StatusCode::NOT_MODIFIED, "{tags}");
+        }
+        for tags in [r#""ab123""#, r#"W/"cd34""#, r#""""#] {
+            assert_eq!(status(tags), StatusCode::OK, "{tags}");
+        }
+    }
 }

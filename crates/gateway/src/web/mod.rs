@@ -6,15 +6,19 @@ mod cookie;
 mod emoji;
 mod fallback;
 mod files;
+mod forwarded;
 mod guard;
 mod limits;
 mod presence;
+mod problems;
 mod relay;
 mod rendering;
 mod sessions;
 mod socket;
+mod timeouts;
 mod tls;
 mod tree;
+mod visit;
 
 use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
@@ -30,12 +34,17 @@ use tokio::sync::watch;
 
 use self::accept::LimitedAcceptor;
 use self::limits::Limits;
+use self::problems::ProblemLog;
 use self::rendering::Rendering;
+use self::timeouts::Timeouts;
+use self::visit::Exposure;
 use crate::GatewaySettings;
 use crate::people::People;
 
-/// How long a new connection may take to send its first request.
-const FIRST_REQUEST: Duration = Duration::from_secs(10);
+/// The path for logging in and out.
+const SESSION: &str = "/session";
+/// The path of the WebSocket.
+const CHAT: &str = "/chat";
 /// The maximum size of a request's body in bytes. Only logins have one.
 const BODY: usize = 16 * 1024;
 /// How long open requests may take after a shutdown was requested.
@@ -46,9 +55,8 @@ const GRACE: Duration = Duration::from_secs(3);
 struct Web {
     people: People,
     registration: Registration,
-    behind_proxy: bool,
-    /// Whether browsers connect directly over TLS.
-    has_certificate: bool,
+    exposure: Exposure,
+    problems: Arc<ProblemLog>,
     limits: Arc<Limits>,
     rendering: Rendering,
     /// Becomes true when the process must stop.
@@ -75,16 +83,15 @@ pub(crate) async fn serve(
     let web = Web {
         people,
         registration: settings.registration(),
-        behind_proxy: settings.behind_proxy,
-        has_certificate: settings.certificate.is_some(),
+        exposure: settings.into(),
+        problems: Arc::default(),
         limits: Arc::new(Limits::new(settings, handle.clone())),
         rendering: Rendering::default(),
         stopping,
     };
-    let acceptor = LimitedAcceptor { limits: Arc::clone(&web.limits), behind_proxy: web.behind_proxy };
+    let acceptor = LimitedAcceptor { limits: Arc::clone(&web.limits), behind_proxy: settings.behind_proxy };
     let service = router(web).into_make_service_with_connect_info::<SocketAddr>();
-    let mut server = axum_server::from_tcp(listener)?.handle(handle).first_request_timeout(FIRST_REQUEST);
-    server.http_builder().http1().header_read_timeout(FIRST_REQUEST);
+    let server = Timeouts::new(settings.behind_proxy).apply(axum_server::from_tcp(listener)?.handle(handle));
     let certificate = tls::certificate(settings).await?;
     listening();
     match certificate {
@@ -97,10 +104,10 @@ pub(crate) async fn serve(
 fn router(web: Web) -> Router {
     Router::new()
         .route(
-            "/session",
+            SESSION,
             get(sessions::renew).post(sessions::begin).put(sessions::change).delete(sessions::end),
         )
-        .route("/chat", any(socket::open))
+        .route(CHAT, any(socket::open))
         .route("/version", get(files::version))
         .route("/emoji.json", get(emoji::serve))
         .fallback(files::serve)

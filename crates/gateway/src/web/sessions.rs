@@ -1,19 +1,25 @@
 //! Logging in and out. The browser gets a cookie that proves the session. The page cannot read it.
 
-use axum::Json;
+use std::time::Duration;
+
 use axum::extract::{Query, State};
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
-use axum_extra::extract::CookieJar;
+use axum::{Extension, Json};
 use papo_client::operation::{Logout, OperationReply};
 use papo_client::{Answer, Ask, Failure, Reason, RequestId, RequestOutcome, Saved, Secret, Service, json};
 use papo_wire::request::Registration;
 use serde::Deserialize;
 use serde_json::{Value, json};
+use tokio::time::timeout;
 
 use super::Web;
-use super::cookie::{self, Proof};
+use super::cookie::{Cookies, OwnCookies, Proof};
+use super::guard::Visitor;
 use crate::people::Person;
+
+/// How long a browser without a cookie waits for the chat's id. It can show the login form without it.
+const GLANCE: Duration = Duration::from_secs(2);
 
 /// The body of a login request.
 #[derive(Deserialize)]
@@ -30,6 +36,8 @@ pub(super) struct Login {
 #[derive(Deserialize)]
 pub(super) struct Change {
     password: Secret,
+    /// The present password. Pages of release 2ec15c8 do not send it.
+    current: Option<Secret>,
 }
 
 /// Selects the sessions to end.
@@ -42,82 +50,149 @@ pub(super) struct Which {
 /// Why a request for a session failed.
 pub(super) struct Refused(Failure);
 
+/// A session that a cookie has proven.
+struct Resumed {
+    person: Person,
+    /// With the renewed token.
+    proof: Proof,
+    done: OperationReply,
+}
+
 /// Returns the browser's user, and renews the session.
-pub(super) async fn renew(State(web): State<Web>, headers: HeaderMap, jar: CookieJar) -> Response {
-    match enter(&web, &jar).await {
-        Ok((_, proof, done)) => welcome(&web, &headers, jar, &proof, &done),
-        Err(Refused(why)) if why.reason == Reason::InvalidSession => {
-            let registration: &str = web.registration.into();
-            let body = json!({ "registration": registration, "reason": why.reason.as_str() });
-            (StatusCode::UNAUTHORIZED, cookie::forget(jar), Json(body)).into_response()
+pub(super) async fn renew(
+    State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
+    headers: HeaderMap,
+) -> Result<Response, Refused> {
+    let cookies = Cookies::read(&headers);
+    let (chat, forget) = if cookies.is_empty() {
+        (timeout(GLANCE, chat_id(&web)).await.ok().and_then(Result::ok), HeaderMap::new())
+    } else {
+        match enter(&web, &cookies).await? {
+            (own, Some(Resumed { proof, done, .. })) => {
+                return Ok(welcome(&web, visitor, &own, &proof, &done));
+            }
+            (own, None) => (Some(own.chat.clone()), own.forget()),
         }
-        Err(refused) => refused.into_response(),
+    };
+    let registration: &str = web.registration.into();
+    let mut body = json!({ "registration": registration, "reason": Reason::InvalidSession.as_str() });
+    if let Some(chat) = chat {
+        body["chat"] = chat.into();
     }
+    Ok((StatusCode::UNAUTHORIZED, forget, Json(body)).into_response())
 }
 
 /// Logs a user in with a password, or registers a new user.
 pub(super) async fn begin(
     State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
     headers: HeaderMap,
-    jar: CookieJar,
     Json(login): Json<Login>,
 ) -> Result<Response, Refused> {
     let Login { user, password, register, invitation, request_id } = login;
     if register && invitation.is_none() && web.registration != Registration::Open {
         return Err(Refused(Failure::new(Service::parse("login"), Reason::InvitationRequired)));
     }
+    let cookies = Cookies::read(&headers);
+    // Checked first, because an invitation that resets a password ends that session.
+    let is_older_valid = resume(&web, cookies.of_older_gateway()).await?.is_some();
     let register = register || invitation.is_some();
     let ask = Ask::Login { user: user.clone(), saved: None, password: Some(password), invitation, register };
     let done = settle(&mut web.people.join(false), RequestId::from(request_id.as_str()), ask).await?;
     let proof =
         Proof { user: done.user.clone().unwrap_or(user), token: done.session.clone().unwrap_or_default() };
-    Ok(welcome(&web, &headers, jar, &proof, &done))
+    let own = cookies.own(done.cluster.clone().ok_or_else(Refused::unavailable)?, is_older_valid);
+    Ok(welcome(&web, visitor, &own, &proof, &done))
 }
 
 /// Changes the user's password. This ends the user's other sessions.
 pub(super) async fn change(
     State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
     headers: HeaderMap,
-    jar: CookieJar,
-    Json(Change { password }): Json<Change>,
+    Json(Change { password, current }): Json<Change>,
 ) -> Result<Response, Refused> {
-    let (mut person, Proof { user, .. }, _) = enter(&web, &jar).await?;
+    let (own, resumed) = enter(&web, &Cookies::read(&headers)).await?;
+    let Resumed { mut person, proof: Proof { user, .. }, .. } = resumed.ok_or_else(Refused::no_session)?;
+    if current.is_some() {
+        let ask = Ask::Login {
+            user: user.clone(),
+            saved: None,
+            password: current,
+            invitation: None,
+            register: false,
+        };
+        settle(&mut web.people.join(false), RequestId::random(), ask).await?;
+    }
     let done = settle(&mut person, RequestId::random(), Ask::SetPassword(password)).await?;
     let proof = Proof { user, token: done.session.clone().unwrap_or_default() };
-    Ok(welcome(&web, &headers, jar, &proof, &done))
+    Ok(welcome(&web, visitor, &own, &proof, &done))
 }
 
 /// Ends the session.
 pub(super) async fn end(
     State(web): State<Web>,
     Query(Which { all }): Query<Which>,
-    jar: CookieJar,
+    headers: HeaderMap,
 ) -> Result<Response, Refused> {
-    let ended = match enter(&web, &jar).await {
-        Ok((mut person, ..)) => {
-            let logout = Logout { all: all.is_some(), session_id: 0 };
-            settle(&mut person, RequestId::random(), logout.into()).await.map(drop)
+    let cookies = Cookies::read(&headers);
+    if cookies.is_empty() {
+        return Ok(StatusCode::NO_CONTENT.into_response());
+    }
+    let (own, resumed) = enter(&web, &cookies).await?;
+    if let Some(Resumed { mut person, .. }) = resumed {
+        let logout = Logout { all: all.is_some(), session_id: 0 };
+        match settle(&mut person, RequestId::random(), logout.into()).await {
+            Err(Refused(why)) if why.reason != Reason::InvalidSession => return Err(Refused(why)),
+            // The session has ended, now or just before.
+            _ => {}
         }
-        Err(refused) => Err(refused),
-    };
-    match ended {
-        // The session has already ended.
-        Err(Refused(why)) if why.reason != Reason::InvalidSession => Err(Refused(why)),
-        _ => Ok((StatusCode::NO_CONTENT, cookie::forget(jar)).into_response()),
+    }
+    Ok((StatusCode::NO_CONTENT, own.forget()).into_response())
+}
+
+/// Returns the proof that a WebSocket logs in with. Asks the chat only if the cookies differ.
+pub(super) async fn proof(web: &Web, cookies: &Cookies) -> Result<Proof, Refused> {
+    match cookies.only() {
+        Some(proof) => Ok(proof.clone()),
+        None if cookies.is_empty() => Err(Refused::no_session()),
+        None => enter(web, cookies).await?.1.map(|resumed| resumed.proof).ok_or_else(Refused::no_session),
     }
 }
 
-/// Resumes the session that the browser's cookie proves.
-async fn enter(web: &Web, jar: &CookieJar) -> Result<(Person, Proof, OperationReply), Refused> {
-    let nobody = || Refused(Failure::new(Service::parse("login"), Reason::InvalidSession));
-    let proof = Proof::read(jar).ok_or_else(nobody)?;
+/// Finds this chat's cookies, and resumes the session that they prove.
+async fn enter(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Resumed>), Refused> {
+    let chat = chat_id(web).await?;
+    // This gateway writes both cookies alike. So if an older one has changed its cookie, that is the later login.
+    if let Some(resumed) = resume(web, cookies.of_older_gateway()).await? {
+        return Ok((cookies.own(chat, true), Some(resumed)));
+    }
+    let resumed = resume(web, cookies.of(&chat)).await?;
+    Ok((cookies.own(chat, false), resumed))
+}
+
+/// Returns `None` if there is no proof, or if this chat does not accept it.
+async fn resume(web: &Web, proof: Option<&Proof>) -> Result<Option<Resumed>, Refused> {
+    let Some(mut proof) = proof.cloned() else { return Ok(None) };
     let mut person = web.people.join(false);
-    let done = settle(&mut person, RequestId::random(), proof.ask(Saved::default())).await;
-    // The servidor refuses a name without a valid session as taken, which means here that the session is invalid.
-    let done =
-        done.map_err(|Refused(why)| if why.reason.is_worth_a_retry() { Refused(why) } else { nobody() })?;
-    let token = done.session.clone().unwrap_or(proof.token);
-    Ok((person, Proof { token, ..proof }, done))
+    match settle(&mut person, RequestId::random(), proof.ask(Saved::default())).await {
+        Ok(done) => {
+            proof.token = done.session.clone().unwrap_or(proof.token);
+            Ok(Some(Resumed { person, proof, done }))
+        }
+        Err(Refused(why)) if why.reason.is_worth_a_retry() => Err(Refused(why)),
+        // The servidor refuses a name without a valid session as taken, which means here that the session is invalid.
+        Err(_) => Ok(None),
+    }
+}
+
+/// Asks each time, because a restore from a backup changes the id while the gateway runs.
+async fn chat_id(web: &Web) -> Result<String, Refused> {
+    match answer(&mut web.people.join(false), RequestId::random(), Ask::Status).await? {
+        Answer::Status(status) if !status.cluster.is_empty() => Ok(status.cluster),
+        _ => Err(Refused::unavailable()),
+    }
 }
 
 impl Proof {
@@ -135,20 +210,36 @@ impl Proof {
 }
 
 async fn settle(person: &mut Person, id: RequestId, ask: Ask) -> Result<OperationReply, Refused> {
-    let unavailable = || Refused(Failure::new(None, Reason::Unavailable));
-    match person.settle(id, ask).await.ok_or_else(unavailable)?.outcome {
-        RequestOutcome::Stored(Answer::Done(_, done)) => Ok(done),
-        RequestOutcome::Stored(_) => Err(unavailable()),
+    match answer(person, id, ask).await? {
+        Answer::Done(_, done) => Ok(done),
+        _ => Err(Refused::unavailable()),
+    }
+}
+
+async fn answer(person: &mut Person, id: RequestId, ask: Ask) -> Result<Answer, Refused> {
+    match person.settle(id, ask).await.ok_or_else(Refused::unavailable)?.outcome {
+        RequestOutcome::Stored(answer) => Ok(answer),
         RequestOutcome::Refused(why) | RequestOutcome::Unknown(why) | RequestOutcome::Failed(why) => {
             Err(Refused(why))
         }
     }
 }
 
-fn welcome(web: &Web, headers: &HeaderMap, jar: CookieJar, proof: &Proof, done: &OperationReply) -> Response {
+fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &OperationReply) -> Response {
     let registration: &str = web.registration.into();
-    let body = json!({ "user": proof.user, "admin": done.admin, "registration": registration });
-    (jar.add(proof.write(web.is_secure(headers))), Json(body)).into_response()
+    let body =
+        json!({ "user": proof.user, "admin": done.admin, "registration": registration, "chat": own.chat });
+    (own.store(proof, visitor.is_secure), Json(body)).into_response()
+}
+
+impl Refused {
+    fn unavailable() -> Self {
+        Self(Failure::new(None, Reason::Unavailable))
+    }
+
+    fn no_session() -> Self {
+        Self(Failure::new(Service::parse("login"), Reason::InvalidSession))
+    }
 }
 
 impl IntoResponse for Refused {

@@ -4,16 +4,17 @@
 //! to time, not after every message. So after a reconnection a page may receive messages again, which it recognizes by
 //! their index. `resume` also says what the page [`Understands`].
 
-use std::net::SocketAddr;
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
+use axum::Extension;
+use axum::extract::State;
+use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgrade};
-use axum::extract::{ConnectInfo, State};
+use axum::http::header::SEC_WEBSOCKET_KEY;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
-use axum_extra::extract::CookieJar;
 use papo_client::{Answer, Event, RequestId, RequestOutcome, Saved, json};
 use papo_service::Bucket;
 use papo_wire::names;
@@ -21,15 +22,18 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::{interval, timeout};
 
-use super::Web;
 use super::compatibility::{Filtered, Understands};
-use super::cookie::Proof;
-use super::guard;
+use super::cookie::{Cookies, Proof};
+use super::guard::Visitor;
+use super::problems::Problem;
 use super::relay::Relay;
+use super::{Web, sessions};
 use crate::people::Person;
 
 /// How long a page may take to send `resume`.
 const FIRST_WORD: Duration = Duration::from_secs(10);
+/// How long a page may take to answer a Close.
+const CLOSING: Duration = Duration::from_secs(2);
 /// The minimum time between two updates of the positions, and the time between two repetitions of `presence`.
 const TICK: Duration = Duration::from_secs(10);
 /// The number of ticks without a message after which a ping is sent. Reverse proxies close connections that are silent
@@ -75,25 +79,41 @@ impl Resume {
 /// Opens a WebSocket for a browser that has a session.
 pub(super) async fn open(
     State(web): State<Web>,
-    ConnectInfo(peer): ConnectInfo<SocketAddr>,
+    Extension(visitor): Extension<Visitor>,
     headers: HeaderMap,
-    jar: CookieJar,
-    upgrade: WebSocketUpgrade,
+    upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Response {
-    let Some(proof) = Proof::read(&jar) else { return StatusCode::UNAUTHORIZED.into_response() };
-    let Some(place) = web.limits.take_page_place(guard::address(&web, peer, &headers)) else {
+    let Ok(upgrade) = upgrade else {
+        // A proxy that drops the upgrade still passes the key. Other requests are probes.
+        if headers.contains_key(SEC_WEBSOCKET_KEY) {
+            web.problems.report(Problem::WebsocketRequired, &headers);
+        }
+        return Problem::WebsocketRequired.into_response();
+    };
+    let proof = match sessions::proof(&web, &Cookies::read(&headers)).await {
+        Ok(proof) => proof,
+        Err(refused) => return refused.into_response(),
+    };
+    let Some(place) = web.limits.take_page_place(visitor.home) else {
         return (StatusCode::SERVICE_UNAVAILABLE, "too many pages at this address\n").into_response();
     };
     let upgrade = upgrade.read_buffer_size(BUFFER).write_buffer_size(0);
     upgrade.max_frame_size(REQUEST).max_message_size(REQUEST).on_upgrade(async move |mut socket| {
         let _place = place;
         let end = converse(&mut socket, web, proof).await;
-        if let Some((code, reason)) = end {
-            let frame = CloseFrame { code, reason: reason.into() };
-            // If the page has gone, sending fails, which does not matter.
-            let _gone = socket.send(Message::Close(Some(frame))).await;
-        }
+        // If the page has gone, nothing is left to do.
+        let _gone = close(&mut socket, end).await;
     })
+}
+
+/// Completes the closing handshake. Otherwise browsers report a failure.
+async fn close(socket: &mut WebSocket, end: End) -> Result<(), axum::Error> {
+    if let Some((code, reason)) = end {
+        socket.send(Message::Close(Some(CloseFrame { code, reason: reason.into() }))).await?;
+    }
+    // Reading also sends the answer to the page's own Close.
+    let _late = timeout(CLOSING, async { while let Some(Ok(_)) = socket.recv().await {} }).await;
+    Ok(())
 }
 
 async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
@@ -172,6 +192,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                     }
                 }
                 Some(Ok(Message::Ping(_) | Message::Pong(_))) => continue,
+                Some(Ok(Message::Binary(_))) => return Some((code::MALFORMED, "only text")),
                 _ => return None,
             },
             _ = ticks.tick() => {

@@ -195,7 +195,7 @@ fn the_directory_comes_from_the_list_of_channels() {
     let mut fallback = fallback_of("bia");
     assert!(fallback.filter(Event::Following { channel: "obras".to_owned(), after: 0 }).is_continue());
     let answer = Servidor::default().answer(&mut fallback, &json!({ "service": "directory" }));
-    let entry = |channel, joined| json!({ "channel": channel, "private": false, "archived": false, "group": false, "joined": joined });
+    let entry = |channel, joined| json!({ "channel": channel, "private": false, "archived": false, "group": false, "joined": joined, "members": 0 });
     assert_eq!(answer["event"], "directory");
     assert_eq!(answer["channels"], json!([entry("Geral", false), entry("obras", true)]));
 }
