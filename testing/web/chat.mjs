@@ -24,7 +24,7 @@ const balancer = createServer((browser) => reach(browser, [first, second], turn+
 
 /** Where browsers find the chat. */
 export async function start() {
-  second = await listen(createServer(), (server) => server.close());
+  second = await freePort();
   startSecond();
   return `http://${host}:${await listen(balancer)}`;
 }
@@ -60,10 +60,20 @@ function reach(browser, gateways, at, attempts = gateways.length) {
 }
 
 function startSecond() {
-  const options = [`--broker=${host}:${broker}`, `--proxy=${host}:${proxy}`, `--listen=${host}:${second}`, '--registration=open'];
-  const log = openSync(join(keys, '../logs/gateway-2.log'), 'a');
-  gateway = spawn(program('gateway'), [...options, `--keys=${keys}/gateways.yaml`], { stdio: ['ignore', log, log] });
+  gateway = startGateway('gateway-2', second);
 }
+
+/** @param {string} name @returns {string} the file that a program of this name logs to */
+export const logOf = (name) => join(keys, `../logs/${name}.log`);
+
+/** Starts a further gateway. @param {string} name @param {number} port @param {Record<string, string>} [variables] */
+export function startGateway(name, port, variables) {
+  const options = [...clientOptions, `--listen=${host}:${port}`, '--registration=open', `--keys=${keys}/gateways.yaml`];
+  const log = openSync(logOf(name), 'a');
+  return spawn(program('gateway'), options, { stdio: ['ignore', log, log], env: { ...process.env, ...variables } });
+}
+
+export const freePort = () => listen(createServer(), (server) => server.close());
 
 function processOf(argument) {
   return Number(readdirSync('/proc').find((id) => {

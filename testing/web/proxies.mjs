@@ -1,0 +1,128 @@
+/** Tries the recipes of docs/proxies.md, and some mistakes, with real proxies and Chromium. `testing/web/run proxies` starts it. */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { freePort, logOf, program, startGateway } from './chat.mjs';
+import { enter, go, LANGUAGES, logIn, open, require, say, settled } from './people.mjs';
+import { caddy, CHROMIUM_OPTIONS, end, folder, listening, nginx } from './reverse-proxies.mjs';
+
+const ENGLISH = { locale: 'en' };
+const manual = readFileSync(new URL('../../docs/proxies.md', import.meta.url), 'utf8');
+const gatewayPort = await freePort();
+
+/** @param {string} language @returns {string[]} the manual's blocks of code, for the gateway of this test */
+const blocks = (language) => [...manual.matchAll(/^```(\w+)\n(.*?)^```/gms)]
+  .filter((block) => block[1] === language)
+  .map((block) => block[2].replaceAll('127.0.0.1:8080', `127.0.0.1:${gatewayPort}`));
+
+/** @param {string} text @param {string | RegExp} old @param {string} replacement @returns {string} */
+function changed(text, old, replacement) {
+  const result = text.replace(old, () => replacement);
+  assert.notEqual(result, text, `the recipe has no ${old}`);
+  return result;
+}
+
+const variables = Object.fromEntries(blocks('sh')[0].trim().split('\n').map((line) => line.split('=')));
+const [CADDY, CADDY_UNDER_PATH] = blocks('caddyfile');
+const [NGINX] = blocks('nginx');
+const [, pathLocation, rootLocation] = manual.match(/write `(.*?)` instead of `(.*?)`/);
+const NGINX_UNDER_PATH = changed(NGINX, rootLocation, pathLocation);
+
+let browser, gateway;
+let people = 0;
+
+before(async () => {
+  gateway = startGateway('gateway-behind-proxy', gatewayPort, variables);
+  await listening(gateway, gatewayPort);
+  const args = ['--disable-background-networking', ...CHROMIUM_OPTIONS];
+  browser = await require('playwright-core').chromium.launch({ executablePath: process.env.CHROMIUM, args });
+});
+after(async () => {
+  await browser?.close();
+  await end(gateway);
+});
+
+/** Registers somebody new, in a browser that closes with the test. @param {object} context @param {string} address */
+async function arrive(context, address) {
+  const user = `Pessoa${++people}`;
+  const page = await enter(browser, address, user, ENGLISH);
+  context.after(() => page.context().close());
+  return { user, page };
+}
+
+/** Two people talk, and one of them reloads the page. @param {object} context @param {string} address */
+async function talk(context, address) {
+  const [ana, bia] = [await arrive(context, address), await arrive(context, address)];
+  await go(bia.page, `#/p/${ana.user}`);
+  await go(ana.page, `#/p/${bia.user}`);
+  await say(ana.page, 'Through the proxy');
+  await settled(bia.page, 'Through the proxy');
+  await bia.page.reload();
+  await settled(bia.page, 'Through the proxy');
+  return bia.page;
+}
+
+for (const [name, proxy, recipe, path] of [
+  ['nginx', nginx, NGINX, ''],
+  ['nginx under a path', nginx, NGINX_UNDER_PATH, '/team'],
+  ['Caddy', caddy, CADDY, ''],
+  ['Caddy under a path', caddy, CADDY_UNDER_PATH, '/team'],
+]) {
+  test(`people talk through the recipe for ${name}`, async (context) => {
+    const origin = await proxy(context, recipe);
+    const page = await talk(context, origin + path);
+    const cookies = await page.context().cookies();
+    assert.deepEqual(new Set(cookies.map((cookie) => `${cookie.path} ${cookie.secure}`)), new Set([`${path || '/'} true`]));
+    assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope), `${origin}${path}/`);
+    assert.ok(await page.evaluate(async () => (await fetch('version')).headers.has('strict-transport-security')));
+  });
+}
+
+test('the page adds the last slash of its path if the proxy does not', async (context) => {
+  const origin = await caddy(context, changed(changed(CADDY_UNDER_PATH, /redir .*/, ''), '/team/*', '/team*'));
+  const { page } = await arrive(context, `${origin}/team#/servidores`);
+  assert.equal(page.url(), `${origin}/team/#/servidores`);
+});
+
+test('a proxy that reports plain HTTP behind a balancer with TLS causes no loop', async (context) => {
+  const { page } = await arrive(context, await nginx(context, changed(NGINX, '$scheme', 'http')));
+  assert.ok((await page.context().cookies()).every(({ secure }) => secure));
+});
+
+test('two chats under two paths of one host keep their logins apart', async (context) => {
+  const ports = Number(process.env.WITH_LOCAL_PORTS) + 70;
+  const options = ['local', '--no-client', '--servidores=1', `--ports=${ports}`, `--data=${folder}/other`];
+  const other = spawn(program('papo'), options, { stdio: 'ignore', env: { PATH: process.env.PATH, ...variables } });
+  context.after(() => end(other));
+  await listening(other, ports + 4);
+  const [location] = NGINX_UNDER_PATH.match(/location .*?}/s);
+  const otherLocation = changed(changed(location, '/team/', '/other/'), `:${gatewayPort}`, `:${ports + 4}`);
+  const origin = await nginx(context, changed(NGINX_UNDER_PATH, location, location + otherLocation));
+  const { user, page } = await arrive(context, `${origin}/team/`);
+  await page.goto(`${origin}/other/`);
+  await page.click(`text=${LANGUAGES.en.login.register}`);
+  await logIn(page, 'Rui');
+  for (const [path, expected] of [['team', user], ['other', 'Rui']]) {
+    await page.goto(`${origin}/${path}/#/p/${expected}`);
+    await say(page, `In the chat of ${expected}`);
+    await settled(page, `In the chat of ${expected}`);
+  }
+});
+
+for (const [mistake, recipe, shown, reason] of [
+  ['only proxy_pass', changed(NGINX, /proxy_(set_header|http_version) .*/g, ''), /Host/, 'foreign_origin'],
+  ['a Host without its port', changed(NGINX, '$http_host', '$host'), /Host/, 'foreign_origin'],
+  ['no upgrade headers', changed(NGINX, /proxy_set_header (Upgrade|Connection) .*/g, ''), /WebSocket/, 'websocket_required'],
+]) {
+  test(`the page and the log name the cause: nginx with ${mistake}`, async (context) => {
+    const page = await open(browser, await nginx(context, recipe), ENGLISH);
+    context.after(() => page.context().close());
+    await page.click(`text=${LANGUAGES.en.login.register}`);
+    await page.fill('[name=user]', `Pessoa${++people}`);
+    await page.fill('[name=password]', 'uma senha comprida');
+    await page.click('[type=submit]');
+    await page.getByText(shown).first().waitFor({ timeout: 60_000 });
+    assert.match(readFileSync(logOf('gateway-behind-proxy'), 'utf8'), new RegExp(reason));
+  });
+}
