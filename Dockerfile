@@ -46,6 +46,9 @@ RUN apt-get update \
 RUN install --directory --owner=10001 --group=10001 --mode=0750 /data /keys /clients /gateways /backups
 USER 10001:10001
 
+# The certificate authorities, for push services. Only the bundle: its package would bring OpenSSL's programs.
+COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
+
 COPY --from=build /programs/ /usr/local/bin/
 
 LABEL org.opencontainers.image.title="papo" \

@@ -87,6 +87,8 @@ struct Local {
     /// How long a graceful stop may take before the remaining processes are killed
     #[arg(long, value_name = "TIME", default_value = "10s", value_parser = papo_service::duration)]
     grace: Duration,
+    #[command(flatten)]
+    push: papo_push::PushSettings,
 }
 
 impl Settings for Local {
@@ -152,6 +154,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
         proxies: settings.proxies,
         mode: settings.mode,
         web: settings.web.unwrap_or_else(|| ports.web()),
+        push: &settings.push.flags(),
     };
     system.check(!settings.no_client)?;
     let disks: Vec<_> = (1..=found).map(|number| home.path().join(system::servidor_name(number))).collect();

@@ -10,6 +10,7 @@
 //! | `links`, `codec` | connections to other servidores, and the format of their messages |
 //! | `brokers`, `requests` | connections to brokers, and the requests that they forward |
 //! | `proxies` | publishing to subscribers |
+//! | `pushes` | notifications for closed pages |
 //! | `registration` | registering with the referencia |
 //! | `probes`, `metrics`, `notices` | health checks, metrics and log lines |
 //! | `cut` | simulated network partitions, for drills |
@@ -24,6 +25,7 @@ pub mod metrics;
 mod notices;
 mod probes;
 mod proxies;
+mod pushes;
 mod recover;
 mod registration;
 pub mod requests;

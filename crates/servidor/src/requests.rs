@@ -15,12 +15,13 @@ mod passwords;
 mod queue;
 mod reads;
 mod salts;
+mod subscriptions;
 mod upkeep;
 
 use std::collections::HashMap;
 
 use papo_access::{Checked, Moment, Received};
-use papo_core::chat::{ConversationTopic, Live, Outcome, Signal};
+use papo_core::chat::{ConversationTopic, Live, Outcome, Signal, ViewUpdate};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{RequestId, Salt};
 use papo_core::replica::{self, Answer as Verdict, Input, Replica, RequestToken};
@@ -128,6 +129,10 @@ pub struct ClientRequests<B> {
     accounts: Buckets<String>,
     live: Live,
     upkeep: upkeep::Upkeep,
+    /// `None` if push is off.
+    push_guard: Option<papo_push::Guard>,
+    /// The private VAPID key that was last asked for, and its public key.
+    push_keys: Option<([u8; 32], String)>,
     metrics: Metrics,
     /// Malformed and refused requests have separate limits, so that a flood of one kind does not hide the other.
     nonsense: LogLimiter,
@@ -155,6 +160,8 @@ impl<B> ClientRequests<B> {
             accounts: Buckets::new(ACCOUNT_RATE),
             live: Live::default(),
             upkeep: upkeep::Upkeep::default(),
+            push_guard: None,
+            push_keys: None,
             metrics,
             nonsense,
             refusals,
@@ -185,14 +192,18 @@ impl<B> ClientRequests<B> {
         if request.lacks_key(replica.chat()) {
             return Some(self.ask_for_key(now, replica, origin, &request));
         }
+        if let Err(failure) = self.check_subscription(&request) {
+            return Some(self.reply(now, replica, origin, Err(failure), None));
+        }
         papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
         self.clock = self.clock.receive(request.clock);
         let seen = request.seen.max(dispatch.seen);
         let fallback = RequestId::Broker { incarnation: dispatch.incarnation, counter: dispatch.counter };
         let deadline = now.instant + std::time::Duration::from_millis(dispatch.deadline_ms.into());
         let token = self.token();
+        let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
         let client_request =
-            request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, (self.salts)());
+            request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online);
         let is_granted = match &request.author {
             Some(author) if request.authenticated_user.is_some() => {
                 self.accounts.take(now.instant, &author.key)
@@ -245,6 +256,13 @@ impl<B> ClientRequests<B> {
             request.told(replica.chat(), &moment, verdict).map_err(|reason| Failure::new(service, reason));
         audit::tell(&request, &answer);
         Some(self.reply(now, replica, origin, answer, index))
+    }
+
+    /// Signals what applied entries have changed outside of conversations, if this servidor coordinates.
+    pub(crate) fn announce(&mut self, replica: &Replica, updates: &[ViewUpdate]) {
+        if replica.coordinates() {
+            updates.iter().for_each(|update| self.live.announce(replica.chat(), update));
+        }
     }
 
     /// Returns the signals to publish, each with its topic.

@@ -16,6 +16,7 @@ use std::time::{Duration, Instant};
 use papo_core::log::ClusterId;
 use papo_core::replica::{Availability, Input, Message, Replica};
 use papo_core::voters::DiskId;
+use papo_push::Outcomes;
 use papo_service::{Boot, Clock, Failure, LogLimiter, Shutdown};
 use papo_store::{DiskErrorKind, ReaderThread, StoreEvent, StoreThreads, Writer};
 use papo_transport::{HostPort, Net, Resolver, SocketId};
@@ -31,6 +32,7 @@ use crate::metrics::Metrics;
 use crate::notices::Notices;
 use crate::probes::Probes;
 use crate::proxies::Proxies;
+use crate::pushes::Pushes;
 use crate::recover::{Recovered, recover};
 use crate::registration::Registration;
 use crate::requests::{About, ClientRequests, JobDone, salts};
@@ -53,6 +55,7 @@ pub(crate) struct Server<N> {
     links: Links,
     brokers: Brokers,
     proxies: Proxies,
+    pushes: Option<Pushes>,
     registration: Registration,
     resolver: Resolver,
     requests: ClientRequests<SocketId>,
@@ -135,7 +138,10 @@ impl<N: Net> Server<N> {
         let disk = watch_disk(data, &boot.health, boot.shutdown.clone())?;
         let about =
             About { own, disk: disk.clone(), addresses: Default::default(), started: clocks.now().instant };
-        let requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone());
+        let requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone())
+            .with_push(settings.push.guard());
+        let (time, outcomes) = (replica.agreed_time(clocks.now()), Outcomes::new(&boot.metrics));
+        let pushes = Pushes::new(&settings.push, time, outcomes, net.waker());
         let header = Header { of: None, sender: Sender::new(replica.me(), None, None), bytes: Vec::new() };
         let mut server = Self {
             net,
@@ -147,6 +153,7 @@ impl<N: Net> Server<N> {
             links,
             brokers,
             proxies,
+            pushes,
             registration,
             resolver,
             requests,
@@ -230,6 +237,7 @@ impl<N: Net> Server<N> {
             self.replica.handle(now, Input::Tick);
         }
         self.handle_outputs();
+        self.push();
         self.keep_up();
         if let Some(failure) = self.contradiction.take() {
             return Err(failure);
@@ -282,6 +290,15 @@ impl<N: Net> Server<N> {
         Ok(())
     }
 
+    fn push(&mut self) {
+        let Some(pushes) = &mut self.pushes else { return };
+        let now = self.clocks.now();
+        pushes.turn(now, &self.replica, self.requests.live(), &mut self.indexing);
+        for gone in pushes.gone() {
+            self.requests.end_subscription(now, &mut self.replica, gone);
+        }
+    }
+
     fn greet_newcomers(&mut self) {
         if self.links.newcomers_deadline().is_some_and(|deadline| Instant::now() >= deadline) {
             self.header.refresh(&self.replica);
@@ -310,6 +327,12 @@ impl<N: Net> Server<N> {
         self.asked_through.retain(|socket| self.brokers.owns(*socket));
         let status = self.replica.status(self.clocks.now());
         self.probes.review(&status);
+        if let Some(pushes) = &mut self.pushes
+            && status.coordinator.is_some()
+            && !self.replica.coordinates()
+        {
+            pushes.follow(self.clocks.now(), &self.replica);
+        }
         self.metrics.show(&status);
         self.metrics.disk_owes(self.probes.backlog());
         self.metrics.brokers.set(i64::try_from(self.brokers.alive()).unwrap_or(i64::MAX));
@@ -328,6 +351,9 @@ impl<N: Net> Server<N> {
         self.metrics.serving.set(i64::from(availability == Availability::Serving));
         if availability == Availability::Serving {
             self.probes.serves();
+        }
+        if let Some(pushes) = &mut self.pushes {
+            pushes.set_availability(availability);
         }
         self.brokers.announce(&mut self.net, availability, &self.replica);
     }

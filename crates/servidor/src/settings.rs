@@ -81,6 +81,8 @@ pub(crate) struct Servidor {
     /// or only people invited by `papo invite` (closed)
     #[arg(long, value_name = "WHO", default_value = "open", value_parser = registration())]
     pub(crate) registration: Registration,
+    #[command(flatten)]
+    pub(crate) push: papo_push::PushSettings,
     /// For drills: while this file exists, drop all messages from and to the servidores that it names, one per line
     #[arg(long, value_name = "FILE")]
     pub(crate) drill_cut: Option<PathBuf>,

@@ -112,7 +112,7 @@ fn command(program: &Program, fate: Fate) -> io::Result<Command> {
 }
 
 fn is_setting(variable: &OsStr) -> bool {
-    let meant_for_all = ["PAPO_LOG_LEVEL", "PAPO_BEHIND_PROXY"];
+    let meant_for_all = ["PAPO_LOG_LEVEL", "PAPO_BEHIND_PROXY", "PAPO_PROXY_HOPS", "PAPO_HTTPS_ONLY"];
     variable.to_str().is_some_and(|name| name.starts_with("PAPO_") && !meant_for_all.contains(&name))
 }
 

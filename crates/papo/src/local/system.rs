@@ -24,6 +24,8 @@ pub(super) struct System<'a> {
     pub(super) mode: Mode,
     /// The address for browsers.
     pub(super) web: SocketAddr,
+    /// The servidores' flags for Web Push, with their values.
+    pub(super) push: &'a [(&'static str, String)],
 }
 
 /// A program to run.
@@ -168,6 +170,7 @@ impl System<'_> {
             ("peers", list(others.map(|other| self.ports.servidor(other)))),
             ("genesis", names.join(",")),
         ];
+        let options = [&options[..], self.push].concat();
         let listens = vec![("servidores", address), ("replication", replication)];
         self.program("servidor", &name, &options, listens, StopOrder::First)
     }
@@ -224,12 +227,14 @@ mod tests {
             proxies: 1,
             mode: Mode::Open,
             web: Ports::new(lowest).web(),
+            push: &[],
         }
     }
 
     #[test]
     fn every_service_gets_the_addresses_of_the_others() {
-        let system = system(Path::new("data"), 5555);
+        let push = [("push-delay", "1s".to_owned())];
+        let system = System { push: &push, ..system(Path::new("data"), 5555) };
         let names: Vec<String> = system.services().into_iter().map(|program| program.name).collect();
         assert_eq!(
             names,
@@ -254,6 +259,7 @@ mod tests {
             "--proxy=127.0.0.1:5555",
             "--peers=127.0.0.1:5580,127.0.0.1:5600",
             "--genesis=servidor-1,servidor-2,servidor-3",
+            "--push-delay=1s",
         ] {
             assert!(
                 second.arguments.contains(&argument.into()),

@@ -83,7 +83,13 @@ impl<B> ClientRequests<B> {
             }
             Ok(Step::Query(query)) => {
                 let (chat, user) = (replica.chat(), request.authenticated_user);
-                match query.handler().plan(Asker { chat, live: &mut self.live, now: now.instant, user }) {
+                match query.handler().plan(Asker {
+                    chat,
+                    live: &mut self.live,
+                    now: now.instant,
+                    time: moment.now,
+                    user,
+                }) {
                     Ok(plan) => return self.follow(now, replica, token, plan),
                     Err(refusal) => Err(refusal.into()),
                 }
@@ -106,7 +112,10 @@ impl<B> ClientRequests<B> {
         plan: Plan,
     ) -> Option<Outgoing<B>> {
         let read = match plan {
-            Plan::Reply(reply) => return self.answer(now, replica, token, Ok(reply.into())),
+            Plan::Reply(mut reply) => {
+                self.add_push_key(replica.chat(), &mut reply);
+                return self.answer(now, replica, token, Ok(reply.into()));
+            }
             Plan::AfterMarkers(reply) => {
                 self.upkeep.answer_after_markers(token, reply);
                 return None;
@@ -126,9 +135,11 @@ impl<B> ClientRequests<B> {
 
     /// Has the core order a write that has passed all checks.
     fn order(&mut self, now: Now, replica: &mut Replica, token: RequestToken) -> Option<Outgoing<B>> {
-        let Pending { request, fallback, deadline, .. } = self.pending.get(&token)?;
-        let write =
-            request.write_request(replica.chat(), fallback, (self.salts)()).expect("only writes are ordered");
+        let Pending { request, fallback, deadline, .. } = self.pending.get_mut(&token)?;
+        let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
+        let write = request
+            .write_request(replica.chat(), fallback, salt, is_online)
+            .expect("only writes are ordered");
         let (deadline, request) = (*deadline, ClientRequest::Write(Box::new(write)));
         replica.handle(now, Input::Request(replica::ReplicaRequest { token, deadline, request }));
         None
@@ -255,7 +266,8 @@ impl<B> ClientRequests<B> {
             }
             Ok(Material::Records(records)) => (Ok(answers::export(chat, &records)), records.applied),
             Ok(Material::Tables(finish, applied)) => {
-                let reply = finish.run(chat, &|record| find_mentions(chat, &mut record.operation));
+                let reply =
+                    finish.run(chat, &|record| find_mentions(chat, None, &mut record.operation, &|_| false));
                 (reply.map(Answer::from).map_err(|refusal| Failure::new(service, refusal.into())), applied)
             }
             // Only this disk is full or broken, so another servidor may answer.

@@ -77,7 +77,7 @@ impl<B> ClientRequests<B> {
         self.upkeep.unsaved_since = None;
         self.upkeep.current.append(&mut self.upkeep.next);
         for batch in self.live.save(replica.chat()) {
-            let token = self.submit(now, replica, Operation::from(batch).into());
+            let token = self.submit(now, replica, None, Operation::from(batch).into());
             self.upkeep.batches.push(token);
         }
         if self.upkeep.batches.is_empty() {
@@ -105,7 +105,7 @@ impl<B> ClientRequests<B> {
 
     /// Erases the oldest entries that the views still have of a deleted channel.
     pub(super) fn purge(&mut self, now: Now, replica: &mut Replica, channel: Index, entries: Vec<Index>) {
-        let token = self.submit(now, replica, Payload::Purge { channel, entries });
+        let token = self.submit(now, replica, None, Payload::Purge { channel, entries });
         self.upkeep.purge = Some((token, now.instant + PATIENCE));
     }
 
@@ -126,11 +126,18 @@ impl<B> ClientRequests<B> {
         }
     }
 
-    fn submit(&mut self, now: Now, replica: &mut Replica, payload: Payload) -> RequestToken {
+    /// Submits a write of this servidor, in the name of `user` if there is one.
+    pub(super) fn submit(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        user: Option<Index>,
+        payload: Payload,
+    ) -> RequestToken {
         let Salt(random) = (self.salts)();
         let write = Box::new(WriteRequest {
-            author: None,
-            authenticated_user: None,
+            author: user.map(|user| replica.chat().account_name(user)),
+            authenticated_user: user,
             request_id: RequestId::Operator(format!("{:016x}", u128::from_le_bytes(random) as u64)),
             payload,
             lamport: self.clock,

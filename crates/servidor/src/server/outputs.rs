@@ -52,7 +52,10 @@ impl<N: Net> Server<N> {
                 let answer = self.requests.decided(now, &mut self.replica, token, answer);
                 self.send_answer(answer);
             }
-            Output::UpdateViews { updates, applied } => self.indexing.add(updates, applied),
+            Output::UpdateViews { updates, applied } => {
+                self.requests.announce(&self.replica, &updates);
+                self.indexing.add(updates, applied);
+            }
             Output::Publish(delivery) => {
                 self.metrics.published.inc();
                 self.proxies.publish(&mut self.net, *delivery);

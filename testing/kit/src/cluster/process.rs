@@ -23,6 +23,7 @@ pub struct Process {
     binary: String,
     program: PathBuf,
     arguments: Vec<String>,
+    variables: Vec<(String, String)>,
     log: PathBuf,
     child: Option<Child>,
 }
@@ -44,7 +45,7 @@ impl Process {
     #[track_caller]
     pub fn new(name: &str, binary: &str, arguments: Vec<String>, log: PathBuf) -> Self {
         let (name, program) = (name.to_owned(), beside(binary));
-        Self { name, binary: binary.to_owned(), program, arguments, log, child: None }
+        Self { name, binary: binary.to_owned(), program, arguments, variables: Vec::new(), log, child: None }
     }
 
     /// Uses the binary in `folder` from the next start on, for example that of another release. `None` means the directory of
@@ -72,6 +73,16 @@ impl Process {
         &self.arguments
     }
 
+    /// Adds arguments, from the next start on.
+    pub fn add_arguments(&mut self, arguments: &[String]) {
+        self.arguments.extend_from_slice(arguments);
+    }
+
+    /// Sets an environment variable, from the next start on.
+    pub fn set_variable(&mut self, name: &str, value: &str) {
+        self.variables.push((name.to_owned(), value.to_owned()));
+    }
+
     /// Starts it. It ends with the calling thread at the latest.
     ///
     /// # Panics
@@ -87,6 +98,7 @@ impl Process {
             .stdout(log.try_clone().expect("there are files left"))
             .stderr(log)
             .env("RUST_BACKTRACE", "1")
+            .envs(self.variables.iter().cloned())
             .spawn();
         self.child = Some(child.unwrap_or_else(|error| panic!("cannot start {}: {error}", self.name)));
     }

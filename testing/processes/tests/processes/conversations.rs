@@ -13,32 +13,32 @@ use crate::deleting::telling;
 const SOON: Duration = Duration::from_millis(300);
 
 /// A device of a user with a password.
-struct Device {
+pub(crate) struct Device {
     client: PlainClient,
-    login: Value,
+    pub(crate) login: Value,
 }
 
 impl Device {
-    fn new(cluster: &Cluster, user: &str) -> Self {
+    pub(crate) fn new(cluster: &Cluster, user: &str) -> Self {
         let mut client = PlainClient::new(cluster.port("broker-1"));
         let login = ask(&mut client, "login", &json!({"user": user, "password": "um bom segredo"})).data;
         Self { client, login }
     }
 
-    fn tries(&mut self, service: &str, mut data: Value) -> PlainReply {
+    pub(crate) fn tries(&mut self, service: &str, mut data: Value) -> PlainReply {
         data["session"] = self.login["session"].clone();
         ask(&mut self.client, service, &data)
     }
 
     #[track_caller]
-    fn must(&mut self, service: &str, data: Value) -> Value {
+    pub(crate) fn must(&mut self, service: &str, data: Value) -> Value {
         let reply = self.tries(service, data);
         assert!(reply.is_ok(), "{reply:?}");
         reply.data
     }
 
     #[track_caller]
-    fn say(&mut self, channel: &str, text: &str) -> Value {
+    pub(crate) fn say(&mut self, channel: &str, text: &str) -> Value {
         self.must("publish", json!({"channel": channel, "message": text}))["index"].take()
     }
 
@@ -49,7 +49,7 @@ impl Device {
     }
 }
 
-fn team(cluster: &Cluster) -> [Device; 2] {
+pub(crate) fn team(cluster: &Cluster) -> [Device; 2] {
     let [mut ana, mut bia] = ["ana", "bia"].map(|user| Device::new(cluster, user));
     ana.must("channel", json!({"channel": "obras"}));
     bia.must("join", json!({"channel": "obras"}));
@@ -57,7 +57,7 @@ fn team(cluster: &Cluster) -> [Device; 2] {
 }
 
 #[track_caller]
-fn wait_until_erased(cluster: &Cluster, words: &[&str]) {
+pub(crate) fn wait_until_erased(cluster: &Cluster, words: &[&str]) {
     until("no disk has the words", PATIENCE, || {
         cluster.servidores().iter().all(|name| telling(&cluster.data(name), words).is_empty()).then_some(())
     });

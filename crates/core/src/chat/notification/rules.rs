@@ -1,0 +1,146 @@
+//! Whom a message concerns, by the state in memory.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::{Notification, Route};
+use crate::chat::{ChatState, ConversationId, Live, NotifyLevel, Timeline};
+use crate::clock::WallTime;
+use crate::log::Index;
+
+/// A message that is due.
+#[derive(Debug)]
+pub(super) struct Message {
+    pub(super) index: Index,
+    pub(super) author: Index,
+    pub(super) timeline: Timeline,
+    pub(super) thread: Option<Index>,
+    /// The users whom it mentions, and those who follow its thread, sorted.
+    pub(super) called: Vec<Index>,
+    pub(super) calls_all: bool,
+}
+
+/// A message that a user is notified of, unless they have read it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Candidate {
+    pub(super) user: Index,
+    pub(super) conversation: ConversationId,
+    pub(super) thread: Option<Index>,
+    pub(super) index: Index,
+    author: Index,
+}
+
+/// For each subscriber, the newest message that concerns them in each conversation and thread; oldest first.
+pub(super) fn candidates(
+    chat: &ChatState,
+    live: &Live,
+    messages: &[Message],
+    now: WallTime,
+) -> Vec<Candidate> {
+    let mut timelines = BTreeMap::<Timeline, Vec<&Message>>::new();
+    for message in messages.iter().rev() {
+        timelines.entry(message.timeline).or_default().push(message);
+    }
+    let subscribers: BTreeSet<Index> =
+        if messages.is_empty() { BTreeSet::new() } else { chat.subscribers().collect() };
+    let mut candidates = Vec::new();
+    for (timeline, messages) in timelines {
+        let users: Vec<Index> = match timeline {
+            Timeline::Pair(one, other) => {
+                [one, other].into_iter().filter(|it| subscribers.contains(it)).collect()
+            }
+            _ => subscribers.iter().copied().collect(),
+        };
+        for user in users {
+            let conversation = timeline.seen_by(user);
+            let level = level(chat, user, conversation, now);
+            if level == NotifyLevel::None {
+                continue;
+            }
+            let concerns = |it: &Message| {
+                it.author != user
+                    && (level == NotifyLevel::All || it.calls_all || it.called.binary_search(&user).is_ok())
+            };
+            let mut threads = BTreeSet::new();
+            let newest = messages.iter().filter(|it| concerns(it) && threads.insert(it.thread));
+            let newest = newest.map(|&&Message { index, author, thread, .. }| Candidate {
+                user,
+                conversation,
+                thread,
+                index,
+                author,
+            });
+            candidates.extend(newest.filter(|it| !is_read(live, it)));
+        }
+    }
+    candidates.sort_by_key(|candidate| candidate.index);
+    candidates
+}
+
+/// Adds names and subscriptions. The state has moved on while the views were read, so it is asked again.
+pub(super) fn notifications(
+    chat: &ChatState,
+    live: &Live,
+    unread: Vec<(Candidate, Arc<str>)>,
+    now: WallTime,
+) -> Vec<Notification> {
+    let mut labels = BTreeMap::new();
+    let mut label = |user| labels.entry(user).or_insert_with(|| label(chat, user)).clone();
+    let notification = |(candidate, text): (Candidate, Arc<str>)| {
+        let Candidate { user, conversation, thread, index, author } = candidate;
+        let is_muted = level(chat, user, conversation, now) == NotifyLevel::None;
+        let subscriptions: Vec<_> = chat.subscriptions(user).filter(|it| it.until > now).collect();
+        if is_muted || subscriptions.is_empty() || chat.is_deleted_message(index) || is_read(live, &candidate)
+        {
+            return None;
+        }
+        let mut title = label(author);
+        let route = match conversation {
+            ConversationId::User(other) => Route::Private(chat.users.display(other).to_owned()),
+            ConversationId::Channel(channel) => {
+                let name = chat.channels.display(channel);
+                let place = match chat.channel_access.get(&channel).and_then(|access| access.group.as_ref()) {
+                    Some(group) => {
+                        let others = group.iter().filter(|member| **member != user);
+                        others.map(|member| label(*member)).collect::<Vec<_>>().join(", ")
+                    }
+                    None => format!("#{}", chat.title(channel).unwrap_or(name)),
+                };
+                title = format!("{title} · {place}");
+                Route::Channel(name.to_owned())
+            }
+        };
+        let receiver = chat.users.display(user).to_owned();
+        Some(Notification { user, receiver, subscriptions, route, thread, index, title, text })
+    };
+    unread.into_iter().filter_map(notification).collect()
+}
+
+/// The user's level, or `None` while they are paused or take no part in the conversation.
+fn level(chat: &ChatState, user: Index, conversation: ConversationId, now: WallTime) -> NotifyLevel {
+    let is_member = match conversation {
+        ConversationId::Channel(channel) => chat.is_member(user, channel),
+        ConversationId::User(_) => true,
+    };
+    let listens = is_member && chat.may_open(user, conversation) && !chat.is_paused(user, now);
+    if listens { chat.notify_level(user, conversation) } else { NotifyLevel::None }
+}
+
+fn is_read(live: &Live, &Candidate { user, conversation, thread, index, .. }: &Candidate) -> bool {
+    live.markers_of(user).get(&(conversation, thread)) >= Some(&index)
+}
+
+/// The display name, with the account's name beside it if it could pass for somebody else.
+fn label(chat: &ChatState, user: Index) -> String {
+    let name = chat.users.display(user);
+    let Some(shown) = chat.display_name(user) else { return name.to_owned() };
+    let folded = shown.to_lowercase();
+    let others = chat.users.listed().filter(|other| *other != user);
+    let mut names =
+        others.flat_map(|other| [chat.users.display(other)].into_iter().chain(chat.display_name(other)));
+    if names.any(|other| other.to_lowercase() == folded) {
+        format!("{shown} ({name})")
+    } else {
+        shown.to_owned()
+    }
+}
