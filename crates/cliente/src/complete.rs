@@ -73,8 +73,8 @@ fn shortcodes(begun: &str) -> Vec<String> {
 }
 
 fn mentions(begun: &str, known: &KnownNames) -> Vec<String> {
-    let crowds = CROWDS.into_iter().filter(|_| known.features.offers("people")).map(Both::said);
-    let all = known.users.iter().chain(crowds.map(|crowd| -> &str { crowd })).map(|user| format!("@{user} "));
+    let crowds = CROWDS.into_iter().filter(|_| known.features.offers("people")).map(|crowd| crowd.said());
+    let all = known.users.iter().chain(crowds).map(|user| format!("@{user} "));
     let fits: Vec<_> = all.filter(|mention| names::key(mention).starts_with(&names::key(begun))).collect();
     if fits.is_empty() { displayed(begun, known).map(|user| format!("@{user} ")).collect() } else { fits }
 }

@@ -8,10 +8,10 @@ use papo_client::{Answer, Answered, ConversationName, Operation, Reason, Record,
 use papo_wire::names;
 
 use super::pages::Purpose;
-use super::pending::{HistoryQuery, Pending, is_speech};
+use super::pending::{HistoryQuery, Pending};
 use super::team::AFTER_FAILURE;
 use super::{Chat, Controller, Notice, Question};
-use crate::command::{ReadHistory, new_channel, quoted};
+use crate::command::{ReadHistory, new_channel};
 use crate::language::say;
 
 /// Whether the record deletes this user's account.
@@ -142,36 +142,6 @@ impl<C: Chat> Controller<C> {
             failed: pending.failed(),
             hint,
         });
-    }
-
-    /// Explains the refusal of a message in a channel that the user was in. Servidores deny that a private one exists.
-    fn why_shut_out(&self, own: &Record, reason: Reason) -> Option<String> {
-        let ConversationName::Channel(channel) = own.conversation()? else { return None };
-        let me = self.me.as_ref().filter(|_| self.interactive && is_speech(own))?;
-        me.lost.find(&channel).or_else(|| me.following.find(&channel))?;
-        [Refusal::NoSuchChannel.into(), Refusal::Denied.into()].contains(&reason).then(|| {
-            say!(
-                "alguém tirou você do canal, ou o apagou; ↑ traz o seu texto de volta",
-                "somebody removed you from the channel, or deleted it; ↑ brings your text back"
-            )
-        })
-    }
-
-    /// What to do about a channel that was not found.
-    fn instead_of_joining(&self, channel: &str) -> String {
-        if self.me.as_ref().is_some_and(|me| me.lost.find(channel).is_some()) {
-            return say!(
-                "ele foi apagado, ou é privado: para voltar, só com um convite de lá",
-                "it was deleted, or it is private: to come back, somebody in it must invite you"
-            );
-        }
-        match channel.strip_prefix('@').and_then(|user| self.known.users.find(user)).map(quoted) {
-            Some(user) => say!(
-                "para escrever em particular: /msg {user} MENSAGEM",
-                "to write in private: /msg {user} MESSAGE"
-            ),
-            None => say!("para criar: /canal {channel}", "to create it: /channel {channel}"),
-        }
     }
 
     fn take_effect(&mut self, pending: Pending, answered: Answered) {

@@ -13,6 +13,7 @@ mod notice;
 mod pages;
 mod pending;
 mod presence;
+mod removal;
 mod team;
 #[cfg(test)]
 mod tests;
@@ -523,20 +524,6 @@ impl<C: Chat> Controller<C> {
         let settled = shown.own.as_ref().is_some_and(|request| self.doubtful.remove(request));
         let rings = self.ring(&shown);
         self.notices.push(Notice::Message { shown, settled, rings });
-    }
-
-    fn unfollowed(&mut self, channel: String) {
-        let is_leaving = self.pending.values().any(Pending::is_leaving);
-        let mut unasked = false;
-        if let Some(me) = &mut self.me {
-            unasked = !is_leaving && me.following.find(&channel).is_some();
-            if unasked {
-                me.lost.insert(&channel);
-                me.lost.insert(self.known.titles.renamed(&channel).unwrap_or(&channel));
-            }
-            me.leave(&channel);
-        }
-        self.notices.push(Notice::Unfollowed { channel, unasked });
     }
 
     fn learn_title(&mut self, channel: &str, title: Option<&str>) {

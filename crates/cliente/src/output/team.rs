@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_client::operation::{CreateInvitationLink, LevelChoice, Uncalled};
 use papo_client::query::{ChosenPreferences, OpenInvitation, Person};
-use papo_client::{ConversationName, NotifyLevel, Operation};
+use papo_client::{ConversationName, NotifyLevel, Operation, Record};
 use papo_core::chat::INVITATION_LIFETIME;
 use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::{Name, Text};
@@ -159,8 +159,8 @@ impl Writer<'_> {
             "an invitation for {uses}, {until}; it works in place of a password:"
         );
         let page = say!(
-            "para o navegador, ponha-o depois do endereço da página e de {IN_ADDRESS}; para revogar, veja /convites",
-            "for browsers, put it after the page's address and {IN_ADDRESS}; to revoke it, see /invitations"
+            "o link para navegadores é ENDEREÇO-DA-PÁGINA{IN_ADDRESS}CONVITE; para revogar, veja /convites",
+            "the link for browsers is PAGE-ADDRESS{IN_ADDRESS}INVITATION; to revoke it, see /invitations"
         );
         format!("{}\n{}\n{}", self.remark(&head), clean::line(invitation), self.remark(&page))
     }
@@ -207,10 +207,12 @@ impl Writer<'_> {
         lines.join("\n")
     }
 
-    /// Tells the author that an `@word` in this conversation called nobody, and what to do.
-    pub(super) fn uncalled(&self, uncalled: &Uncalled, of: Option<&ConversationName>) -> String {
-        let text = clean::line(&uncalled.text);
-        let why = match (uncalled.user.as_deref().map(|user| clean::line(&quoted(user))), of) {
+    /// Tells the author that an `@word` in their message called nobody, and what to do.
+    pub(super) fn uncalled(&self, uncalled: &Uncalled, own: &Record) -> String {
+        let (text, of) = (clean::line(&uncalled.text), own.conversation());
+        let crowd = Crowd::of(text.trim_start_matches('@'));
+        let is_for_all = matches!(own.operation, Operation::SendToChannel(_)) && own.thread().is_none();
+        let why = match (uncalled.user.as_deref().map(|user| clean::line(&quoted(user))), &of) {
             (Some(user), Some(ConversationName::Channel(channel)))
                 if !self.known.titles.is_group(channel) =>
             {
@@ -228,10 +230,14 @@ impl Writer<'_> {
                 "várias pessoas se chamam assim; Tab completa o nome",
                 "several people are called so; Tab completes the name"
             ),
-            _ if Crowd::of(text.trim_start_matches('@')).is_some() => {
+            _ if crowd == Some(Crowd::Here) && is_for_all => say!(
+                "ninguém mais está online; @todos chama todos",
+                "nobody else is online; @all calls everybody"
+            ),
+            _ if crowd.is_some() => {
                 say!(
-                    "isso só vale num canal ou grupo, fora de tópicos",
-                    "it works only in a channel or group, outside threads"
+                    "isso só chama os outros de um canal ou grupo, fora de tópicos",
+                    "it calls the others only in a channel or group, outside threads"
                 )
             }
             _ => {

@@ -202,7 +202,7 @@ impl Writer<'_> {
             (Operation::CreateInvitationLink(link), Some(invitation)) => {
                 vec![self.new_link(link, invitation)]
             }
-            _ => done.uncalled.iter().map(|it| self.uncalled(it, own.conversation().as_ref())).collect(),
+            _ => done.uncalled.iter().map(|it| self.uncalled(it, own)).collect(),
         }
     }
 

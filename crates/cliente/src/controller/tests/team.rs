@@ -131,7 +131,7 @@ fn the_first_screen_says_where_to_go() {
 #[test]
 fn the_author_learns_what_to_do_about_a_mention_that_called_nobody() {
     let mut harness = Harness::in_geral(true);
-    harness.enter("@Zé @Tom @nada @todos");
+    harness.enter("@Zé @Tom @nada @todos @aqui");
     let word = |text: &str, user: Option<&str>, ambiguous| Uncalled {
         text: text.to_owned(),
         user: user.map(str::to_owned),
@@ -142,13 +142,20 @@ fn the_author_learns_what_to_do_about_a_mention_that_called_nobody() {
         word("@Tom", None, true),
         word("@nada", None, false),
         word("@todos", None, false),
+        word("@aqui", None, false),
     ];
     harness.done(harness.last().0, OperationReply { uncalled, ..OperationReply::default() });
     let lines = harness.lines();
     assert!(lines[0].ends_with('✓') && lines[1].starts_with("* @Zé não chamou ninguém"), "{lines:?}");
-    let advice = ["/convidar \"Zé Maria\"", "Tab completa o nome", "/pessoas", "fora de tópicos"];
+    let advice = [
+        "/convidar \"Zé Maria\"",
+        "Tab completa o nome",
+        "/pessoas",
+        "fora de tópicos",
+        "@todos chama todos",
+    ];
     assert!(
-        lines.len() == 5 && lines[1..].iter().zip(advice).all(|(line, it)| line.ends_with(it)),
+        lines.len() == 6 && lines[1..].iter().zip(advice).all(|(line, it)| line.ends_with(it)),
         "{lines:?}"
     );
 }
