@@ -5,12 +5,20 @@ import * as chat from './chat.mjs';
 import { inspect } from './inspect.mjs';
 import { enter, go, join, LANGUAGES, logIn, open, PHONE, request, say, settled, texts, WIDE } from './people.mjs';
 import { address, browser } from './stage.mjs';
+// This story needs a chat that nobody has used.
+import './stories/newcomers.mjs';
 import './stories/messages.mjs';
 import './stories/unread.mjs';
 import './stories/links.mjs';
 import './stories/channels.mjs';
 import './stories/views.mjs';
 import './stories/pins.mjs';
+import './stories/names.mjs';
+import './stories/membership.mjs';
+import './stories/administration.mjs';
+import './stories/writing.mjs';
+import './stories/failures.mjs';
+import './stories/login.mjs';
 
 const CHANNEL = 'Equipe de campo';
 

@@ -146,3 +146,76 @@ test('a request that the gateway does not know fails', async () => {
   await assert.rejects(reading);
   assert.ok(connection.outbox.writes[0].failure);
 });
+
+test('a connection that never opens is given up, and the page stops saying that it is connecting', () => {
+  const connection = open();
+  clock.tick(11_000);
+  assert.deepEqual([gateway.sockets.length, connection.state], [2, 'connecting']);
+  clock.tick(60_000);
+  assert.equal(connection.state, 'offline');
+  connection.explain('websocket_required');
+  connection.start();
+  gateway.break();
+  assert.equal(connection.state, 'websocket_required');
+  connection.start();
+  gateway.accept();
+  connection.explain('offline');
+  assert.equal(connection.state, 'online');
+});
+
+test('an open tab sends what a closed one has left, after a moment', () => {
+  const [closed, other] = [open(), open()];
+  gateway.accept();
+  closed.write('publish', { channel: 'geral', message: 'oi' });
+  closed.stop();
+  other.sendNext();
+  assert.deepEqual([other.outbox.writes.length, gateway.requests], [1, []]);
+  clock.tick(2000);
+  gateway.tell(stored(gateway.requests[0]));
+  assert.deepEqual([gateway.requests.map(({ message }) => message), shelf.length], [['oi'], 0]);
+});
+
+test('whatever tabs write, lose and close, each message takes effect once, in order', () => {
+  const random = (n) => Math.floor(Math.random() * n);
+  for (let run = 0; run < 100; run++) {
+    const [written, effects] = [[], new Map()];
+    const openTab = () => {
+      gateway = new Gateway();
+      return { gateway, connection: open() };
+    };
+    const connect = (tab) => {
+      tab.connection.start();
+      tab.gateway.accept();
+    };
+    const answer = ({ gateway }, isLost) => {
+      const request = gateway.requests.at(-1);
+      if (!request || gateway.socket.isClosed) return;
+      if (!effects.has(request.request_id)) effects.set(request.request_id, request.message);
+      if (isLost) gateway.break();
+      else gateway.tell(stored(request));
+    };
+    const tabs = [openTab(), openTab(), openTab()];
+    for (let step = 0; step < 40; step++) {
+      const at = random(tabs.length);
+      const tab = tabs[at];
+      [
+        () => tab.connection.write('publish', { channel: 'geral', message: String(written.push(String(written.length + 1))) }),
+        () => connect(tab),
+        () => answer(tab, false),
+        () => answer(tab, true),
+        () => tab.connection.sendNext(),
+        () => tabs.splice(at, 1, openTab())[0].connection.stop(),
+      ][random(6)]();
+      clock.tick(random(1500));
+    }
+    const [last, ...others] = tabs;
+    for (const { connection } of others) connection.stop();
+    for (let n = 0; n <= written.length + 1; n++) {
+      connect(last);
+      clock.tick(2000);
+      answer(last, false);
+    }
+    last.connection.stop();
+    assert.deepEqual([[...effects.values()], shelf.length], [written, 0], `run ${run}`);
+  }
+});

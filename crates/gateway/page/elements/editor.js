@@ -1,8 +1,9 @@
 import { avatar, button, h } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
+import { callToAll } from '../logic/outgoing.js';
 import { t } from '../settings.js';
 import { MessageField } from './message-field.js';
-import { confirmAsText } from './sending.js';
+import { confirmAsText, confirmCall } from './sending.js';
 
 /**
  * Creates the row in which the user edits a message.
@@ -19,6 +20,7 @@ export function createEditor(timeline, entry, close) {
       if (!text) return client.notice((t) => t.editor.empty);
       const command = commandIn(text);
       if (command && command.word !== commandIn(entry.text ?? '')?.word && !(await confirmAsText(timeline, command))) return;
+      if (!callToAll(entry.text ?? '') && !(await confirmCall(timeline, text, entry.reply_to))) return;
       if (text !== entry.text || entry.write?.failure) client.edit(conversation.id, entry, text);
       close();
     },

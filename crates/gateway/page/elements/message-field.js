@@ -22,7 +22,8 @@ export class MessageField {
   #chosen = 0;
   /** The sign of the word that is being completed; empty if none is. */
   #sign = '';
-  #isSubmitting = false;
+  /** The text whose command waits for the chat. A second Enter must not repeat it. @type {string | undefined} */
+  #submitting;
   #owner;
   #refresh = () => this.#suggest();
 
@@ -59,8 +60,8 @@ export class MessageField {
 
   /** @returns {Promise<void>} */
   async submit() {
-    if (this.#isSubmitting) return;
     const text = tidy(this.textarea.value);
+    if (text === this.#submitting) return;
     const flaw = flawOf(text);
     if (flaw && 'excess' in flaw) return this.#error.replaceChildren(t.composer.tooLong(flaw.excess));
     if (flaw) {
@@ -70,13 +71,13 @@ export class MessageField {
       };
       return this.#error.replaceChildren(t.composer.control(flaw.code, flaw.line), ' ', button(t.composer.removeControls, remove, 'link'));
     }
-    this.#isSubmitting = true;
+    this.#submitting = text;
     try {
       await this.#owner.submit(text);
     } catch (/** @type {any} */ error) {
       this.#error.replaceChildren(t.errorText(error));
     } finally {
-      this.#isSubmitting = false;
+      if (this.#submitting === text) this.#submitting = undefined;
     }
   }
 

@@ -16,6 +16,8 @@ import { openHelp } from './settings-dialog.js';
 
 /** In a channel with more members than this, the user confirms a call to all of them. */
 const LARGE = 10;
+/** How long a command waits for the list of people, in milliseconds. The connection may be dead without a sign. */
+const PATIENCE = 5000;
 const SHRUG = '¯\\_(ツ)_/¯';
 
 /**
@@ -33,12 +35,20 @@ export function confirmAsText({ conversation }, { kind, word }) {
   return confirm({ title: t.commands.title, text: `${why(word)} ${t.commands.seenIn(isolate(labelOf(conversation)))}`, action: t.commands.asText });
 }
 
+/**
+ * Asks before a text calls all members of a large channel.
+ * @param {Timeline} timeline @param {string} text @param {number} [thread] @returns {Promise<boolean>} whether it may be sent
+ */
+export async function confirmCall({ client, conversation }, text, thread) {
+  const members = conversation.about?.users.length ?? 0;
+  const word = members > LARGE && isRoom(conversation) && !thread && client.features.offers('people') && callToAll(text);
+  return !word || confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true });
+}
+
 /** @param {Timeline} timeline @param {string} text @returns {Promise<boolean>} */
 async function say(timeline, text) {
   const { client, conversation, feed: { thread } } = timeline;
-  const members = conversation.about?.users.length ?? 0;
-  const word = members > LARGE && isRoom(conversation) && !thread && client.features.offers('people') && callToAll(text);
-  if (word && !(await confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true }))) return false;
+  if (!(await confirmCall(timeline, text, thread))) return false;
   client.say(conversation.id, text, thread);
   timeline.showNewest();
   return true;
@@ -50,10 +60,11 @@ const asText = async (timeline, command, text) => (await confirmAsText(timeline,
 /** The one person whose name begins a command's arguments. @param {Timeline} timeline @param {Command} command @returns {Promise<{user: string, rest: string}>} */
 async function addressee({ client }, { word, rest }) {
   if (!rest) throw complaint(t.commands.needsName(word));
-  const known = client.people.active();
   // The list may lack somebody who has just registered.
-  const users = client.connection.state === 'online' ? (await client.connection.ask('users')).users : [];
-  const found = addressees(rest, [...known, ...users.filter((/** @type {string} */ user) => !client.people.get(user)).map((/** @type {string} */ user) => ({ user }))]);
+  const asking = client.connection.state === 'online' && client.connection.ask('users');
+  /** @type {string[]} */
+  const users = (await Promise.race([asking, new Promise((resolve) => setTimeout(resolve, PATIENCE))]))?.users ?? [];
+  const found = addressees(rest, [...client.people.active(), ...users.filter((user) => !client.people.get(user)).map((user) => ({ user }))]);
   if (found.length > 1) throw complaint(t.commands.several(word, found.map(({ user }) => user)));
   if (!found.length) throw complaint(t.commands.nobody(rest.split(/\s/, 1)[0]));
   return found[0];

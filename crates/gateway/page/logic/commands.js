@@ -26,7 +26,7 @@ const SLASHED = /^[\s\p{Cf}]*([/／]\p{Cf}*([\p{L}?]\S*))\s*([^]*)$/u;
 /** A slip of the fingers before a command: another slash, a space, or the quotes of a copied example. */
 const MISTYPED = /^[\s\p{Cf}"'“.]*((?:[/／]{1,2} ?|\\)(\p{L}+))(?:\s+([^]*))?$/u;
 /** Paths and file names. */
-const PATH = /[/*]|\.\w/;
+const PATH = /[/*]|^[\p{L}\d_-]+\.\w/u;
 const CORRECTION = /^s\/((?:\\.|[^\\/\n])+)\/((?:\\.|[^\\/\n])*)(?:\/(g?))?$/;
 /** IRC's services, to which people send their passwords. Anybody could register such a name here. */
 const SERVICE = /^@?(nick|chan|auth|oper)serv\b/i;

@@ -39,7 +39,11 @@ export class Outbox {
   /** Adopts what other tabs have added, changed and removed. @param {Write} [sending] stays, since its answer is on the way */
   sync(sending) {
     /** @type {Write[]} */
-    const stored = this.#drawer.keys('outbox:').map((key) => this.#drawer.get(key)).filter(Boolean);
+    const stored = this.#drawer.keys('outbox:').flatMap((key) => {
+      const write = this.#drawer.get(key);
+      // Under another key it could never be removed.
+      return key === `outbox:${write?.request.request_id}` ? write : [];
+    });
     const writes = stored.map((write) => {
       const known = this.find(write.request.request_id);
       if (!known) this.#seen.set(write, Date.now());

@@ -75,7 +75,7 @@ export default {
     newHere: 'Create your account',
     invited: 'You are invited',
     forgotten: 'Forgot your password?',
-    nameHint: 'This is how others see you. It may have spaces and accents.',
+    nameHint: 'You log in with it, and others see it. It may have spaces and accents.',
     invitationHint: 'The code that begins with “convite.”, or the whole link.',
     resetHint: 'Ask an administrator of the chat for an invitation with your name. It lets you choose another password, and your messages stay.',
     invitedHint: 'Your team is waiting. Choose a name and a password, and you are in.',
@@ -113,9 +113,6 @@ export default {
     settings: 'Settings',
     help: 'Keyboard shortcuts',
     cluster: 'Servers',
-    askNotify: 'Want to know when somebody talks to you?',
-    notify: 'Notify me',
-    notNow: 'Not now',
   },
 
   status: {
@@ -133,8 +130,6 @@ export default {
   welcome: {
     title: 'Choose a conversation',
     text: 'Your channels and conversations are in the list.',
-    browse: 'Find channels',
-    talk: 'Talk to somebody',
   },
 
   timeline: {
@@ -283,7 +278,7 @@ export default {
   unsent: {
     failed: (n) => `${count(n, 'message was', 'messages were')} not sent.`,
     waiting: (n) => `${count(n, 'message is', 'messages are')} waiting to be sent.`,
-    show: (name) => `Show in ${name}`,
+    show: (name) => `Go to ${name}`,
   },
 
   about: {
@@ -387,9 +382,6 @@ export default {
     title: (name) => `Remove ${name} from the chat?`,
     text: 'Their sessions and password stop working. What they said stays. To let them back in, create an invitation for their name.',
     action: 'Remove from the chat',
-    button: 'Remove',
-    hint: 'For somebody who should not talk here any more.',
-    name: 'Name',
     done: (name) => `${name} was removed from the chat.`,
   },
 
@@ -425,12 +417,5 @@ export default {
     diskUse: (used, free) => `${used}, ${free} free`,
     uptime: 'Up for',
     silent: 'no answer',
-    invite: 'Invite somebody to the chat',
-    inviteHint: 'Each invitation works once. Somebody who forgot their password can use one that is made for their name.',
-    inviteFor: 'Only for this name (optional)',
-    inviteButton: 'Create invitation',
-    link: 'Link of the invitation',
-    copy: 'Copy',
-    copied: 'Copied',
   },
 };

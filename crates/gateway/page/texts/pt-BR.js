@@ -74,7 +74,7 @@ export default {
     newHere: 'Crie sua conta',
     invited: 'Você recebeu um convite',
     forgotten: 'Esqueceu a senha?',
-    nameHint: 'É como os outros verão você. Pode ter espaços e acentos.',
+    nameHint: 'Você entra com ele, e os outros o veem. Pode ter espaços e acentos.',
     invitationHint: 'O código que começa com “convite.”, ou o link inteiro.',
     resetHint: 'Peça um convite com o seu nome a quem administra o chat. Com ele você escolhe outra senha, e suas mensagens continuam lá.',
     invitedHint: 'Sua equipe está esperando. Escolha um nome e uma senha, e pronto.',
@@ -118,9 +118,6 @@ export default {
     settings: 'Configurações',
     help: 'Atalhos do teclado',
     cluster: 'Servidores',
-    askNotify: 'Quer um aviso quando falarem com você?',
-    notify: 'Avisar',
-    notNow: 'Agora não',
   },
 
   status: {
@@ -139,8 +136,6 @@ export default {
   welcome: {
     title: 'Escolha uma conversa',
     text: 'Seus canais e suas conversas ficam ao lado.',
-    browse: 'Procurar canais',
-    talk: 'Conversar com alguém',
   },
 
   timeline: {
@@ -332,7 +327,7 @@ export default {
     /** @param {number} n */
     waiting: (n) => `${count(n, 'mensagem espera', 'mensagens esperam')} o envio.`,
     /** @param {string} name */
-    show: (name) => `Ver em ${name}`,
+    show: (name) => `Ir para ${name}`,
   },
 
   about: {
@@ -446,9 +441,6 @@ export default {
     title: (name) => `Tirar ${name} do chat?`,
     text: 'As sessões e a senha dessa pessoa deixam de valer. O que ela disse continua. Para que ela volte, crie um convite com o nome dela.',
     action: 'Tirar do chat',
-    button: 'Tirar',
-    hint: 'Para quem não deve mais falar aqui.',
-    name: 'Nome',
     /** @param {string} name */
     done: (name) => `${name} não está mais no chat.`,
   },
@@ -490,12 +482,5 @@ export default {
     diskUse: (used, free) => `${used}, ${free} livres`,
     uptime: 'No ar há',
     silent: 'não responde',
-    invite: 'Convidar para o chat',
-    inviteHint: 'Cada convite vale uma vez. Quem esqueceu a senha também entra com um, feito para o seu nome.',
-    inviteFor: 'Só para este nome (opcional)',
-    inviteButton: 'Criar convite',
-    link: 'Link do convite',
-    copy: 'Copiar',
-    copied: 'Copiado',
   },
 };

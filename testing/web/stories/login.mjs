@@ -1,0 +1,59 @@
+/** Coming in with an invitation, changing the password, and logging out. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import * as chat from '../chat.mjs';
+import { inspect } from '../inspect.mjs';
+import { logIn, open, PHONE } from '../people.mjs';
+import { address, arrive, browser } from '../stage.mjs';
+
+const EN = { locale: 'en' };
+
+test('an invitation welcomes a newcomer, and says when it is spent or not needed', async (context) => {
+  const page = await open(browser, `${address}/#convite=convite.1.1.user..0.ab`, { ...EN, ...PHONE });
+  context.after(() => page.context().close());
+  await page.waitForSelector('h1:text("This invitation has expired")');
+  await inspect(page, 'expired');
+
+  await page.goto(`${address}/#convite=convite.999999.ab`);
+  await page.waitForSelector('h1:text("You are invited")');
+  assert.ok(!(await page.isVisible('[name=invitation]')));
+  await inspect(page, 'invited');
+  await page.fill('[name=user]', 'Gordon');
+  for (const link of ['Log in', 'Create account']) await page.click(`.others :text("${link}")`);
+  assert.equal(await page.inputValue('[name=user]'), 'Gordon');
+  await page.fill('[name=password]', 'uma senha comprida');
+  await page.click('[type=submit]');
+  await page.waitForSelector('.error:has-text("has expired")');
+  await page.fill('[name=invitation]', `${address}/#convite=${chat.inviteAdmin()}`);
+  await logIn(page, 'Gordon');
+  assert.doesNotMatch(page.url(), /convite/);
+
+  await page.goto(`${address}/#convite=convite.999999.ab`);
+  await page.waitForSelector('h1:text("You are in this chat already")');
+  await inspect(page, 'already-in');
+  await page.click('text=Continue as Gordon');
+  await page.waitForSelector('papo-chat');
+});
+
+test('a new password needs the old one, and a logout works without a connection', async (context) => {
+  const page = await arrive(context, 'Hal', EN);
+  await page.click('[title=Settings]');
+  for (const [current, result] of [['a guess', 'not your current password'], ['uma senha comprida', 'Password changed']]) {
+    await page.fill('[name=current-password]', current);
+    await page.fill('[name=new-password]', 'another long password');
+    await page.keyboard.press('Enter');
+    await page.waitForSelector(`dialog :text("${result}")`);
+  }
+
+  await page.route('**/session*', (route) => route.abort());
+  await page.click('text=Log out on all devices');
+  await page.waitForSelector('dialog .notice:has-text("still logged in")');
+  await inspect(page, 'notice-in-dialog');
+  await page.click('dialog :text-is("Log out")');
+  await page.waitForSelector('papo-login :text("You are logged out")');
+  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('Hal'))), []);
+  await page.unroute('**/session*');
+  await page.reload();
+  await page.waitForSelector('papo-login');
+  assert.deepEqual(await page.context().cookies(), []);
+});
