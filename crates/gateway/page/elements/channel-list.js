@@ -22,7 +22,7 @@ export class ChannelList extends View {
   typed = '';
   /** The maximum number of channels shown. */
   limit = 200;
-  /** Whether administrators choose default channels here. */
+  /** Whether this is the whole list, in which administrators choose default channels. */
   manages = false;
 
   /** @type {ReturnType<typeof setInterval> | undefined} */
@@ -44,7 +44,9 @@ export class ChannelList extends View {
 
   update() {
     const { store, directory: { channels, failure }, admin, features } = this.client;
-    const sorted = [...(channels ?? [])].sort((a, b) => +!!a.archived - +!!b.archived || +!!b.default - +!!a.default || byName(nameOf(a), nameOf(b)));
+    // A short list has the largest channels.
+    const size = (/** @type {Listing} */ { members = 0 }) => (this.manages ? 0 : members);
+    const sorted = [...(channels ?? [])].sort((a, b) => +!!a.archived - +!!b.archived || size(b) - size(a) || byName(nameOf(a), nameOf(b)));
     const found = search(sorted, channelIn(this.typed), (listing) => `${nameOf(listing)} ${listing.subject ?? ''}`);
     const manages = this.manages && admin && features.offers('default_channel');
     const items = found.slice(0, this.limit).map((listing) => ({ listing, manages, isJoined: !!store.find(`#${listing.channel}`)?.joined }));
@@ -62,7 +64,7 @@ export class ChannelList extends View {
     const { client } = this;
     const { channel, subject, members, archived } = listing;
     const [name, id] = [nameOf(listing), `#${channel}`];
-    const facts = [members !== undefined && t.about.members(members), listing.default && t.team.channels.isDefault, archived && t.browse.archived];
+    const facts = [members && t.about.members(members), listing.default && t.team.channels.isDefault, archived && t.browse.archived];
     const join = () => client.attempt(client.change('join', channel).then(() => go(id)));
     const toggle = () => {
       const remove = !!client.directory.channels?.find((other) => other.channel === channel)?.default;

@@ -59,7 +59,7 @@ export class ConversationView extends View {
     this.#drawHeader();
     const { client, conversation } = this;
     const { panel: feed } = client.store;
-    Object.assign(this.#pins, { hidden: !client.features.offers('pin'), ariaExpanded: String(!!feed?.pinned) });
+    Object.assign(this.#pins, { hidden: !client.features.offers('pin') || conversation.feed.loaded === 'failed', ariaExpanded: String(!!feed?.pinned) });
     const other = client.people.get(conversation.name);
     this.#removal.hidden = !client.admin || !other || other.user === client.user || !!other.admin || !!other.removed;
     if ((this.#panel?.timeline.feed ?? null) === feed) return;

@@ -25,7 +25,7 @@ export const loopbackWarning = () => isLoopback(location.hostname)
 
 /** An administrator is refused an invitation only if registration is closed. @param {Client} client @param {{reason?: string}} failure @returns {unknown} */
 export const whyNoInvitation = (client, failure) =>
-  (failure.reason === 'denied' && client.admin && client.features.offers('people') ? complaint(t.team.invite.closed) : failure);
+  (failure.reason === 'denied' && client.admin && client.people.hasRoles ? complaint(t.team.invite.closed) : failure);
 
 /** Creates, lists and revokes invitation links. While an upgrade is unfinished, it creates single invitations. */
 class Links extends View {
@@ -116,16 +116,16 @@ customElements.define('papo-links', Links);
 function adviceFor({ user, people }, registration) {
   const texts = t.team.invite;
   const admins = people.active().filter(({ admin }) => admin).map((admin) => people.inSentence(admin.user));
-  const [before, after] = texts.becomeAdmin;
+  const [before, between, after] = texts.becomeAdmin;
   return [
     registration === 'open'
       ? h('section', { class: 'card' }, h('h2', null, texts.addressTitle), h('p', { class: 'hint' }, texts.addressHint), copyField('address', texts.address, addressOfPage()))
       : h('section', { class: 'card' }, h('h2', null, texts.onlyAdmins), admins.length > 0 && h('p', null, texts.ask(admins))),
-    h('p', { class: 'hint' }, before, h('code', null, `papo invite --admin ${shellWord(user)}`), after),
+    h('p', { class: 'hint' }, before, h('code', null, `papo invite --admin ${shellWord(user)}`), between, h('code', null, addressOfInvitation('')), after),
   ];
 }
 
 /** The page for inviting people to the chat. @param {Client} client @param {string} registration @returns {HTMLElement} */
-export const invitationsPage = (client, registration) => page(pageHeader(client, 'plus', t.team.invite.title),
+export const invitationsPage = (client, registration) => page(pageHeader(client, 'link', t.team.invite.title),
   (client.admin || registration === 'open') && loopbackWarning(),
   ...(client.admin ? [Object.assign(new Links(), { client })] : adviceFor(client, registration)));

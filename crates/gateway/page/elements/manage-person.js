@@ -59,7 +59,8 @@ async function askAndSend(client, question, service, keys, done) {
 /** @type {Action} */
 function appoint(client, user) {
   const [name, texts] = [client.people.inFull(user), t.team.manage];
-  return askAndSend(client, { title: texts.appointTitle(name), text: texts.appointText, action: texts.appoint }, 'role', { user, admin: true }, texts.appointed(name));
+  const question = { title: texts.appointTitle(name), text: texts.appointText, action: texts.appoint, isSafe: true };
+  return askAndSend(client, question, 'role', { user, admin: true }, texts.appointed(name));
 }
 
 /** @type {Action} */
@@ -85,7 +86,7 @@ function deleteAccount(client, user) {
 const showLink = (purpose) => async (client, user) => {
   const { invitation } = await client.connection.ask('invitation', { for: user }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
   const texts = t.team.manage;
-  openDialog({ title: texts[purpose], kind: 'small' }, h('p', null, texts.linkText(client.people.inFull(user), user)), loopbackWarning(),
+  openDialog({ title: texts[purpose], kind: 'small' }, h('p', null, texts.linkText(client.people.inFull(user))), loopbackWarning(),
     copyField('personal-link', texts.link, addressOfInvitation(invitation)));
   return true;
 };

@@ -38,7 +38,7 @@ function channelsOf(client) {
   /** @type {Item[]} */
   const listed = (directory.channels ?? []).map(({ channel, title, archived, private: isPrivate, members }) => ({
     key: `#${channel}`, kind: archived ? 'archive' : isPrivate ? 'lock' : 'hash', name: title ?? channel, alias: channel,
-    hint: archived ? t.browse.archived : members === undefined ? '' : t.about.members(members), choose: () => go(`#${channel}`),
+    hint: archived ? t.browse.archived : members ? t.about.members(members) : '', choose: () => go(`#${channel}`),
   }));
   return distinct([...joined, ...listed]).sort((a, b) => +(a.kind === 'archive') - +(b.kind === 'archive') || byName(a.name, b.name));
 }

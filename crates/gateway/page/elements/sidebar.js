@@ -67,7 +67,7 @@ export class Sidebar extends View {
     const place = (href, name, kind, unread = 0) => ({ href, name, kind, unread, calls: unread, label: t.sidebar.unread(unread), isShown: location.hash === href });
     if (this.places) drawItems(this.places, [
       ...(features.offers('unread') ? [place(THREADS, t.threads.title, 'thread', threads.reduce((sum, { counter }) => sum + counter.unread, 0))] : []),
-      place(CHANNELS, t.team.channels.title, 'search'), place(PEOPLE, t.team.people.title, 'people'), place(INVITATIONS, t.team.invite.title, 'plus'),
+      place(CHANNELS, t.team.channels.title, 'search'), place(PEOPLE, t.team.people.title, 'people'), place(INVITATIONS, t.team.invite.title, 'link'),
     ]);
     this.#draw(this.channels, this.noChannels, this.moreChannels, [...channels.filter(isListed), ...ended.filter(isRoom)], drafts);
     this.#draw(this.people, this.noPeople, this.morePeople, [...people, ...ended.filter((one) => !isRoom(one))], drafts);

@@ -12,7 +12,7 @@ export function kindOf(client, { isChannel, name, group, isArchived, isPrivate }
   return group ? 'people' : isArchived ? 'archive' : isPrivate ? 'lock' : 'hash';
 }
 
-/** The picture before the name of a conversation or a person. @param {SymbolKind | 'plus' | 'thread' | 'search'} kind @param {string} name @returns {Element} */
+/** The picture before the name of a conversation or a person. @param {SymbolKind | 'plus' | 'thread' | 'search' | 'link'} kind @param {string} name @returns {Element} */
 export function drawSymbol(kind, name) {
   if (kind !== 'person' && kind !== 'online') return icon(kind);
   const dot = kind === 'online' && h('span', { class: 'online', role: 'img', 'aria-label': t.online, title: t.online });

@@ -68,7 +68,7 @@ export class Client extends EventTarget {
     this.connection = connection;
     this.features = new Features(() => connection.ask('features'), () => this.#featuresChanged(), features);
     /** @type {import('./people.js').Chat} */
-    const chat = { ask: (service, keys) => connection.ask(service, keys), offers: (service) => this.features.offers(service), changed: () => this.changed() };
+    const chat = { ask: (service, keys) => connection.ask(service, keys), features: this.features, changed: () => this.changed() };
     /** @type {Endings} */
     this.endings = new Endings(this);
     /** @type {People} */
@@ -92,7 +92,7 @@ export class Client extends EventTarget {
 
   /** Whether the user is an administrator. @returns {boolean} */
   get admin() {
-    const person = this.people.hasAnswer && this.features.offers('people') && this.people.get(this.user);
+    const person = this.people.hasRoles && this.people.get(this.user);
     return person ? !!person.admin : this.#wasAdmin;
   }
 
@@ -116,6 +116,7 @@ export class Client extends EventTarget {
     const { store } = this;
     const news = store.apply(event);
     this.people.hear(event);
+    this.endings.hear(event);
     this.preferences.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
@@ -126,7 +127,7 @@ export class Client extends EventTarget {
     switch (event.event) {
       case 'login':
         this.presence.reset();
-        if (this.features.hasAnswer) this.people.refresh();
+        this.people.refresh();
         this.features.refresh();
         break;
       case 'offline':
@@ -256,7 +257,6 @@ export class Client extends EventTarget {
   /** Fetches what is shown and missing, updates the elements and saves the state. The last two happen once for many changes. */
   changed() {
     this.#loadShown();
-    this.preview.follow();
     this.#draw();
     if (this.#saving) return;
     this.#saving = true;
@@ -284,6 +284,7 @@ export class Client extends EventTarget {
       const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel ? one.name : []));
       this.presence.watch([...people, ...this.presence.listed, ...(shown?.about?.users ?? [])]);
       this.markers.send();
+      this.preview.follow();
       this.dispatchEvent(new Event('change'));
     }, FRAME);
   }

@@ -1,7 +1,7 @@
 import { throttle } from './throttle.js';
 
 /**
- * A channel, as the service `directory` reports it. While an upgrade is unfinished, only its name may be known.
+ * A channel, as the service `directory` reports it. While an upgrade is unfinished, the gateway knows only its name, and counts 0 members.
  * @typedef {{channel: string, title?: string, subject?: string, private?: boolean, archived?: boolean, default?: boolean, joined?: boolean,
  *   members?: number}} Listing
  */
@@ -18,7 +18,7 @@ export class Directory {
   /** Counts the changes of the channels' names. */
   version = 0;
 
-  #refresh = throttle(() => this.fetch(), PAUSE);
+  #refresh = throttle(() => this.#fetch(), PAUSE);
   #chat;
 
   /** @param {import('./people.js').Chat} chat */
@@ -31,15 +31,13 @@ export class Directory {
     this.#refresh();
   }
 
-  /** Fetches the list now. @returns {Promise<void>} */
-  async fetch() {
-    const { ask, offers, changed } = this.#chat;
+  /** @returns {Promise<void>} */
+  async #fetch() {
+    const { ask, changed } = this.#chat;
     const names = () => JSON.stringify(this.channels?.map(({ channel, title }) => [channel, title]));
     try {
       const before = names();
-      this.channels = offers('directory')
-        ? (await ask('directory')).channels.filter((/** @type {{group: boolean}} */ { group }) => !group)
-        : (await ask('channels')).channels.map((/** @type {string} */ channel) => ({ channel }));
+      this.channels = (await ask('directory')).channels.filter((/** @type {{group: boolean}} */ { group }) => !group);
       this.failure = undefined;
       if (names() !== before) this.version += 1;
     } catch (/** @type {any} */ failure) {

@@ -14,6 +14,8 @@ const RECENT = 50;
 export class Endings {
   /** The channels that the user is leaving or deleting on this page. @type {Set<Conversation>} */
   #intended = new Set();
+  /** What signals have said of the user's last departure from a channel: who removed them, or null if they left. @type {Map<Conversation, string | null>} */
+  #signalled = new Map();
   #client;
 
   /** @param {import('./client.js').Client} client */
@@ -30,6 +32,16 @@ export class Endings {
       this.#intended.delete(channel);
       throw failure;
     }
+  }
+
+  /** @param {import('./connection.js').ChatEvent} event */
+  hear({ event, channel: name, user, by = null }) {
+    const { store } = this.#client;
+    if (event === 'joined') this.#signalled.delete(store.get(`#${name}`));
+    if (event !== 'member_left' || user !== this.#client.user) return;
+    const channel = store.get(`#${name}`);
+    this.#signalled.set(channel, by);
+    if (channel.ending?.reason === 'unknown') channel.ending = by ? { reason: 'removed', by } : null;
   }
 
   /** Explains why the user is no longer in a channel. @param {Conversation} channel @returns {Promise<void>} */
@@ -64,16 +76,17 @@ export class Endings {
     const { store, user } = this.#client;
     /** @param {Record<string, any>[]} events @returns {Ending | undefined} */
     const removalIn = (events) => {
-      const last = events.findLast(({ service, from, by = from, user: whom = by }) => whom === user && ['remove', 'invite', 'join'].includes(service));
-      return last?.service === 'remove' ? { reason: 'removed', by: last.by ?? last.from } : undefined;
+      const last = events.findLast(({ service, by, user: whom = by }) => whom === user && ['remove', 'invite', 'join'].includes(service));
+      return last?.service === 'remove' ? { reason: 'removed', by: last.by } : undefined;
     };
-    const { isPrivate, journal } = channel;
+    const { isPrivate } = channel;
     try {
       return removalIn((await store.fetch(channel.id, { limit: RECENT })).events ?? []);
     } catch (/** @type {any} */ failure) {
       if (failure.reason !== 'no_such_channel') return undefined;
-      // The removal may have arrived as the channel's last event.
-      return isPrivate === false ? { reason: 'deleted' } : removalIn(journal.after(journal.last - 1)) ?? { reason: 'unknown' };
+      if (isPrivate === false) return { reason: 'deleted' };
+      const by = this.#signalled.get(channel);
+      return by ? { reason: 'removed', by } : by === null ? undefined : { reason: 'unknown' };
     }
   }
 }

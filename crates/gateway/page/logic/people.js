@@ -8,7 +8,7 @@ import { throttle } from './throttle.js';
  */
 /**
  * What a list needs of the client.
- * @typedef {{ask: import('./connection.js').Connection['ask'], offers: (service: string) => boolean, changed: () => void}} Chat
+ * @typedef {{ask: import('./connection.js').Connection['ask'], features: import('./features.js').Features, changed: () => void}} Chat
  */
 
 /** What the chat calls all deleted accounts. */
@@ -27,6 +27,8 @@ const keyOf = (user) => user.normalize().toLowerCase();
 export class People {
   /** Whether the list has arrived since the page was loaded. */
   hasAnswer = false;
+  /** Whether that list says who administers. */
+  hasRoles = false;
   /** Counts the changes of the list. */
   version = 0;
   /** What to call deleted accounts, in the page's language. */
@@ -92,7 +94,8 @@ export class People {
 
   /** Fetches the list soon. The client dispatches `change` when it has arrived. */
   refresh() {
-    this.#refresh();
+    // Which service to ask is not known earlier. The client calls this again then.
+    if (this.#chat.features.hasAnswer) this.#refresh();
   }
 
   /** Fetches the list if somebody is missing from it. @param {string} user */
@@ -118,10 +121,11 @@ export class People {
   /** Fetches the list now. @returns {Promise<void>} */
   async fetch() {
     const number = ++this.#fetches;
+    const hasRoles = this.#chat.features.offers('people');
     try {
-      const { people, index } = await this.#list();
+      const { people, index } = await this.#list(hasRoles);
       if (number < this.#adopted) return;
-      this.#adopted = number;
+      [this.#adopted, this.hasRoles] = [number, hasRoles];
       this.#adopt(people);
       this.#fetched(index);
     } catch {
@@ -132,10 +136,10 @@ export class People {
     this.#chat.changed();
   }
 
-  /** @returns {Promise<{people: Person[], index: number}>} */
-  async #list() {
-    const { ask, offers } = this.#chat;
-    if (!offers('people')) {
+  /** @param {boolean} hasRoles @returns {Promise<{people: Person[], index: number}>} */
+  async #list(hasRoles) {
+    const { ask } = this.#chat;
+    if (!hasRoles) {
       const { users, index } = await ask('users');
       return { people: users.map((/** @type {string} */ user) => ({ user })), index };
     }

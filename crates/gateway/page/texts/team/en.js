@@ -65,7 +65,7 @@ export default {
     reset: 'Link to set a new password',
     readmit: 'Let back in',
     link: 'Personal link',
-    linkText: (name, user) => `Send this link only to ${name}. Whoever opens it and types the name “${user}” chooses a new password for the account. It works once, within 7 days.`,
+    linkText: (name) => `Send this link only to ${name}. Whoever opens it chooses a new password for the account. It works once, within 7 days.`,
     remove: 'Remove from the chat',
     removeText: 'Their sessions and password stop working. What they said stays. You can let them back in, in the list of all people.',
     delete: 'Delete the account',
@@ -100,7 +100,7 @@ export default {
     address: 'Address of the chat',
     onlyAdmins: 'Only administrators can invite people to this chat',
     ask: (names) => `Ask ${either.format(names)} for a link.`,
-    becomeAdmin: ['To become an administrator, run ', ' where the chat runs, and log in with the invitation that it prints.'],
+    becomeAdmin: ['To become an administrator, run ', ' where the chat runs, and open ', ' followed by what it prints.'],
     loopback: (host) => `Others cannot open an address with “${host}”: it works only on this computer. Open the chat at its address in the network, and invite from there.`,
   },
 

@@ -78,8 +78,8 @@ export default {
     reset: 'Link para uma senha nova',
     readmit: 'Deixar voltar',
     link: 'Link pessoal',
-    /** @param {string} name @param {string} user */
-    linkText: (name, user) => `Mande este link só para ${name}. Quem o abrir e escrever o nome “${user}” escolhe uma senha nova para a conta. Ele vale uma vez, por 7 dias.`,
+    /** @type {Named} */
+    linkText: (name) => `Mande este link só para ${name}. Quem o abrir escolhe uma senha nova para a conta. Ele vale uma vez, por 7 dias.`,
     remove: 'Tirar do chat',
     removeText: 'As sessões e a senha dessa pessoa deixam de valer. O que ela disse continua. Você pode deixá-la voltar, na lista de todas as pessoas.',
     delete: 'Apagar a conta',
@@ -121,7 +121,7 @@ export default {
     onlyAdmins: 'Só quem administra este chat pode convidar pessoas',
     /** @param {string[]} names */
     ask: (names) => `Peça um link a ${either.format(names)}.`,
-    becomeAdmin: ['Para administrar o chat, execute ', ' onde ele roda, e entre com o convite que aparecer.'],
+    becomeAdmin: ['Para administrar o chat, execute ', ' onde ele roda, e abra ', ' seguido do que aparecer.'],
     /** @type {Named} */
     loopback: (host) => `Os outros não conseguem abrir um endereço com “${host}”: ele só funciona neste computador. Abra o chat pelo endereço dele na rede, e convide de lá.`,
   },

@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { inspect } from '../inspect.mjs';
+import { go, join, LANGUAGES, request, say } from '../people.mjs';
+import { arrive, comeBack, gone, meet, message } from '../stage.mjs';
+
+const t = LANGUAGES['pt-BR'];
+
+/** Waits until the place of the text field shows a draft that can no longer be sent. @param {object} page @param {string} draft */
+const keeps = (page, draft) => page.waitForFunction((draft) => {
+  const composer = document.querySelector('papo-composer');
+  return composer.textContent.includes(draft) || composer.querySelector('textarea')?.value === draft;
+}, draft);
+
+test('a channel moves on while one watches from outside, any member adds a colleague, and all devices follow', async (context) => {
+  const [gil, hana, ian] = [await arrive(context, 'Gil'), await arrive(context, 'Hana'), await arrive(context, 'Ian')];
+  await meet('vitrola', gil, hana);
+  await go(ian, '#/c/vitrola');
+  await ian.waitForSelector(`.outside :text("${t.composer.join}")`);
+  await say(gil, 'Lado **B**');
+  await ian.waitForSelector(`${message('Lado B')} strong`);
+
+  const tablet = await comeBack(context, 'Ian');
+  await hana.click('header .members');
+  await hana.fill('dialog [name=invite]', '@ian');
+  await hana.keyboard.press('Enter');
+  await ian.waitForSelector('papo-composer textarea');
+  await tablet.waitForSelector('papo-sidebar a[title=vitrola]');
+  await gil.waitForSelector('header .members:text("3")');
+  const [heading, person] = [await hana.locator('.about h3').boundingBox(), await hana.locator('.about .avatar').first().boundingBox()];
+  assert.ok(person.y - heading.y - heading.height >= 8, 'the heading touches the first member');
+
+  await ian.click('header .members');
+  await ian.click('[name=leave]');
+  await ian.click('dialog.small .buttons :last-child');
+  await gone(tablet, 'papo-sidebar a[title=vitrola]');
+  await gil.waitForSelector('header .members:text("2")');
+});
+
+test('somebody who is removed, or whose channel is archived or deleted, is told and keeps the draft', async (context) => {
+  const [noa, oto] = [await arrive(context, 'Noa'), await arrive(context, 'Oto')];
+  for (const [channel, isPrivate, change, texts] of [
+    ['cofre', true, { service: 'remove', user: 'Oto' }, [t.team.ended.removed('#cofre', 'Noa'), t.team.ended.unknown('#cofre')]],
+    ['praça', false, { service: 'remove', user: 'Oto' }, [t.team.ended.removed('#praça', 'Noa')]],
+    ['sótão', false, { service: 'archive' }, [t.composer.archived]],
+    ['tenda', false, { service: 'delete_channel' }, [t.team.ended.deleted('#tenda')]],
+  ]) {
+    await request(noa, [{ service: 'channel', channel, private: isPrivate }]);
+    await request(noa, [{ service: 'invite', channel, user: 'Oto' }]);
+    await oto.waitForSelector(`papo-sidebar a[title="${channel}"]`);
+    await join(oto, channel);
+    await oto.fill('textarea', `Rascunho em ${channel}`);
+    await request(noa, [{ ...change, channel }]);
+    await oto.waitForSelector(texts.map((text) => `papo-composer :text("${text}")`).join(', '));
+    assert.ok(!(await oto.isVisible(`papo-composer button:text("${t.composer.join}")`)), channel);
+    await keeps(oto, `Rascunho em ${channel}`);
+    if (isPrivate) await inspect(oto, 'removed');
+  }
+  await oto.reload();
+  await oto.click('papo-sidebar a[title=cofre]');
+  await keeps(oto, 'Rascunho em cofre');
+});

@@ -1,0 +1,73 @@
+/** A team's first day. It needs a chat that nobody has used yet, so it is the first story. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { inspect } from '../inspect.mjs';
+import { go, LANGUAGES, PHONE, request, say } from '../people.mjs';
+import { address, arrive, gone, message } from '../stage.mjs';
+
+const t = LANGUAGES['pt-BR'];
+
+test('the first person is led to a channel and an invitation, and newcomers land among their colleagues', async (context) => {
+  const first = await arrive(context, 'Dona Ivone');
+  await first.waitForSelector('[name=first-channel]');
+  await inspect(first, 'first-steps');
+  await first.click('[name=first-channel]');
+  assert.ok(await first.isChecked('dialog [name=default]'));
+  await first.fill('dialog [name=channel]', '#recepção');
+  await first.keyboard.press('Enter');
+  await first.waitForSelector('h1[title="recepção"]');
+  await say(first, 'Boas-vindas!');
+  await first.waitForSelector(message('Boas-vindas!'));
+
+  await first.click('.intro .primary');
+  assert.equal(await first.inputValue('[name=address]'), `${address}/`);
+  await first.waitForSelector('.warning:has-text("127.0.0.1")');
+  assert.equal(await first.textContent('.team code:first-of-type'), "papo invite --admin 'Dona Ivone'");
+  await inspect(first, 'address');
+  await first.goBack();
+
+  const [second, third] = [await arrive(context, 'jo'), await arrive(context, 'kim', PHONE)];
+  for (const page of [second, third]) await page.waitForSelector(message('Boas-vindas!'));
+  await first.waitForSelector('.event:text-is("jo e kim entraram")');
+  await first.waitForSelector('header .members:text("3")');
+  await first.fill('textarea', '@ki');
+  await first.waitForSelector('.suggestions :text("kim")');
+  await inspect(third, 'landing-phone');
+
+  await third.click('papo-name-offer .link');
+  await third.fill('dialog input', 'Kim Sato');
+  await third.keyboard.press('Enter');
+  await gone(third, 'papo-name-offer');
+  await first.waitForSelector('.event:text-is("jo e Kim Sato entraram")');
+  await second.waitForSelector('papo-name-offer');
+  await second.reload();
+  await second.waitForSelector('.event:text-is("jo e Kim Sato entraram")');
+  assert.equal(await second.locator('papo-name-offer').count(), 0);
+
+  await request(first, [{ service: 'subject', channel: 'recepção', subject: 'Avisos e perguntas' }]);
+  await first.click('header .members');
+  await first.uncheck('dialog [name=default]');
+  await go(second, '#/canais');
+  await second.waitForSelector('[data-channel="recepção"] .hint:text-is("3 pessoas")');
+
+  // Without a default channel, a newcomer gets the lists.
+  const fourth = await arrive(context, 'leo', PHONE);
+  await fourth.waitForSelector('[data-user=kim]:has-text("Kim Sato"):has-text("@kim")');
+  await fourth.waitForSelector('[data-channel="recepção"]:has-text("Avisos e perguntas")');
+  await inspect(fourth, 'lists-phone');
+  await fourth.tap('[data-channel="recepção"] [name=join]');
+  await fourth.waitForSelector('papo-composer textarea');
+  await fourth.tap('.back');
+  await fourth.tap(`papo-sidebar a[title="${t.team.people.title}"]`);
+  await fourth.fill('[name=filter]', '@SATO');
+  await gone(fourth, '[data-user=jo]');
+  await fourth.tap('[data-user=kim]:has(.online) .entry');
+  await say(fourth, 'Oi, Kim');
+
+  // A phone shows it at the back arrow.
+  await third.waitForSelector('.back .badge:text-is("1")');
+  await inspect(third, 'back-count');
+  await go(second, '#/');
+  await second.waitForSelector('papo-home [data-user=leo]');
+  await inspect(second, 'home');
+});

@@ -1,0 +1,148 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
+import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import en from '../../crates/gateway/page/texts/en.js';
+import { Session, VERSION_1, VERSION_2 } from './session.mjs';
+
+const TEAMS = { ...VERSION_2, services: [...VERSION_2.services, 'people', 'preferences'] };
+const timestamp = new Date(1_000_000).toISOString();
+const said = (index, keys) => ({ event: 'message', index, from: 'caio', channel: 'geral', text: `text ${index}`, timestamp, ...keys });
+const joined = (at, user) => ({ event: 'member_joined', channel: 'geral', user, at });
+const EMPTY = { index: 100, messages: [], events: [], older: false, newer: false };
+const refusal = (reason) => ({ event: 'answer', outcome: 'refused', reason });
+
+/** A page whose first requests are answered. `notices` collects what it tells the user. */
+async function open(people = [{ user: 'ana' }, { user: 'caio' }]) {
+  const page = await Session.open(TEAMS);
+  page.notices = [];
+  page.client.addEventListener('notice', ({ detail }) => page.notices.push(detail(en)));
+  await page.answer('people', { people, index: 100 });
+  await page.answer('unread', { conversations: [], index: 100 });
+  await page.answer('about', { users: ['ana', 'caio'], private: false });
+  return page;
+}
+
+/** Shows a channel, with no messages so far. */
+async function show(page, id) {
+  page.client.show(id);
+  await page.answer('about', { users: ['ana', 'caio'], private: false });
+  await page.answer('messages', EMPTY);
+  return page.client.store.get(id);
+}
+
+test('names and roles follow the signal, over several pages', async () => {
+  const page = await open();
+  const { client } = page;
+  page.gateway.tell({ event: 'person', user: 'ana' });
+  await page.wait(1000);
+  await page.answer('people', { people: [{ user: 'ana', admin: true }], next: 7, index: 101 });
+  const request = await page.answer('people', { people: [{ user: 'caio', display_name: 'Caio Prado' }], index: 101 });
+  assert.deepEqual([request.after, client.admin, titleOf(client.store.get('@CAIO'))], [7, true, 'Caio Prado']);
+  assert.deepEqual(['@Caio', 'caio prado', 'Dora'].map((typed) => client.people.resolve(typed)), ['caio', 'caio', 'Dora']);
+});
+
+test('a typed name means the account that has it, whoever uses it as a display name', async () => {
+  const { client } = await open([{ user: 'ana' }, { user: 'eve', display_name: 'Caio' }, { user: 'caio', display_name: 'Prado' }]);
+  assert.equal(client.people.resolve('Caio'), 'caio');
+});
+
+test('an unknown author causes one fetch of the people', async () => {
+  const page = await open();
+  for (const [index, fetches] of [[101, 1], [102, 0]]) {
+    page.gateway.tell(said(index, { from: 'dora' }));
+    await page.wait(1000);
+    assert.equal(page.open('people').length, fetches);
+    if (fetches) await page.answer('people', { people: [{ user: 'ana' }], index });
+  }
+});
+
+test('while an upgrade is unfinished, the people have plain names and no roles', async () => {
+  const page = await Session.open(VERSION_1);
+  await page.answer('users', { users: ['ana', 'caio'], index: 100 });
+  const { people } = page.client;
+  assert.deepEqual([people.all(), people.hasRoles, page.open('people')], [[{ user: 'ana' }, { user: 'caio' }], false, []]);
+});
+
+test('joins take their places, once, also if they overtake messages, and those in a row share a line', async () => {
+  const page = await open();
+  const { feed, about } = await show(page, '#geral');
+  page.gateway.tell(joined(102, 'dora'), said(101), joined(103, 'eli'), joined(102, 'dora'), said(104), joined(105, 'fê'));
+  page.gateway.tell({ event: 'member_left', channel: 'geral', user: 'eli' });
+  const rows = rowsOf(feed.entries, {}).slice(1).map(({ users, entry }) => users ?? entry.index);
+  assert.deepEqual(rows, [101, ['dora', 'eli'], 104, ['fê']]);
+  assert.deepEqual(about.users, ['ana', 'caio', 'dora', 'fê']);
+});
+
+test('a join survives answers that are older', async () => {
+  const page = await open();
+  page.client.show('#geral');
+  page.gateway.tell(joined(101, 'dora'));
+  await page.answer('messages', EMPTY);
+  await page.answer('about', { users: ['ana', 'caio'] });
+  const { feed, about } = page.client.store.get('#geral');
+  assert.deepEqual([feed.entries.map(({ from }) => from), about.users.includes('dora'), page.open('about').length], [['dora'], true, 1]);
+});
+
+test('a call to everybody is a mention, and a muted conversation does not count', async () => {
+  const page = await open();
+  page.gateway.tell(said(101, { mentions_all: true }), said(102), said(103, { channel: undefined, to: 'ana' }));
+  assert.deepEqual([page.client.waiting(), page.client.waiting('@caio')], [2, 1]);
+  await page.wait(100);
+  await page.answer('preferences', { conversations: [{ channel: 'geral', level: 'none' }] });
+  assert.equal(page.client.waiting(), 1);
+});
+
+test('a previewed channel gets messages and edits, counts none, and is left alone once it is not shown', async () => {
+  const page = await open();
+  const channel = await show(page, '#obras');
+  await page.wait(2100);
+  const first = await page.answer('history', { messages: [said(101), { index: 102, service: 'edit', target: 101, message: 'edited', timestamp }] });
+  assert.deepEqual([first.after, channel.feed.entries.map(({ text }) => text), channel.unread], [100, ['edited'], 0]);
+  await page.wait(2000);
+  assert.equal((await page.answer('history', { messages: [] })).after, 102);
+  page.client.show(null);
+  await page.wait(10_000);
+  assert.equal(page.open('history').length, 0);
+});
+
+test('the user learns why a channel is gone', async () => {
+  const removal = { service: 'remove', user: 'ana', index: 101 };
+  const departure = { event: 'member_left', channel: 'geral', user: 'ana' };
+  for (const [isPrivate, heard, answer, notices] of [
+    [false, [], { ...EMPTY, events: [{ ...removal, by: 'caio' }] }, ['caio removed you from #geral.']],
+    [false, [], { ...EMPTY, events: [{ ...removal, by: 'caio' }, { service: 'invite', user: 'ana', by: 'caio' }] }, []],
+    [false, [], EMPTY, []],
+    [false, [], refusal('no_such_channel'), ['#geral was deleted.']],
+    [true, [departure], refusal('no_such_channel'), []],
+    [true, [{ ...departure, by: 'caio' }], refusal('no_such_channel'), ['caio removed you from #geral.']],
+    [true, [], refusal('no_such_channel'), [en.team.ended.unknown('#geral')]],
+  ]) {
+    const page = await open();
+    page.client.store.get('#geral').isPrivate = isPrivate;
+    page.gateway.tell(...heard, { event: 'left', channel: 'geral' });
+    await page.answer('messages', answer);
+    assert.deepEqual(page.notices, notices);
+    page.gateway.tell({ event: 'joined', channel: 'geral' });
+    assert.equal(page.client.store.get('#geral').ending, null);
+  }
+});
+
+test('leaving on this page needs no explanation', async () => {
+  const page = await open();
+  page.client.endings.end('leave', page.client.store.get('#geral'));
+  page.gateway.tell({ event: 'left', channel: 'geral' });
+  assert.equal(page.open('messages').length, 0);
+});
+
+test('a private conversation ends with the other account, but not because of an older list', async () => {
+  const page = await open();
+  page.gateway.tell(said(105, { from: 'dora', channel: undefined, to: 'ana' }));
+  for (const [index, ending] of [[104, null], [106, { reason: 'account' }]]) {
+    page.client.people.refresh();
+    await page.wait(1000);
+    await page.answer('people', { people: [{ user: 'ana' }], index });
+    assert.deepEqual(page.client.store.get('@dora').ending, ending);
+  }
+  assert.deepEqual([page.client.store.list().people, page.client.waiting()], [[], 0]);
+});
