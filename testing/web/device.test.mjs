@@ -91,6 +91,7 @@ test('the subscription follows the language, the key and the user', async () => 
   world.key = keyOf(7);
   await world.load();
   assert.deepEqual([world.summary, new Uint8Array(world.subscription.options.applicationServerKey)[0]], [['2 ana en'], 7]);
+  world.clock.tick(DAY);
   await world.load({ user: 'bia' });
   assert.equal(world.stored.get(world.subscription.endpoint).user, 'bia');
   assert.notEqual(world.subscription.endpoint, 'https://push.example/2', 'what waits there for ana must not reach bia');

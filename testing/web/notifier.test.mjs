@@ -133,6 +133,15 @@ test('a notification closes when its message is read or deleted, or is for anoth
   assert.deepEqual(page.bodies, []);
 });
 
+test('a push that arrives just after its message was read is closed too', async () => {
+  const page = await Page.open();
+  const index = page.hear('mention', { mentions: ['ana'] });
+  await page.tell({ event: 'read', channel: 'geral', upto: index });
+  page.shown.push({ route: '#/c/geral', index, user: 'ana' });
+  await page.session.wait(20_000);
+  assert.deepEqual(page.shown, []);
+});
+
 test('a pause from another device applies here, and ends by itself', async () => {
   const page = await Page.open();
   await page.tell({ event: 'preferences_changed' });

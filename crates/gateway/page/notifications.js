@@ -84,7 +84,7 @@ export function watchNotifications(client, signal) {
   const device = deviceOf(client);
   const notifier = new Notifier(client, {
     show: (title, body, subject) => device.isOn && !document.hasFocus() && show(title, body, subject),
-    close,
+    close: (isObsolete) => signal.aborted || close(isObsolete),
   });
   /** @param {string} name @param {(detail: any) => void} listener */
   const on = (name, listener) => client.addEventListener(name, (event) => listener(/** @type {CustomEvent} */ (event).detail), { signal });
@@ -106,6 +106,7 @@ export function watchNotifications(client, signal) {
     if (document.visibilityState !== 'visible') return;
     // Other devices' signals may be lost.
     client.preferences.refresh();
+    notifier.sweep();
     sync();
   }, { signal });
   addEventListener('storage', ({ key }) => memory.owns(key, 'off') && sync(), { signal });

@@ -107,9 +107,9 @@ class Offer extends View {
   }
 
   update() {
-    const { preferences, store } = this.client;
+    const { preferences } = this.client;
     const { state } = deviceOf(this.client);
-    this.#isCalled ||= this.client.waiting() > 0 || store.list().people.length > 0;
+    this.#isCalled ||= this.client.waiting() > 0;
     const text = this.#textOf(state);
     const canAsk = state === 'unasked' || state === 'unanswered';
     this.#question.hidden = !text;

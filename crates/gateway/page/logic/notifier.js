@@ -1,6 +1,5 @@
 import { placeOfAddress, routeTo } from '../route.js';
 import { labelOf } from './store.js';
-import { throttle } from './throttle.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').TextNode} TextNode */
@@ -9,13 +8,18 @@ import { throttle } from './throttle.js';
  * The system's notifications.
  * @typedef {object} Tray
  * @property {(title: string, body: string, subject: Subject) => void} show
- * @property {(isObsolete: (subject: Subject) => boolean) => Promise<void>} close
+ * @property {(isObsolete: (subject: Subject) => boolean) => void} close
  */
 
 /** The most letters in a notification's text. */
 const LONGEST = 1000;
-/** The minimum time between two looks at the shown notifications, in milliseconds. */
-const PAUSE = 500;
+/**
+ * How long after reading the shown notifications are looked at, in milliseconds. Chromium forgets a notification that is listed while it
+ * appears, so this happens neither at once nor at every change.
+ */
+const SOON = 700;
+/** When they are looked at again, for pushes that were on their way. */
+const LATER = 20_000;
 /** The most messages that wait for the servidor's counts. */
 const MOST_WAITING = 1000;
 const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention'];
@@ -24,7 +28,11 @@ const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention'];
 export class Notifier {
   /** The messages that the page cannot judge yet, oldest first. @type {ChatEvent[]} */
   #waiting = [];
-  #sweep = throttle(() => this.#tray.close((subject) => this.#isObsolete(subject)), PAUSE);
+  /** Changes whenever a message may have been read. */
+  #progress = -1;
+  #isSweeping = false;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #laterTimer;
   #client;
   #tray;
 
@@ -58,7 +66,26 @@ export class Notifier {
     const ready = this.#waiting.filter((message) => !this.#mustWait(message));
     this.#waiting = this.#waiting.filter((message) => this.#mustWait(message));
     this.#notify(ready);
-    this.#sweep();
+    let progress = 0;
+    for (const { read, counted, threads } of this.#client.store.conversations.values()) {
+      progress += read + counted;
+      for (const thread of threads.values()) progress += thread.read;
+    }
+    if (progress !== this.#progress) this.sweep();
+    this.#progress = progress;
+  }
+
+  /** Closes the notifications that are no longer needed. @returns {void} */
+  sweep() {
+    if (this.#isSweeping) return;
+    this.#isSweeping = true;
+    const close = () => this.#tray.close((subject) => this.#isObsolete(subject));
+    setTimeout(() => {
+      this.#isSweeping = false;
+      close();
+    }, SOON);
+    clearTimeout(this.#laterTimer);
+    this.#laterTimer = setTimeout(close, LATER);
   }
 
   /**

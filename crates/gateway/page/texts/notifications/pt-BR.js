@@ -35,7 +35,7 @@ export default {
   resume: 'Retomar',
 
   states: {
-    insecure: 'Os avisos precisam de HTTPS, e este endereço usa HTTP simples. Peça um endereço https:// a quem cuida do bate-papo.',
+    insecure: 'Os avisos precisam de HTTPS, e este endereço usa HTTP simples. Peça um endereço https:// a quem cuida do chat.',
     home_screen: 'No iPhone e no iPad, os avisos só funcionam pela Tela de Início. Toque em Compartilhar, depois em Adicionar à Tela de Início, e abra o Papo por lá.',
     unsupported: 'Este navegador não mostra avisos. Use outro, ou atualize este; iPhone e iPad precisam da versão 16.4 ou mais nova.',
     blocked: 'Os avisos desta página estão bloqueados. Permita-os nas configurações do navegador ou do aparelho. Janelas anônimas podem bloqueá-los sempre.',
@@ -49,9 +49,9 @@ export default {
     no_push_service: `${ONLY_OPEN}: este navegador não tem serviço de push.`,
     subscription_failed: `${ONLY_OPEN}: o navegador não conseguiu se inscrever no serviço de push dele. `
       + 'Esse serviço pode estar desligado nas configurações do navegador, ou bloqueado pela rede.',
-    push_off: `${ONLY_OPEN}: quem cuida do bate-papo desligou o push.`,
-    upgrade_unfinished: `${ONLY_OPEN}, até que a atualização do bate-papo termine.`,
-    bad_endpoint: `${ONLY_OPEN}: o bate-papo recusa o serviço de push deste navegador, porque o endereço dele é privado ou não é HTTPS.`,
-    not_stored: `${ONLY_OPEN}: o bate-papo não conseguiu guardar este aparelho. A página continua tentando.`,
+    push_off: `${ONLY_OPEN}: quem cuida do chat desligou o push.`,
+    upgrade_unfinished: `${ONLY_OPEN}, até que a atualização do chat termine.`,
+    bad_endpoint: `${ONLY_OPEN}: o chat recusa o serviço de push deste navegador, porque o endereço dele é privado ou não é HTTPS.`,
+    not_stored: `${ONLY_OPEN}: o chat não conseguiu guardar este aparelho. A página continua tentando.`,
   },
 };
