@@ -19,6 +19,7 @@ import './stories/administration.mjs';
 import './stories/writing.mjs';
 import './stories/failures.mjs';
 import './stories/login.mjs';
+import './stories/notifications.mjs';
 
 const CHANNEL = 'Equipe de campo';
 
