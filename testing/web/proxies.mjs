@@ -76,6 +76,8 @@ for (const [name, proxy, recipe, path] of [
     assert.deepEqual(new Set(cookies.map((cookie) => `${cookie.path} ${cookie.secure}`)), new Set([`${path || '/'} true`]));
     assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope), `${origin}${path}/`);
     assert.ok(await page.evaluate(async () => (await fetch('version')).headers.has('strict-transport-security')));
+    assert.ok(await page.evaluate(async () => (await fetch('session', { method: 'DELETE' })).ok));
+    assert.deepEqual(await page.context().cookies(), []);
   });
 }
 
