@@ -13,10 +13,11 @@ function textsOf(seed, parts) {
 test('a display name that could be taken for somebody else is shown with its account', () => {
   const others = [{ user: 'Marcelo' }, { user: 'bia', display_name: 'Bia Lima' }];
   const labelOf = (/** @type {string} */ display_name) => labelsOf([...others, { user: 'eve', display_name }]).at(-1);
-  for (const name of ['Marcelo', 'MARCELO', 'Marcélo', 'MarceIo', 'rnarcelo', 'Mаrcelo', 'Mar\u200bcelo', 'Ｍarcelo', 'Marcelo.', 'bia', 'bia  lima', 'Ana (bia)', '\u3164']) {
+  for (const name of ['Marcelo', 'MARCELO', 'Marcélo', 'MarceIo', 'rnarcelo', 'Mаrcelo', 'Mar\u200bcelo', 'Ｍarcelo', 'Marcelo.', 'bia', 'bia lima', 'Ana (bia)']) {
     assert.equal(labelOf(name), `${name} (eve)`);
   }
   for (const name of ['Eve', 'Eva Marcelo', 'Ева', '小林', 'Zé 🎉']) assert.equal(labelOf(name), name);
+  assert.deepEqual([labelOf('\u3164'), labelOf(`Marcelo${'\u00a0\u200b\u2800'.repeat(15)}.`)], ['eve', 'Marcelo . (eve)']);
   assert.equal(labelOf('\u202eolecraM'), 'olecraM');
   assert.deepEqual(labelsOf([...others, { user: 'eve', display_name: 'Bia Lima' }]), ['Marcelo', 'Bia Lima (bia)', 'Bia Lima (eve)']);
 });

@@ -128,6 +128,23 @@ test('the user learns why a channel is gone', async () => {
   }
 });
 
+test('a removal does not keep the user out of a new channel with the same name', async () => {
+  const page = await open();
+  page.gateway.tell({ event: 'left', channel: 'geral' });
+  await page.answer('messages', { ...EMPTY, events: [{ service: 'remove', user: 'ana', by: 'caio' }] });
+  const channel = page.client.store.get('#geral');
+  assert.equal(channel.ending.reason, 'removed');
+  page.client.show('#geral');
+  await page.answer('messages', { ...EMPTY, index: 200, may: { here: ['post'] } });
+  assert.equal(channel.ending, null);
+});
+
+test('a channel does not leave the list without a word when it is archived', async () => {
+  const page = await open();
+  page.gateway.tell({ event: 'happened', service: 'archive', channel: 'geral', from: 'caio', index: 101 });
+  assert.deepEqual(page.notices, ['caio archived #geral.']);
+});
+
 test('leaving on this page needs no explanation', async () => {
   const page = await open();
   page.client.endings.end('leave', page.client.store.get('#geral'));
@@ -138,10 +155,11 @@ test('leaving on this page needs no explanation', async () => {
 test('a private conversation ends with the other account, but not because of an older list', async () => {
   const page = await open();
   page.gateway.tell(said(105, { from: 'dora', channel: undefined, to: 'ana' }));
-  for (const [index, ending] of [[104, null], [106, { reason: 'account' }]]) {
+  for (const [answer, ending] of [[EMPTY, null], [refusal('no_such_user'), { reason: 'account' }]]) {
     page.client.people.refresh();
     await page.wait(1000);
-    await page.answer('people', { people: [{ user: 'ana' }], index });
+    await page.answer('people', { people: [{ user: 'ana' }] });
+    await page.answer('messages', answer);
     assert.deepEqual(page.client.store.get('@dora').ending, ending);
   }
   assert.deepEqual([page.client.store.list().people, page.client.waiting()], [[], 0]);

@@ -67,15 +67,15 @@ test('an administrator chooses a default channel, and creates, copies and revoke
 
 test('an administrator appoints, dismisses, removes, lets back in and deletes, and the others learn of it', async (context) => {
   const admin = await accept(context, `${address}/#convite=${chat.inviteAdmin()}`, 'Dona Alda');
-  const [beto, cris] = [await arrive(context, 'Beto'), await arrive(context, 'Cris')];
+  const [beto, clarice] = [await arrive(context, 'Beto'), await arrive(context, 'Clarice')];
   const manage = async (action) => {
     await admin.click('[data-user=Beto] [name=manage]');
     await admin.click(`dialog [name=${action}]`);
   };
-  await go(cris, '#/p/Beto');
-  await say(cris, 'Tudo certo?');
-  await cris.waitForSelector(message('Tudo certo?'));
-  await cris.fill('textarea', 'Um rascunho');
+  await go(clarice, '#/p/Beto');
+  await say(clarice, 'Tudo certo?');
+  await clarice.waitForSelector(message('Tudo certo?'));
+  await clarice.fill('textarea', 'Um rascunho');
   await go(beto, '#/pessoas');
   await go(admin, '#/pessoas');
 
@@ -98,8 +98,8 @@ test('an administrator appoints, dismisses, removes, lets back in and deletes, a
   await agree(admin);
   await beto.waitForSelector('papo-login');
   await admin.waitForSelector(`[data-user=Beto]:has-text("${t.team.people.removed}")`);
-  await cris.reload();
-  await cris.waitForSelector(`papo-composer :text("${t.team.ended.expelled('Beto')}")`);
+  await clarice.reload();
+  await clarice.waitForSelector(`papo-composer :text("${t.team.ended.expelled('Beto')}")`);
 
   for (const action of ['readmit', 'reset']) {
     await manage(action);
@@ -114,7 +114,7 @@ test('an administrator appoints, dismisses, removes, lets back in and deletes, a
   await manage('delete');
   await agree(admin);
   await gone(admin, '[data-user=Beto]');
-  await cris.reload();
-  await cris.waitForSelector(`papo-composer :text("${t.team.ended.account()}")`);
-  await cris.waitForSelector('papo-sidebar a[title=Beto] [data-icon=pencil], papo-sidebar a[title=Beto][aria-current]');
+  await clarice.reload();
+  await clarice.waitForSelector(`papo-composer :text("${t.team.ended.account()}")`);
+  await clarice.waitForSelector('papo-sidebar a[title=Beto] [data-icon=pencil], papo-sidebar a[title=Beto][aria-current]');
 });

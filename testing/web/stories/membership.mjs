@@ -13,11 +13,11 @@ const keeps = (page, draft) => page.waitForFunction((draft) => {
 }, draft);
 
 test('a channel moves on while one watches from outside, any member adds a colleague, and all devices follow', async (context) => {
-  const [gil, hana, ian] = [await arrive(context, 'Gil'), await arrive(context, 'Hana'), await arrive(context, 'Ian')];
-  await meet('vitrola', gil, hana);
+  const [gaspar, hana, ian] = [await arrive(context, 'Gaspar'), await arrive(context, 'Hana'), await arrive(context, 'Ian')];
+  await meet('vitrola', gaspar, hana);
   await go(ian, '#/c/vitrola');
   await ian.waitForSelector(`.outside :text("${t.composer.join}")`);
-  await say(gil, 'Lado **B**');
+  await say(gaspar, 'Lado **B**');
   await ian.waitForSelector(`${message('Lado B')} strong`);
 
   const tablet = await comeBack(context, 'Ian');
@@ -26,7 +26,7 @@ test('a channel moves on while one watches from outside, any member adds a colle
   await hana.keyboard.press('Enter');
   await ian.waitForSelector('papo-composer textarea');
   await tablet.waitForSelector('papo-sidebar a[title=vitrola]');
-  await gil.waitForSelector('header .members:text("3")');
+  await gaspar.waitForSelector('header .members:text("3")');
   const [heading, person] = [await hana.locator('.about h3').boundingBox(), await hana.locator('.about .avatar').first().boundingBox()];
   assert.ok(person.y - heading.y - heading.height >= 8, 'the heading touches the first member');
 
@@ -34,29 +34,29 @@ test('a channel moves on while one watches from outside, any member adds a colle
   await ian.click('[name=leave]');
   await ian.click('dialog.small .buttons :last-child');
   await gone(tablet, 'papo-sidebar a[title=vitrola]');
-  await gil.waitForSelector('header .members:text("2")');
+  await gaspar.waitForSelector('header .members:text("2")');
 });
 
 test('somebody who is removed, or whose channel is archived or deleted, is told and keeps the draft', async (context) => {
-  const [noa, oto] = [await arrive(context, 'Noa'), await arrive(context, 'Oto')];
+  const [norma, ozias] = [await arrive(context, 'Norma'), await arrive(context, 'Ozias')];
   for (const [channel, isPrivate, change, texts] of [
-    ['cofre', true, { service: 'remove', user: 'Oto' }, [t.team.ended.removed('#cofre', 'Noa'), t.team.ended.unknown('#cofre')]],
-    ['praça', false, { service: 'remove', user: 'Oto' }, [t.team.ended.removed('#praça', 'Noa')]],
+    ['cofre', true, { service: 'remove', user: 'Ozias' }, [t.team.ended.removed('#cofre', 'Norma'), t.team.ended.unknown('#cofre')]],
+    ['praça', false, { service: 'remove', user: 'Ozias' }, [t.team.ended.removed('#praça', 'Norma')]],
     ['sótão', false, { service: 'archive' }, [t.composer.archived]],
     ['tenda', false, { service: 'delete_channel' }, [t.team.ended.deleted('#tenda')]],
   ]) {
-    await request(noa, [{ service: 'channel', channel, private: isPrivate }]);
-    await request(noa, [{ service: 'invite', channel, user: 'Oto' }]);
-    await oto.waitForSelector(`papo-sidebar a[title="${channel}"]`);
-    await join(oto, channel);
-    await oto.fill('textarea', `Rascunho em ${channel}`);
-    await request(noa, [{ ...change, channel }]);
-    await oto.waitForSelector(texts.map((text) => `papo-composer :text("${text}")`).join(', '));
-    assert.ok(!(await oto.isVisible(`papo-composer button:text("${t.composer.join}")`)), channel);
-    await keeps(oto, `Rascunho em ${channel}`);
-    if (isPrivate) await inspect(oto, 'removed');
+    await request(norma, [{ service: 'channel', channel, private: isPrivate }]);
+    await request(norma, [{ service: 'invite', channel, user: 'Ozias' }]);
+    await ozias.waitForSelector(`papo-sidebar a[title="${channel}"]`);
+    await join(ozias, channel);
+    await ozias.fill('textarea', `Rascunho em ${channel}`);
+    await request(norma, [{ ...change, channel }]);
+    await ozias.waitForSelector(texts.map((text) => `papo-composer :text("${text}")`).join(', '));
+    assert.ok(!(await ozias.isVisible(`papo-composer button:text("${t.composer.join}")`)), channel);
+    await keeps(ozias, `Rascunho em ${channel}`);
+    if (isPrivate) await inspect(ozias, 'removed');
   }
-  await oto.reload();
-  await oto.click('papo-sidebar a[title=cofre]');
-  await keeps(oto, 'Rascunho em cofre');
+  await ozias.reload();
+  await ozias.click('papo-sidebar a[title=cofre]');
+  await keeps(ozias, 'Rascunho em cofre');
 });

@@ -26,22 +26,22 @@ test('the first person is led to a channel and an invitation, and newcomers land
   await inspect(first, 'address');
   await first.goBack();
 
-  const [second, third] = [await arrive(context, 'jo'), await arrive(context, 'kim', PHONE)];
+  const [second, third] = [await arrive(context, 'jo'), await arrive(context, 'kenji', PHONE)];
   for (const page of [second, third]) await page.waitForSelector(message('Boas-vindas!'));
-  await first.waitForSelector('.event:text-is("jo e kim entraram")');
+  await first.waitForSelector('.event:text-is("jo e kenji entraram")');
   await first.waitForSelector('header .members:text("3")');
-  await first.fill('textarea', '@ki');
-  await first.waitForSelector('.suggestions :text("kim")');
+  await first.fill('textarea', '@ke');
+  await first.waitForSelector('.suggestions :text("kenji")');
   await inspect(third, 'landing-phone');
 
   await third.click('papo-name-offer .link');
-  await third.fill('dialog input', 'Kim Sato');
+  await third.fill('dialog input', 'Kenji Sato');
   await third.keyboard.press('Enter');
   await gone(third, 'papo-name-offer');
-  await first.waitForSelector('.event:text-is("jo e Kim Sato entraram")');
+  await first.waitForSelector('.event:text-is("jo e Kenji Sato entraram")');
   await second.waitForSelector('papo-name-offer');
   await second.reload();
-  await second.waitForSelector('.event:text-is("jo e Kim Sato entraram")');
+  await second.waitForSelector('.event:text-is("jo e Kenji Sato entraram")');
   assert.equal(await second.locator('papo-name-offer').count(), 0);
 
   await request(first, [{ service: 'subject', channel: 'recepção', subject: 'Avisos e perguntas' }]);
@@ -52,8 +52,9 @@ test('the first person is led to a channel and an invitation, and newcomers land
 
   // Without a default channel, a newcomer gets the lists.
   const fourth = await arrive(context, 'leo', PHONE);
-  await fourth.waitForSelector('[data-user=kim]:has-text("Kim Sato"):has-text("@kim")');
+  await fourth.waitForSelector('[data-user=kenji]:has-text("Kenji Sato"):has-text("@kenji")');
   await fourth.waitForSelector('[data-channel="recepção"]:has-text("Avisos e perguntas")');
+  assert.ok((await fourth.locator('[data-user=kenji]').boundingBox()).y < PHONE.viewport.height, 'the colleagues are out of sight');
   await inspect(fourth, 'lists-phone');
   await fourth.tap('[data-channel="recepção"] [name=join]');
   await fourth.waitForSelector('papo-composer textarea');
@@ -61,8 +62,8 @@ test('the first person is led to a channel and an invitation, and newcomers land
   await fourth.tap(`papo-sidebar a[title="${t.team.people.title}"]`);
   await fourth.fill('[name=filter]', '@SATO');
   await gone(fourth, '[data-user=jo]');
-  await fourth.tap('[data-user=kim]:has(.online) .entry');
-  await say(fourth, 'Oi, Kim');
+  await fourth.tap('[data-user=kenji]:has(.online) .entry');
+  await say(fourth, 'Oi, Kenji');
 
   // A phone shows it at the back arrow.
   await third.waitForSelector('.back .badge:text-is("1")');

@@ -127,7 +127,7 @@ export class ChatPage extends View {
     const home = !view && Object.assign(new Home(), { client, isInSidebar: phone.matches });
     this.#basis = this.#findBasis();
     this.classList.toggle('at-list', !view);
-    this.#sidebar.below.replaceChildren((phone.matches && home) || '');
+    this.#sidebar.home.replaceChildren((phone.matches && home) || '');
     this.content?.replaceChildren(view ?? ((!phone.matches && home) || ''));
   }
 

@@ -20,7 +20,7 @@ const section = (title, href, all, list) => h('section', null, h('div', { class:
 
 /** What is shown while no conversation is: the first steps in a new chat, or else its channels and people. */
 export class Home extends View {
-  /** Whether it is below the list of conversations, on a phone. Somebody who has channels then needs no lists. */
+  /** Whether it is in the list of conversations, on a phone. Somebody who has channels then needs no lists. */
   isInSidebar = false;
 
   #title = h('h2', { class: 'greeting' });

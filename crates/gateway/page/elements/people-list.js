@@ -25,6 +25,8 @@ export class PeopleList extends View {
 
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
+  /** The sorted list, and the version of the people that it was made of. */
+  #sorted = { version: -1, people: /** @type {(import('../logic/people.js').Person & {label: string})[]} */ ([]) };
   #list = h('ul', { class: 'listing' });
   #note = h('p', { class: 'hint', role: 'status' });
 
@@ -45,8 +47,11 @@ export class PeopleList extends View {
     const { client } = this;
     const { people, presence } = client;
     const manages = this.manages && client.admin;
-    const all = (manages ? people.all() : people.active()).map((person) => ({ ...person, label: people.label(person.user) }));
-    all.sort((a, b) => +!!a.removed - +!!b.removed || byName(a.label, b.label));
+    if (this.#sorted.version !== people.version) {
+      const labelled = people.all().map((person) => ({ ...person, label: people.label(person.user) }));
+      this.#sorted = { version: people.version, people: labelled.sort((a, b) => +!!a.removed - +!!b.removed || byName(a.label, b.label)) };
+    }
+    const all = this.#sorted.people.filter(({ removed }) => manages || !removed);
     const found = search(all, personIn(this.typed), ({ label, user }) => `${label} ${user}`);
     const items = found.slice(0, this.limit).map((person) => ({ ...person, manages, kind: kindOfPerson(client, person.user) }));
     reconcile(this.#list, items, { key: ({ user }) => user, isSame: isEqual, create: (item) => this.#draw(item) });

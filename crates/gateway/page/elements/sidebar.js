@@ -22,8 +22,8 @@ const FEWEST = 12;
 
 /** Lists the user's channels and private conversations. */
 export class Sidebar extends View {
-  /** What a phone shows below the conversations, since it has no room beside them. */
-  below = h('div');
+  /** What a phone shows with the conversations, since it has no room beside them. */
+  home = h('div', { class: 'home' });
   #self = h('span', { class: 'self' });
 
   build() {
@@ -45,7 +45,7 @@ export class Sidebar extends View {
         h('header', null, h('h2', null, t.sidebar.channels), iconButton('plus', t.sidebar.browse, () => openChannels(client))),
         this.channels, this.moreChannels, this.noChannels,
         h('header', null, h('h2', null, t.sidebar.people), iconButton('plus', t.sidebar.talk, () => openPeople(client))),
-        this.people, this.morePeople, this.noPeople), this.below),
+        this.people, this.morePeople, this.noPeople), this.home),
       notificationOffer(client),
       h('footer', null, this.#self, this.cluster,
         iconButton('help', t.sidebar.help, openHelp), iconButton('gear', t.sidebar.settings, () => openSettings(client))),
@@ -71,6 +71,7 @@ export class Sidebar extends View {
     ]);
     this.#draw(this.channels, this.noChannels, this.moreChannels, [...channels.filter(isListed), ...ended.filter(isRoom)], drafts);
     this.#draw(this.people, this.noPeople, this.morePeople, [...people, ...ended.filter((one) => !isRoom(one))], drafts);
+    this.classList.toggle('without-conversations', !channels.length && !people.length);
     if (this.cluster) this.cluster.hidden = !client.admin;
     if (this.cluster) this.cluster.ariaCurrent = location.hash === CLUSTER ? 'page' : null;
     const name = client.people.label(client.user);

@@ -72,7 +72,7 @@ export class Client extends EventTarget {
     /** @type {Endings} */
     this.endings = new Endings(this);
     /** @type {People} */
-    this.people = new People(chat, (index) => this.endings.checkAccounts(index), people);
+    this.people = new People(chat, () => this.endings.checkAccounts(), people);
     this.directory = new Directory(chat);
     /** @type {Preview} */
     this.preview = new Preview(this);

@@ -35,13 +35,20 @@ export class Endings {
   }
 
   /** @param {import('./connection.js').ChatEvent} event */
-  hear({ event, channel: name, user, by = null }) {
+  hear({ event, service, missed, from, channel: name, user, by = null }) {
     const { store } = this.#client;
+    if (event === 'happened' && service === 'archive' && !missed && from !== this.#client.user) this.#tellArchived(store.get(`#${name}`), from);
     if (event === 'joined') this.#signalled.delete(store.get(`#${name}`));
     if (event !== 'member_left' || user !== this.#client.user) return;
     const channel = store.get(`#${name}`);
     this.#signalled.set(channel, by);
     if (channel.ending?.reason === 'unknown') channel.ending = by ? { reason: 'removed', by } : null;
+  }
+
+  /** An archived channel leaves the list of conversations. @param {Conversation} channel @param {string} by */
+  #tellArchived(channel, by) {
+    const client = this.#client;
+    if (channel.id !== client.store.shown) client.notice((t) => t.team.ended.archived(labelOf(channel), client.people.inSentence(by)));
   }
 
   /** Explains why the user is no longer in a channel. @param {Conversation} channel @returns {Promise<void>} */
@@ -57,8 +64,8 @@ export class Endings {
     client.changed();
   }
 
-  /** Marks the private conversations whose other account was deleted. @param {number} index that the list of people reflects */
-  checkAccounts(index) {
+  /** Marks the private conversations whose other account was deleted. */
+  checkAccounts() {
     const { store, people } = this.#client;
     for (const conversation of store.conversations.values()) {
       const { isChannel, name, last } = conversation;
@@ -67,7 +74,18 @@ export class Endings {
         // The name may be that of a new account.
         if (conversation.ending) conversation.feed.reset();
         conversation.ending = null;
-      } else if (last && last <= index) Object.assign(conversation, { ending: { reason: 'account' }, unread: 0, mentions: 0 });
+      } else if (last && !conversation.ending) this.#checkAccount(conversation);
+    }
+  }
+
+  /** The list of people may be older than the conversation, or spell the name differently. So the chat decides. @param {Conversation} conversation */
+  async #checkAccount(conversation) {
+    try {
+      await this.#client.store.fetch(conversation.id, { limit: 1 });
+    } catch (/** @type {any} */ failure) {
+      if (failure.reason !== 'no_such_user') return;
+      Object.assign(conversation, { ending: { reason: 'account' }, unread: 0, mentions: 0 });
+      this.#client.changed();
     }
   }
 

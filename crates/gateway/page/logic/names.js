@@ -1,6 +1,8 @@
 /** How names of people and channels are shown, and how typed ones are read. */
 
 const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\u2800]/gu;
+/** Many of these in a row would push the account's name out of sight. */
+const BLANKS = /[\s\u115f\u1160\u2800\u3164\uffa0][\s\u2800\p{Default_Ignorable_Code_Point}]*/gu;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}\p{Bidi_Control}]/u;
 /** Latin letters, each with the digits and the Greek and Cyrillic letters that look like it in either case. */
 const LOOKALIKES = {
@@ -30,9 +32,9 @@ export function labelsOf(people) {
     for (const name of new Set([skeleton(user), skeleton(display_name)])) bearers.set(name, (bearers.get(name) ?? 0) + 1);
   }
   return people.map(({ user, display_name }) => {
-    const name = display_name?.replace(/\p{Bidi_Control}/gu, '');
+    const name = display_name?.replace(/\p{Bidi_Control}/gu, '').replace(BLANKS, ' ').trim();
     if (!name || name === user) return user;
-    return bearers.get(skeleton(name)) === 1 && !isSuspect(name) ? name : `${isolate(name)} (${isolate(user)})`;
+    return bearers.get(skeleton(name)) === 1 && !isSuspect(name) ? name : `${name} (${user})`;
   });
 }
 

@@ -47,7 +47,7 @@ export class People {
   #chat;
   #fetched;
 
-  /** @param {Chat} chat @param {(index: number) => void} fetched gets the index that a new list reflects @param {Person[]} [saved] */
+  /** @param {Chat} chat @param {() => void} fetched is called when a list has arrived @param {Person[]} [saved] */
   constructor(chat, fetched, saved = []) {
     this.#chat = chat;
     this.#fetched = fetched;
@@ -66,8 +66,8 @@ export class People {
 
   /** The label with the account's name, for questions that must leave no doubt. @param {string} user @returns {string} */
   inFull(user) {
-    const [label, account] = [this.inSentence(user), `(${isolate(user)})`];
-    return this.label(user) === user || this.label(user).endsWith(account) ? label : `${label} ${account}`;
+    const label = this.label(user);
+    return isolate(label === user || label.endsWith(` (${user})`) ? label : `${label} (${user})`);
   }
 
   /** The account that a typed name or display name stands for. Unless exactly one fits, the chat decides. @param {string} typed @returns {string} */
@@ -123,11 +123,11 @@ export class People {
     const number = ++this.#fetches;
     const hasRoles = this.#chat.features.offers('people');
     try {
-      const { people, index } = await this.#list(hasRoles);
+      const people = await this.#list(hasRoles);
       if (number < this.#adopted) return;
       [this.#adopted, this.hasRoles] = [number, hasRoles];
       this.#adopt(people);
-      this.#fetched(index);
+      this.#fetched();
     } catch {
       setTimeout(() => this.refresh(), RETRY);
       return;
@@ -136,17 +136,14 @@ export class People {
     this.#chat.changed();
   }
 
-  /** @param {boolean} hasRoles @returns {Promise<{people: Person[], index: number}>} */
+  /** @param {boolean} hasRoles @returns {Promise<Person[]>} */
   async #list(hasRoles) {
     const { ask } = this.#chat;
-    if (!hasRoles) {
-      const { users, index } = await ask('users');
-      return { people: users.map((/** @type {string} */ user) => ({ user })), index };
-    }
+    if (!hasRoles) return (await ask('users')).users.map((/** @type {string} */ user) => ({ user }));
     for (let after, people = []; ;) {
       const page = await ask('people', { after });
       people.push(...page.people);
-      if (page.next == null) return { people, index: page.index };
+      if (page.next == null) return people;
       after = page.next;
     }
   }

@@ -117,6 +117,8 @@ export class Store {
     const conversation = this.get(id);
     const page = await this.#ask({ ...placeOf(conversation), ...keys });
     if (page.index >= (conversation.may?.index ?? 0)) conversation.may = { own: [], others: [], here: [], ...page.may, index: page.index };
+    // A new channel has the name of one that the user was removed from.
+    if (conversation.isChannel && conversation.may?.index === page.index && page.may?.here?.includes('post')) conversation.ending = null;
     const newest = page.messages.at(-1);
     if (conversation.joined && newest && !newest.reply_to) conversation.last = Math.max(conversation.last, newest.index);
     return page;

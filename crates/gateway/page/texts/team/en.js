@@ -108,6 +108,7 @@ export default {
 
   ended: {
     removed: (place, by) => (by ? `${by} removed you from ${place}.` : `You were removed from ${place}.`),
+    archived: (place, by) => `${by} archived ${place}.`,
     deleted: (place) => `${place} was deleted.`,
     unknown: (place) => `You are no longer in ${place}: you were removed or left it on another device, or it was deleted.`,
     account: () => 'This person’s account was deleted.',

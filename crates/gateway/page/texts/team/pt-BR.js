@@ -128,9 +128,10 @@ export default {
 
   copy: { action: 'Copiar', done: 'Copiado.', failed: 'O navegador não deixa a página copiar. O texto está selecionado: copie-o você.' },
 
-  /** @type {Record<'removed' | 'deleted' | 'unknown' | 'account' | 'expelled', (place: string, by?: string) => string>} */
+  /** @type {Record<'removed' | 'archived' | 'deleted' | 'unknown' | 'account' | 'expelled', (place: string, by?: string) => string>} */
   ended: {
     removed: (place, by) => (by ? `${by} tirou você de ${place}.` : `Tiraram você de ${place}.`),
+    archived: (place, by) => `${by} arquivou ${place}.`,
     deleted: (place) => `${place} foi apagado.`,
     unknown: (place) => `Você não está mais em ${place}: tiraram você, você saiu em outro aparelho, ou o canal foi apagado.`,
     account: () => 'A conta dessa pessoa foi apagada.',
