@@ -149,7 +149,11 @@ pub fn signals(
         Signal::Read { channel: channel.clone(), with, thread, upto: 70_000 },
         Signal::Typing { user: user.clone(), channel: channel.clone(), thread },
         Signal::MemberJoined { channel: channel.clone().unwrap_or_default(), user: user.clone(), at: 70_000 },
-        Signal::MemberLeft { channel: channel.unwrap_or_default(), user: user.clone() },
+        Signal::MemberLeft {
+            channel: channel.unwrap_or_default(),
+            user: user.clone(),
+            by: Some("ana".to_owned()),
+        },
         Signal::Person { user },
         Signal::PreferencesChanged,
     ]

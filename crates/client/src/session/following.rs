@@ -69,6 +69,7 @@ impl Account {
 }
 
 impl Session {
+    /// Without saved positions in this cluster, the session shows what comes after `start`.
     pub(super) fn log_in(
         &mut self,
         now: Now,
@@ -76,13 +77,13 @@ impl Session {
         token: String,
         cluster: String,
         saved: Saved,
-        index: Index,
+        start: Index,
     ) {
         // Indexes of another cluster mean nothing in this one. Release 3e71388 saved no cluster, but only its own returns its token.
         let is_old = saved.cluster.is_empty() && !token.is_empty() && token == saved.token;
         let same = saved.user == user.display && (cluster == saved.cluster || is_old);
-        let complete = if self.options.from_now { index } else { 0 };
-        let saved = if same { saved } else { Saved { token: saved.token, complete, ..Saved::default() } };
+        let saved =
+            if same { saved } else { Saved { token: saved.token, complete: start, ..Saved::default() } };
         let stream = Stream::resume(&user.display, &saved);
         // Private conversations have secret topics. The answer to the login and the first page contain them.
         let topics: BTreeMap<ConversationName, ConversationTopic> =

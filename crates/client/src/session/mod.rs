@@ -455,14 +455,15 @@ impl Session {
 
     fn take_effect(&mut self, now: Now, effect: Effect, answer: &Answer, index: Index) {
         let Answer::Done(_, done) = answer else { return };
-        let OperationReply { user, session, cluster, channel, topic, inbox, .. } = done.clone();
+        let OperationReply { user, session, cluster, channel, topic, inbox, since, .. } = done.clone();
         // Things are published under the registered spelling.
         match effect {
             Effect::LogIn { user: asked, saved, .. } => {
                 let user = Name { display: user.unwrap_or(asked.display), key: asked.key };
                 let token = session.unwrap_or_default();
                 let saved = *saved.unwrap_or_default();
-                self.log_in(now, user, token, cluster.unwrap_or_default(), saved, index);
+                let start = if self.options.from_now { index } else { since.unwrap_or(0) };
+                self.log_in(now, user, token, cluster.unwrap_or_default(), saved, start);
                 self.hear_at(now, inbox.map(|inbox| *inbox));
             }
             Effect::SetPassword(_) => {

@@ -96,7 +96,7 @@ impl<C: Chat> Controller<C> {
                 me.activity.typists.insert((user.clone(), channel.clone()), self.now + TYPING_SHOWN);
             }
             (Signal::MemberJoined { channel, user, at }, _) => self.member_changed(channel, user, Some(*at)),
-            (Signal::MemberLeft { channel, user }, _) => self.member_changed(channel, user, None),
+            (Signal::MemberLeft { channel, user, .. }, _) => self.member_changed(channel, user, None),
             (Signal::Person { .. }, _) => self.refresh_people(AFTER_SIGNAL),
             (Signal::PreferencesChanged, _) => self.refresh_preferences(AFTER_SIGNAL),
             _ => {}

@@ -108,6 +108,20 @@ fn pinned_messages_are_listed_until_they_are_unpinned() {
 }
 
 #[test]
+fn a_new_bot_gets_nothing_that_a_default_channel_had_before_it() {
+    let cluster = cluster();
+    let mut ana = script(&cluster, "ana", "ana");
+    store(&mut ana, "/default-channel");
+    store(&mut ana, "deploy everything");
+    let mut command = bare_command(&cluster, "bot");
+    command.args(["--user", "bot", "--password-file", "password", "--json"]);
+    let mut bot = Client::start(command);
+    bot.event("login");
+    store(&mut ana, "welcome");
+    assert_eq!(bot.event("message")["text"], "welcome");
+}
+
+#[test]
 fn a_program_reaches_every_operation_and_read() {
     let cluster = cluster();
     let [mut ana, mut bia, _caio] = ["ana", "bia", "caio"].map(|user| script(&cluster, user, user));

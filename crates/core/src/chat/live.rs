@@ -64,6 +64,9 @@ pub enum Signal {
         channel: String,
         /// Who.
         user: String,
+        /// Who has removed them. Only their own devices get such a signal.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        by: Option<String>,
     },
     /// The display name, the role or the access of somebody has changed.
     Person {
@@ -193,9 +196,14 @@ impl Live {
                         Signal::MemberJoined { channel, user, at: update.index },
                     );
                 }
-                Change::Left { user, channel: id } if chat.channels.is_listed(id) => {
-                    let (user, channel) = names(user, id);
-                    self.signal(chat, ConversationId::Channel(id), Signal::MemberLeft { channel, user });
+                Change::Left { user, channel, by } if chat.channels.is_listed(channel) => {
+                    // The channel has a record of a removal, which the user can no longer read if it is private.
+                    let members = by.is_none().then_some(ConversationId::Channel(channel));
+                    for to in members.into_iter().chain([ConversationId::User(user)]) {
+                        let ((user, channel), by) =
+                            (names(user, channel), by.map(|by| chat.users.display(by).to_owned()));
+                        self.signal(chat, to, Signal::MemberLeft { channel, user, by });
+                    }
                 }
                 Change::Person { user } => {
                     for to in chat

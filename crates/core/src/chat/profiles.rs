@@ -45,6 +45,20 @@ impl ChatState {
         self.profiles.by_user.get(&user).map(|(name, _)| &*name.text).filter(|name| !name.is_empty())
     }
 
+    /// The display name, with the account's name beside it if it could pass for somebody else.
+    pub(super) fn label(&self, user: Index) -> String {
+        let account = self.users.display(user);
+        let (Some(shown), Some((_, key))) = (self.display_name(user), self.profiles.by_user.get(&user))
+        else {
+            return account.to_owned();
+        };
+        let by_name = self.users.find_listed(&Name { display: shown.to_owned(), key: key.text.to_string() });
+        let namesakes =
+            self.profiles.by_key.range((Arc::clone(&key.text), 0)..=(Arc::clone(&key.text), Index::MAX));
+        let is_shared = namesakes.map(|(_, other)| *other).chain(by_name).any(|other| other != user);
+        if is_shared { format!("{shown} ({account})") } else { shown.to_owned() }
+    }
+
     /// The name of the user's account.
     pub fn account_name(&self, user: Index) -> Name {
         self.users.name(user)

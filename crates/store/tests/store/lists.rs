@@ -44,8 +44,15 @@ fn lists(chat: &MemoryChat) -> Vec<List> {
         );
     }
     lists.extend(timelines.iter().flat_map(|timeline| [List::Timeline(*timeline), List::Pins(*timeline)]));
-    let by_index =
-        [List::Thread, List::Reactions, List::Followers, List::Notified, List::Joined, List::Partners];
+    let by_index = [
+        List::Thread,
+        List::Reactions,
+        List::Followers,
+        List::Notified,
+        List::Joined,
+        List::Partners,
+        List::Arrivals,
+    ];
     lists.extend(chat.accepted.iter().flat_map(|update| by_index.map(|list| list(update.index))));
     lists
 }

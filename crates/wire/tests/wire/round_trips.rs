@@ -63,8 +63,6 @@ fn done() -> impl Strategy<Value = Answer> {
             let mut word = || words.pop().expect("there are seven");
             let admin = status.len() % 2 == 1;
             let done = OperationReply {
-                invitation: None,
-                uncalled: Vec::new(),
                 status: status.into(),
                 message: word().map(Cow::Owned),
                 user: word(),
@@ -74,8 +72,7 @@ fn done() -> impl Strategy<Value = Answer> {
                 channel: word(),
                 title: word(),
                 subject: word(),
-                topic: None,
-                inbox: None,
+                ..OperationReply::default()
             };
             Answer::Done(service, done)
         },

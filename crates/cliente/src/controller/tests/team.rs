@@ -88,7 +88,7 @@ fn many_changes_of_people_cause_one_read_which_is_repeated_if_it_fails() {
 fn joins_and_departures_are_announced_once_and_newcomers_are_completed() {
     let names = |user: &str| ("geral".to_owned(), user.to_owned());
     let joined = |(channel, user)| Event::Signal(Signal::MemberJoined { channel, user, at: 20 });
-    let left = |(channel, user)| Event::Signal(Signal::MemberLeft { channel, user });
+    let left = |(channel, user)| Event::Signal(Signal::MemberLeft { channel, user, by: None });
     let mut harness = Harness::in_geral(true);
     for event in [joined(names("tito")), joined(names("tito")), joined(names("ana")), left(names("tito"))] {
         harness.tell(event);

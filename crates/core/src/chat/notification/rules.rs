@@ -84,8 +84,6 @@ pub(super) fn notifications(
     unread: Vec<(Candidate, Arc<str>)>,
     now: WallTime,
 ) -> Vec<Notification> {
-    let mut labels = BTreeMap::new();
-    let mut label = |user| labels.entry(user).or_insert_with(|| label(chat, user)).clone();
     let notification = |(candidate, text): (Candidate, Arc<str>)| {
         let Candidate { user, conversation, thread, index, author } = candidate;
         let is_muted = level(chat, user, conversation, now) == NotifyLevel::None;
@@ -94,7 +92,7 @@ pub(super) fn notifications(
         {
             return None;
         }
-        let mut title = label(author);
+        let mut title = chat.label(author);
         let route = match conversation {
             ConversationId::User(other) => Route::Private(chat.users.display(other).to_owned()),
             ConversationId::Channel(channel) => {
@@ -102,7 +100,7 @@ pub(super) fn notifications(
                 let place = match chat.channel_access.get(&channel).and_then(|access| access.group.as_ref()) {
                     Some(group) => {
                         let others = group.iter().filter(|member| **member != user);
-                        others.map(|member| label(*member)).collect::<Vec<_>>().join(", ")
+                        others.map(|member| chat.label(*member)).collect::<Vec<_>>().join(", ")
                     }
                     None => format!("#{}", chat.title(channel).unwrap_or(name)),
                 };
@@ -128,19 +126,4 @@ fn level(chat: &ChatState, user: Index, conversation: ConversationId, now: WallT
 
 fn is_read(live: &Live, &Candidate { user, conversation, thread, index, .. }: &Candidate) -> bool {
     live.markers_of(user).get(&(conversation, thread)) >= Some(&index)
-}
-
-/// The display name, with the account's name beside it if it could pass for somebody else.
-fn label(chat: &ChatState, user: Index) -> String {
-    let name = chat.users.display(user);
-    let Some(shown) = chat.display_name(user) else { return name.to_owned() };
-    let folded = shown.to_lowercase();
-    let others = chat.users.listed().filter(|other| *other != user);
-    let mut names =
-        others.flat_map(|other| [chat.users.display(other)].into_iter().chain(chat.display_name(other)));
-    if names.any(|other| other.to_lowercase() == folded) {
-        format!("{shown} ({name})")
-    } else {
-        shown.to_owned()
-    }
 }

@@ -55,7 +55,7 @@ impl OperationHandler for DeleteAccount {
         }
         for channel in chat.channels_of(user).collect::<Vec<_>>() {
             chat.leave(user, channel, context.index);
-            chat.note(Change::Left { user, channel });
+            chat.note(Change::Left { user, channel, by: None });
         }
         // Public channels get no new owner.
         let owned = chat.channel_access.values_mut().filter(|access| access.owner == user);

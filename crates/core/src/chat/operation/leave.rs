@@ -35,7 +35,7 @@ impl OperationHandler for Leave {
             return Err(Refusal::NoSuchChannel);
         }
         if chat.is_member(context.author, channel) {
-            chat.note(Change::Left { user: context.author, channel });
+            chat.note(Change::Left { user: context.author, channel, by: None });
         }
         chat.leave(context.author, channel, context.index);
         Ok(())

@@ -43,6 +43,11 @@ impl OperationHandler for SetNotifyLevel {
         channel.into_iter().chain(with).collect()
     }
 
+    fn use_state(&mut self, _: &ChatState) {
+        // The log must not hold a name that is never checked: a restore would list it.
+        self.with.take_if(|_| self.channel.is_some());
+    }
+
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let conversation = match (&self.channel, &self.with) {
             (Some(channel), _) => ConversationId::Channel(chat.require_participant(context, channel)?),

@@ -70,6 +70,9 @@ impl OperationHandler for Ban {
             return Err(Refusal::Denied);
         }
         chat.channel_access.entry(channel).or_default().banned.insert(user);
+        if chat.is_member(user, channel) {
+            chat.note(Change::Left { user, channel, by: Some(context.author) });
+        }
         chat.leave(user, channel, context.index);
         Ok(())
     }

@@ -3,7 +3,7 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::{ChatState, ConversationId, ConversationTopic};
-use crate::log::{Name, NameRef};
+use crate::log::{Index, Name, NameRef};
 
 /// The reply to the author of an operation that has taken effect: the keys of the reply's `data`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,6 +42,10 @@ pub struct OperationReply {
     /// The topic to subscribe to for the author's private messages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub inbox: Option<Box<ConversationTopic>>,
+    /// The `since` of a client's first `sync`, in a chat with default channels: what was written before the account existed is
+    /// history, and was not missed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since: Option<Index>,
     /// The invitation of a new link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invitation: Option<String>,
@@ -77,6 +81,7 @@ impl Default for OperationReply {
             subject: None,
             topic: None,
             inbox: None,
+            since: None,
             invitation: None,
             uncalled: Vec::new(),
         }
@@ -88,8 +93,9 @@ impl OperationReply {
     pub(super) fn welcome(chat: &ChatState, author: &Name) -> Self {
         let cluster = chat.cluster.map(|cluster| cluster.to_string());
         let inbox = chat.users.find(author).map(|user| Box::new(chat.topic(ConversationId::User(user))));
+        let since = chat.users.find(author).filter(|_| !chat.default_channels.is_empty());
         let admin = chat.is_admin(author);
-        Self { user: chat.user(author).map(str::to_owned), admin, cluster, inbox, ..Self::default() }
+        Self { user: chat.user(author).map(str::to_owned), admin, cluster, inbox, since, ..Self::default() }
     }
 
     /// The reply to a join, leave or subject change. It describes the channel only if the author may still

@@ -197,7 +197,7 @@ fn messages_that_were_refused_imported_or_sent_before_joining_are_not_pushed() {
 fn a_title_names_the_group_or_present_channel_and_unmasks_a_borrowed_name() {
     let mut scene = Scene::new();
     let first_title = |scene: &mut Scene| scene.run(DELAY).remove(0).title;
-    scene.chat.must("ana", "profile", json!({"display_name": "Ana Lima"}));
+    scene.chat.must("ana", "profile", json!({"display_name": "Ana Lima", "display_key": "ana lima"}));
     scene.chat.must("ana", "rename", json!({"channel": "geral", "title": "praça"}));
     scene.call("geral", "oi", &["bia"]);
     let push = scene.run(DELAY).remove(0);
@@ -209,7 +209,7 @@ fn a_title_names_the_group_or_present_channel_and_unmasks_a_borrowed_name() {
     assert_eq!(first_title(&mut scene), "Ana Lima · Ana Lima, caio");
 
     for borrowed in ["ANA", "ana lima"] {
-        scene.chat.must("eva", "profile", json!({ "display_name": borrowed }));
+        scene.chat.must("eva", "profile", json!({"display_name": borrowed, "display_key": borrowed.to_lowercase()}));
         scene.tell("eva", "bia", "sou eu");
         assert_eq!(first_title(&mut scene), format!("{borrowed} (eva)"));
     }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_core::chat::operation::Login;
-use papo_core::chat::{InvitationGrant, PasswordHash, Refusal, Signal};
+use papo_core::chat::{ConversationId, InvitationGrant, PasswordHash, Refusal, Signal};
 
 use super::*;
 
@@ -132,6 +132,16 @@ fn a_newcomer_joins_the_default_channels_which_shows_in_messages_and_a_signal_bu
     chat.must("zeca", "leave", json!({"channel": "geral"}));
     chat.invite("zeca", false);
     assert_eq!(chat.ask("zeca", "unread", json!({})), Ok(json!({"conversations": []})), "he is not new");
+}
+
+#[test]
+fn somebody_who_is_removed_from_a_private_channel_learns_by_whom() {
+    let mut chat = team();
+    chat.must("ana", "remove", json!({"channel": "cofre", "user": "bia"}));
+    chat.live.announce(&chat.state, chat.accepted.last().expect("it was accepted"));
+    let inbox = chat.state.topic(ConversationId::User(chat.user("bia").expect("she is there")));
+    let left = Signal::MemberLeft { channel: "cofre".into(), user: "bia".into(), by: Some("ana".into()) };
+    assert_eq!(chat.live.take_signals(), [(inbox, left)]);
 }
 
 #[test]
