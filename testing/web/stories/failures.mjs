@@ -74,13 +74,13 @@ test('a missing file, an old browser and a foreign answer leave no blank page', 
   await page.waitForSelector('text=Papo needs Safari 16.4');
   const faults = [['session', 200, 'Something other than the chat'], ['dom.js', 403, 'could not be loaded'], ['main.js', 403, 'has not loaded yet']];
   for (const [file, status, words] of faults) {
-    await page.route(`**/${file}`, (route) => route.fulfill({ status, contentType: 'text/html', body: '<p>Proxy</p>' }));
-    // The page before it may be reloading itself.
-    await page.goto('about:blank').catch(() => {});
-    await page.goto(address);
-    await page.waitForSelector(`text=${words}`);
+    const tab = await page.context().newPage();
+    await tab.route(`**/${file}`, (route) => route.fulfill({ status, contentType: 'text/html', body: '<p>Proxy</p>' }));
+    await tab.goto(address);
+    await tab.waitForSelector(`text=${words}`);
+    if (file === 'main.js') await inspect(tab, 'not-loaded');
+    await tab.close();
   }
-  await inspect(page, 'not-loaded');
 });
 
 test('without storage one can choose a language, register and talk', async (context) => {
