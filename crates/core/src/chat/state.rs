@@ -56,8 +56,8 @@ pub struct ChatState {
     pub(super) channel_access: BTreeMap<Index, ChannelAccess>,
     /// Deleted channels whose texts are not all erased yet.
     pub(super) purging: BTreeSet<Index>,
-    /// Pairs of a user and an entry that deleted one of their channels.
-    pub(super) channel_deletions: BTreeSet<(Index, Index)>,
+    /// The entries that deleted a channel.
+    pub(super) channel_deletions: BTreeSet<Index>,
     /// For each edited message, the entry that holds its text; `None` for a deleted message. The views know this too, but
     /// only applying can decide what the second of two simultaneous edits erases.
     pub(super) revisions: BTreeMap<Index, Option<Index>>,

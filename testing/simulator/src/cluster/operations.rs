@@ -36,7 +36,7 @@ impl Author<'_> {
             "message": text, "subject": text, "hash": "$argon2id$", "private": rng.u8(..4) == 0,
             "title": title, "name": title, "emoji": "👍", "remove": rng.u8(..4) == 0,
             "target": rng.u64(1..=log.last() + 3),
-            "display_name": text, "admin": rng.bool(), "id": rng.u64(..3), "level": "all", "endpoint": text, "p256dh": "BAc",
+            "display_name": text, "admin": rng.bool(), "id": rng.u64(..3), "level": "all", "endpoint": text.replace(' ', "-"), "p256dh": "BAc",
             "auth": "c2Fs", "language": "en", "page": "https://papo.example/", "signing_key": "",
         });
         if text.starts_with('@') {

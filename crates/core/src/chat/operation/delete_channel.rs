@@ -43,7 +43,6 @@ impl OperationHandler for DeleteChannel {
         }
         for user in chat.members(channel).collect::<Vec<_>>() {
             chat.channel_members.remove(&(user, channel));
-            chat.channel_deletions.insert((user, context.index));
             chat.private_topics.notify(ConversationId::User(user), context.index);
         }
         for name in names_of(chat, channel) {
@@ -54,6 +53,7 @@ impl OperationHandler for DeleteChannel {
         chat.default_channels.remove(&channel);
         chat.tips.remove(ConversationId::Channel(channel));
         chat.private_topics.drop_notices(ConversationId::Channel(channel));
+        chat.channel_deletions.insert(context.index);
         chat.purging.insert(channel);
         Ok(())
     }

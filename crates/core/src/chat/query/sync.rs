@@ -27,9 +27,10 @@ impl QueryHandler for Sync {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         // Clients know channels by name. They must see one go before they get a later one, which may have the same name.
-        let deletions = chat.channel_deletions.range((user, self.since)..=(user, Index::MAX));
-        let deletion = deletions.map(|(_, index)| *index).find(|index| *index > self.since);
-        let until = deletion.filter(|deletion| chat.channels_of(user).any(|id| id > *deletion));
+        // Every deletion counts, because the client may not know yet that the user had left that channel.
+        let deletions = || chat.channel_deletions.range(self.since..).copied().filter(|index| *index > self.since);
+        let later = deletions().next().and_then(|first| chat.channels_of(user).find(|id| *id > first));
+        let until = later.and_then(|later| deletions().take_while(|index| *index < later).last());
         let joined = chat.channels_of(user).filter(|id| until.is_none_or(|until| *id < until));
         let (mut timelines, channels): (Vec<_>, _) =
             joined.map(|id| (Timeline::Channel(id), chat.topic(ConversationId::Channel(id)))).unzip();

@@ -64,7 +64,13 @@ fn every_name_leads_to_a_renamed_channel_until_it_is_deleted() {
 /// restored.
 #[test]
 fn sync_shows_that_a_channel_is_gone_before_it_lists_a_new_one_of_that_name() {
+    sync_after_a_deletion(team());
     let mut chat = team();
+    chat.must("ana", "remove", json!({"channel": "geral", "user": "bia"}));
+    sync_after_a_deletion(chat);
+}
+
+fn sync_after_a_deletion(mut chat: MemoryChat) {
     let deletion = chat.must("ana", "delete_channel", json!({"channel": "geral"}));
     let sync = |chat: &mut MemoryChat, since| {
         let asker = Asker {

@@ -209,7 +209,11 @@ fn a_title_names_the_group_or_present_channel_and_unmasks_a_borrowed_name() {
     assert_eq!(first_title(&mut scene), "Ana Lima · Ana Lima, caio");
 
     for borrowed in ["ANA", "ana lima"] {
-        scene.chat.must("eva", "profile", json!({"display_name": borrowed, "display_key": borrowed.to_lowercase()}));
+        scene.chat.must(
+            "eva",
+            "profile",
+            json!({"display_name": borrowed, "display_key": borrowed.to_lowercase()}),
+        );
         scene.tell("eva", "bia", "sou eu");
         assert_eq!(first_title(&mut scene), format!("{borrowed} (eva)"));
     }
