@@ -63,6 +63,7 @@ test('the page names a changed Host header, and a cookie that is not kept', asyn
   };
   for (const [cause, edit] of Object.entries(faults)) {
     await page.goto(`${await proxy(context, edit)}/a/`);
+    if (cause === 'Host header') await page.waitForSelector('.error:has-text("Host header")');
     await submitNew(page, 'Quentin');
     await page.waitForSelector(`.error:has-text("${cause}")`);
   }

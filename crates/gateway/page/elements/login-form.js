@@ -1,10 +1,11 @@
 import { button, h, icon, iconButton } from '../dom.js';
+import { REFUSALS } from '../logic/diagnosis.js';
 import { codeIn, readInvitation } from '../logic/invitation.js';
 import { LANGUAGES } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { newId } from '../logic/outbox.js';
 import { invitationOfAddress, routeTo } from '../route.js';
-import { logIn } from '../session.js';
+import { logIn, probe } from '../session.js';
 import { changeLanguage, language, t } from '../settings.js';
 import { field } from './forms.js';
 
@@ -45,6 +46,8 @@ export class LoginForm extends HTMLElement {
   #isSpent = this.#invitation.hasExpired;
 
   connectedCallback() {
+    // Nobody should have to type a password to learn that no login can work.
+    probe().then((reason) => REFUSALS.includes(reason) && this.#complain({ reason }));
     this.user ||= this.#invitation.user;
     if (this.current && !this.#invitation.user && !this.#invitation.isAdmin) return this.#showCurrent(this.current);
     this.#show(this.#code ? this.#invitedMode : 'login');

@@ -2,7 +2,7 @@
 const FIRST = 2;
 const EVERY = 4;
 /** The gateway's refusals that name their cause. */
-const REFUSALS = ['foreign_origin', 'unknown_host', 'https_required'];
+export const REFUSALS = ['foreign_origin', 'unknown_host', 'https_required'];
 
 /** @typedef {'offline' | 'websocket_required' | 'foreign_origin' | 'unknown_host' | 'https_required'} Cause */
 
