@@ -133,6 +133,7 @@ pub struct Answered {
 
 /// The outcome of a request.
 #[derive(Clone, Debug, PartialEq)]
+#[allow(clippy::large_enum_variant, reason = "nearly all outcomes are answers")]
 pub enum RequestOutcome {
     /// A write took effect and is durable, or a read returned this answer.
     Stored(Answer),

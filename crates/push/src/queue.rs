@@ -132,7 +132,7 @@ mod tests {
 
     use super::*;
 
-    fn key(service: &str, browser: usize, topic: impl ToString) -> Key {
+    fn key(service: &str, browser: usize, topic: impl std::fmt::Display) -> Key {
         let service = format!("{service}.example:443").parse().expect("a service");
         Key { service, browser: browser as u64, topic: topic.to_string() }
     }

@@ -1,6 +1,8 @@
 //! Checks the names and texts in every incoming message, from any sender.
 
-use papo_core::chat::operation::{CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, Subscribe};
+use papo_core::chat::operation::{
+    CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, SubscribeFields,
+};
 use papo_core::chat::query::Query;
 use papo_core::chat::{Operation, PasswordHash, Subscription};
 use papo_core::log::{Name, NameKind, NameRef, Text};
@@ -96,7 +98,7 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
             return Err(BadPart::Key("channel"));
         }
         Operation::CreateInvitationLink(link) if origin != Origin::Backup => *link = invitation_link(link)?,
-        Operation::Subscribe(subscribe) if origin != Origin::Backup => return subscription(subscribe),
+        Operation::Subscribe(subscribe) if origin != Origin::Backup => return subscription(&mut subscribe.0),
         Operation::Unsubscribe(unsubscribe) if origin != Origin::Backup => {
             let endpoint =
                 unsubscribe.endpoint.as_ref().and_then(Text::as_str).ok_or(BadPart::Key("endpoint"))?;
@@ -157,8 +159,8 @@ fn invitation_link(link: &CreateInvitationLink) -> Result<CreateInvitationLink, 
 }
 
 /// Whether pushes can be sent there is for the servidor to decide, because that depends on its settings.
-fn subscription(subscribe: &mut Subscribe) -> Result<(), BadPart> {
-    let Subscribe { endpoint, p256dh, auth, language, page, .. } = &*subscribe;
+fn subscription(subscribe: &mut SubscribeFields) -> Result<(), BadPart> {
+    let SubscribeFields { endpoint, p256dh, auth, language, page, .. } = &*subscribe;
     let texts =
         [("endpoint", endpoint), ("p256dh", p256dh), ("auth", auth), ("language", language), ("page", page)];
     let is_valid = |text: &str| {

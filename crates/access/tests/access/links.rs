@@ -29,7 +29,7 @@ fn register(
         match login.step(&chat.state, &moment)? {
             Step::Hash(_) => login.hashed("$argon2id$nova"),
             Step::Check { password, .. } => {
-                moment.checked = Some(Checked { against: password.set, right: None })
+                moment.checked = Some(Checked { against: password.set, right: None });
             }
             step => return Ok(step),
         }

@@ -215,7 +215,7 @@ impl Live {
                     }
                 }
                 Change::Preferences { user } => {
-                    self.signal(chat, ConversationId::User(user), Signal::PreferencesChanged)
+                    self.signal(chat, ConversationId::User(user), Signal::PreferencesChanged);
                 }
                 _ => {}
             }

@@ -71,7 +71,7 @@ pub(super) enum Read {
     /// The entry that a write refers to.
     Target {
         index: Index,
-        operation: Operation,
+        operation: Box<Operation>,
         author: Index,
     },
     /// The oldest entries of a deleted channel that are not erased yet.

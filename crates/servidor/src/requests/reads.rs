@@ -71,7 +71,11 @@ impl<B> ClientRequests<B> {
                 let Body::Write(operation) = request.body.clone() else {
                     unreachable!("only writes have a target")
                 };
-                let read = Read::Target { index, operation, author: request.authenticated_user.unwrap_or(0) };
+                let read = Read::Target {
+                    index,
+                    operation: Box::new(operation),
+                    author: request.authenticated_user.unwrap_or(0),
+                };
                 return self.queue_up(now, replica, token, read);
             }
             Ok(Step::Check { password, tried }) => {

@@ -1,5 +1,6 @@
 //! The parts of Web Push's requests that depend on this servidor's settings, or on cryptography that the core lacks.
 
+use papo_core::chat::operation::Subscribe;
 use papo_core::chat::operation::Unsubscribe;
 use papo_core::chat::query::QueryReply;
 use papo_core::chat::{ChatState, Live, Operation, Refusal};
@@ -25,8 +26,8 @@ impl<B> ClientRequests<B> {
 
     /// Refuses a `subscribe` to which no push could be sent.
     pub(super) fn check_subscription(&self, request: &Request) -> Result<(), Failure> {
-        let Body::Write(Operation::Subscribe(subscribe)) = &request.body else { return Ok(()) };
-        let texts = [&subscribe.endpoint, &subscribe.p256dh, &subscribe.auth, &subscribe.page];
+        let Body::Write(Operation::Subscribe(Subscribe(fields))) = &request.body else { return Ok(()) };
+        let texts = [&fields.endpoint, &fields.p256dh, &fields.auth, &fields.page];
         let [endpoint, p256dh, auth, page] = texts.map(|text| Text::as_str(text).unwrap_or_default());
         if self.push_guard.as_ref().is_none_or(|guard| guard.check(endpoint).is_err()) {
             return Err(Failure::new(request.service(), Refusal::BadEndpoint.into()));

@@ -63,6 +63,7 @@ pub use extensions::{Extensions, Mentions, MentionsAll};
 pub use markers::Marker;
 pub use notify::LevelChoice;
 pub use reply::{OperationReply, Uncalled};
+pub use subscribe::SubscribeFields;
 
 /// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
 const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [&[

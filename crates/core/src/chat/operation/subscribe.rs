@@ -10,7 +10,12 @@ use crate::log::{Index, Text};
 
 /// Stores or renews a browser's [subscription](crate::chat::Subscription) to Web Push. Its endpoint has no other owner afterwards.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Subscribe {
+#[serde(transparent)]
+pub struct Subscribe(pub Box<SubscribeFields>);
+
+/// The fields of [`Subscribe`]. They are boxed, because every entry in memory is as large as the largest operation.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct SubscribeFields {
     /// The address at the browser's push service.
     pub endpoint: Text,
     /// The browser's public key, in base64url.
@@ -49,21 +54,21 @@ impl OperationHandler for Subscribe {
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![
-            Field::Text("endpoint", &mut self.endpoint),
-            Field::Text("p256dh", &mut self.p256dh),
-            Field::Text("auth", &mut self.auth),
-            Field::Text("language", &mut self.language),
-            Field::Text("page", &mut self.page),
-            Field::Text("signing_key", &mut self.signing_key),
+            Field::Text("endpoint", &mut self.0.endpoint),
+            Field::Text("p256dh", &mut self.0.p256dh),
+            Field::Text("auth", &mut self.0.auth),
+            Field::Text("language", &mut self.0.language),
+            Field::Text("page", &mut self.0.page),
+            Field::Text("signing_key", &mut self.0.signing_key),
         ]
     }
 
     fn use_session(&mut self, session: &SessionClaims) {
-        (self.session_id, self.valid_from) = (session.id, Some(session.valid_from));
+        (self.0.session_id, self.0.valid_from) = (session.id, Some(session.valid_from));
     }
 
     fn use_state(&mut self, chat: &ChatState) {
-        self.signing_key = hex(&chat.push_signing_key().unwrap_or_default()).into();
+        self.0.signing_key = hex(&chat.push_signing_key().unwrap_or_default()).into();
     }
 
     fn is_erased_if_refused(&self) -> bool {
@@ -71,10 +76,10 @@ impl OperationHandler for Subscribe {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let (user, session_id) = (context.author, self.session_id);
+        let (user, session_id) = (context.author, self.0.session_id);
         if context.is_restored {
             // It had ended when the backup was made. A text that was erased in this log has its hash.
-            if self.endpoint == Text::Erased([0; 16]) {
+            if self.0.endpoint == Text::Erased([0; 16]) {
                 return Ok(());
             }
         } else {
@@ -82,14 +87,14 @@ impl OperationHandler for Subscribe {
             chat.accounts.password(user).ok_or(Refusal::NoPassword)?;
             // The session may have ended after it was checked.
             let session = |valid_from| SessionClaims { user, valid_from, until: WallTime::NEVER, id: session_id };
-            let has_ended = self.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time));
+            let has_ended = self.0.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time));
             if has_ended || context.is_imported {
                 return Err(Refusal::NotAuthenticated);
             }
         }
-        let texts = [&self.endpoint, &self.p256dh, &self.auth, &self.language, &self.page, &self.signing_key];
+        let texts = [&self.0.endpoint, &self.0.p256dh, &self.0.auth, &self.0.language, &self.0.page, &self.0.signing_key];
         let texts = texts.map(|text| ErasableText::new(context.index, text));
-        chat.add_subscription(self.id, StoredSubscription { user, session_id, since: context.time, texts });
+        chat.add_subscription(self.0.id, StoredSubscription { user, session_id, since: context.time, texts });
         for id in chat.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
             chat.end_subscription(id);
         }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::{OperationHandler, Subscribe};
+use papo_core::chat::operation::OperationHandler;
 use papo_core::chat::{ConversationId, NotifyLevel, Operation, Refusal, Subscription};
 use papo_core::log::{NameKind, Payload};
 use papo_fuzz::samples::{name, operation};
@@ -11,8 +11,10 @@ use super::*;
 
 /// The request of a browser that has this session.
 fn request(chat: &MemoryChat, user: &str, session: u64, endpoint: &str) -> Operation {
-    let Operation::Subscribe(sample) = operation("subscribe", "", "", "") else { unreachable!("it is one") };
-    let mut subscribe = Subscribe { endpoint: endpoint.into(), id: Subscription::id_of(endpoint), ..sample };
+    let Operation::Subscribe(mut subscribe) = operation("subscribe", "", "", "") else {
+        unreachable!("it is one")
+    };
+    (subscribe.0.endpoint, subscribe.0.id) = (endpoint.into(), Subscription::id_of(endpoint));
     let session = chat.state.sign_session(&name(user), chat.time, session).expect("an account");
     subscribe.use_session(&chat.state.verify_session(&session, chat.time).expect("it is new"));
     subscribe.into()
@@ -29,7 +31,8 @@ fn endpoints(chat: &MemoryChat) -> Vec<String> {
 
 #[test]
 fn a_subscription_is_erased_with_its_session() {
-    let ends: [(fn(&mut MemoryChat), &[&str]); 8] = [
+    type End = fn(&mut MemoryChat);
+    let ends: [(End, &[&str]); 8] = [
         (|chat| _ = chat.must("bia", "logout", json!({"session_id": 1})), &["mesa", "caio"]),
         (
             |chat| _ = chat.must("bia", "unsubscribe", json!({"id": Subscription::id_of("bolso")})),
