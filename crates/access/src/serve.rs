@@ -179,7 +179,9 @@ impl Received {
                     is_admin: *is_admin,
                     user: user.as_ref().map(|user| user.key.clone()),
                 };
-                let invitation = chat.sign_invitation(&invitation).ok_or(Reason::Unavailable)?;
+                let invitation = chat
+                    .sign_invitation_by(self.authenticated_user, &invitation)
+                    .ok_or(Reason::Unavailable)?;
                 Step::Answer(Answer::Invitation(invitation.into()))
             }
             &Body::Export { after, limit } => Step::Records { after, limit },

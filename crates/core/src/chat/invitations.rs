@@ -40,6 +40,11 @@ pub struct InvitationGrant {
 }
 
 impl InvitationGrant {
+    /// Whether it makes its user an administrator.
+    pub const fn is_admin(&self) -> bool {
+        self.is_admin
+    }
+
     /// Whether the invitation is for one name only.
     pub fn is_named(&self) -> bool {
         self.is_named
@@ -61,8 +66,13 @@ impl UsedInvitations {
 impl ChatState {
     /// Signs an invitation; `None` before the cluster is founded.
     pub fn sign_invitation(&self, invitation: &Invitation) -> Option<String> {
+        self.sign_invitation_by(None, invitation)
+    }
+
+    /// Signs the invitation of an administrator, or of an operator for `None`. It ends with that person's role.
+    pub fn sign_invitation_by(&self, issuer: Option<Index>, invitation: &Invitation) -> Option<String> {
         let version = self.account_version(invitation.user.as_deref().unwrap_or_default());
-        Some(self.session_key.as_ref()?.sign_invitation(invitation, version))
+        Some(self.session_key.as_ref()?.sign_invitation(invitation, version, issuer))
     }
 
     /// The entry that last replaced the account of the name with that key; 0 for no account. So a new owner, a new password and an
@@ -74,12 +84,17 @@ impl ChatState {
 
     /// Returns what the invitation allows that user, if it is valid for the name and unused.
     pub fn invitation_grant(&self, invitation: &str, user: &Name, now: WallTime) -> Option<InvitationGrant> {
-        let (Invitation { id, until, is_admin, user: named }, version) =
+        let (Invitation { id, until, is_admin, user: named }, version, issuer) =
             self.session_key.as_ref()?.read_invitation(invitation)?;
         let is_for = |named: &String| *named == user.key && version == self.account_version(named);
         let is_for_user = named.as_ref().is_none_or(is_for);
         let is_unused = until > now && !self.invitations.0.contains_key(&id);
-        (is_for_user && is_unused).then_some(InvitationGrant {
+        // Roles may have changed since it was made.
+        let other_admin =
+            self.users.find(user).filter(|user| named.is_some() && self.accounts.is_admin(*user));
+        let is_allowed = issuer
+            .is_none_or(|issuer| self.accounts.is_admin(issuer) && other_admin.is_none_or(|it| it == issuer));
+        (is_for_user && is_unused && is_allowed).then_some(InvitationGrant {
             id,
             until,
             is_admin,

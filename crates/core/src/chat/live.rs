@@ -196,6 +196,11 @@ impl Live {
                         Signal::MemberJoined { channel, user, at: update.index },
                     );
                 }
+                // The name is erased, so clients must ask who is left.
+                Change::Left { user, channel, .. } if chat.users.is_deleted(user) => {
+                    let (user, _) = names(user, channel);
+                    self.signal(chat, ConversationId::Channel(channel), Signal::Person { user });
+                }
                 Change::Left { user, channel, by } if chat.channels.is_listed(channel) => {
                     // The channel has a record of a removal, which the user can no longer read if it is private.
                     let members = by.is_none().then_some(ConversationId::Channel(channel));

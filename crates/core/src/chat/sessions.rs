@@ -64,17 +64,25 @@ impl SessionKey {
     }
 
     /// Signs an invitation. `version` is the entry that last replaced the account that it is for, 0 for none.
-    pub(super) fn sign_invitation(&self, invitation: &Invitation, version: Index) -> String {
+    /// `issuer` is the administrator who made it. Earlier releases ignore that part.
+    pub(super) fn sign_invitation(
+        &self,
+        invitation: &Invitation,
+        version: Index,
+        issuer: Option<Index>,
+    ) -> String {
         let Invitation { id, until, is_admin, user } = invitation;
         let role = if *is_admin { "admin" } else { "user" };
         let user = hex(user.as_deref().unwrap_or_default().as_bytes());
-        let signed_part = format!("{INVITATION_PREFIX}.{id:x}.{}.{role}.{user}.{version}", until.as_nanos());
+        let issuer = issuer.map(|issuer| format!(".{issuer}")).unwrap_or_default();
+        let signed_part =
+            format!("{INVITATION_PREFIX}.{id:x}.{}.{role}.{user}.{version}{issuer}", until.as_nanos());
         let signature = self.mac("invitation", &signed_part);
         format!("{signed_part}.{signature}")
     }
 
-    /// Reads an invitation that was signed with this key, and the `version` with which it was signed.
-    pub(super) fn read_invitation(&self, invitation: &str) -> Option<(Invitation, Index)> {
+    /// Reads an invitation that was signed with this key, and the `version` and `issuer` with which it was signed.
+    pub(super) fn read_invitation(&self, invitation: &str) -> Option<(Invitation, Index, Option<Index>)> {
         let (signed_part, signature) = invitation.trim().rsplit_once('.')?;
         self.verify("invitation", signed_part, signature)?;
         let mut parts = signed_part.split('.').skip(1);
@@ -84,7 +92,7 @@ impl SessionKey {
             is_admin: parts.next()? == "admin",
             user: String::from_utf8(unhex(parts.next()?)?).ok().filter(|user| !user.is_empty()),
         };
-        Some((invitation, parts.next()?.parse().ok()?))
+        Some((invitation, parts.next()?.parse().ok()?, parts.next().and_then(|issuer| issuer.parse().ok())))
     }
 
     /// Reads a session that was signed with this key. The time it takes does not depend on how much of the

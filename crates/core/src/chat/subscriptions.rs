@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use super::accounts::SESSION_LIFETIME;
 use super::erasable_text::ErasableText;
 use super::sessions::unhex;
 use super::state::ChatState;
@@ -54,6 +53,7 @@ pub(super) struct StoredSubscription {
     pub(super) user: Index,
     pub(super) session_id: u64,
     pub(super) since: WallTime,
+    pub(super) until: WallTime,
     /// The endpoint, `p256dh`, `auth`, the language, the page and the signing key.
     pub(super) texts: [ErasableText; 6],
 }
@@ -70,6 +70,7 @@ pub(super) struct Subscriptions {
     pub(super) by_id: BTreeMap<u64, StoredSubscription>,
     /// The entries and ids of each user's subscriptions, oldest first. No set is empty.
     by_user: BTreeMap<Index, BTreeSet<(Index, u64)>>,
+    by_end: BTreeSet<(WallTime, u64)>,
 }
 
 impl Subscriptions {
@@ -91,7 +92,7 @@ impl ChatState {
             let stored = &self.subscriptions.by_id[&id];
             let [endpoint, p256dh, auth, language, page, key] =
                 stored.texts.each_ref().map(|it| it.text.to_string());
-            let (signing_key, until) = (unhex(&key)?.try_into().ok()?, stored.since.plus(SESSION_LIFETIME));
+            let (signing_key, until) = (unhex(&key)?.try_into().ok()?, stored.until);
             Some(Subscription { id, endpoint, p256dh, auth, language, page, signing_key, until })
         })
     }
@@ -105,15 +106,22 @@ impl ChatState {
         Some(key)
     }
 
-    /// Adds a subscription in place of any other with that endpoint.
+    /// Adds a subscription in place of any other with that endpoint. Erases those that have expired, which nothing else would.
     pub(super) fn add_subscription(&mut self, id: u64, subscription: StoredSubscription) {
         self.end_subscription(id);
+        while let Some(&(_, expired)) =
+            self.subscriptions.by_end.first().filter(|(until, _)| *until <= subscription.since)
+        {
+            self.end_subscription(expired);
+        }
+        self.subscriptions.by_end.insert((subscription.until, id));
         self.subscriptions.by_user.entry(subscription.user).or_default().insert((subscription.entry(), id));
         self.subscriptions.by_id.insert(id, subscription);
     }
 
     pub(super) fn end_subscription(&mut self, id: u64) {
         let Some(ended) = self.subscriptions.by_id.remove(&id) else { return };
+        self.subscriptions.by_end.remove(&(ended.until, id));
         let others = self.subscriptions.by_user.entry(ended.user).or_default();
         others.remove(&(ended.entry(), id));
         if others.is_empty() {

@@ -35,6 +35,8 @@ pub(super) struct Known {
     pub(super) channels: HashMap<String, bool>,
     /// When each user's password was last set or the user expelled, by the key of the name.
     access_changed: HashMap<String, (WallTime, Lamport)>,
+    /// When each user's role was last set, by the key of the name.
+    role_changed: HashMap<String, (WallTime, Lamport)>,
     /// The keys of those who are expelled by a decision of this chat. The chat of a backup may have run on without knowing it.
     expelled_here: HashSet<String>,
     /// The index of its last record.
@@ -67,6 +69,10 @@ impl Known {
                 self.expelled_here.remove(&names::key(user));
             }
         }
+        if let Some(user) = changes_role_of(&record.operation, &record.from) {
+            let last = self.role_changed.entry(names::key(user)).or_default();
+            *last = (record.time, record.clock).max(*last);
+        }
         match &record.operation {
             Operation::Login(Login { grant, .. }) => {
                 self.indices.insert(login_id(&record.from, record.time, record.clock), index);
@@ -86,12 +92,16 @@ impl Known {
         }
     }
 
-    /// Whether a record of a backup sets a password or expels somebody, and the chat has a later decision about that user.
+    /// Whether a record of a backup gives or takes access, and the chat has a later decision about that user.
     pub(super) fn is_outdated(&self, Saved { old, .. }: &Saved) -> bool {
-        let user = changes_access_of(&old.operation, old.author.as_deref().unwrap_or_default());
+        let author = old.author.as_deref().unwrap_or_default();
+        let (user, decisions) = match &old.operation {
+            Operation::SetRole(role) => (Some(role.user.display()), &self.role_changed),
+            Operation::Subscribe(_) => (Some(author), &self.access_changed),
+            operation => (changes_access_of(operation, author), &self.access_changed),
+        };
         user.map(names::key).is_some_and(|user| {
-            self.expelled_here.contains(&user)
-                || self.access_changed.get(&user) > Some(&(old.time, old.clock))
+            self.expelled_here.contains(&user) || decisions.get(&user) > Some(&(old.time, old.clock))
         })
     }
 
@@ -120,6 +130,15 @@ fn changes_access_of<'a>(operation: &'a Operation, author: &'a str) -> Option<&'
         Operation::Login(Login { hash: Some(_), .. } | Login { grant: Some(_), .. })
         | Operation::SetPassword(_) => Some(author),
         Operation::Ban(Ban { user, channel: None }) => Some(user.display()),
+        _ => None,
+    }
+}
+
+/// The user whom the operation appoints or dismisses.
+fn changes_role_of<'a>(operation: &'a Operation, author: &'a str) -> Option<&'a str> {
+    match operation {
+        Operation::Login(Login { grant: Some(grant), .. }) if grant.is_admin() => Some(author),
+        Operation::SetRole(role) => Some(role.user.display()),
         _ => None,
     }
 }

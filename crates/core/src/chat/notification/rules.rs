@@ -120,7 +120,10 @@ fn level(chat: &ChatState, user: Index, conversation: ConversationId, now: WallT
         ConversationId::Channel(channel) => chat.is_member(user, channel),
         ConversationId::User(_) => true,
     };
-    let listens = is_member && chat.may_open(user, conversation) && !chat.is_paused(user, now);
+    let listens = is_member
+        && !chat.is_removed(user)
+        && chat.may_open(user, conversation)
+        && !chat.is_paused(user, now);
     if listens { chat.notify_level(user, conversation) } else { NotifyLevel::None }
 }
 

@@ -67,12 +67,8 @@ impl OperationHandler for Login {
         }
         if chat.users.is_listed(context.author) {
             chat.note(Change::Person { user: context.author });
-        } else {
-            let open = chat.default_channels.iter().filter(|channel| !chat.is_archived(**channel));
-            for channel in open.copied().collect::<Vec<_>>() {
-                chat.join(context.author, channel);
-            }
         }
+        chat.join_default_channels(context.author);
         chat.users.list(context.author);
         Ok(())
     }

@@ -28,6 +28,12 @@ impl OperationHandler for Logout {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let ended = (!self.all).then_some(self.session_id);
+        // A restore brings no sessions, but an earlier one may have brought their subscriptions.
+        if context.is_restored {
+            chat.end_subscriptions(context.author, ended);
+            return Ok(());
+        }
         chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         chat.accounts.password(context.author).ok_or(Refusal::NoPassword)?;
         if self.all {
@@ -36,7 +42,7 @@ impl OperationHandler for Logout {
             chat.accounts.end(context.author, self.session_id, chat.time);
         }
         chat.replace_topics_of(context.author, context.index);
-        chat.end_subscriptions(context.author, (!self.all).then_some(self.session_id));
+        chat.end_subscriptions(context.author, ended);
         Ok(())
     }
 }

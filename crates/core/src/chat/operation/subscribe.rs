@@ -4,7 +4,7 @@ use super::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::sessions::hex;
 use crate::chat::subscriptions::StoredSubscription;
-use crate::chat::{ChatState, Refusal, SessionClaims};
+use crate::chat::{ChatState, Refusal, SESSION_LIFETIME, SessionClaims};
 use crate::clock::WallTime;
 use crate::log::{Index, Text};
 
@@ -94,7 +94,8 @@ impl OperationHandler for Subscribe {
         }
         let texts = [&self.0.endpoint, &self.0.p256dh, &self.0.auth, &self.0.language, &self.0.page, &self.0.signing_key];
         let texts = texts.map(|text| ErasableText::new(context.index, text));
-        chat.add_subscription(self.0.id, StoredSubscription { user, session_id, since: context.time, texts });
+        let (since, until) = (context.time, context.time.plus(SESSION_LIFETIME));
+        chat.add_subscription(self.0.id, StoredSubscription { user, session_id, since, until, texts });
         for id in chat.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
             chat.end_subscription(id);
         }

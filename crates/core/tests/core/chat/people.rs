@@ -3,7 +3,10 @@
 use std::time::Duration;
 
 use papo_core::chat::operation::Login;
-use papo_core::chat::{ConversationId, InvitationGrant, PasswordHash, Refusal, Signal};
+use papo_core::chat::{ConversationId, Invitation, InvitationGrant, PasswordHash, Refusal, Signal};
+use papo_core::clock::{Lamport, WallTime};
+use papo_core::log::Payload;
+use papo_fuzz::samples::name;
 
 use super::*;
 
@@ -129,9 +132,39 @@ fn a_newcomer_joins_the_default_channels_which_shows_in_messages_and_a_signal_bu
     let unread = chat.ask("zeca", "unread", json!({})).expect("he is there");
     assert_eq!(list(&unread["conversations"]).iter().map(|it| &it["unread"]).collect::<Vec<_>>(), [1]);
 
+    chat.must("zeca", "join", json!({"channel": "velho"}));
     chat.must("zeca", "leave", json!({"channel": "geral"}));
     chat.invite("zeca", false);
-    assert_eq!(chat.ask("zeca", "unread", json!({})), Ok(json!({"conversations": []})), "he is not new");
+    assert_eq!(joined(&chat, "zeca"), ["velho"], "he is not new");
+}
+
+fn joined<'a>(chat: &'a MemoryChat, user: &str) -> Vec<&'a str> {
+    chat.state.joined(&name(user)).map(|(_, channel)| channel).collect()
+}
+
+#[test]
+fn somebody_whose_name_was_imported_joins_the_default_channels_at_the_first_login() {
+    let mut chat = team();
+    let imported =
+        Payload::Imported { operation: Login::default().into(), time: TIME, clock: Lamport::new(1) };
+    chat.append(Some(&name("zeca")), false, None, imported).expect("the name is free");
+    chat.must("ana", "default_channel", json!({"channel": "geral"}));
+    register(&mut chat, "zeca", None).expect("nobody has registered it");
+    assert_eq!(joined(&chat, "zeca"), ["geral"]);
+}
+
+#[test]
+fn a_single_invitation_ends_when_its_issuer_is_dismissed_or_its_user_appointed() {
+    for (user, admin) in [("bia", false), ("dora", true)] {
+        let mut chat = administered();
+        chat.must("eva", "role", json!({"user": "bia", "admin": true}));
+        let invitation =
+            Invitation { id: 1, until: WallTime::NEVER, is_admin: false, user: Some("dora".into()) };
+        let invitation = chat.state.sign_invitation_by(chat.user("bia"), &invitation).expect("it is founded");
+        assert!(chat.state.invitation_grant(&invitation, &name("dora"), TIME).is_some());
+        chat.must("eva", "role", json!({"user": user, "admin": admin}));
+        assert_eq!(chat.state.invitation_grant(&invitation, &name("dora"), TIME), None, "{user}");
+    }
 }
 
 #[test]

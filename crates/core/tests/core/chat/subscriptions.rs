@@ -83,6 +83,10 @@ fn an_endpoint_has_one_owner_and_an_account_twenty_endpoints() {
     later.iter().for_each(|endpoint| subscribe(&mut chat, "caio", 1, endpoint));
     assert_eq!(endpoints(&chat), later);
     assert!(!is_stored(&chat, "mesa"));
+
+    chat.time = chat.time.plus(Duration::from_hours(30 * 24));
+    subscribe(&mut chat, "bia", 1, "novo");
+    assert!(endpoints(&chat) == ["novo"] && !is_stored(&chat, "aparelho"), "expired ones are erased");
 }
 
 #[test]

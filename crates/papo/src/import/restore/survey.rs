@@ -55,7 +55,7 @@ pub(super) struct Survey {
     pub(super) parties: BTreeMap<PartyId, Party>,
     /// The indices to which records refer.
     pub(super) referenced: HashSet<Index>,
-    /// The passwords and expulsions that a later one in the chat has replaced.
+    /// The records about access that a later decision in the chat has replaced.
     pub(super) outdated: HashSet<Index>,
     /// For each private channel and deleted account, the last record that names both.
     pub(super) last_seen: BTreeMap<(PartyId, PartyId), Index>,
@@ -98,10 +98,10 @@ impl Survey {
     /// Whether a record is left out whatever follows it.
     pub(super) fn is_void(&self, operation: &Operation) -> bool {
         match operation {
-            // Sessions are never restored, and a password that was replaced is erased.
-            Operation::Logout(_) | Operation::SetPassword(SetPassword { hash: None }) => true,
-            // Without ids, all deleted accounts are one, which is deleted at the end.
-            Operation::DeleteAccount(_) => !self.has_ids,
+            // A password that was replaced is erased.
+            Operation::SetPassword(SetPassword { hash: None }) => true,
+            // Without ids, all deleted accounts are one, which is deleted at the end. Nor has such a backup anything that a logout ends.
+            Operation::DeleteAccount(_) | Operation::Logout(_) => !self.has_ids,
             _ => false,
         }
     }

@@ -242,3 +242,24 @@ fn the_backups_of_the_second_release_restore_one_chat() {
     assert!(stream.state.is_admin(&samples::name("ana")));
     assert!(stream.state.users().all(|user| !user.starts_with('(')), "deleted accounts stay deleted");
 }
+
+#[test]
+fn a_later_backup_ends_subscriptions_and_overrides_no_decision_of_this_chat() {
+    let subscribe = |chat: &mut MemoryChat, user, id| {
+        let mut keys = json!(samples::operation("subscribe", "", "", "").fields());
+        keys["id"] = json!(id);
+        chat.must(user, "subscribe", keys);
+    };
+    let (mut original, mut restored) = (team(), MemoryChat::new());
+    subscribe(&mut original, "caio", 1);
+    import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
+    assert_eq!(restored.state.subscribers().count(), 1);
+    restored.must("ana", "remove", json!({"user": "bia"}));
+
+    original.must("caio", "logout", json!({}));
+    subscribe(&mut original, "bia", 2);
+    original.must("ana", "role", json!({"user": "bia", "admin": true}));
+    import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
+    assert_eq!(restored.state.subscribers().count(), 0);
+    assert!(!restored.state.is_admin(&samples::name("bia")));
+}
