@@ -553,6 +553,41 @@ members:
   # -- Where its container has them
   extraVolumeMounts: []
 
+# Single sign-on with OpenID Connect: docs/single-sign-on.md. Register https://HOST/oidc/callback at the provider.
+oidc:
+  # -- The provider's issuer, such as `https://login.example.org/realms/acme`. Empty turns single sign-on off
+  issuer: ""
+  # -- The chat's client id at the provider
+  clientId: ""
+  # -- A Secret of yours with the client secret. A change needs no restart. Empty is a public client
+  existingSecret: ""
+  # -- Its key
+  secretKey: client-secret
+  # -- The group that may log in, or `*` for everybody whom the provider knows
+  group: ""
+  # -- The group of administrators. It may log in, too
+  adminGroup: ""
+  # -- The claim that has the groups. Empty is `groups`
+  groupsClaim: ""
+  # -- The scopes besides `openid`. Empty is `profile`, `email`, and `groups` if the provider has that scope
+  scopes: []
+  # -- The provider's name on the login button. Empty is `SSO`
+  label: ""
+  # -- How long a session lasts, at most `720h`. Empty is `24h`
+  sessionAge: ""
+  ca:
+    # -- A Secret with private certificate authorities (PEM) to trust for the provider. Gateways read it when they start
+    existingSecret: ""
+    # -- Or a ConfigMap with them
+    existingConfigMap: ""
+    # -- Its key
+    key: ca.crt
+  egress:
+    # -- Where gateways may reach the provider, as NetworkPolicy peers. Empty is any address, also inside the cluster
+    to: []
+    # -- At which ports. Empty is 443 and the issuer's. Inside the cluster, give the port of the pod and not that of its Service
+    ports: []
+
 # Web Push: notifications for closed pages. The coordinator sends them, encrypted, to the push services of the browsers' makers.
 push:
   # -- Send pushes. Turning it off also removes the rules of `egress`

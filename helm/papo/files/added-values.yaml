@@ -69,6 +69,24 @@ backup:
     requests: { cpu: 10m, memory: 32Mi }
     limits: { memory: 1Gi }
   <<: *pod
+oidc:
+  issuer: ""
+  clientId: ""
+  existingSecret: ""
+  secretKey: client-secret
+  group: ""
+  adminGroup: ""
+  groupsClaim: ""
+  scopes: []
+  label: ""
+  sessionAge: ""
+  ca:
+    existingSecret: ""
+    existingConfigMap: ""
+    key: ca.crt
+  egress:
+    to: []
+    ports: []
 push:
   enabled: true
   contact: ""

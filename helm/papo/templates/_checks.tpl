@@ -5,6 +5,7 @@
 {{- include "papo.checkSettings" . -}}
 {{- include "papo.checkEnvironment" . -}}
 {{- include "papo.checkSwitches" . -}}
+{{- include "papo.checkOidc" . -}}
 {{- include "papo.checkInstalled" . -}}
 {{- include "papo.checkClaimOfCliente" . -}}
 {{- end -}}

@@ -33,6 +33,7 @@ env:
   - { name: PAPO_CERTIFICATE, value: /tls/tls.crt }
   - { name: PAPO_CERTIFICATE_KEY, value: /tls/tls.key }
   {{- end }}
+  {{- include "papo.oidc.env" . | nindent 2 }}
 ports:
   - { name: web, containerPort: 8080 }
   - { name: http, containerPort: 9100 }
@@ -41,12 +42,25 @@ probes: { startupSeconds: 30 }
 stopSeconds: {{ include "papo.stopSeconds" (dict "root" . "key" "gateway") }}
 spread:
   {{- include "papo.spreadOverNodes" (dict "root" . "component" "gateway") | nindent 2 }}
-{{- with $certificate }}
+{{- $oidcFiles := include "papo.oidc.sources" . }}
 volumeMounts:
+  {{- if $certificate }}
   - { name: tls, mountPath: /tls, readOnly: true }
+  {{- end }}
+  {{- if $oidcFiles }}
+  - { name: oidc, mountPath: /oidc, readOnly: true }
+  {{- end }}
 volumes:
+  {{- with $certificate }}
   - { name: tls, secret: { secretName: {{ . }}, defaultMode: 0440 } }
-{{- end }}
+  {{- end }}
+  {{- with $oidcFiles }}
+  - name: oidc
+    projected:
+      defaultMode: 0440
+      sources:
+        {{- . | nindent 8 }}
+  {{- end }}
 {{- end -}}
 
 {{- $gateway := dict "root" . "component" "gateway" "values" .Values.gateway -}}

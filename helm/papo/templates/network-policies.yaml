@@ -15,6 +15,7 @@ out. Probes come from the node itself, which no policy keeps out.
   any         9100        networkPolicy.metrics
   API server              drill, repair, keys
   internet    443         servidor, for Web Push
+  provider    oidc.egress gateway, for single sign-on
 
 That it is so in a cluster, tests.stranger.enabled has `helm test` try, from outside and from inside.
 */ -}}
@@ -139,6 +140,10 @@ spec:
     {{- with $.Values.push.egress.extra }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+    {{- end }}
+    {{- if and (eq $component "gateway") $.Values.oidc.issuer }}
+    # The provider of single sign-on.
+    {{- include "papo.oidc.egress" $.Values.oidc | nindent 4 }}
     {{- end }}
     {{- if $asksKubernetes }}
     # The API server, wherever it is.

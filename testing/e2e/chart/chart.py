@@ -24,6 +24,9 @@ EVERYTHING = [
 ]
 """Every switch that adds something."""
 
+OIDC = {"oidc.issuer": "https://login.example/realms/acme", "oidc.clientId": "papo", "oidc.group": "chat"}
+"""The least that turns single sign-on on."""
+
 
 class Refused(Exception):
     """The chart refused its values; the text is its error message."""

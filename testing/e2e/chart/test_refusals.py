@@ -2,7 +2,7 @@
 
 import unittest
 
-from chart import CHART, Refused, render, run
+from chart import CHART, OIDC, Refused, render, run
 
 UNSAFE = {
     "an even number of servidores": (["servidor.replicas=4"], "an even number survives no more failures than 3 do"),
@@ -31,6 +31,9 @@ UNSAFE = {
         ["servidor.persistence.enabled=false", "servidor.persistence.medium=Memory"], "without a sizeLimit"),
     "proxies that are not there": (["gateway.proxyHops=2"], "counts proxies, but there is none"),
     "only HTTPS, without HTTPS": (["gateway.httpsOnly=true"], "gateway.httpsOnly needs HTTPS"),
+    "a provider without a client": ([{**OIDC, "oidc.clientId": ""}], "oidc.clientId is empty"),
+    "a provider without a group": ([{**OIDC, "oidc.group": ""}], "name the group that may log in"),
+    "two authorities": ([OIDC, "oidc.ca.existingSecret=a", "oidc.ca.existingConfigMap=b"], "give one of them"),
     "two settings files": (["broker.existingConfigMap=a", "broker.existingSecret=b"], "give one of them"),
     "settings that would be ignored": (
         ["broker.existingConfigMap=a", "broker.settings.rate-limit=1"], "broker.settings would be ignored"),
@@ -54,6 +57,8 @@ MISSPELT = {
     "too many servidores": ["servidor.replicas=9"],
     "one too many servidores": ["servidor.replicas=8"],
     "another way to change the members": ["members.hook=sometimes"],
+    "a provider without TLS": [{**OIDC, "oidc.issuer": "http://login.example"}],
+    "a secret in the values": [OIDC, "oidc.clientSecret=x"],
     "a resource": ["broker.resources.limit.memory=1Gi"],
     "two clients at one terminal": ["cliente.replicas=2"],
     "a grace that the proxy knows nothing of": ["proxy.graceSeconds=9"],

@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from chart import CHART, EVERYTHING, Refused, manifests, parse
+from chart import CHART, EVERYTHING, OIDC, Refused, manifests, parse
 
 PAGE = {"gateway.host": "chat.example", "gateway.tlsSecret": "page", "gateway.httpRoute.parentRefs": [{"name": "mine"}]}
 
@@ -19,6 +19,8 @@ SCENES = {
     "an Ingress": [{**PAGE, "gateway.ingress.enabled": True}],
     "a route": [{**PAGE, "gateway.httpRoute.enabled": True}],
     "defaults": [],
+    "single sign-on": [{**OIDC, "oidc.existingSecret": "client", "oidc.ca.existingSecret": "ca"}],
+    "a public client": [OIDC],
 }
 
 # Other values than the defaults, where no rule below would find one that is allowed.
@@ -34,6 +36,8 @@ OTHERS = {
     "drill.schedule": "0 3 * * 1",
     "members.hook": "never",
     "gateway.httpsOnly": False,
+    "oidc.issuer": "https://other.example",
+    "oidc.egress.ports": [8443],
     "push.contact": "mailto:ana@example.org",
     "push.allow": ["push.example:8443"],
 }
@@ -46,6 +50,7 @@ class Values(unittest.TestCase):
         (cls.values,) = parse((CHART / "values.yaml").read_text())
         cls.schema = json.loads((CHART / "values.schema.json").read_text())
         cls.rendered = {}
+        cls.latest = None
 
     def resolve(self, schema):
         name = schema.get("$ref", "").removeprefix("#/definitions/")
@@ -97,11 +102,13 @@ class Values(unittest.TestCase):
 
     def matters(self, path, schema, default):
         given = {path: self.other(path, schema, default)}
-        for scene, settings in SCENES.items():
+        # Rendering takes time, and neighbours mostly matter in the same scene.
+        for scene, settings in sorted(SCENES.items(), key=lambda item: item[0] != self.latest):
             if scene not in self.rendered:
                 self.rendered[scene] = manifests(*settings)
             try:
                 if manifests(*settings, given) != self.rendered[scene]:
+                    self.latest = scene
                     return True
             except Refused:
                 # Not together with what else there is in this scene.
