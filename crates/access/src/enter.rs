@@ -56,7 +56,8 @@ impl Received {
         if !sets_password && self.proof(chat, at.now).is_some() {
             return Ok(Step::Answer(self.done(chat, at)));
         }
-        let author = self.author();
+        // Only the session could have said whose login this is.
+        let author = self.author.clone().ok_or(Reason::InvalidSession)?;
         let Some(password) = self.password.clone() else { return self.enter_without_password(chat, &author) };
         let known = match self.known_password(chat) {
             Some(known) => known,
@@ -71,7 +72,7 @@ impl Received {
             _ if is_ours => Ok(Step::Answer(self.done(chat, at))),
             None => Ok(Step::Check { password: known, tried: vec![password] }),
             Some(Some(_)) => Ok(Step::Answer(self.done(chat, at))),
-            Some(None) if self.open_invitation(chat, at.now).is_some() => Err(Refusal::UserExists.into()),
+            Some(None) if self.link_grant(chat, at.now).is_some() => Err(Refusal::UserExists.into()),
             Some(None) if self.invitation.is_some() => Err(Refusal::InvitationUsed.into()),
             Some(None) => Err(Reason::WrongPassword),
         }
@@ -85,7 +86,7 @@ impl Received {
     }
 
     fn enter_without_password(&self, chat: &ChatState, author: &Name) -> Result<Step, Reason> {
-        let Access { sender, registration } = self.access;
+        let Access { sender, registration, .. } = self.access;
         if registration != Registration::Open {
             Err(Reason::InvitationRequired)
         } else if chat.password(author).is_some() {
@@ -101,16 +102,19 @@ impl Received {
     /// Returns what the request's invitation allows, if it is valid for the author's name. An invitation
     /// without a name is not valid for a name that is in use.
     fn invitation_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
-        self.open_invitation(chat, now).filter(|grant| grant.is_named() || !chat.has_account(&self.author()))
+        let author = self.author();
+        let single = chat.invitation_grant(self.invitation.as_ref()?.reveal(), &author, now);
+        single
+            .or_else(|| self.link_grant(chat, now))
+            .filter(|grant| grant.is_named() || !chat.has_account(&author))
     }
 
-    /// Returns what the request's invitation allows, if it can still be used. Links are made by administrators, so they end
-    /// when registration is closed.
-    fn open_invitation(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
-        let invitation = self.invitation.as_ref()?.reveal();
-        let is_closed = self.access.registration == Registration::Closed;
-        let link = || chat.invitation_link_grant(invitation, now).filter(|_| !is_closed);
-        chat.invitation_grant(invitation, &self.author(), now).or_else(link)
+    /// Returns what the request's invitation allows, if it is an open link. Administrators make links, so these end when
+    /// registration is closed.
+    fn link_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
+        let invitation =
+            self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed)?;
+        chat.invitation_link_grant(invitation.reveal(), now)
     }
 
     /// Logs the author in, with an invitation and a new password.
@@ -132,11 +136,28 @@ impl Received {
     pub(crate) fn takes_free_name(&self) -> bool {
         let proofs = [&self.password, &self.invitation];
         let has_proof = self.session.is_some() || proofs.into_iter().any(Option::is_some);
-        let Access { sender, registration } = self.access;
+        let Access { sender, registration, .. } = self.access;
         !has_proof && sender != Sender::Client && registration == Registration::Open
     }
 
+    /// Decides whose account an identity of single sign-on enters.
+    pub(crate) fn sign_on(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+        let Body::Write(Operation::SingleSignOn(login)) = &self.body else { return Err(Reason::BadRequest) };
+        let known = chat.account_of_identity(&login.identity);
+        if self.has_token() {
+            return Err(Refusal::Denied.into());
+        }
+        if self.session.is_some() {
+            self.author = None;
+            self.proof(chat, at.now).ok_or(Reason::InvalidSession)?;
+        } else if known.is_some() {
+            self.author = known;
+        }
+        Ok(Step::Order)
+    }
+
     pub(crate) fn change_password(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+        self.limit_token()?;
         let new = self.new.clone().ok_or(Reason::BadRequest)?;
         // Hashing takes a while. The author must still be allowed to set the password after it.
         let is_hashed = self.hash().is_some_and(|hash| hash.is_some());

@@ -1,6 +1,6 @@
 //! Which exports and imports need an operator's key.
 
-use papo_core::chat::operation::{DeleteMessage, EditMessage};
+use papo_core::chat::operation::{DeleteMessage, EditMessage, Requester};
 use papo_core::chat::{ChatState, Operation, RestoreStep};
 use papo_core::log::{Name, NameRef};
 use papo_wire::request::{Body, Sender};
@@ -24,8 +24,12 @@ impl Received {
         }
     }
 
-    /// Whether this is an export or import that needs an operator's key, and the sender has none.
+    /// Whether this needs a key that the sender lacks: an operator's for an export or import, a gateway's for single sign-on.
     pub fn lacks_key(&self, chat: &ChatState) -> bool {
+        if matches!(&self.body, Body::Write(operation) if operation.handler().requester() == Requester::Gateway)
+        {
+            return !self.access.is_gateway && self.access.sender < Sender::Trusted;
+        }
         self.body.needs_trust()
             && match self.access.sender {
                 Sender::Client => true,

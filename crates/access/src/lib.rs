@@ -7,6 +7,7 @@ mod enter;
 mod keys;
 mod mentions;
 mod serve;
+mod tokens;
 
 pub use mentions::{IsOnline, find_mentions};
 pub use serve::{Checked, Moment, Step};

@@ -2,7 +2,7 @@
 
 use papo_core::chat::operation::{ConversationRef, Uncalled};
 use papo_core::chat::{ChatState, ConversationId, Operation};
-use papo_core::log::{Index, Name, NameKind, Text};
+use papo_core::log::{Index, Name, NameKind};
 use papo_markup::{Crowd, MAX_MENTIONS};
 use papo_wire::names;
 
@@ -33,8 +33,10 @@ struct Readers<'a> {
 impl<'a> Readers<'a> {
     /// Returns the text of an operation and its conversation, if the text may mention anybody.
     fn of(chat: &'a ChatState, author: Option<&Name>, operation: &mut Operation) -> Option<(String, Self)> {
-        let (text, ..) = operation.handler_mut().mentions_mut()?;
-        let text = text.as_str().filter(|text| text.contains('@'))?.to_owned();
+        if !operation.may_mention() {
+            return None;
+        }
+        let text = operation.handler_mut().mentions_mut()?.0.as_str()?.to_owned();
         let of = match operation.handler().conversation()? {
             ConversationRef::Channel(name) => {
                 ConversationId::Channel(chat.id_of(NameKind::Channel, name.name()?)?)
@@ -115,13 +117,6 @@ pub fn find_mentions(
         mentions.0 = users.into_iter().map(|user| chat.account_name(user).into()).collect();
         all.0 = is_crowded || crowd(Crowd::All).is_some();
     }
-}
-
-/// Whether an operation has a text with an `@`. Most have none, and cost nothing more.
-pub(crate) fn may_mention(operation: &Operation) -> bool {
-    let text =
-        if let Operation::EditMessage(edit) = operation { Some(&edit.message) } else { operation.text() };
-    text.and_then(Text::as_str).is_some_and(|text| text.contains('@'))
 }
 
 /// Returns the mentions that called nobody, in an operation that [`find_mentions`] has completed.

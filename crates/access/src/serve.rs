@@ -1,5 +1,7 @@
 //! The steps from the arrival of a request to its answer.
 
+use std::time::Duration;
+
 use papo_core::chat::operation::{OperationHandler, OperationReply, Requester};
 use papo_core::chat::query::{Audience, Query};
 use papo_core::chat::{
@@ -13,7 +15,7 @@ use papo_wire::Secret;
 use papo_wire::reply::{Answer, Features, Reason};
 use papo_wire::request::{Body, Registration, Sender};
 
-use crate::mentions::{may_mention, uncalled};
+use crate::mentions::uncalled;
 use crate::{IsOnline, Received, find_mentions};
 
 /// What a decision depends on, besides the state of the chat.
@@ -104,7 +106,7 @@ impl Received {
         match self.body {
             // Only the log decides whether the name is free.
             Body::Write(Operation::Login(_)) => self.takes_free_name(),
-            Body::Write(Operation::SetPassword(_)) => false,
+            Body::Write(Operation::SetPassword(_) | Operation::SingleSignOn(_)) => false,
             // A servidor that lags behind may not know of the first password yet.
             Body::Import { .. } if self.access.sender == Sender::OpenClient => false,
             _ => now.map_or(!self.takes_proof(chat), |now| self.prove(chat, now).is_ok()),
@@ -119,7 +121,14 @@ impl Received {
         salt: Salt,
         is_online: IsOnline<'_>,
     ) -> Option<WriteRequest> {
+        let request_id = self.id(fallback);
+        self.draw_token(chat, &request_id, salt);
         if let Body::Write(operation) = &mut self.0.body {
+            if let Some(extensions) = operation.extensions_mut() {
+                extensions.bot = self.0.authenticated_user.is_some_and(|user| chat.is_bot(user));
+                // Releases before version 2 ignored this key.
+                extensions.color.take_if(|_| chat.cluster_version() < 2);
+            }
             // Releases before version 2 could not read a message with mentions.
             if chat.cluster_version() >= 2 {
                 find_mentions(chat, self.0.author.as_ref(), operation, is_online);
@@ -128,7 +137,6 @@ impl Received {
             operation.handler_mut().use_state(chat);
         }
         let payload = self.body.payload()?;
-        let request_id = self.id(fallback);
         let (author, authenticated_user) = (self.author.clone(), self.authenticated_user);
         Some(WriteRequest { author, authenticated_user, request_id, payload, lamport: self.clock, salt })
     }
@@ -150,6 +158,7 @@ impl Received {
     pub fn step(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         match &self.body {
             Body::Write(Operation::Login(_)) => return self.enter(chat, at),
+            Body::Write(Operation::SingleSignOn(_)) => return self.sign_on(chat, at),
             Body::Write(Operation::SetPassword(_)) => return self.change_password(chat, at),
             // The first attempt deleted the account, so a retry has no valid session.
             Body::Write(Operation::DeleteAccount(_)) if self.is_of_deleted_account(chat) => {
@@ -213,6 +222,9 @@ impl Received {
                 if matches!(self.body, Body::Write(Operation::CreateInvitationLink(_))) {
                     done.invitation = chat.invitation_link_at(index);
                 }
+                let is_sign_on = matches!(self.body, Body::Write(Operation::SingleSignOn(_)));
+                done.registered = is_sign_on && chat.id_of(NameKind::User, &self.author()) == Some(index);
+                self.show_token(chat, &mut done);
                 return Ok(Answer::Done(self.service(), done));
             }
             Verdict::Written { outcome: Outcome::Refused(refusal), .. } => refusal.into(),
@@ -241,18 +253,32 @@ impl Received {
         let mut done =
             self.handler().map_or_else(OperationReply::default, |handler| handler.answer(chat, &author));
         if self.is_about_a_session() {
-            // The session of the request is extended: it keeps its id.
-            let before = self.session.as_deref().and_then(|session| chat.verify_session(session, at.now));
-            let id = before.filter(|session| chat.owns(&author, session)).map(|session| session.id());
-            done.session = chat.sign_session(&author, at.now, id.unwrap_or(at.random));
+            done.session = self.next_session(chat, at);
         }
         if let Body::Write(operation) = &self.body
             && chat.cluster_version() >= 2
-            && may_mention(operation)
+            && operation.may_mention()
         {
             done.uncalled = uncalled(chat, &author, operation.clone());
         }
         done
+    }
+
+    /// A login extends the session of its request, which keeps its id. A token stays as it is. So does the session of somebody
+    /// without a password: the provider of single sign-on must be asked again in time.
+    fn next_session(&self, chat: &ChatState, at: &Moment) -> Option<String> {
+        let author = self.author();
+        let before = self.session.as_deref().and_then(|session| chat.verify_session(session, at.now));
+        let id = before.filter(|session| chat.owns(&author, session)).map(|session| session.id());
+        let is_limited = chat.is_without_password(chat.id_of(NameKind::User, &author)?);
+        match &self.body {
+            Body::Write(Operation::SingleSignOn(login)) if is_limited => {
+                let until = at.now.plus(Duration::from_secs(login.session_seconds.into()));
+                chat.sign_session_until(&author, at.now, at.random, until)
+            }
+            _ if is_limited || id.is_some() && self.has_token() => id.and(self.session.clone()),
+            _ => chat.sign_session(&author, at.now, id.unwrap_or(at.random)),
+        }
     }
 
     fn is_about_a_session(&self) -> bool {
@@ -281,17 +307,21 @@ impl Received {
         match &self.body {
             Body::Status | Body::Features => false,
             Body::Invitation { .. } => self.access.sender != Sender::Operator,
-            _ if !is_trusted => true,
+            _ if !is_trusted || self.has_hook() => true,
             Body::Read(query) => match query.handler().audience() {
                 Audience::Anybody | Audience::Tools => false,
                 Audience::Authenticated => true,
+                Audience::AuthenticatedOrOperator => self.access.sender != Sender::Operator,
                 Audience::ReadersOf(channel) => {
                     let channel = channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
                     channel.is_some_and(|channel| !chat.may_read(None, channel))
                 }
             },
             Body::Write(operation) => {
-                let is_private = operation.handler().requester() == Requester::Authenticated;
+                let is_private = match operation.handler().requester() {
+                    Requester::AuthenticatedOrOperator => self.access.sender != Sender::Operator,
+                    requester => requester == Requester::Authenticated,
+                };
                 is_private || self.session.is_some() || chat.password(&self.author()).is_some()
             }
             // These need a key instead.
@@ -301,8 +331,12 @@ impl Received {
 
     /// Refuses a request whose author [must be proven](Received::takes_proof) and is not.
     fn prove(&mut self, chat: &ChatState, now: WallTime) -> Result<(), Reason> {
+        if self.has_hook() {
+            return self.prove_hook(chat);
+        }
         if self.takes_proof(chat) {
             let session = self.proof(chat, now).ok_or(Reason::InvalidSession)?;
+            self.limit_token()?;
             if let Body::Invitation { is_admin, user } = &self.body {
                 // Only operators invite administrators, or let somebody else take the name of one.
                 let is_open = self.access.registration != Registration::Closed;

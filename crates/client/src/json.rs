@@ -207,10 +207,11 @@ pub fn answer_keys(answered: &Answered) -> Map<String, Value> {
     };
     keys.insert("outcome".to_owned(), outcome.into());
     if let RequestOutcome::Stored(Answer::Done(_, done)) = &answered.outcome {
-        let names = [("channel", &done.channel), ("title", &done.title), ("invitation", &done.invitation)];
+        let names = [("channel", &done.channel), ("title", &done.title), ("invitation", &done.invitation), ("token", &done.token)];
         keys.extend(
             names.into_iter().filter_map(|(key, name)| Some((key.to_owned(), name.as_deref()?.into()))),
         );
+        keys.extend(done.id.map(|id| ("id".to_owned(), id.into())));
         if !done.uncalled.is_empty() {
             keys.insert("uncalled".to_owned(), json!(done.uncalled));
         }

@@ -287,6 +287,8 @@ pub fn posted_message(record: &Record) -> Option<PresentMessage> {
         reply_to: extensions.reply_to,
         mentions: names(&extensions.mentions),
         mentions_all: extensions.mentions_all.0,
+        bot: extensions.bot,
+        color: extensions.color,
         ..PresentMessage::default()
     })
 }

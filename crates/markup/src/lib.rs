@@ -12,12 +12,16 @@ mod link;
 mod mask;
 mod mention;
 mod node;
+mod shorten;
 mod tree;
 mod words;
+pub mod write;
 
 pub use emoji::{Emoji, all_emoji, emoji};
+pub use mask::{may_close, may_open};
 pub use mention::Crowd;
 pub use node::Node;
+pub use shorten::{OMISSION, shorten};
 
 /// The most levels of a tree, counting its leaves. Deeper nesting is flattened.
 pub const MAX_DEPTH: usize = 8;
@@ -42,7 +46,7 @@ pub fn mentions<T: PartialEq>(text: &str, find: impl Fn(&str) -> Option<T>) -> V
 /// Returns the [`mentions`] without their limit, and the word after each `@` that named nobody.
 pub fn all_mentions<T: PartialEq>(text: &str, find: impl Fn(&str) -> Option<T>) -> (Vec<T>, Vec<String>) {
     let mut mentioned = Vec::new();
-    if !text.contains('@') {
+    if !text.contains(mention::AT_SIGNS) {
         return (mentioned, Vec::new());
     }
     let (_, unknown) = tree::build(text, &mut |name| {

@@ -54,7 +54,7 @@ pub(crate) fn mask(text: &str) -> Masked {
 }
 
 /// The address from `start` to the closing parenthesis, if a link may lead there.
-fn destination(text: &str, start: usize) -> Option<Range<usize>> {
+pub(crate) fn destination(text: &str, start: usize) -> Option<Range<usize>> {
     let mut depth = 0;
     for (at, byte) in text.bytes().enumerate().skip(start) {
         match byte {
@@ -100,9 +100,23 @@ fn is_delimiter(text: &str, run: Range<usize>) -> bool {
     }
     let before = text[..run.start].chars().next_back().unwrap_or(' ');
     let after = text[run.end..].chars().next().unwrap_or(' ');
-    let is_edge =
-        |c: char, marks: &str| c.is_whitespace() || marks.contains(c) || !c.is_ascii() && !is_word_letter(c);
-    let opens = is_edge(before, "([{\"'*_~") && !matches!(after, '/' | '.');
-    let closes = is_edge(after, ".,;:!?)]}\"'*_~-") && (before, after) != ('/', '.');
-    opens || closes
+    // `count(*)` and `'*'` are code.
+    if matches!((before, after), ('(', ')') | ('[', ']') | ('"', '"') | ('\'', '\'')) {
+        return false;
+    }
+    may_open(before, after) || may_close(before, after)
+}
+
+/// Whether a mark between these characters is at the start of a word, where emphasis may begin.
+pub fn may_open(before: char, after: char) -> bool {
+    is_edge(before, "([{\"'*_~") && !matches!(after, '/' | '.')
+}
+
+/// Whether a mark between these characters is at the end of a word, where emphasis may end.
+pub fn may_close(before: char, after: char) -> bool {
+    is_edge(after, ".,;:!?)]}\"'*_~-") && (before, after) != ('/', '.')
+}
+
+fn is_edge(c: char, marks: &str) -> bool {
+    c.is_whitespace() || marks.contains(c) || !c.is_ascii() && !is_word_letter(c)
 }

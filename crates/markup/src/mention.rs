@@ -1,9 +1,13 @@
 //! Where the name after an `@` ends.
 
+use std::ops::Range;
+
 use unicode_segmentation::UnicodeSegmentation;
 
 use crate::is_word_letter;
 
+/// Japanese and Chinese input methods type the second.
+pub(crate) const AT_SIGNS: [char; 2] = ['@', '＠'];
 /// The longest name that servidores accept, in letters and in bytes.
 const NAME_LETTERS: usize = 64;
 const NAME_BYTES: usize = 512;
@@ -42,33 +46,40 @@ pub(crate) struct Names<'a> {
     find: Find<'a>,
     lookups: usize,
     bytes: usize,
+    /// Whether the text is inside a quote.
+    pub(crate) is_quoted: bool,
     /// The word after each `@` that named nobody.
     pub(crate) unknown: Vec<String>,
 }
 
 impl<'a> Names<'a> {
     pub(crate) fn new(find: Find<'a>) -> Self {
-        Self { find, lookups: 0, bytes: 0, unknown: Vec::new() }
+        Self { find, lookups: 0, bytes: 0, is_quoted: false, unknown: Vec::new() }
     }
 
-    /// Returns the user that the `@` at `at` mentions, and where the name ends.
-    pub(crate) fn mention(&mut self, text: &str, at: usize) -> Option<(String, usize)> {
-        if text[..at].ends_with(|c| is_word_letter(c) || "/\\@_".contains(c)) || self.is_exhausted() {
+    /// Returns the user that the at sign at `sign` mentions, and where the name ends. The mention before it ended at `previous`.
+    pub(crate) fn mention(&mut self, text: &str, sign: Range<usize>, previous: usize) -> Option<(String, usize)> {
+        // `@ana/@bia` are two people, but `example.org/@ana` is a path.
+        let is_next = previous > 0 && &text[previous..sign.start] == "/";
+        if !is_next && text[..sign.start].ends_with(|c| is_word_letter(c) || "/\\@_".contains(c)) || self.is_exhausted() {
             return None;
         }
-        let names = candidates(&text[at + 1..]);
+        let rest = &text[sign.end..];
+        let mut names = candidates(rest);
+        // Who quotes a call to everybody does not repeat it.
+        names.retain(|name| !self.is_quoted || Crowd::of(name).is_none());
         // All candidates count, so that a client that knows fewer names stops at the same `@` as the servidor.
         self.lookups += names.len();
         self.bytes += names.iter().map(|name| name.len()).sum::<usize>();
         if self.is_exhausted() {
             return None;
         }
-        let found = names.iter().rev().find_map(|name| Some(((self.find)(name)?, at + 1 + name.len())));
-        // `@10:30` is not meant as a mention.
-        if let Some(word) =
-            names.first().filter(|word| found.is_none() && word.starts_with(char::is_alphabetic))
-        {
-            self.unknown.push((*word).to_owned());
+        let found = names.iter().rev().find_map(|name| Some(((self.find)(name)?, sign.end + name.len())));
+        // `@10:30` is not meant as a mention, but `@"Ana Lima"` and `@**Ana Lima**` of other chats are.
+        let marked = rest.strip_prefix(['"', '“', '*']).map(|rest| rest.trim_start_matches('*'));
+        let word = marked.map_or(names.first().copied(), |rest| candidates(rest).first().copied());
+        if let Some(word) = word.filter(|word| found.is_none() && word.starts_with(char::is_alphabetic)) {
+            self.unknown.push(word.to_owned());
         }
         found
     }
@@ -101,8 +112,8 @@ fn candidates(text: &str) -> Vec<&str> {
         if let Some(owner) = before_colon.strip_suffix("'s").or_else(|| before_colon.strip_suffix("’s")) {
             names.push(&text[..start + owner.len()]);
         }
-        // `@ana-maria` and `@ana@example.org` are not Ana.
-        if !rest.strip_prefix(['-', '@']).is_some_and(|rest| rest.starts_with(is_word_letter)) {
+        // `@ana-maria`, `@ana@example.org` and the package `@ana/utils` are not Ana.
+        if !rest.strip_prefix(['-', '@', '/']).is_some_and(|rest| rest.starts_with(is_word_letter)) {
             names.push(&text[..end]);
         }
         if rest.starts_with(':') {

@@ -42,7 +42,7 @@ pub(crate) fn build(source: &str, find: Find<'_>) -> (Vec<Node>, Vec<String>) {
     (builder.nodes, builder.names.unknown)
 }
 
-fn parse(text: &str, part: Range<usize>) -> Events<'_> {
+pub(crate) fn parse(text: &str, part: Range<usize>) -> Events<'_> {
     let start = part.start;
     let events = Parser::new_ext(&text[part], Options::ENABLE_STRIKETHROUGH).into_offset_iter();
     events.map(|(event, range)| (event, start + range.start..start + range.end)).collect()
@@ -152,6 +152,7 @@ impl<'a> Builder<'a, '_> {
         if self.open.iter().any(|open| matches!(open.tag, Tag::Link { .. })) {
             words::append_between_links(&mut self.nodes, &text, None);
         } else {
+            self.names.is_quoted = self.open.iter().any(|open| matches!(open.tag, Tag::BlockQuote(_)));
             words::append(&mut self.nodes, &text, &mut self.names);
         }
     }

@@ -1,6 +1,6 @@
 //! Finds links, mentions and shortcodes in text that has no Markdown left.
 
-use crate::mention::Names;
+use crate::mention::{AT_SIGNS, Names};
 use crate::node::{Node, push};
 use crate::{emoji, link};
 
@@ -22,13 +22,13 @@ pub(crate) fn append(nodes: &mut Vec<Node>, text: &str, names: &mut Names<'_>) {
 /// Appends the nodes of a text without looking for links. Without `names` it has no mentions either.
 pub(crate) fn append_between_links(nodes: &mut Vec<Node>, text: &str, mut names: Option<&mut Names<'_>>) {
     let mut done = 0;
-    for (at, sign) in text.match_indices(['@', ':']) {
+    for (at, sign) in text.match_indices([AT_SIGNS[0], AT_SIGNS[1], ':']) {
         let found = if at < done {
             None
         } else if sign == ":" {
             shortcodes(text, at).map(|(emoji, end)| (Node::Text(emoji), end))
         } else {
-            let mention = names.as_mut().and_then(|names| names.mention(text, at));
+            let mention = names.as_mut().and_then(|names| names.mention(text, at..at + sign.len(), done));
             mention.map(|(user, end)| (Node::Mention { user, text: text[at..end].to_owned() }, end))
         };
         if let Some((node, end)) = found {

@@ -183,12 +183,12 @@ impl<B> ClientRequests<B> {
             Err(bad) => return Some(self.refuse(now, replica, origin, &bad)),
         };
         let sender = match dispatch.trust {
-            Trust::None => Sender::Client,
+            Trust::None | Trust::Gateway => Sender::Client,
             Trust::OpenMode => Sender::OpenClient,
             Trust::Key => Sender::Trusted,
         };
         let registration = if request.register { self.registration } else { Registration::Closed };
-        request.access = Access { sender, registration };
+        request.access = Access { sender, registration, is_gateway: dispatch.trust == Trust::Gateway };
         if request.lacks_key(replica.chat()) {
             return Some(self.ask_for_key(now, replica, origin, &request));
         }

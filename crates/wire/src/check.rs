@@ -1,14 +1,14 @@
 //! Checks the names and texts in every incoming message, from any sender.
 
 use papo_core::chat::operation::{
-    CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, SubscribeFields,
+    CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, SingleSignOn, SubscribeFields,
 };
 use papo_core::chat::query::Query;
 use papo_core::chat::{Operation, PasswordHash, Subscription};
 use papo_core::log::{Name, NameKind, NameRef, Text};
 use thiserror::Error;
 
-use crate::limits::{EMOJI_BYTES, HASH_BYTES, SUBSCRIPTION_BYTES};
+use crate::limits::{EMOJI_BYTES, HASH_BYTES, NAME_LETTERS, SUBSCRIPTION_BYTES};
 use crate::names::{self, NameError};
 use crate::text::{self, TextError};
 
@@ -82,6 +82,9 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     {
         (*mentions, *all) = Default::default();
     }
+    if let Some(extensions) = operation.extensions_mut().filter(|_| origin != Origin::Backup) {
+        extensions.bot = false;
+    }
     match operation {
         // A backup may have an emoji that this release does not know.
         Operation::React(react)
@@ -92,6 +95,18 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         Operation::RenameChannel(rename) if origin != Origin::Backup => {
             let name = takes(NameKind::Channel, rename.title.as_str().unwrap_or_default())?;
             (rename.title, rename.name) = (name.display.as_str().into(), Some(name.into()));
+        }
+        Operation::CreateToken(token) if origin != Origin::Backup => {
+            let label = token.name.as_str().unwrap_or_default().trim();
+            let is_valid = (1..=NAME_LETTERS).contains(&label.chars().count()) && !label.contains(char::is_control);
+            token.name = is_valid.then(|| label.into()).ok_or(BadPart::Key("name"))?;
+        }
+        Operation::SingleSignOn(login) if origin != Origin::Backup => {
+            let required = |key, text: &Option<Text>| {
+                text.as_ref().and_then(Text::as_str).map(str::to_owned).ok_or(BadPart::Key(key))
+            };
+            let (issuer, subject) = (required("issuer", &login.issuer)?, required("subject", &login.subject)?);
+            login.identity = SingleSignOn::identity_of(&issuer, &subject);
         }
         Operation::SetProfile(profile) => *profile = self::profile(profile, origin)?,
         Operation::SetNotifyLevel(SetNotifyLevel { channel: None, with: None, .. }) => {

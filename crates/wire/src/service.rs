@@ -71,6 +71,13 @@ impl Service {
         !Self::OTHER_READS.contains(&self) && !Query::WIRE_NAMES.contains(&self.0)
     }
 
+    /// Whether a person may request it through a gateway: not the services of operators, servidores and gateways themselves.
+    pub fn is_for_people(self) -> bool {
+        ![Self::STATUS, Self::EXPORT, Self::IMPORT, Self::RESTORE].contains(&self)
+            && Operation::requester_of(self.0).is_none()
+            && !Query::is_for_tools(self.0)
+    }
+
     /// Whether it needs what only the coordinator knows outside the log.
     pub fn is_live(self) -> bool {
         Query::is_live(self.0)

@@ -7,7 +7,7 @@ use papo_core::chat::query::{Asker, Plan, Query, QueryReply};
 use papo_core::chat::views::{List, Rows, Tables, was_accepted};
 use papo_core::chat::{
     CLUSTER_VERSION, ChatState, Invitation, Live, NameResolver, Operation, Outcome, PasswordHash, Record,
-    Refusal, Timeline, ViewUpdate,
+    Refusal, Timeline, TokenDigest, ViewUpdate,
 };
 use papo_core::clock::{Instant, Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
@@ -20,6 +20,9 @@ use crate::samples::name;
 pub const USERS: [&str; 5] = ["ana", "bia", "caio", "dora", "eva"];
 /// The names that [`MemoryChat::act`] gives to channels.
 pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
+
+/// The names that [`MemoryChat::act`] gives to bots, hooks and tokens. The last may be a person's.
+const BOTS: [&str; 3] = ["robo", "alertas", "eva"];
 
 /// A founded chat that applies each write at once. Its methods panic if they are given keys that no client could send.
 #[derive(Clone, Debug)]
@@ -91,7 +94,8 @@ impl MemoryChat {
         }
     }
 
-    /// Does what a servidor does before it submits a write, except that the caller says who is mentioned.
+    /// Does what a servidor does before it submits a write, except that the caller says who is mentioned. A token is its
+    /// prefix and the index of its entry.
     pub fn authorize(&self, author: &str, mut operation: Operation) -> Result<Payload, Refusal> {
         if let Operation::RenameChannel(rename) = &mut operation {
             rename.name = rename.title.as_str().map(Into::into);
@@ -108,6 +112,13 @@ impl MemoryChat {
         }
         handler.use_random(self.salt());
         handler.use_state(&self.state);
+        if let Some((prefix, digest)) = handler.token_mut() {
+            *digest = TokenDigest::of(&format!("{prefix}{}", self.state.last_applied() + 1));
+        }
+        if let Some(extensions) = operation.extensions_mut() {
+            extensions.bot =
+                self.state.id_of(NameKind::User, &name(author)).is_some_and(|user| self.state.is_bot(user));
+        }
         Ok(operation.into())
     }
 
@@ -225,7 +236,7 @@ impl MemoryChat {
             "target": target.map_or(1, |it| it.index), "upto": self.state.last_applied().saturating_sub(random.u64(..6)),
             "display_name": text, "admin": random.u8(..3) > 0, "uses": random.u8(1..3), "expires_in": 0,
             "level": random.choice(["all", "mentions", "none", "default"]), "seconds": random.choice([0, 1_000_000]),
-            "id": self.any_id(service, random),
+            "id": self.any_id(service, random), "name": random.choice(BOTS), "identity": user, "color": "#a30200",
         });
         let keys = keys.as_object_mut().expect("a map");
         keys.retain(|_, _| random.u8(..10) > 0);
@@ -254,10 +265,14 @@ impl MemoryChat {
                 _ => {}
             }
         }
+        if service == "token" && random.bool() {
+            keys.insert("bot".to_owned(), json!(random.choice(BOTS)));
+        }
         if service == "publish" && !keys.contains_key("reply_to") && random.u8(..5) == 0 {
             keys.insert("mentions_all".to_owned(), json!(true));
         }
-        if ["role", "default_channel", "invitation_link", "revoke_invitation"].contains(&service)
+        if ["role", "bot", "hook", "revoke_token", "default_channel", "invitation_link", "revoke_invitation"]
+            .contains(&service)
             && random.bool()
         {
             author = USERS.into_iter().find(|user| self.state.is_admin(&name(user))).unwrap_or(author);
@@ -265,11 +280,12 @@ impl MemoryChat {
         self.attempt(author, service, json!(keys), random);
     }
 
-    /// The id of an invitation link or of a subscription, whichever the service needs.
+    /// The id of an invitation link, a token or a subscription, whichever the service needs.
     fn any_id(&self, service: &str, random: &mut fastrand::Rng) -> u64 {
-        let records = self.records().filter(|_| service == "revoke_invitation");
-        let links = records.filter_map(|it| {
-            if let Operation::CreateInvitationLink(it) = it.operation { Some(it.id) } else { None }
+        let records = self.records().take_while(|_| service.starts_with("revoke"));
+        let links = records.filter_map(|mut it| match &mut it.operation {
+            Operation::CreateInvitationLink(link) => Some(link.id),
+            operation => operation.handler_mut().token_mut().map(|(_, digest)| digest.id()),
         });
         random.choice(links.collect::<Vec<_>>()).unwrap_or_else(|| random.u64(..3))
     }

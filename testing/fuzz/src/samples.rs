@@ -53,12 +53,14 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
         json!({
             // The first version's sample deletes entry 1.
             "target": if service == "delete" { 1 } else { 2 }, "reply_to": 2, "thread": 3, "mentions": [user],
-            "emoji": "👍", "title": "Sala", "name": "Sala", "users": [user, "dora", "eva"],
+            "emoji": "👍", "title": "Sala", "name": if service == "rename" { "Sala" } else { service }, "users": [user, "dora", "eva"],
             "channel": if service == "group" { "grupo-1" } else { channel },
             "markers": [{"channel": channel, "upto": 2, "users": [user]}], "mentions_all": true,
             "display_name": "Ana Lima", "display_key": "ana lima", "admin": true, "uses": 5, "expires_in": 3600, "id": 7, "secret": text,
             "level": "mentions", "seconds": 1800, "endpoint": "https://push.example/1", "p256dh": "BAc", "auth": "c2Fs",
             "language": "pt-BR", "page": "https://papo.example/", "signing_key": "07".repeat(32),
+            "color": "#a30200", "digest": "07".repeat(32), "identity": "07".repeat(32), "issuer": "https://sso.example",
+            "session_seconds": 3600,
         }),
     ];
     let fields: Value =
@@ -100,7 +102,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
     let time = "2025-11-03T21:14:07.123456Z";
     let message = json!({
         "index": index, "user": user, "message": text, "timestamp": time, "link": "29-642b73c0a8a00",
-        "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user], "mentions_all": true,
+        "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user], "mentions_all": true, "bot": true, "color": "#a30200",
         "reactions": {"👍": [user]}, "replies": 3, "pinned": true,
     });
     let deleted = json!({
@@ -122,7 +124,9 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             "paused_until": time,
         }),
         _ => json!({
-            "people": [{"user": user, "display_name": text, "admin": true, "by_operator": true, "removed": true}],
+            "people": [{"user": user, "display_name": text, "admin": true, "by_operator": true, "removed": true, "bot": true, "owner": user, "sso": true, "sso_only": true}],
+            "tokens": [{"id": 7, "name": text, "user": user, "channel": channel, "created": time, "bot": true}], "bots": [user],
+            "may_create_bot": true,
             "invitations": [{
                 "id": 7, "invitation": "convite.7.c2Fs", "by": user, "created": time, "expires": time, "uses": 5, "used": 2,
             }],
@@ -224,7 +228,8 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         (Some(name(user)), RequestId::Client(user.to_owned()), operation("login", "", "", "").into())
     });
     // Nobody in the sample is an administrator, so only a backup can hold what they do.
-    let administered = ["role", "invitation_link", "revoke_invitation"].into_iter().filter(|_| version >= 2);
+    let administered =
+        ["role", "invitation_link", "revoke_invitation", "revoke_token"].into_iter().filter(|_| version >= 2);
     let restored = restored.chain(administered.map(|service| {
         let (operation, clock) = (operation(service, "Geral", "bia", "segredo"), Lamport::new(5));
         let step =

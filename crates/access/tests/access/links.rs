@@ -10,7 +10,7 @@ use papo_wire::request::{Access, Body, Registration, Request, Sender};
 use serde_json::json;
 
 fn request(user: &str, operation: Operation, registration: Registration) -> Received {
-    let access = Access { sender: Sender::Client, registration };
+    let access = Access { sender: Sender::Client, registration, is_gateway: false };
     Received(Request { author: Some(name(user)), access, ..Request::new(Body::Write(operation)) })
 }
 

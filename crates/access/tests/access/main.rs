@@ -3,4 +3,5 @@
 mod links;
 mod mentions;
 mod targets;
+mod tokens;
 mod versions;

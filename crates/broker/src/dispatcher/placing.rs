@@ -112,10 +112,12 @@ impl Dispatcher {
             deadline_ms: u32::try_from(left.as_millis()).unwrap_or(u32::MAX),
             trust: if is_trusted(connection) {
                 Trust::Key
-            } else if self.policy.open && !is_unlimited(connection) {
+            } else if is_unlimited(connection) {
+                // It speaks for many people, each of whom has a session to show.
+                Trust::Gateway
+            } else if self.policy.open {
                 Trust::OpenMode
             } else {
-                // Also a gateway: it speaks for many people, each of whom has a session to show.
                 Trust::None
             },
         };

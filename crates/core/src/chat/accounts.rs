@@ -69,6 +69,10 @@ impl Password {
     }
 }
 
+/// The hash of bots, and of people who use single sign-on. It matches no password, but unlike a name without a password, the
+/// account must be proven for everything.
+static ABSENT: LazyLock<Arc<str>> =
+    LazyLock::new(|| Password::unusable().hash.replacen("$A", "$B", 1).into());
 static UNUSABLE: LazyLock<Password> = LazyLock::new(Password::unusable);
 
 /// Compares the entries only: a replica that learned the log later may lack the hash of a replaced password.
@@ -141,6 +145,15 @@ impl Accounts {
     /// Ends all sessions of the user, and disables the password.
     pub(super) fn disable(&mut self, user: Index, index: Index) {
         self.replace(user, Some(Password { set: index, ..Password::unusable() }), index);
+    }
+
+    /// Creates an account that no password opens. All earlier sessions of the name end.
+    pub(super) fn create_without_password(&mut self, user: Index, index: Index) {
+        self.replace(user, Some(Password { set: index, hash: Arc::clone(&ABSENT) }), index);
+    }
+
+    pub(super) fn is_without_password(&self, user: Index) -> bool {
+        self.password(user).is_some_and(|password| password.hash == *ABSENT)
     }
 
     /// Removes the account, because the name no longer belongs to the user.

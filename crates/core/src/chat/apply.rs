@@ -1,3 +1,4 @@
+use super::bots::OPERATOR;
 use super::dedup_table::RecordedOutcome;
 use super::fingerprint::{ContentHash, RequestKey};
 use super::operation::{ApplyContext, Field, Operation, Requester};
@@ -170,11 +171,13 @@ impl ChatState {
     /// Servidores check sessions where a request enters, against a state that may be slightly outdated. This
     /// check is final.
     fn needs_proof(&self, operation: &Operation, author: Index) -> bool {
-        match operation {
-            Operation::Login(_) => false,
-            _ => {
-                operation.handler().requester() == Requester::Authenticated
-                    || self.accounts.password(author).is_some()
+        match operation.handler().requester() {
+            _ if matches!(operation, Operation::Login(_)) => false,
+            Requester::Gateway => false,
+            Requester::Authenticated => true,
+            Requester::AuthenticatedOrOperator => author != OPERATOR,
+            Requester::Anybody | Requester::Named | Requester::Servidor => {
+                self.accounts.password(author).is_some()
             }
         }
     }

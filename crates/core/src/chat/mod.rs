@@ -19,6 +19,7 @@
 
 mod accounts;
 mod apply;
+mod bots;
 mod dedup_table;
 mod desired_members;
 mod digest;
@@ -39,11 +40,13 @@ pub mod query;
 mod record;
 mod restore;
 mod rights;
+mod schema;
 mod sessions;
 mod state;
 mod subscriptions;
 mod table;
 mod tips;
+mod tokens;
 mod topic;
 pub mod views;
 
@@ -71,4 +74,5 @@ pub use sessions::{INVITATION_PREFIX, SessionClaims};
 pub use state::{CLUSTER_VERSION, ChatState};
 pub use subscriptions::Subscription;
 pub use tips::ConversationId;
+pub use tokens::{HOOK_PREFIX, TOKEN_PREFIX, TokenDigest};
 pub use topic::{BadTopic, ConversationTopic};

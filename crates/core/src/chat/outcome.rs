@@ -108,6 +108,12 @@ refusals! {
     /// Servidores do not send pushes to that address.
     BadEndpoint = 22, "bad_endpoint", "O chat só envia notificações a endereços públicos com HTTPS, e só se o operador permitir.",
         "The chat sends notifications only to public addresses with HTTPS, and only if its operator allows that.";
+    /// The account has as many tokens, or the channel as many hooks, as allowed.
+    TooManyTokens = 23, "too_many_tokens", "Uma conta pode ter 50 tokens, e um canal 50 webhooks. Revogue algum antes.",
+        "An account can have 50 tokens, and a channel 50 hooks. Revoke one first.";
+    /// There is no such token or hook.
+    NoSuchToken = 24, "no_such_token", "Token não existe.",
+        "There is no such token.";
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";

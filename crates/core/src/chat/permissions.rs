@@ -5,8 +5,10 @@
 
 use std::collections::BTreeSet;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::bots::Bot;
 use super::erasable_text::ErasableText;
 use super::operation::ApplyContext;
 use super::outcome::Refusal;
@@ -16,7 +18,7 @@ use super::views::Change;
 use crate::log::{Index, Name, NameKind, NameRef};
 
 /// A description of a channel. All names are display names.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ChannelInfo {
     /// Its first name, which records and topics have.
     pub channel: String,
@@ -179,6 +181,13 @@ impl ChatState {
         if context.is_imported {
             return Ok(channel);
         }
+        if self.bots.get(&context.author) == Some(&Bot::Hook) {
+            return self
+                .tokens
+                .has_hook(channel, context.author)
+                .then_some(channel)
+                .ok_or(Refusal::NoSuchChannel);
+        }
         let user = Some(context.author).filter(|_| context.is_authenticated);
         if !self.may_read(user, channel) {
             return Err(Refusal::NoSuchChannel);
@@ -206,10 +215,9 @@ impl ChatState {
         }
     }
 
-    /// Refuses an author who is no administrator. An import from another system must not act as one.
+    /// Refuses an author who is no administrator.
     pub(super) fn require_admin(&self, context: ApplyContext) -> Result<(), Refusal> {
-        let is_admin = !context.is_imported && self.accounts.is_admin(context.author);
-        if is_admin || context.is_restored { Ok(()) } else { Err(Refusal::Denied) }
+        context.require(self.accounts.is_admin(context.author))
     }
 
     pub(super) fn add_member(&mut self, user: Index, channel: Index) {

@@ -1,12 +1,13 @@
 //! What a person may do in a conversation, so that clients need no rules of their own.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ChatState, ConversationId, Operation};
 use crate::log::Index;
 
 /// Operations by their names on the wire. `post` and `reply` stand for `publish` or `message`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Rights {
     /// What the person may do to their own messages.
     pub own: Vec<String>,
@@ -52,6 +53,7 @@ impl ChatState {
             ("unarchive", manages && is_archived),
             ("transfer", manages),
             ("delete_channel", manages),
+            ("hook", manages && !is_archived),
             ("default_channel", writes && channel.is_some_and(|channel| self.may_set_default(user, channel))),
         ]);
         Rights { own: on_message(writes, true), others: on_message(false, moderates), here }

@@ -2,6 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use super::accounts::{Accounts, Password};
+use super::bots::{Bot, OPERATOR};
 use super::dedup_table::{DedupTable, RecordedOutcome};
 use super::desired_members::DesiredMembers;
 use super::digest::HistoryDigest;
@@ -18,6 +19,7 @@ use super::record::Record;
 use super::sessions::{SessionClaims, SessionKey};
 use super::subscriptions::Subscriptions;
 use super::tips::{ConversationId, Tips};
+use super::tokens::{TOKEN_PREFIX, Tokens};
 use super::topic::PrivateTopics;
 use super::views::Change;
 use crate::clock::{Lamport, WallTime};
@@ -43,6 +45,10 @@ pub struct ChatState {
     pub(super) session_key: Option<SessionKey>,
     pub(super) users: Names,
     pub(super) accounts: Accounts,
+    pub(super) bots: BTreeMap<Index, Bot>,
+    pub(super) tokens: Tokens,
+    /// The account of each identity at a provider of single sign-on.
+    pub(super) identities: BTreeMap<String, Index>,
     pub(super) profiles: Profiles,
     pub(super) preferences: BTreeMap<Index, NotifyPreferences>,
     pub(super) subscriptions: Subscriptions,
@@ -109,6 +115,9 @@ impl ChatState {
             session_key: None,
             users: Names::default(),
             accounts: Accounts::default(),
+            bots: BTreeMap::new(),
+            tokens: Tokens::default(),
+            identities: BTreeMap::new(),
             profiles: Profiles::default(),
             preferences: BTreeMap::new(),
             subscriptions: Subscriptions::default(),
@@ -220,6 +229,13 @@ impl ChatState {
         self.changes.push(change);
     }
 
+    /// Lets the devices of a user know that their tokens or bots have changed. An operator has none.
+    pub(super) fn note_person(&mut self, user: Index) {
+        if user != OPERATOR {
+            self.note(Change::Person { user });
+        }
+    }
+
     /// The index of the last event in that conversation, 0 for none.
     pub fn tip(&self, conversation: ConversationId) -> Index {
         self.tips.tip(conversation)
@@ -285,6 +301,22 @@ impl ChatState {
         Some(self.session_key.as_ref()?.sign(&session))
     }
 
+    /// Signs a session that ends at `until` at the latest.
+    pub fn sign_session_until(&self, user: &Name, now: WallTime, id: u64, until: WallTime) -> Option<String> {
+        let session = self.accounts.begin(self.users.find(user)?, now, id)?;
+        Some(self.session_key.as_ref()?.sign(&SessionClaims { until: until.min(session.until), ..session }))
+    }
+
+    /// Whether only a token or single sign-on proves that account.
+    pub fn is_without_password(&self, user: Index) -> bool {
+        self.accounts.is_without_password(user)
+    }
+
+    /// The name of the account that belongs to an identity of single sign-on.
+    pub fn account_of_identity(&self, identity: &str) -> Option<Name> {
+        self.identities.get(identity).map(|user| self.users.name(*user))
+    }
+
     /// Signs the session that the entry `login` gave a user without a password, if `is_proven` accepts another
     /// proof of it. That function gets the session key and the user's name. The session may have ended since.
     pub fn sign_session_if(
@@ -309,8 +341,11 @@ impl ChatState {
         session.is_some_and(|session| self.users.is_deleted(session.user))
     }
 
-    /// Returns the content of a session, if it is valid. Takes the same time for any forged signature.
+    /// Returns the content of a session or of an account's token, if it is valid. Takes the same time for any forged signature.
     pub fn verify_session(&self, session: &str, now: WallTime) -> Option<SessionClaims> {
+        if session.starts_with(TOKEN_PREFIX) {
+            return self.verify_token(session);
+        }
         let session = self.session_key.as_ref()?.read(session)?;
         self.accounts.is_valid(&session, now).then_some(session)
     }

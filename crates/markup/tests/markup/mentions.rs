@@ -1,6 +1,6 @@
 use std::cell::Cell;
 
-use papo_markup::{MAX_MENTIONS, mentions};
+use papo_markup::{Crowd, MAX_MENTIONS, Node, all_mentions, mentions, parse};
 
 use crate::find;
 
@@ -19,10 +19,26 @@ fn the_longest_known_name_wins_and_ends_at_a_word_boundary() {
         ("你好@田中さん", &["田中"]),
         ("@eva@example.org!", &["eva@example.org"]),
         ("> - @ana", &["ana"]),
+        ("@ana/@zé, ＠Иван", &["ana", "Zé", "Иван"]),
+        ("npm i @ana/utils", &[]),
         ("@anas @ana_b @ana.souza @ana-lu @ana@example.org @ ana @ana\u{301} ana", &[]),
     ];
     for (text, expected) in cases {
         assert_eq!(mentions(text, find), *expected, "{text:?}");
+    }
+}
+
+#[test]
+fn the_habits_of_other_chats_are_reported_and_a_quote_calls_no_crowd() {
+    let (_, unknown) = all_mentions("@\"Ana Lima\" e @**Rui Lima** às @10", find);
+    assert_eq!(unknown, ["Ana", "Rui"]);
+    assert_eq!(all_mentions("> @all\n\n@here", Crowd::of), (vec![Crowd::Here], Vec::new()));
+}
+
+#[test]
+fn asterisks_in_code_stay() {
+    for text in ["SELECT count(*), sum(*) FROM t", "a[*] = '*' + b[*]"] {
+        assert_eq!(parse(text, find), [Node::Paragraph { children: vec![Node::Text(text.to_owned())] }]);
     }
 }
 

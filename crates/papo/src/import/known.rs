@@ -5,10 +5,10 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use papo_core::chat::operation::{Ban, CreateChannel, CreateGroup, Login, RenameChannel};
+use papo_core::chat::operation::{Ban, CreateBot, CreateChannel, CreateGroup, CreateHook, Login, RenameChannel};
 use papo_core::chat::{Operation, Provenance, Record};
 use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::Index;
+use papo_core::log::{Index, NameRef};
 use papo_service::Failure;
 use papo_wire::names;
 
@@ -79,6 +79,12 @@ impl Known {
                 let is_invited = grant.is_some_and(|grant| grant.is_named());
                 self.logins.insert(index, KnownLogin { user: record.from.clone(), is_invited });
             }
+            Operation::SingleSignOn(_) => {
+                self.logins.insert(index, KnownLogin { user: record.from.clone(), is_invited: true });
+            }
+            Operation::CreateBot(CreateBot { name }) | Operation::CreateHook(CreateHook { name, .. }) => {
+                self.logins.insert(index, KnownLogin { user: name.display().to_owned(), is_invited: true });
+            }
             Operation::CreateChannel(CreateChannel { channel, private, .. }) => {
                 self.channels.insert(names::key(channel.display()), *private);
             }
@@ -98,6 +104,10 @@ impl Known {
         let (user, decisions) = match &old.operation {
             Operation::SetRole(role) => (Some(role.user.display()), &self.role_changed),
             Operation::Subscribe(_) => (Some(author), &self.access_changed),
+            // A new password ends no token.
+            Operation::CreateToken(token) => {
+                return self.expelled_here.contains(&names::key(token.bot.as_ref().map_or(author, NameRef::display)));
+            }
             operation => (changes_access_of(operation, author), &self.access_changed),
         };
         user.map(names::key).is_some_and(|user| {

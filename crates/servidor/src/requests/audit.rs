@@ -19,6 +19,11 @@ pub(super) fn tell(request: &Request, answer: &Result<Answer, Failure>) {
             | Operation::TransferChannel(_)
             | Operation::DeleteChannel(_)
             | Operation::SetRole(_)
+            | Operation::SingleSignOn(_)
+            | Operation::CreateBot(_)
+            | Operation::CreateToken(_)
+            | Operation::CreateHook(_)
+            | Operation::RevokeToken(_)
             | Operation::CreateInvitationLink(_)
             | Operation::RevokeInvitation(_)
             | Operation::DeleteAccount(_),

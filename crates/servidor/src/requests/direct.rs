@@ -4,12 +4,13 @@
 use std::time::Duration;
 
 use papo_access::Received;
+use papo_core::chat::operation::Requester;
 use papo_core::clock::Now;
 use papo_core::log::RequestId;
 use papo_core::replica::Replica;
 use papo_transport::Frames;
 use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Access, BadRequest, Request, Sender};
+use papo_wire::request::{Access, BadRequest, Body, Request, Sender};
 use papo_wire::{admin, peer};
 
 use super::{ClientRequests, Origin, Outgoing, Pending};
@@ -38,7 +39,7 @@ impl<B> ClientRequests<B> {
             return Some(self.asked_by_peer(now, replica, envelope, request));
         }
         match Request::decode(payload) {
-            Ok(request) => self.asked_to_read(now, replica, envelope, request),
+            Ok(request) => self.asked_by_operator(now, replica, envelope, request),
             Err(bad) => Some(self.refuse(now, replica, Origin::Direct { envelope }, &bad)),
         }
     }
@@ -61,17 +62,20 @@ impl<B> ClientRequests<B> {
         Outgoing::Direct { envelope, payload: reply.encode(time, clock) }
     }
 
-    fn asked_to_read(
+    fn asked_by_operator(
         &mut self,
         now: Now,
         replica: &mut Replica,
         envelope: Frames,
         mut request: Request,
     ) -> Option<Outgoing<B>> {
-        request.access = Access { sender: Sender::Operator, registration: self.registration };
+        request.access =
+            Access { sender: Sender::Operator, registration: self.registration, is_gateway: false };
         self.clock = self.clock.receive(request.clock);
         let (origin, service) = (Origin::Direct { envelope }, request.service());
-        if service.is_write() {
+        // Brokers cannot tell an operator from a service, and without an id, different requests would count as one.
+        let is_operators = matches!(&request.body, Body::Write(it) if it.handler().requester() == Requester::AuthenticatedOrOperator);
+        if service.is_write() && !(is_operators && request.request_id.is_some()) {
             let failure = Failure::explained(service, Reason::BadRequest, "Escreva pelo broker.");
             return Some(self.reply(now, replica, origin, Err(failure), None));
         }

@@ -3,6 +3,8 @@ use super::header::{BadEnvelope, Header, VERSION, split, with_body, without_body
 
 const DISPATCH: u8 = 1;
 const WELCOME: u8 = 2;
+/// The byte that marks [`Trust::Gateway`].
+const GATEWAY: u8 = 1;
 
 /// A message from a broker to a servidor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,6 +53,9 @@ pub enum Trust {
     Key = 1,
     /// The broker is in mode `open`.
     OpenMode = 2,
+    /// It is a gateway: not trusted either, but it may say whom a provider of single sign-on has identified. It is sent as
+    /// [`Trust::None`] and one more byte, which release 2ec15c8 skips.
+    Gateway,
 }
 
 impl ToServidor {
@@ -95,14 +100,17 @@ impl ToServidor {
 
 impl Dispatch {
     fn header(self) -> Vec<u8> {
-        let mut header = Vec::with_capacity(39);
+        let mut header = Vec::with_capacity(40);
         header.extend([VERSION, DISPATCH]);
         header.extend(self.ticket.to_le_bytes());
         header.extend(self.incarnation.to_le_bytes());
         header.extend(self.counter.to_le_bytes());
         header.extend(self.seen.to_le_bytes());
         header.extend(self.deadline_ms.to_le_bytes());
-        header.push(self.trust as u8);
+        match self.trust {
+            Trust::Gateway => header.extend([Trust::None as u8, GATEWAY]),
+            trust => header.push(trust as u8),
+        }
         header
     }
 
@@ -114,6 +122,7 @@ impl Dispatch {
             seen: header.u64()?,
             deadline_ms: header.u32()?,
             trust: match header.u8()? {
+                0 if header.u8() == Ok(GATEWAY) => Trust::Gateway,
                 0 => Trust::None,
                 1 => Trust::Key,
                 _ => Trust::OpenMode,

@@ -11,6 +11,8 @@ pub struct Access {
     pub sender: Sender,
     /// Who may register a new name.
     pub registration: Registration,
+    /// Whether the sender has a gateway's key.
+    pub is_gateway: bool,
 }
 
 /// Who sends a request.
@@ -56,6 +58,10 @@ impl Body {
                     | Operation::SetRole(_)
                     | Operation::CreateInvitationLink(_)
                     | Operation::Subscribe(_)
+                    | Operation::CreateBot(_)
+                    | Operation::CreateToken(_)
+                    | Operation::CreateHook(_)
+                    | Operation::SingleSignOn(_)
             )
             || operation.clone().fields_mut().iter().any(is_private)
     }

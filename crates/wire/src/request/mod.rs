@@ -50,6 +50,8 @@ pub struct Request {
     pub access: Access,
     /// The number of the author, once the session or the password has proved the name. Only a servidor sets it.
     pub authenticated_user: Option<Index>,
+    /// The token that the request creates. Only a servidor sets it.
+    pub token: Option<Secret>,
     /// What the request asks for.
     pub body: Body,
 }
@@ -68,8 +70,9 @@ impl Request {
             new: None,
             invitation: None,
             register: true,
-            access: Access { sender: Sender::Trusted, registration: Registration::Open },
+            access: Access { sender: Sender::Trusted, registration: Registration::Open, is_gateway: false },
             authenticated_user: None,
+            token: None,
             body,
         }
     }

@@ -186,7 +186,7 @@ pub(crate) fn to_servidor() -> impl Strategy<Value = ToServidor> {
                     counter,
                     seen,
                     deadline_ms,
-                    trust: [Trust::None, Trust::Key, Trust::OpenMode][(seen % 3) as usize]
+                    trust: [Trust::None, Trust::Key, Trust::OpenMode, Trust::Gateway][(seen % 4) as usize]
                 },
                 payload,
             }

@@ -1,6 +1,5 @@
 //! Draws the operations that clients request.
 
-use papo_core::chat::operation::SaveMarkers;
 use papo_core::chat::{ChatState, ConversationName, Operation, Record};
 use papo_wire::names;
 use serde_json::json;
@@ -23,7 +22,7 @@ impl Author<'_> {
             4 => *rng.choice(&["channel", "join", "login"]).expect("there are some"),
             _ => Operation::WIRE_NAMES[rng.usize(..Operation::WIRE_NAMES.len())],
         };
-        if service == SaveMarkers::WIRE_NAME {
+        if Operation::requester_of(service).is_some() {
             return self.draw(rng, log, text);
         }
         let mut pick = |names: &[&str]| names[rng.usize(..names.len())].to_owned();

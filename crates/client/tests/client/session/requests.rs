@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use papo_client::operation::{CreateChannel, DeleteMessage};
+use papo_client::operation::{CreateChannel, DeleteMessage, SendToChannel};
 use papo_client::{Ask, Event, Operation, Refusal, RequestOutcome, Timing};
 use papo_wire::reply::{Answer, Reason};
 
@@ -191,6 +191,26 @@ fn receiving_the_own_message_confirms_the_request() {
     assert_eq!(shown[0].own.as_ref().map(ToString::to_string).as_deref(), Some("one"));
     harness.answer(call, 21, Ok(done()));
     assert_eq!(harness.answers().len(), 1);
+}
+
+/// Only the answer says which mentions called nobody.
+#[test]
+fn a_message_with_a_mention_waits_for_its_answer_and_is_stored_even_without_one() {
+    for is_answered in [true, false] {
+        let mut harness = Harness::joined();
+        harness.ask("one", publish("geral", "oi @zeca"));
+        let (call, mut record) = (harness.last().call, in_channel(21, "geral"));
+        (record.from, record.request_id) = ("ana".to_owned(), Some("one".to_owned()));
+        record.operation = SendToChannel::new("geral".into(), "oi @zeca".into()).into();
+        harness.deliver(record, 0);
+        assert_eq!(harness.answers().len(), 0);
+        if is_answered {
+            harness.answer(call, 21, Ok(done()));
+        } else {
+            harness.pass(Duration::from_secs(16));
+        }
+        assert_eq!(harness.outcome("one"), &RequestOutcome::Stored(done()));
+    }
 }
 
 #[test]

@@ -93,6 +93,10 @@ pub(super) fn notifications(
             return None;
         }
         let mut title = chat.label(author);
+        if chat.is_bot(author) {
+            // No name has a colon.
+            title.insert_str(0, "bot: ");
+        }
         let route = match conversation {
             ConversationId::User(other) => Route::Private(chat.users.display(other).to_owned()),
             ConversationId::Channel(channel) => {

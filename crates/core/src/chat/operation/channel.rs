@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -6,7 +7,7 @@ use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Creates a channel. It has no members yet, except the owner of a private one.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct CreateChannel {
     /// The name of the new channel.
     pub channel: NameRef,

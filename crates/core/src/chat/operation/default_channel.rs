@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -5,7 +6,7 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Decides whether new accounts join a channel. People who are in the chat already stay where they are.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetDefaultChannel {
     /// A public channel. The author is an administrator, or its owner in a chat that has none.
     pub channel: NameRef,

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester, target};
@@ -10,16 +11,19 @@ use crate::log::{ErasableData, Index, Name, NameKind, NameRef};
 /// from every disk. Users still see that there was a message.
 ///
 /// Deleting it twice is allowed, except for a reply: clients count the deletions in a thread.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteMessage {
     /// The index of the message.
     pub target: Index,
     /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub channel: Option<NameRef>,
     /// The recipient of a private message. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub dst: Option<NameRef>,
     /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
     pub thread: Option<Index>,
 }
 

@@ -1,12 +1,14 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::tokens::Purpose;
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
 
 /// Deletes a channel. Its names are erased at once, and are free again. Its texts are erased by the entries that follow
 /// ([`Payload::Purge`](crate::log::Payload::Purge)), because only the views know where they are.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteChannel {
     /// The channel, which the author moderates.
     pub channel: NameRef,
@@ -51,6 +53,7 @@ impl OperationHandler for DeleteChannel {
         chat.channel_access.remove(&channel);
         chat.subjects.remove(&channel);
         chat.default_channels.remove(&channel);
+        chat.revoke_tokens(|token| token.purpose == Purpose::Hook(channel));
         chat.tips.remove(ConversationId::Channel(channel));
         chat.private_topics.drop_notices(ConversationId::Channel(channel));
         chat.channel_deletions.insert(context.index);

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester, target};
@@ -6,23 +7,28 @@ use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{ErasableData, Index, Name, NameRef, Text};
 
 /// Replaces the text of the author's own message. The earlier text is erased from every disk.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct EditMessage {
     /// The index of the message.
     pub target: Index,
     /// The new text.
     pub message: Text,
     /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub channel: Option<NameRef>,
     /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub dst: Option<NameRef>,
     /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub thread: Option<Index>,
     /// Set by the servidor; a client's value is ignored.
     #[serde(default)]
+    #[schemars(skip)]
     pub mentions: Mentions,
     /// Set by the servidor; a client's value is ignored.
     #[serde(default, skip_serializing_if = "MentionsAll::is_unset")]
+    #[schemars(skip)]
     pub mentions_all: MentionsAll,
 }
 

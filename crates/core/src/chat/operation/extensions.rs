@@ -5,10 +5,11 @@
 
 use std::hash::{Hash, Hasher};
 
+use schemars::JsonSchema;
 use serde::ser::SerializeMap;
 use serde::{Deserialize, Serialize, Serializer};
 
-use super::{ApplyContext, ConversationRef, Field, Requester, target};
+use super::{ApplyContext, Color, ConversationRef, Field, Requester, target};
 use crate::chat::views::{Change, EVERYBODY};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef};
@@ -56,15 +57,22 @@ impl MentionsAll {
 }
 
 /// What a message has besides its conversation and its text.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct Extensions {
     /// The first message of its thread, if it is a reply. A client may name any message of the thread.
     pub reply_to: Option<Index>,
     /// Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub mentions: Mentions,
     /// Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub mentions_all: MentionsAll,
+    /// The colour of a bar beside it, as `#rrggbb`.
+    pub color: Option<Color>,
+    /// Whether its author is a bot. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub bot: bool,
 }
 
 impl Serialize for Extensions {
@@ -79,6 +87,12 @@ impl Serialize for Extensions {
         if self.mentions_all.0 {
             map.serialize_entry("mentions_all", &true)?;
         }
+        if let Some(color) = &self.color {
+            map.serialize_entry("color", color)?;
+        }
+        if self.bot {
+            map.serialize_entry("bot", &true)?;
+        }
         map.end()
     }
 }
@@ -90,9 +104,14 @@ impl Extensions {
     }
 
     pub(super) fn len(&self) -> usize {
-        usize::from(self.reply_to.is_some())
-            + usize::from(!self.mentions.is_empty())
-            + usize::from(self.mentions_all.0)
+        let keys = [
+            self.reply_to.is_some(),
+            !self.mentions.is_empty(),
+            self.mentions_all.0,
+            self.color.is_some(),
+            self.bot,
+        ];
+        keys.into_iter().map(usize::from).sum()
     }
 
     pub(super) fn since_version(&self) -> u32 {
@@ -182,17 +201,19 @@ macro_rules! message_encoding {
                     mentions: Mentions,
                     #[serde(default)]
                     mentions_all: MentionsAll,
+                    #[serde(default, deserialize_with = "super::color::if_valid")]
+                    color: Option<super::Color>,
+                    #[serde(default, deserialize_with = "super::color::if_valid")]
+                    bot: Option<bool>,
                 }
                 #[derive(serde::Deserialize)]
                 struct Stored(NameRef, Text, #[serde(default)] Extensions);
                 if deserializer.is_human_readable() {
-                    let Flat { $to, message, reply_to, mentions, mentions_all } =
+                    let Flat { $to, message, reply_to, mentions, mentions_all, color, bot } =
                         Flat::deserialize(deserializer)?;
-                    return Ok(Self {
-                        $to,
-                        message,
-                        extensions: Extensions { reply_to, mentions, mentions_all },
-                    });
+                    let extensions =
+                        Extensions { reply_to, mentions, mentions_all, color, bot: bot == Some(true) };
+                    return Ok(Self { $to, message, extensions });
                 }
                 let Stored($to, message, extensions) = Stored::deserialize(deserializer)?;
                 Ok(Self { $to, message, extensions })

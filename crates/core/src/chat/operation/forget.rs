@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -5,11 +6,11 @@ use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
 
-/// Deletes an account: the author's own, or another user's if the author is an administrator.
+/// Deletes an account: the author's own, that of their bot, or another user's if the author is an administrator.
 ///
 /// The name is erased, and free again. A later user of the name gets a new id and inherits nothing. Messages
 /// stay, under [a placeholder](crate::log::Name::DELETED_USER).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteAccount {
     /// The user whose account is deleted; the author if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -41,14 +42,16 @@ impl OperationHandler for DeleteAccount {
 
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         let user = self.deleted_user(context);
-        [ErasableData::Name(user)].into_iter().chain(chat.accounts.password_data_to_erase(user)).collect()
+        // The entry that made a bot has its name in a field.
+        let of_bot = chat.is_bot(user).then_some(ErasableData::ChannelName(user));
+        [ErasableData::Name(user)].into_iter().chain(of_bot).chain(chat.accounts.password_data_to_erase(user)).collect()
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = self.deleted_user(context);
         chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         let is_allowed =
-            user == context.author || chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
+            user == context.author || chat.may_manage_bot(context.author, user) || chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
         // An import must not delete accounts of this chat.
         if !context.is_restored && (context.is_imported || !is_allowed) {
             return Err(Refusal::Denied);
@@ -63,6 +66,9 @@ impl OperationHandler for DeleteAccount {
         chat.remove_display_name(user);
         chat.end_subscriptions(user, None);
         chat.revoke_invitation_links(|_, link| link.author == user);
+        chat.revoke_tokens(|token| token.user == user);
+        chat.bots.remove(&user);
+        chat.identities.retain(|_, of| *of != user);
         chat.preferences.remove(&user);
         chat.accounts.remove(user);
         chat.users.release_name(user);

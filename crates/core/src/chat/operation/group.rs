@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
@@ -12,11 +13,12 @@ use crate::log::{Index, Name, NameKind, NameRef, Salt};
 /// Begins a private conversation of several people, unless exactly these people have one.
 ///
 /// It is a private channel that nobody moderates, so clients of earlier releases can take part.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct CreateGroup {
     /// The people besides the author.
     pub users: Vec<NameRef>,
     /// A random name. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub channel: Option<NameRef>,
 }
 

@@ -1,6 +1,7 @@
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -12,7 +13,7 @@ use crate::clock::WallTime;
 use crate::log::{Salt, Text};
 
 /// Creates an invitation that several people can use. The author is an administrator.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct CreateInvitationLink {
     /// How many people may use it; any number if absent.
@@ -20,8 +21,10 @@ pub struct CreateInvitationLink {
     /// For how many seconds it is valid: seven days if absent, and for ever if 0.
     pub expires_in: Option<u32>,
     /// Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub id: u64,
     /// Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub secret: Option<Text>,
 }
 

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
@@ -5,7 +6,7 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Makes a user a member of a channel. From its owner or an administrator, this also ends a ban.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct InviteToChannel {
     /// The channel. The author moderates it, or is a member and it is public.
     pub channel: NameRef,

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
@@ -6,7 +7,7 @@ use crate::log::{Name, NameKind, NameRef};
 
 /// Joins a channel: from then on the user's `sync` requests include it. Joining it twice is allowed.
 /// A private channel can be joined by invitation only.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Join {
     /// Must exist and be visible to the author.
     pub channel: NameRef,

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
@@ -7,7 +8,7 @@ use crate::log::{Name, NameKind, NameRef};
 
 /// Leaves a channel. This is allowed even for a user who has not joined it. A user who leaves a private
 /// channel has to be invited again.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Leave {
     /// Must exist and be visible to the author.
     pub channel: NameRef,

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
@@ -10,13 +11,15 @@ use crate::log::{ErasableData, Name};
 ///
 /// A later login with a session or the password writes nothing, and gets the same reply. A login with an
 /// invitation for the name replaces its password.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Login {
     /// The hash of the name's password, if it gets one. Set by the servidor; a client's value is ignored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
     pub hash: Option<PasswordHash>,
     /// What the author's invitation allows. Set by the servidor; a client's value is ignored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
     pub grant: Option<InvitationGrant>,
 }
 
@@ -49,7 +52,7 @@ impl OperationHandler for Login {
         // A name that was only imported can still be registered, if no password was imported with it.
         let is_taken =
             chat.accounts.has(context.author) || (context.is_imported && chat.users.is_listed(context.author));
-        if is_taken && !replaces && !context.is_restored {
+        if is_taken && (!replaces || chat.is_bot(context.author)) && !context.is_restored {
             return Err(Refusal::UserExists);
         }
         if self.grant.is_some_and(|grant| !chat.use_invitation(grant, context.is_restored)) {

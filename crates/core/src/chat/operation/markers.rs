@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -6,14 +7,14 @@ use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Records how far people have read. A servidor collects their `read` requests, and writes this from time to time.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SaveMarkers {
     /// The markers.
     pub markers: Vec<Marker>,
 }
 
 /// A place up to which some users have read. Most readers of a channel stop at the same message, so they share one.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Marker {
     /// The channel, if it is in one.
     pub channel: Option<NameRef>,

@@ -1,16 +1,19 @@
+use schemars::JsonSchema;
+
 use super::extensions::message_encoding;
 use super::{ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
 /// Sends a private message.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, JsonSchema)]
 pub struct SendMessage {
     /// The recipient.
     pub dst: NameRef,
     /// The text.
     pub message: Text,
     /// The optional keys.
+    #[schemars(flatten)]
     pub extensions: Extensions,
 }
 

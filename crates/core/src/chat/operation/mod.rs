@@ -8,10 +8,12 @@
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
 //! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
 
+mod color;
 mod extensions;
 mod reply;
 mod target;
 
+use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::accounts::PasswordHash;
@@ -21,6 +23,7 @@ use super::record::Record;
 use super::sessions::SessionClaims;
 use super::state::{CLUSTER_VERSION, ChatState};
 use super::tips::ConversationId;
+use super::tokens::TokenDigest;
 use super::views::Rows;
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Salt, Text};
@@ -58,7 +61,13 @@ operations! {
     "pause" pause::PauseNotifications,
     "subscribe" subscribe::Subscribe,
     "unsubscribe" unsubscribe::Unsubscribe,
+    "bot" bot::CreateBot,
+    "token" token::CreateToken,
+    "hook" hook::CreateHook,
+    "revoke_token" revoke_token::RevokeToken,
+    "sso_login" sso_login::SingleSignOn,
 }
+pub use color::Color;
 pub use extensions::{Extensions, Mentions, MentionsAll};
 pub use markers::Marker;
 pub use notify::LevelChoice;
@@ -116,6 +125,11 @@ pub trait OperationHandler {
 
     /// Copies fields from the state in which its request arrives.
     fn use_state(&mut self, _chat: &ChatState) {}
+
+    /// The prefix of the token that it creates, and the place for its hash.
+    fn token_mut(&mut self) -> Option<(&'static str, &mut TokenDigest)> {
+        None
+    }
 
     /// The earlier entry that it refers to. That entry is looked up before this one is appended.
     fn target_entry(&self) -> Option<Index> {
@@ -183,6 +197,10 @@ pub enum Requester {
     Named,
     /// A user who is authenticated by a session.
     Authenticated,
+    /// Such a user, or an operator, who gives no name.
+    AuthenticatedOrOperator,
+    /// A gateway, which has checked who its visitor is. A client's key is not enough.
+    Gateway,
     /// No client: servidores write it themselves.
     Servidor,
 }
@@ -257,13 +275,37 @@ impl Operation {
         earlier.map_or(CLUSTER_VERSION, |(version, _)| version)
     }
 
+    /// Who may request the operation with this name, if that is neither a user nor any client.
+    pub fn requester_of(wire_name: &str) -> Option<Requester> {
+        match wire_name {
+            SaveMarkers::WIRE_NAME => Some(Requester::Servidor),
+            SingleSignOn::WIRE_NAME => Some(Requester::Gateway),
+            _ => None,
+        }
+    }
+
     /// The text of the message, if this is one.
     pub fn text(&self) -> Option<&Text> {
         self.handler().text()
     }
 
+    /// Whether it is a message or an edit whose text has an at sign. Most have none, and cost nothing more.
+    pub fn may_mention(&self) -> bool {
+        let text = if let Self::EditMessage(edit) = self { Some(&edit.message) } else { self.text() };
+        text.and_then(Text::as_str).is_some_and(|text| text.contains(['@', '＠']))
+    }
+
     /// The optional keys of the message, if this is one.
     pub fn extensions(&self) -> Option<&Extensions> {
+        match self {
+            Self::SendToChannel(SendToChannel { extensions, .. })
+            | Self::SendMessage(SendMessage { extensions, .. }) => Some(extensions),
+            _ => None,
+        }
+    }
+
+    /// The same, to change them.
+    pub const fn extensions_mut(&mut self) -> Option<&mut Extensions> {
         match self {
             Self::SendToChannel(SendToChannel { extensions, .. })
             | Self::SendMessage(SendMessage { extensions, .. }) => Some(extensions),
@@ -332,6 +374,11 @@ macro_rules! operations {
                     $($wire_name => $Operation::deserialize(fields).map(|operation| Some(Self::$Operation(operation))),)*
                     _ => Ok(None),
                 }
+            }
+
+            /// The JSON Schema of the keys that clients send for the operation with this name.
+            pub fn schema(wire_name: &str, generator: &mut SchemaGenerator) -> Option<Schema> {
+                match wire_name { $($wire_name => Some($Operation::json_schema(generator)),)* _ => None }
             }
 
             /// Its fields alone, as clients write them beside other keys.

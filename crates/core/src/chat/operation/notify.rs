@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -6,7 +7,7 @@ use crate::chat::{ChatState, ConversationId, NotifyLevel, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Chooses of which messages of a conversation the author is notified.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetNotifyLevel {
     /// The channel.
     pub channel: Option<NameRef>,
@@ -17,7 +18,7 @@ pub struct SetNotifyLevel {
 }
 
 /// A [`NotifyLevel`], or none.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs, reason = "the levels are documented where they are defined")]
 pub enum LevelChoice {

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
@@ -6,10 +7,11 @@ use crate::log::{ErasableData, Name, NameRef};
 
 /// Sets or replaces the password of the author's name. All earlier sessions end, and the reply includes a new
 /// one.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetPassword {
     /// The hash of the password. Set by the servidor; a client's value is ignored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
     pub hash: Option<PasswordHash>,
 }
 
@@ -41,7 +43,9 @@ impl OperationHandler for SetPassword {
             return Err(Refusal::UserExists);
         }
         // The session may have ended after it was checked.
-        if !context.is_restored && chat.accounts.is_disabled(context.author) {
+        let is_disabled = chat.accounts.is_disabled(context.author);
+        // A password would let somebody in whom the provider of single sign-on no longer does.
+        if !context.is_restored && (is_disabled || chat.is_without_password(context.author)) {
             return Err(Refusal::Denied);
         }
         chat.accounts.set_password(context, Some(self.hash.as_ref().ok_or(Refusal::Denied)?));

@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, OperationHandler, Requester};
@@ -8,7 +9,7 @@ use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
 
 /// Pauses or resumes all notifications of the author. What arrives meanwhile is not notified later.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct PauseNotifications {
     /// For how long: until they are resumed if absent. 0 resumes them.

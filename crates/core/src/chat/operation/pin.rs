@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester, target};
@@ -6,7 +7,7 @@ use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameRef};
 
 /// Pins a message to its conversation, or unpins it. Everybody who may write there can do both.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Pin {
     /// The index of the message.
     pub target: Index,
@@ -14,8 +15,10 @@ pub struct Pin {
     #[serde(default)]
     pub remove: bool,
     /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub channel: Option<NameRef>,
     /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub dst: Option<NameRef>,
 }
 

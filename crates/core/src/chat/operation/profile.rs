@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -6,13 +7,14 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
 
 /// Sets or removes the author's display name. The previous one is erased.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct SetProfile {
     /// The name that others see; `None` removes it. Several people may have the same.
     pub display_name: Option<Text>,
     /// Its [key](crate::log::Name::key), by which mentions find it. Set by the servidor; a client's value is ignored.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
     pub display_key: Option<Text>,
 }
 

@@ -1,5 +1,6 @@
 use std::collections::BTreeSet;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester, target};
@@ -8,7 +9,7 @@ use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameRef};
 
 /// Adds the author's reaction to a message, or removes it. Adding it twice is adding it once.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct React {
     /// The index of the message.
     pub target: Index,
@@ -18,8 +19,10 @@ pub struct React {
     #[serde(default)]
     pub remove: bool,
     /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub channel: Option<NameRef>,
     /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub dst: Option<NameRef>,
 }
 

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
@@ -9,7 +10,7 @@ use crate::log::{ErasableData, NameKind, NameRef};
 ///
 /// Without a channel, an administrator bans the user from the whole chat: sessions and password stop working.
 /// An invitation for the name ends the ban.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Ban {
     /// The banned user.
     pub user: NameRef,
@@ -61,6 +62,7 @@ impl OperationHandler for Ban {
             chat.accounts.disable(user, context.index);
             chat.replace_topics_of(user, context.index);
             chat.end_subscriptions(user, None);
+            chat.revoke_tokens(|token| token.user == user);
             chat.note(Change::Person { user });
             return Ok(());
         };

@@ -1,5 +1,6 @@
 use std::hash::{Hash, Hasher};
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester};
@@ -11,13 +12,14 @@ use crate::log::{Name, NameKind, NameRef, Text};
 ///
 /// Its first name stays in records and topics, because clients know by it what they have shown. Every name that it has had
 /// keeps leading to it, until the channel is deleted.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct RenameChannel {
     /// The channel, which the author moderates.
     pub channel: NameRef,
     /// The new name, as people see it.
     pub title: Text,
     /// The same name, so that the coordinator decides whether it is free. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub name: Option<NameRef>,
 }
 

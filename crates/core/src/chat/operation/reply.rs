@@ -1,12 +1,13 @@
 use std::borrow::Cow;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::{ChatState, ConversationId, ConversationTopic};
 use crate::log::{Index, Name, NameRef};
 
 /// The reply to the author of an operation that has taken effect: the keys of the reply's `data`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct OperationReply {
     /// `sucesso` or `OK`. Existing clients check it.
     #[serde(default)]
@@ -49,13 +50,22 @@ pub struct OperationReply {
     /// The invitation of a new link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invitation: Option<String>,
+    /// A new token or hook. It is never shown again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub token: Option<String>,
+    /// What revokes that token.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub id: Option<u64>,
+    /// Whether single sign-on has created the account.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub registered: bool,
     /// The mentions in the author's text that called nobody.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncalled: Vec<Uncalled>,
 }
 
 /// A mention that called nobody.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Uncalled {
     /// What was written, with the `@`.
     pub text: String,
@@ -83,6 +93,9 @@ impl Default for OperationReply {
             inbox: None,
             since: None,
             invitation: None,
+            token: None,
+            id: None,
+            registered: false,
             uncalled: Vec::new(),
         }
     }

@@ -1,10 +1,11 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 
 /// Ends an invitation link. The author is an administrator. People who have used it stay.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct RevokeInvitation {
     /// The id of the link.
     pub id: u64,

@@ -1,13 +1,14 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::accounts::Role;
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
-use crate::log::{NameKind, NameRef};
+use crate::log::{Index, NameKind, NameRef};
 
 /// Appoints or dismisses an administrator. The author is one. A dismissal also revokes that person's invitation links.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetRole {
     /// The user, who may be the author.
     pub user: NameRef,
@@ -40,18 +41,24 @@ impl OperationHandler for SetRole {
         match (self.admin, role) {
             _ if context.is_restored => {}
             (true, _) if chat.accounts.password(user).is_none() => return Err(Refusal::NoPassword),
-            (true, _) if chat.is_removed(user) => return Err(Refusal::Denied),
+            (true, _) if chat.is_removed(user) || chat.is_bot(user) => return Err(Refusal::Denied),
             (false, Role::AdminByOperator) if user != context.author => return Err(Refusal::Denied),
             (false, _) if chat.accounts.admins().eq([user]) => return Err(Refusal::LastAdmin),
             _ => {}
         }
-        if !self.admin {
-            chat.accounts.set_role(user, Role::Member);
-            chat.revoke_invitation_links(|_, link| link.author == user);
-        } else if role == Role::Member {
-            chat.accounts.set_role(user, Role::Admin);
-        }
-        chat.note(Change::Person { user });
+        chat.set_admin(user, self.admin);
         Ok(())
+    }
+}
+
+impl ChatState {
+    pub(super) fn set_admin(&mut self, user: Index, is_admin: bool) {
+        if !is_admin {
+            self.accounts.set_role(user, Role::Member);
+            self.revoke_invitation_links(|_, link| link.author == user);
+        } else if !self.accounts.is_admin(user) {
+            self.accounts.set_role(user, Role::Admin);
+        }
+        self.note(Change::Person { user });
     }
 }

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester};
@@ -8,7 +9,7 @@ use crate::log::{ErasableData, Name, NameKind, NameRef, Text};
 /// Sets or removes the subject of a channel. Users who join the channel see it.
 ///
 /// The previous subject is erased.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetSubject {
     /// Must exist and be visible to the author.
     pub channel: NameRef,

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -9,12 +10,12 @@ use crate::clock::WallTime;
 use crate::log::{Index, Text};
 
 /// Stores or renews a browser's [subscription](crate::chat::Subscription) to Web Push. Its endpoint has no other owner afterwards.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct Subscribe(pub Box<SubscribeFields>);
 
 /// The fields of [`Subscribe`]. They are boxed, because every entry in memory is as large as the largest operation.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SubscribeFields {
     /// The address at the browser's push service.
     pub endpoint: Text,
@@ -27,15 +28,22 @@ pub struct SubscribeFields {
     /// The address of the page.
     pub page: Text,
     /// The private VAPID key, in hexadecimal. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub signing_key: Text,
     /// Identifies the endpoint. Set by the servidor; a client's value is ignored.
     #[serde(default)]
+    #[schemars(skip)]
     pub id: u64,
     /// The session that it ends with. Set by the servidor; a client's value is ignored.
     #[serde(default)]
+    #[schemars(skip)]
     pub session_id: u64,
     /// The entry since which that session is valid. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub valid_from: Option<Index>,
+    /// When that session expires. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub session_until: Option<WallTime>,
 }
 
 impl Subscribe {
@@ -65,6 +73,7 @@ impl OperationHandler for Subscribe {
 
     fn use_session(&mut self, session: &SessionClaims) {
         (self.0.session_id, self.0.valid_from) = (session.id, Some(session.valid_from));
+        self.0.session_until = Some(session.until);
     }
 
     fn use_state(&mut self, chat: &ChatState) {
@@ -94,7 +103,9 @@ impl OperationHandler for Subscribe {
         }
         let texts = [&self.0.endpoint, &self.0.p256dh, &self.0.auth, &self.0.language, &self.0.page, &self.0.signing_key];
         let texts = texts.map(|text| ErasableText::new(context.index, text));
-        let (since, until) = (context.time, context.time.plus(SESSION_LIFETIME));
+        let (since, latest) = (context.time, context.time.plus(SESSION_LIFETIME));
+        // Other sessions are extended by use.
+        let until = self.0.session_until.filter(|_| chat.is_without_password(user)).map_or(latest, |until| until.min(latest));
         chat.add_subscription(self.0.id, StoredSubscription { user, session_id, since, until, texts });
         for id in chat.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
             chat.end_subscription(id);

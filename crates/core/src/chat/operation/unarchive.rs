@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
@@ -5,7 +6,7 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Lets people write in an archived channel again.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct UnarchiveChannel {
     /// The channel, which the author moderates.
     pub channel: NameRef,

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
@@ -5,10 +6,11 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::Text;
 
 /// Ends one of the author's subscriptions to Web Push, and erases it. It may have ended already.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct Unsubscribe {
     /// Identifies the endpoint. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
     pub id: u64,
     /// The endpoint, in a request. The log does not get it.
     #[serde(skip_serializing_if = "Option::is_none")]

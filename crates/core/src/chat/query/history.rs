@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Limit, PageRange, Plan, QueryHandler, conversation_names};
@@ -5,7 +6,7 @@ use crate::chat::{Refusal, Timeline};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Reads a page of the records of a conversation. Without one, it reads all private records by and to the asker.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct History {
     /// The channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -3,14 +3,16 @@ mod show;
 
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply, conversation_names, require_conversation};
+use crate::chat::operation::Color;
 use crate::chat::{Refusal, Rights};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Reads a page of messages as they are now: the newest ones, unless a key says otherwise.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Messages {
     /// The channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -42,7 +44,7 @@ pub struct Messages {
 }
 
 /// A page of messages.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct MessagePage {
     /// The first name of the channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -74,7 +76,7 @@ pub struct MessagePage {
 }
 
 /// A message as it is now.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct PresentMessage {
     /// Its index.
     pub index: Index,
@@ -101,6 +103,12 @@ pub struct PresentMessage {
     /// Whether it mentions all members.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub mentions_all: bool,
+    /// Whether its author is a bot.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub bot: bool,
+    /// The colour of a bar beside it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub color: Option<Color>,
     /// The users who reacted with each emoji, in the order in which they did.
     pub reactions: BTreeMap<String, Vec<String>>,
     /// The number of its replies.
@@ -111,7 +119,7 @@ pub struct PresentMessage {
 }
 
 /// Something that happened to a channel.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ChannelEvent {
     /// Its index.
     pub index: Index,

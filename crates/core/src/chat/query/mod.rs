@@ -6,6 +6,7 @@
 mod page;
 mod plan;
 
+use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub use self::directory::{ChannelDirectory, ChannelEntry};
@@ -17,6 +18,7 @@ pub use self::plan::{Asker, Finish, Plan, SyncTopics, TableRead};
 pub use self::preferences::{ChosenLevel, ChosenPreferences};
 pub use self::presence::Online;
 pub use self::push::PushInfo;
+pub use self::tokens::{TokenInfo, TokenList};
 pub use self::unread::{UnreadConversation, UnreadCounts, UnreadThread};
 pub use self::{channels::ChannelNames, users::UserNames};
 use super::{ChannelInfo, Refusal};
@@ -40,6 +42,7 @@ queries! {
     "invitations" 2 invitations::Invitations => OpenInvitations,
     "preferences" 2 preferences::Preferences => ChosenPreferences,
     "push" 2 push::PushStatus => PushInfo,
+    "tokens" 2 tokens::Tokens => TokenList,
 }
 
 /// Handles one kind of query.
@@ -76,6 +79,8 @@ pub enum Audience<'a> {
     ReadersOf(&'a NameRef),
     /// A user who is authenticated by a session.
     Authenticated,
+    /// Such a user, or an operator, who gives no name.
+    AuthenticatedOrOperator,
     /// Operators' tools, but no client of a chat in mode `strict`.
     Tools,
 }
@@ -90,10 +95,15 @@ pub enum BadKey {
 }
 
 /// A reply without keys.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Done {}
 
 impl Query {
+    /// Whether the query with this name is for [operators' tools](Audience::Tools) only.
+    pub fn is_for_tools(wire_name: &str) -> bool {
+        wire_name == "save_markers"
+    }
+
     /// Whether the query with this name uses the [state outside the log](super::Live). That is kept by the coordinator, and
     /// only once an upgrade is finished.
     pub fn is_live(wire_name: &str) -> bool {
@@ -158,6 +168,11 @@ macro_rules! queries {
                 match self { $(Self::$Query(query) => query,)* }
             }
 
+            /// The JSON Schema of the keys of the query with this name.
+            pub fn schema(wire_name: &str, generator: &mut SchemaGenerator) -> Option<Schema> {
+                match wire_name { $($wire_name => Some($Query::json_schema(generator)),)* _ => None }
+            }
+
             /// Reads the keys of the query with this name, and ignores other keys. `None` if there is no such query.
             ///
             /// # Errors
@@ -174,6 +189,11 @@ macro_rules! queries {
             /// The name of its query on the wire.
             pub const fn wire_name(&self) -> &'static str {
                 match self { $($(Self::$Query(reply) => { let _: &Box<$Reply> = reply; $wire_name })?)* }
+            }
+
+            /// The JSON Schema of the reply to the query with this name. `None` if it has no reply of its own.
+            pub fn schema(wire_name: &str, generator: &mut SchemaGenerator) -> Option<Schema> {
+                match wire_name { $($($wire_name => Some($Reply::json_schema(generator)),)?)* _ => None }
             }
 
             /// Reads the reply to the query with this name. `None` if it has no reply of its own.

@@ -1,15 +1,19 @@
+use std::collections::BTreeSet;
+
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::chat::Refusal;
 use crate::chat::accounts::Role;
+use crate::chat::bots::Bot;
 use crate::log::Index;
 
 /// The most people in one reply.
 const PAGE: usize = 500;
 
 /// Describes the people of the chat.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct People {
     /// The `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -17,7 +21,7 @@ pub struct People {
 }
 
 /// A page of people.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct PeoplePage {
     /// In the order in which their names entered the log.
     pub people: Vec<Person>,
@@ -27,7 +31,7 @@ pub struct PeoplePage {
 }
 
 /// One person.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Person {
     /// The name of their account.
     pub user: String,
@@ -43,6 +47,18 @@ pub struct Person {
     /// Whether they were removed from the chat.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub removed: bool,
+    /// Whether it is a program.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub bot: bool,
+    /// Who made that bot, unless an operator did.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owner: Option<String>,
+    /// Whether they can log in with single sign-on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub sso: bool,
+    /// Whether they have no password besides.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub sso_only: bool,
 }
 
 impl QueryHandler for People {
@@ -54,12 +70,20 @@ impl QueryHandler for People {
         let chat = asker.chat;
         let mut later = chat.users.listed_after(self.after.unwrap_or(0));
         let ids: Vec<_> = later.by_ref().take(PAGE).collect();
+        let with_identity: BTreeSet<_> = chat.identities.values().collect();
         let person = |&user: &Index| Person {
             user: chat.users.display(user).to_owned(),
             display_name: chat.display_name(user).map(str::to_owned),
             admin: chat.accounts.is_admin(user),
             by_operator: chat.accounts.role(user) == Role::AdminByOperator,
             removed: chat.is_removed(user),
+            bot: chat.is_bot(user),
+            owner: match chat.bots.get(&user) {
+                Some(&Bot::Program { owner }) if chat.users.is_listed(owner) => Some(chat.users.display(owner).to_owned()),
+                _ => None,
+            },
+            sso: with_identity.contains(&user),
+            sso_only: with_identity.contains(&user) && chat.is_without_password(user),
         };
         let (people, next) = (ids.iter().map(person).collect(), later.next().and(ids.last().copied()));
         Ok(Plan::Reply(QueryReply::People(Box::new(PeoplePage { people, next }))))

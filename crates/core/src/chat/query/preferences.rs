@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
@@ -5,11 +6,11 @@ use crate::chat::{NotifyLevel, Refusal};
 use crate::clock::{WallTime, timestamp};
 
 /// Tells what the asker has chosen to be notified of.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Preferences {}
 
 /// The choices of a user.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ChosenPreferences {
     /// The conversations whose level they have chosen.
     pub conversations: Vec<ChosenLevel>,
@@ -21,7 +22,7 @@ pub struct ChosenPreferences {
 }
 
 /// The level of one conversation.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ChosenLevel {
     /// The first name of the channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, BadKey, PAGE_ITEMS, Plan, QueryHandler, QueryReply};
@@ -6,7 +7,7 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Notes that the asker is online, and finds who else is, among those who share a channel or a private conversation with them.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Presence {
     /// The users to look for, at most 200; everybody if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -14,7 +15,7 @@ pub struct Presence {
 }
 
 /// Who is online.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Online {
     /// Their names.
     pub online: Vec<String>,

@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
@@ -9,7 +10,7 @@ use crate::chat::{Refusal, Subscription};
 const RENEWAL: Duration = Duration::from_hours(7 * 24);
 
 /// Tells what a browser needs to subscribe to Web Push, and whether it has to.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct PushStatus {
     /// The endpoint that the browser has.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -17,7 +18,7 @@ pub struct PushStatus {
 }
 
 /// The state of Web Push.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct PushInfo {
     /// The public VAPID key, in base64url. The servidor adds it if it sends pushes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -34,7 +35,7 @@ impl QueryHandler for PushStatus {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (user, stored) = (asker.user()?, &asker.chat.subscriptions.by_id);
         let stored = self.endpoint.as_deref().and_then(|endpoint| stored.get(&Subscription::id_of(endpoint)));
-        let subscribed = stored.is_some_and(|it| it.user == user && asker.time < it.since.plus(RENEWAL));
+        let subscribed = stored.is_some_and(|it| it.user == user && asker.time < it.since.plus(RENEWAL).min(it.until));
         Ok(Plan::Reply(QueryReply::PushStatus(Box::new(PushInfo { key: None, subscribed }))))
     }
 }

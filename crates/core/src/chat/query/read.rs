@@ -1,3 +1,4 @@
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation};
@@ -5,7 +6,7 @@ use crate::chat::{ConversationId, Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Notes that the asker has read up to an index, and lets their other devices know. Markers only advance.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct MarkRead {
     /// The channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
@@ -9,7 +10,7 @@ use crate::chat::{ConversationId, Refusal, Timeline};
 use crate::log::Index;
 
 /// Counts what the asker has not read, in their channels and private conversations.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Unread {}
 
 impl Unread {
@@ -22,14 +23,14 @@ impl Unread {
 const MAX_ROWS: usize = 10_000;
 
 /// What is unread.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct UnreadCounts {
     /// All channels that the asker has joined, then all their private conversations.
     pub conversations: Vec<UnreadConversation>,
 }
 
 /// What is unread in one conversation.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct UnreadConversation {
     /// The first name of the channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -46,6 +47,9 @@ pub struct UnreadConversation {
     pub mentions: u64,
     /// The marker: everything up to this index is read.
     pub upto: Index,
+    /// The index at which the asker joined the channel; 0 in a private conversation.
+    #[serde(default)]
+    pub joined: Index,
     /// The newest message, or 0.
     pub last: Index,
     /// The threads in which the asker took part, and which have unread replies.
@@ -53,7 +57,7 @@ pub struct UnreadConversation {
 }
 
 /// What is unread in one thread.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct UnreadThread {
     /// Its root.
     pub thread: Index,
@@ -108,7 +112,7 @@ impl Reader<'_> {
         };
         let joined = joined.unwrap_or(0);
         let upto = self.marker(of, None).max(joined);
-        let mut counts = UnreadConversation { upto, threads: self.threads(of, joined), ..Default::default() };
+        let mut counts = UnreadConversation { upto, joined, threads: self.threads(of, joined), ..Default::default() };
         let mut rows = 0;
         self.tables.scan(
             List::Timeline(Timeline::between(self.user, of)),

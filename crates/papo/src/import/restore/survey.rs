@@ -132,6 +132,12 @@ impl Survey {
             (name.is_listed, name.is_private) = (true, true);
             name.known_at.extend(here);
         }
+        if let (Operation::CreateHook(_), [_, name]) = (&saved.old.operation, &named[..]) {
+            // The hook introduces the name.
+            let name = self.party(*name);
+            (name.is_listed, name.has_password) = (true, true);
+            name.known_at.extend(here);
+        }
         let subject = self.party(subject);
         let gives_rights = match &saved.old.operation {
             Operation::Login(Login { hash, .. }) | Operation::SetPassword(SetPassword { hash }) => {
@@ -155,6 +161,11 @@ impl Survey {
                 (subject.is_deleted, subject.has_deletion) = (true, true);
                 true
             }
+            Operation::CreateBot(_) | Operation::SingleSignOn(_) => {
+                (subject.is_listed, subject.has_password) = (true, true);
+                subject.known_at.extend(here);
+                true
+            }
             Operation::CreateGroup(_) => {
                 (subject.is_listed, subject.is_private) = (true, true);
                 subject.known_at.extend(here);
@@ -170,7 +181,7 @@ impl Survey {
                 named.iter().for_each(|id| self.party(*id).is_pending |= here.is_none());
                 return;
             }
-            operation => matches!(operation, Operation::SendMessage(_) | Operation::TransferChannel(_)),
+            operation => matches!(operation, Operation::SendMessage(_) | Operation::TransferChannel(_) | Operation::CreateHook(_)),
         };
         let channel = named.iter().find(|id| id.0 == NameKind::Channel).copied();
         let private = channel.filter(|id| self.parties[id].is_private);

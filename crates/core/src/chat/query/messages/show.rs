@@ -77,6 +77,8 @@ fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record
         reply_to: record.thread(),
         mentions: mentions.iter().map(|user| user.display().to_owned()).collect(),
         mentions_all,
+        bot: record.operation.extensions()?.bot,
+        color: record.operation.extensions()?.color,
         reactions,
         replies: stored.replies,
         pinned: stored.is_pinned,

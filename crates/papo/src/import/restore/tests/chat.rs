@@ -99,7 +99,7 @@ impl MemoryChat {
                 // A marker moves back to a message, which the counts do not notice.
                 keys.retain(|key, _| key != "request_id" && key != "upto");
                 for (key, value) in keys {
-                    let is_index = ["index", "reply_to", "thread", "last", "found"].contains(&key.as_str());
+                    let is_index = ["index", "joined", "reply_to", "thread", "last", "found"].contains(&key.as_str());
                     match value.as_u64().filter(|index| is_index && *index > 0) {
                         Some(index) => *value = self.clock(index).into(),
                         None => self.portable(value),
@@ -121,11 +121,12 @@ impl MemoryChat {
             seen.push(format!("{user} asks {service}: {shown}"));
             reply.unwrap_or_default()
         };
-        for service in ["directory", "unread", "people", "invitations", "preferences"] {
+        for service in ["directory", "unread", "people", "invitations", "preferences", "tokens"] {
             ask(service, json!({}));
         }
         let channels = self.state.channels().chain(CHANNELS).map(|channel| ("channel", channel));
         for (key, place) in channels.chain(USERS.map(|other| ("with", other))) {
+            ask("tokens", json!({key: place}));
             ask("messages", json!({key: place, "pinned": true}));
             let page = ask("messages", json!({key: place, "limit": 200}));
             for root in page["messages"].as_array().into_iter().flatten().filter(|it| it["replies"] != 0) {

@@ -1,0 +1,68 @@
+//! Requests that create a token, or come with one.
+
+use papo_core::chat::operation::OperationReply;
+use papo_core::chat::{ChatState, HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest};
+use papo_core::log::{RequestId, Salt};
+use papo_wire::reply::Reason;
+use papo_wire::request::{Body, Request};
+
+use crate::Received;
+
+impl Received {
+    pub(crate) fn has_token(&self) -> bool {
+        self.session.as_deref().is_some_and(|session| session.starts_with(TOKEN_PREFIX))
+    }
+
+    pub(crate) fn has_hook(&self) -> bool {
+        self.session.as_deref().is_some_and(|session| session.starts_with(HOOK_PREFIX))
+    }
+
+    /// Refuses what would let the holder of a token stay in after it is revoked.
+    pub(crate) fn limit_token(&self) -> Result<(), Reason> {
+        let outlasts = match &self.body {
+            Body::Write(operation) => {
+                matches!(
+                    operation,
+                    Operation::SetPassword(_) | Operation::CreateToken(_) | Operation::Subscribe(_)
+                )
+            }
+            Body::Invitation { user: Some(user), .. } => user.key == self.author().key,
+            _ => false,
+        };
+        if outlasts && self.has_token() { Err(Refusal::Denied.into()) } else { Ok(()) }
+    }
+
+    /// Makes the request a message of its hook, in the hook's channel. A hook can do nothing else.
+    pub(crate) fn prove_hook(&mut self, chat: &ChatState) -> Result<(), Reason> {
+        let hook = self.session.as_deref().and_then(|token| chat.verify_hook(token));
+        match (hook, &mut self.0.body) {
+            (Some((user, channel)), Body::Write(Operation::SendToChannel(message)))
+                if message.extensions.reply_to.is_none() =>
+            {
+                message.channel = channel.into();
+                (self.author, self.authenticated_user) = (Some(chat.account_name(user)), Some(user));
+                Ok(())
+            }
+            _ => Err(Reason::InvalidSession),
+        }
+    }
+
+    /// Makes the token, if the request creates one. The operation gets its hash.
+    pub(crate) fn draw_token(&mut self, chat: &ChatState, id: &RequestId, Salt(random): Salt) {
+        let Request { body: Body::Write(operation), session, new, token, .. } = &mut self.0 else { return };
+        let Some((prefix, digest)) = operation.handler_mut().token_mut() else { return };
+        // An operator has no session, and sends a secret instead.
+        let secret = session.as_deref().or_else(|| new.as_ref().map(|new| new.reveal()));
+        let drawn =
+            chat.derive_token(prefix, secret.map_or(&random, str::as_bytes), format!("{id:?}").as_bytes());
+        *digest = TokenDigest::of(drawn.as_deref().unwrap_or_default());
+        *token = drawn.map(Into::into);
+    }
+
+    /// Adds the token to the reply, unless an earlier attempt has stored another one.
+    pub(crate) fn show_token(&self, chat: &ChatState, reply: &mut OperationReply) {
+        let token = self.token.as_ref().map(|token| token.reveal());
+        reply.id = token.and_then(|token| chat.token_id(token));
+        reply.token = token.filter(|_| reply.id.is_some()).map(str::to_owned);
+    }
+}

@@ -1,0 +1,84 @@
+//! The accounts of programs, and who manages them and their tokens.
+//!
+//! In the rules here, the author 0 is an operator: nobody else can request these operations without a name.
+
+use super::operation::ApplyContext;
+use super::outcome::Refusal;
+use super::state::ChatState;
+use super::tokens::{Purpose, Token};
+use crate::log::{Index, NameRef};
+
+/// The id that stands for an operator.
+pub(super) const OPERATOR: Index = 0;
+
+/// The kind of an account that is not a person's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Bot {
+    /// A program with tokens, which takes part like a person.
+    Program { owner: Index },
+    /// The name under which hooks post. It is not listed, because nobody would read what is sent to it.
+    Hook,
+}
+
+impl ChatState {
+    /// Whether that account is a bot's or a hook's.
+    pub fn is_bot(&self, user: Index) -> bool {
+        self.bots.contains_key(&user)
+    }
+
+    /// Without an administrator, only an operator could make one, so then everybody with a password may.
+    pub(super) fn may_create_bot(&self, user: Index) -> bool {
+        let is_person = !self.is_bot(user) && self.accounts.password(user).is_some();
+        user == OPERATOR
+            || self.accounts.is_admin(user)
+            || is_person && self.accounts.admins().next().is_none()
+    }
+
+    pub(super) fn may_manage_bot(&self, user: Index, bot: Index) -> bool {
+        let Some(&Bot::Program { owner }) = self.bots.get(&bot) else { return false };
+        user == OPERATOR || user == owner || self.accounts.is_admin(user)
+    }
+
+    pub(super) fn may_manage_hooks(&self, user: Index, channel: Index) -> bool {
+        if user == OPERATOR { self.may_read(None, channel) } else { self.may_moderate(user, channel) }
+    }
+
+    /// Whether the token is listed for the user.
+    pub(super) fn may_manage_token(&self, user: Index, token: &Token) -> bool {
+        user == OPERATOR
+            || match token.purpose {
+                Purpose::Account(_) => token.user == user || self.may_manage_bot(user, token.user),
+                Purpose::Hook(channel) => self.may_manage_hooks(user, channel),
+            }
+    }
+
+    /// Gives a bot the name that the entry introduces, or one that nobody has registered. Returns its id.
+    pub(super) fn add_bot(
+        &mut self,
+        context: ApplyContext,
+        name: &NameRef,
+        bot: Bot,
+    ) -> Result<Index, Refusal> {
+        let user = name.id(context.index);
+        match name {
+            NameRef::New(name) => self.users.introduce(user, name),
+            _ if user == 0 || self.users.is_deleted(user) => return Err(Refusal::UserExists),
+            _ if bot == Bot::Hook && self.bots.get(&user) == Some(&Bot::Hook) => return Ok(user),
+            // A restore has reserved the name.
+            _ if context.is_restored => {}
+            _ if self.accounts.has(user) || self.users.is_listed(user) => return Err(Refusal::UserExists),
+            _ => {}
+        }
+        self.accounts.create_without_password(user, context.index);
+        self.replace_topics_of(user, context.index);
+        self.bots.insert(user, bot);
+        Ok(user)
+    }
+}
+
+impl ApplyContext {
+    /// Refuses what is not allowed, unless it was in a backup. An import from another system must grant no access.
+    pub(super) fn require(self, is_allowed: bool) -> Result<(), Refusal> {
+        if self.is_restored || is_allowed && !self.is_imported { Ok(()) } else { Err(Refusal::Denied) }
+    }
+}

@@ -1,0 +1,140 @@
+//! Tokens, with which programs prove who they are, and the tokens of hooks, which only post to one channel.
+//!
+//! The log holds only the hash of a token. A token is random enough that its hash needs no salt.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash, Hasher};
+
+use serde::{Deserialize, Serialize};
+
+use super::erasable_text::ErasableText;
+use super::sessions::{SessionClaims, hex};
+use super::state::ChatState;
+use super::views::Change;
+use crate::clock::WallTime;
+use crate::log::{ErasableData, Index, Name};
+
+/// The beginning of every token of an account. Users, clients and secret scanners recognise one by it.
+pub const TOKEN_PREFIX: &str = "papo_";
+/// The beginning of every token of a hook.
+pub const HOOK_PREFIX: &str = "hook_";
+
+/// The most tokens of an account, and the most hooks of a channel.
+pub(super) const MAX_TOKENS: usize = 50;
+
+/// The hash of a token, in hexadecimal.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct TokenDigest(String);
+
+/// Hashes nothing: a retry with another session is the same request, although it draws another token.
+impl Hash for TokenDigest {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl TokenDigest {
+    /// Hashes a token.
+    pub fn of(token: &str) -> Self {
+        Self(blake3::hash(token.as_bytes()).to_hex().to_string())
+    }
+
+    /// The id of its token: 52 bits, which programs that read numbers as floats keep exact.
+    pub fn id(&self) -> u64 {
+        self.0.get(..13).and_then(|digits| u64::from_str_radix(digits, 16).ok()).unwrap_or(0)
+    }
+}
+
+/// What a token is for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Purpose {
+    /// It proves its account. The text is its label.
+    Account(ErasableText),
+    /// It posts to this channel.
+    Hook(Index),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Token {
+    pub(super) entry: Index,
+    pub(super) user: Index,
+    pub(super) purpose: Purpose,
+    pub(super) digest: TokenDigest,
+    pub(super) created: WallTime,
+}
+
+/// All tokens that are valid.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Tokens {
+    pub(super) by_id: BTreeMap<u64, Token>,
+    /// The channel, the account and the id of each hook.
+    hooks: BTreeSet<(Index, Index, u64)>,
+}
+
+impl Tokens {
+    pub(super) fn add(&mut self, token: Token) {
+        let id = token.digest.id();
+        if let Purpose::Hook(channel) = token.purpose {
+            self.hooks.insert((channel, token.user, id));
+        }
+        self.by_id.insert(id, token);
+    }
+
+    pub(super) fn count(&self, is_meant: impl Fn(&Token) -> bool) -> usize {
+        self.by_id.values().filter(|token| is_meant(token)).count()
+    }
+
+    /// Whether a hook of this account posts to the channel.
+    pub(super) fn has_hook(&self, channel: Index, user: Index) -> bool {
+        self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().is_some()
+    }
+
+    /// Comparing hashes reveals nothing about a token, however long it takes.
+    fn find(&self, token: &str) -> Option<(u64, &Token)> {
+        let digest = TokenDigest::of(token);
+        self.by_id.get(&digest.id()).filter(|known| known.digest == digest).map(|known| (digest.id(), known))
+    }
+}
+
+impl ChatState {
+    /// Makes a token that every servidor makes again for the same request, so that a retry is answered with it. `secret` is
+    /// something that only the requester has, and no disk.
+    pub fn derive_token(&self, prefix: &str, secret: &[u8], request_id: &[u8]) -> Option<String> {
+        let key = blake3::derive_key("papo token", &self.session_key.as_ref()?.0);
+        let mut hasher = blake3::Hasher::new_keyed(&key);
+        let token = hasher.update(blake3::hash(secret).as_bytes()).update(request_id).finalize();
+        Some(format!("{prefix}{}", hex(&token.as_bytes()[..20])))
+    }
+
+    /// The id of a valid token of either kind.
+    pub fn token_id(&self, token: &str) -> Option<u64> {
+        self.tokens.find(token).map(|(id, _)| id)
+    }
+
+    /// The session that a token of an account stands for.
+    pub(super) fn verify_token(&self, token: &str) -> Option<SessionClaims> {
+        let (id, &Token { user, ref purpose, .. }) = self.tokens.find(token)?;
+        let is_valid = matches!(purpose, Purpose::Account(_)) && !self.is_removed(user);
+        let valid_from = self.accounts.valid_from(user).filter(|_| is_valid)?;
+        Some(SessionClaims { user, valid_from, until: WallTime::NEVER, id })
+    }
+
+    /// The account that a hook posts as, and its channel.
+    pub fn verify_hook(&self, token: &str) -> Option<(Index, Name)> {
+        let (_, token) = self.tokens.find(token)?;
+        let Purpose::Hook(channel) = token.purpose else { return None };
+        Some((token.user, self.channels.name(channel)))
+    }
+
+    /// Ends the tokens that `is_meant` selects, and erases their labels.
+    pub(super) fn revoke_tokens(&mut self, is_meant: impl Fn(&Token) -> bool) {
+        for (id, token) in self.tokens.by_id.extract_if(.., |_, token| is_meant(token)) {
+            match token.purpose {
+                Purpose::Account(label) => {
+                    self.erasures.push(ErasableData::Text(label.set));
+                    self.changes.push(Change::Person { user: token.user });
+                }
+                Purpose::Hook(channel) => _ = self.tokens.hooks.remove(&(channel, token.user, id)),
+            }
+        }
+    }
+}
