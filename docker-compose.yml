@@ -168,6 +168,18 @@ services:
       PAPO_BEHIND_PROXY: ${PAPO_BEHIND_PROXY:-false}
       PAPO_PROXY_HOPS: ${PAPO_PROXY_HOPS:-1}
       PAPO_HTTPS_ONLY: ${PAPO_HTTPS_ONLY:-false}
+      # Single sign-on: docs/single-sign-on.md. Empty is the default.
+      PAPO_OIDC_ISSUER: ${PAPO_OIDC_ISSUER:-}
+      PAPO_OIDC_CLIENT_ID: ${PAPO_OIDC_CLIENT_ID:-}
+      PAPO_OIDC_CLIENT_SECRET: ${PAPO_OIDC_CLIENT_SECRET:-}
+      PAPO_OIDC_CLIENT_SECRET_FILE: ${PAPO_OIDC_CLIENT_SECRET_FILE:-}
+      PAPO_OIDC_GROUP: ${PAPO_OIDC_GROUP:-}
+      PAPO_OIDC_ADMIN_GROUP: ${PAPO_OIDC_ADMIN_GROUP:-}
+      PAPO_OIDC_GROUPS_CLAIM: ${PAPO_OIDC_GROUPS_CLAIM:-}
+      PAPO_OIDC_SCOPES: ${PAPO_OIDC_SCOPES:-}
+      PAPO_OIDC_CA: ${PAPO_OIDC_CA:-}
+      PAPO_OIDC_LABEL: ${PAPO_OIDC_LABEL:-}
+      PAPO_OIDC_SESSION_AGE: ${PAPO_OIDC_SESSION_AGE:-}
     # PAPO_WEB=0.0.0.0:8080 lets other computers in.
     ports: ["${PAPO_WEB:-127.0.0.1:8080}:8080"]
     volumes: ["gateway-keys:/keys:ro"]

@@ -51,6 +51,8 @@ pub(crate) fn usual_servidores() -> impl Iterator<Item = SocketAddr> {
 ///
 /// If --servidores is higher than last time, the new ones are admitted as members once the others answer.
 ///
+/// The gateway gets the variables `PAPO_OIDC_*`, for single sign-on: see `gateway --help`.
+///
 /// Exit codes: 0 stopped on request, 1 failed, 64 usage, 78 configuration (for example a port in use).
 #[derive(clap::Parser)]
 #[command(name = "papo local", version)]

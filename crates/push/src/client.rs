@@ -1,32 +1,20 @@
 //! HTTP to push services. It connects only to addresses that the guard has seen, and follows no redirect.
 
 use std::collections::BTreeSet;
-use std::error::Error;
 use std::io::Cursor;
-use std::net::SocketAddr;
-use std::sync::Arc;
-use std::task::{Context, Poll};
 use std::time::Duration;
 
-use futures::future::BoxFuture;
-use http::{Request, StatusCode, Uri, header};
+use http::{Request, StatusCode, header};
 use http_body_util::{BodyExt, Full, Limited};
 use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
-use hyper_util::client::legacy::connect::HttpConnector;
-use hyper_util::client::legacy::connect::proxy::Tunnel;
 use hyper_util::client::legacy::{Client, ResponseFuture};
-use hyper_util::client::proxy::matcher::Matcher;
-use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
-use tokio::net::{TcpStream, lookup_host};
+use hyper_util::rt::{TokioExecutor, TokioTimer};
 use tokio::time::timeout;
-use tower::{BoxError, ServiceExt};
 
-use crate::{Guard, Service};
+use crate::{Connector, Guard, Service, causes};
 
 /// For one request, from resolving the name to the head of the answer.
 const TIMEOUT: Duration = Duration::from_secs(10);
-/// For one of several addresses.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 /// Idle connections are kept to this many services. Users can name any number, and each connection takes a file descriptor.
 const POOLED_SERVICES: usize = 16;
 const IDLE_PER_SERVICE: usize = 8;
@@ -55,8 +43,7 @@ impl HttpClient {
             let nobody = rustls::ClientConfig::builder().with_root_certificates(rustls::RootCertStore::empty());
             HttpsConnectorBuilder::new().with_tls_config(nobody.with_no_client_auth())
         });
-        let connector = Connector(Arc::new((guard, Matcher::from_env())));
-        let connector = tls.https_or_http().enable_http1().wrap_connector(connector);
+        let connector = tls.https_or_http().enable_http1().wrap_connector(Connector::new(Some(guard)));
         let pool = |idle| {
             let mut builder = Client::builder(TokioExecutor::new());
             builder.pool_timer(TokioTimer::new()).pool_max_idle_per_host(idle).build(connector.clone())
@@ -85,66 +72,6 @@ async fn answer(response: ResponseFuture) -> Result<Answer, String> {
     let _ = timeout(Duration::from_secs(1), Limited::new(body, MAX_ANSWER).collect()).await;
     let seconds = head.headers.get(header::RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse().ok());
     Ok(Answer { status: head.status, retry_after: seconds.map(Duration::from_secs) })
-}
-
-fn causes(error: &(dyn Error + 'static)) -> String {
-    let chain = std::iter::successors(Some(error), |error| (*error).source());
-    chain.map(ToString::to_string).collect::<Vec<_>>().join(": ")
-}
-
-#[derive(Clone)]
-struct Connector(Arc<(Guard, Matcher)>);
-
-impl Connector {
-    async fn connect(self, uri: Uri) -> Result<TokioIo<TcpStream>, BoxError> {
-        let (guard, proxies) = &*self.0;
-        let service = Service::of(&uri)?;
-        let lookup = async { lookup_host(service.to_string()).await.map(Vec::from_iter) };
-        let Some(proxy) = proxies.intercept(&uri).filter(|_| uri.scheme_str() == Some("https")) else {
-            let addresses = lookup.await?;
-            guard.check_addresses(&service, &addresses)?;
-            return Ok(TokioIo::new(connect_to_any(addresses).await?));
-        };
-        // Behind a proxy, public names often do not resolve here. It resolves them again, and has the last word.
-        if let Ok(Ok(addresses)) = timeout(CONNECT_TIMEOUT, lookup).await {
-            guard.check_addresses(&service, &addresses)?;
-        }
-        let mut tunnel = Tunnel::new(proxy.uri().clone(), HttpConnector::new());
-        if let Some(credentials) = proxy.basic_auth() {
-            tunnel = tunnel.with_auth(credentials.clone());
-        }
-        Ok(tunnel.oneshot(uri).await?)
-    }
-}
-
-async fn connect_to_any(mut addresses: Vec<SocketAddr>) -> Result<TcpStream, BoxError> {
-    // The second attempt uses the other family, in case packets of the first are dropped.
-    if let Some(other) = addresses.iter().position(|address| address.is_ipv4() != addresses[0].is_ipv4()) {
-        addresses.swap(1, other);
-    }
-    let mut failure: BoxError = "the name has no address".into();
-    for address in addresses {
-        match timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await {
-            Ok(Ok(stream)) => return Ok(stream),
-            Ok(Err(error)) => failure = error.into(),
-            Err(_) => failure = "connecting timed out: does a firewall or NetworkPolicy forbid it?".into(),
-        }
-    }
-    Err(failure)
-}
-
-impl tower::Service<Uri> for Connector {
-    type Response = TokioIo<TcpStream>;
-    type Error = BoxError;
-    type Future = BoxFuture<'static, Result<Self::Response, BoxError>>;
-
-    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), BoxError>> {
-        Poll::Ready(Ok(()))
-    }
-
-    fn call(&mut self, uri: Uri) -> Self::Future {
-        Box::pin(self.clone().connect(uri))
-    }
 }
 
 #[cfg(test)]

@@ -8,9 +8,10 @@
 //! | `guard` | where pushes may go |
 //! | `payload`, `request`, `keys` | what a push holds; its encryption and signature |
 //! | `queue` | the pushes that wait, and their limits |
-//! | `client`, `sender` | HTTP; the thread, retries and metrics |
+//! | `connector`, `client`, `sender` | connections; HTTP; the thread, retries and metrics |
 
 mod client;
+mod connector;
 mod guard;
 mod keys;
 mod payload;
@@ -19,6 +20,7 @@ mod request;
 mod sender;
 mod settings;
 
+pub use connector::{Connector, causes};
 pub use guard::{BadEndpoint, Guard, Service};
 pub use keys::{are_browser_keys, public_key};
 pub use payload::{MAX_PAYLOAD, is_page, payload};

@@ -33,7 +33,14 @@ pub(super) struct Cookies {
 pub(super) struct OwnCookies {
     pub(super) chat: String,
     /// Whether the shared name is free, or holds a session of this chat.
-    has_shared: bool,
+    pub(super) has_shared: bool,
+}
+
+impl Proof {
+    fn fill(&self, cookie: &mut Cookie<'static>, secure: bool) {
+        cookie.set_value(format!("{} {}", self.token, self.user));
+        cookie.set_secure(secure);
+    }
 }
 
 impl Cookies {
@@ -86,9 +93,14 @@ impl Cookies {
 impl OwnCookies {
     /// Returns the headers that store a proof. If `secure`, the browser sends it only over TLS.
     pub(super) fn store(&self, proof: &Proof, secure: bool) -> HeaderMap {
+        self.headers(|cookie| proof.fill(cookie, secure))
+    }
+
+    /// Like [`Self::store`], for a request in another directory than the page's, whose path is `path`.
+    pub(super) fn store_under(&self, path: &str, proof: &Proof, secure: bool) -> HeaderMap {
         self.headers(|cookie| {
-            cookie.set_value(format!("{} {}", proof.token, proof.user));
-            cookie.set_secure(secure);
+            proof.fill(cookie, secure);
+            cookie.set_path(path.to_owned());
         })
     }
 

@@ -161,6 +161,12 @@ pub(super) async fn proof(web: &Web, cookies: &Cookies) -> Result<Proof, Refused
     }
 }
 
+/// Returns this chat's cookies, and the proof of its session if that is valid.
+pub(super) async fn present(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Proof>), Failure> {
+    let (own, resumed) = enter(web, cookies).await.map_err(|Refused(why)| why)?;
+    Ok((own, resumed.map(|resumed| resumed.proof)))
+}
+
 /// Finds this chat's cookies, and resumes the session that they prove.
 async fn enter(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Resumed>), Refused> {
     let chat = chat_id(web).await?;

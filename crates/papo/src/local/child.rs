@@ -105,15 +105,19 @@ fn command(program: &Program, fate: Fate) -> io::Result<Command> {
         .arg(&program.path)
         .args(&program.arguments);
     // This program's settings do not apply to its children.
-    for (name, _) in std::env::vars_os().filter(|(name, _)| is_setting(name)) {
+    for (name, _) in std::env::vars_os().filter(|(name, _)| is_withheld(name, &program.name)) {
         command.env_remove(name);
     }
     Ok(command)
 }
 
-fn is_setting(variable: &OsStr) -> bool {
+fn is_withheld(variable: &OsStr, program: &str) -> bool {
     let meant_for_all = ["PAPO_LOG_LEVEL", "PAPO_BEHIND_PROXY", "PAPO_PROXY_HOPS", "PAPO_HTTPS_ONLY"];
-    variable.to_str().is_some_and(|name| name.starts_with("PAPO_") && !meant_for_all.contains(&name))
+    // These stay variables, because one is a secret, and everybody on the machine can read arguments.
+    let is_passed = |name: &str| {
+        meant_for_all.contains(&name) || (program == "gateway" && name.starts_with("PAPO_OIDC_"))
+    };
+    variable.to_str().is_some_and(|name| name.starts_with("PAPO_") && !is_passed(name))
 }
 
 /// The first step of a child: `__child FATE PARENT PROGRAM ARGUMENTS...`. Returns only on failure.
@@ -154,10 +158,17 @@ mod tests {
 
     #[test]
     fn children_do_not_inherit_settings() {
-        assert!(is_setting(OsStr::new("PAPO_PORT")));
-        assert!(is_setting(OsStr::new("PAPO_CONFIG")));
-        assert!(!is_setting(OsStr::new("PAPO_LOG_LEVEL")));
-        assert!(!is_setting(OsStr::new("PATH")));
+        assert!(is_withheld(OsStr::new("PAPO_PORT"), "gateway"));
+        assert!(is_withheld(OsStr::new("PAPO_CONFIG"), "gateway"));
+        assert!(!is_withheld(OsStr::new("PAPO_LOG_LEVEL"), "gateway"));
+        assert!(!is_withheld(OsStr::new("PATH"), "gateway"));
+    }
+
+    #[test]
+    fn only_the_gateway_inherits_the_settings_of_single_sign_on() {
+        let secret = OsStr::new("PAPO_OIDC_CLIENT_SECRET");
+        assert!(!is_withheld(secret, "gateway"));
+        assert!(is_withheld(secret, "servidor-1") && is_withheld(secret, "cliente"));
     }
 
     #[test]

@@ -1,0 +1,30 @@
+/** The keys are the gateway's causes of a failed login. @type {Record<string, string>} */
+const failures = {
+  not_configured: 'Single sign-on is not set up in this chat. Log in with a password.',
+  foreign_origin: 'A proxy in front of the chat changes the Host header. The chat’s operator must pass it on unchanged, with its port (docs/proxies.md).',
+  rate_limited: 'Too many logins come from your network. Wait a moment and try again.',
+  provider_down: 'The login provider does not answer. Try again in a while. Passwords of this chat still work.',
+  provider_untrusted: 'The chat does not trust the login provider’s certificate. The chat’s operator finds the details in the gateway’s log.',
+  misconfigured: 'The settings of the chat and the login provider do not match. The chat’s operator finds the details in the gateway’s log.',
+  refused: 'The login was cancelled or refused at the provider. Try again, or ask its administrator for access.',
+  state_lost: 'This login took too long, was already used, or began in another browser. Try again, with cookies allowed for this site.',
+  clock: 'The clocks of the chat and the login provider differ too much. The chat’s operator must set them right.',
+  not_in_group: 'You are not in the group that may use this chat. Ask the login provider’s administrator to add you.',
+  removed: 'An administrator has removed your account from this chat.',
+  upgrade_unfinished: 'Single sign-on works only once the upgrade of the chat is finished. Passwords of this chat still work.',
+  unavailable: 'The chat did not answer. Try again in a few seconds.',
+  session_ended: 'Your session ended before the account was connected. Log in with your password, and connect it again.',
+  already_connected: 'That login already belongs to another account of this chat. Use that account, or ask an administrator to delete it.',
+};
+
+/** @type {typeof import('./pt-BR.js').default} */
+export default {
+  failures,
+  enter: (label) => `Log in with ${label}`,
+  or: 'or with a password',
+  title: 'Single sign-on',
+  connect: (label) => `Connect to ${label}`,
+  connectHint: (label) => `Then you can log in to this account with ${label}, too.`,
+  connected: (label) => `You can log in to this account with ${label}.`,
+  justConnected: 'Your account is now connected to the login provider.',
+};

@@ -1,0 +1,29 @@
+/** The keys are the gateway's causes of a failed login. @type {Record<string, string>} */
+const failures = {
+  not_configured: 'O login único não está configurado neste bate-papo. Entre com uma senha.',
+  foreign_origin: 'Um proxy na frente do bate-papo altera o cabeçalho Host. Quem opera o bate-papo precisa repassá-lo intacto, com a porta (docs/proxies.md).',
+  rate_limited: 'Há logins demais vindos da sua rede. Espere um pouco e tente de novo.',
+  provider_down: 'O provedor de login não responde. Tente de novo daqui a pouco. As senhas deste bate-papo continuam valendo.',
+  provider_untrusted: 'O bate-papo não confia no certificado do provedor de login. Quem opera o bate-papo encontra os detalhes no log do gateway.',
+  misconfigured: 'As configurações do bate-papo e do provedor de login não combinam. Quem opera o bate-papo encontra os detalhes no log do gateway.',
+  refused: 'O login foi cancelado ou recusado no provedor. Tente de novo, ou peça acesso a quem o administra.',
+  state_lost: 'Este login demorou demais, já foi usado ou começou em outro navegador. Tente de novo, com os cookies deste site permitidos.',
+  clock: 'Os relógios do bate-papo e do provedor de login estão muito diferentes. Quem opera o bate-papo precisa acertá-los.',
+  not_in_group: 'Você não está no grupo que pode usar este bate-papo. Peça a quem administra o provedor de login para incluir você.',
+  removed: 'Um administrador removeu a sua conta deste bate-papo.',
+  upgrade_unfinished: 'O login único só funciona depois que a atualização do bate-papo for concluída. As senhas deste bate-papo continuam valendo.',
+  unavailable: 'O bate-papo não respondeu. Tente de novo em alguns segundos.',
+  session_ended: 'Sua sessão terminou antes de a conta ser conectada. Entre com a sua senha e conecte de novo.',
+  already_connected: 'Esse login já pertence a outra conta deste bate-papo. Use aquela conta, ou peça a um administrador para apagá-la.',
+};
+
+export default {
+  failures,
+  enter: (/** @type {string} */ label) => `Entrar com ${label}`,
+  or: 'ou com uma senha',
+  title: 'Login único',
+  connect: (/** @type {string} */ label) => `Conectar a ${label}`,
+  connectHint: (/** @type {string} */ label) => `Depois você também poderá entrar nesta conta com ${label}.`,
+  connected: (/** @type {string} */ label) => `Você pode entrar nesta conta com ${label}.`,
+  justConnected: 'Sua conta agora está conectada ao provedor de login.',
+};

@@ -1,0 +1,200 @@
+//! What the provider says about a person: their groups, and their names.
+
+use openidconnect::AdditionalClaims;
+use papo_core::log::{Name, NameKind};
+use papo_wire::limits::NAME_LETTERS;
+use papo_wire::names;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+
+use super::failure::{Cause, Failure};
+use super::settings::{EVERYBODY, OidcSettings};
+
+/// A user name leaves room for a number of this many digits.
+const DIGITS: usize = 6;
+
+/// The claims of an ID token, or of userinfo.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(super) struct Claims(Map<String, Value>);
+
+impl AdditionalClaims for Claims {}
+
+impl Claims {
+    /// A claim's own name may have dots, so a path is the second choice.
+    fn get(&self, name: &str) -> Option<&Value> {
+        let mut path = name.split('.');
+        self.0.get(name).or_else(|| {
+            let outermost = self.0.get(path.next()?)?;
+            path.try_fold(outermost, |value, key| value.get(key))
+        })
+    }
+}
+
+/// A person whom the provider has confirmed.
+pub(super) struct Identity {
+    pub(super) subject: String,
+    /// Those of the ID token, then those of userinfo. Providers differ in which of them has what.
+    pub(super) claims: Vec<Claims>,
+}
+
+impl Identity {
+    /// Returns whether the person is an administrator, or `None` if no group decides that. Fails if they may not log in.
+    pub(super) fn admit(&self, settings: &OidcSettings) -> Result<Option<bool>, Failure> {
+        let groups = self.groups(&settings.groups_claim);
+        let is_admin = settings.admin_group.as_deref().map(|group| groups.contains(&group));
+        let wanted = settings.group.as_deref().unwrap_or_default();
+        if wanted == EVERYBODY || groups.contains(&wanted) || is_admin == Some(true) {
+            return Ok(is_admin);
+        }
+        let (subject, claim) = (&self.subject, &settings.groups_claim);
+        let found = match self.values(claim).next() {
+            Some(_) => format!("the claim {claim} has [{}]", groups.join(", ")),
+            None => {
+                format!("the provider has sent no claim {claim}: see --oidc-scopes and --oidc-groups-claim")
+            }
+        };
+        Err(Cause::NotInGroup.because(format!("subject {subject} is not in the group {wanted}: {found}")))
+    }
+
+    /// Whether the claims have all that a login needs.
+    pub(super) fn is_complete(&self, settings: &OidcSettings) -> bool {
+        self.user_name().is_some()
+            && (!settings.needs_groups() || self.values(&settings.groups_claim).next().is_some())
+    }
+
+    /// Returns the names to try for a new account, in order.
+    pub(super) fn user_names(&self) -> impl Iterator<Item = Name> + use<> {
+        let stem = self.user_name().map_or_else(|| "user".to_owned(), |name| name.display);
+        // Each try is a request, so a common name soon gets a number that is almost surely free.
+        let hash = blake3::hash(self.subject.as_bytes());
+        let scattered = hash
+            .as_bytes()
+            .as_chunks()
+            .0
+            .iter()
+            .map(|bytes| u32::from_le_bytes(*bytes) % 10_u32.pow(DIGITS as u32));
+        let numbers: Vec<_> = (2..10).chain(scattered.take(4)).map(|number| number.to_string()).collect();
+        let endings = std::iter::once(String::new()).chain(numbers);
+        endings.filter_map(move |ending| names::parse(NameKind::User, &format!("{stem}{ending}")).ok())
+    }
+
+    pub(super) fn display_name(&self) -> Option<Name> {
+        self.texts("name").find_map(|text| valid_name(text, NAME_LETTERS))
+    }
+
+    fn user_name(&self) -> Option<Name> {
+        // Some providers put an e-mail address into preferred_username.
+        let logins = self.texts("preferred_username").chain(self.texts("email"));
+        let local_parts = logins.filter_map(|login| login.split('@').find(|part| !part.is_empty()));
+        local_parts.chain(self.texts("name")).find_map(|text| valid_name(text, NAME_LETTERS - DIGITS))
+    }
+
+    /// Providers send a list, a single string, or an object with a key for each group.
+    fn groups(&self, claim: &str) -> Vec<&str> {
+        let mut groups = Vec::new();
+        for value in self.values(claim) {
+            match value {
+                Value::Array(list) => groups.extend(list.iter().filter_map(Value::as_str)),
+                Value::Object(keyed) => {
+                    let granted =
+                        keyed.iter().filter(|(_, value)| !matches!(value, Value::Null | Value::Bool(false)));
+                    groups.extend(granted.map(|(group, _)| group.as_str()));
+                }
+                other => groups.extend(other.as_str()),
+            }
+        }
+        groups.sort_unstable();
+        groups.dedup();
+        groups
+    }
+
+    fn texts(&self, claim: &'static str) -> impl Iterator<Item = &str> {
+        self.values(claim).filter_map(Value::as_str)
+    }
+
+    fn values(&self, claim: &str) -> impl Iterator<Item = &Value> {
+        self.claims.iter().filter_map(move |claims| claims.get(claim))
+    }
+}
+
+/// Makes a name of at most `most` characters from a text, without what a name cannot have.
+fn valid_name(text: &str, most: usize) -> Option<Name> {
+    let parse = |text: &str| names::parse(NameKind::User, text).ok();
+    let tidy = |text: &str| {
+        let words: Vec<_> =
+            text.split(|c: char| c.is_whitespace() || c == ':').filter(|word| !word.is_empty()).collect();
+        parse(words.join(" ").chars().take(most).collect::<String>().trim_end())
+    };
+    // Joiners are valid only between certain letters, so single characters are judged only if the whole is refused.
+    let is_allowed = |c: &char| c.is_whitespace() || *c == ':' || parse(&format!("a{c}")).is_some();
+    let name = tidy(text).or_else(|| tidy(&text.chars().filter(is_allowed).collect::<String>()))?;
+    (!name.key.starts_with(Name::DELETED_USER)).then_some(name)
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+    use serde_json::json;
+
+    use super::super::settings::tests::parse;
+    use super::*;
+
+    fn identity(sources: Value) -> Identity {
+        Identity { subject: "1".to_owned(), claims: serde_json::from_value(sources).unwrap() }
+    }
+
+    #[test]
+    fn groups_of_both_sources_and_in_every_shape_count() {
+        let both = "group=chat admin-group=ops";
+        for (flags, sources, expected) in [
+            (both, json!([{ "groups": ["a", 7, "chat"] }]), Ok(Some(false))),
+            (both, json!([{ "groups": "chat" }, { "groups": ["ops"] }]), Ok(Some(true))),
+            (both, json!([{}, { "groups": "ops" }]), Ok(Some(true))),
+            (both, json!([{ "groups": { "chat": { "1": "a" }, "ops": false } }]), Ok(Some(false))),
+            (
+                both,
+                json!([{ "groups": ["Chat", "chat2", "*"] }, { "groups": "no chat" }]),
+                Err(Cause::NotInGroup),
+            ),
+            (both, json!([{ "groups": null }, { "roles": "chat" }]), Err(Cause::NotInGroup)),
+            ("group=*", json!([{}]), Ok(None)),
+            ("group=chat groups-claim=realm.roles", json!([{ "realm": { "roles": ["chat"] } }]), Ok(None)),
+            (
+                "group=chat groups-claim=https://example.org/g",
+                json!([{ "https://example.org/g": "chat" }]),
+                Ok(None),
+            ),
+        ] {
+            let admitted = identity(sources.clone()).admit(&parse(flags).unwrap());
+            assert_eq!(admitted.map_err(|failure| failure.cause), expected, "{flags}: {sources}");
+        }
+    }
+
+    #[test]
+    fn the_first_usable_claim_gives_the_name() {
+        for (sources, expected) in [
+            (json!([{ "email": "a@example.org" }, { "preferred_username": "ana" }]), "ana"),
+            (json!([{ "preferred_username": "ana.lima@example.org" }]), "ana.lima"),
+            (json!([{ "preferred_username": " ", "email": "rui@example.org", "name": "Rui" }]), "rui"),
+            (json!([{ "preferred_username": 7, "name": " Zé\n\u{202e}da:Silva\u{0} " }]), "Zé da Silva"),
+            (json!([{ "name": "علی\u{200c}رضا" }]), "علی\u{200c}رضا"),
+            (json!([{ "name": "(conta apagada) 7" }]), "user"),
+            (json!([{}]), "user"),
+        ] {
+            let names: Vec<_> = identity(sources).user_names().take(2).map(|name| name.display).collect();
+            assert_eq!(names, [expected.to_owned(), format!("{expected}2")]);
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn every_claim_gives_names_with_and_without_a_number(text in "(?s).{0,100}|[a-z :@]{0,100}") {
+            let person = identity(json!([{ "preferred_username": text, "name": text }]));
+            prop_assert_eq!(person.user_names().count(), 13);
+        }
+    }
+}
