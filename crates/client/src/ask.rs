@@ -17,7 +17,7 @@ use crate::session::Effect;
 pub enum Ask {
     /// Log in, and register the name if it is new. A session logs in once; another user needs another session.
     Login {
-        /// The name.
+        /// The name. It may be empty if `saved` has a token, which then says who this is.
         user: String,
         /// The state of an earlier session of the same user. Its token proves who this is, and what it had shown is not
         /// shown again.
@@ -120,7 +120,11 @@ impl Ask {
         let body = match self {
             Self::Login { user, .. } if logged_in => return Err(already_logged_in(service, &user)),
             Self::Login { user, saved, password, invitation, register } => {
-                let user = check::takes(NameKind::User, &user).map_err(bad)?;
+                let has_token = saved.as_ref().is_some_and(|saved| !saved.token.is_empty());
+                let user = match user.as_str() {
+                    "" if has_token => None,
+                    user => Some(check::takes(NameKind::User, user).map_err(bad)?),
+                };
                 return Ok((
                     Body::Write(Login::default().into()),
                     Effect::LogIn { user, saved: saved.map(Box::new), password, invitation, register },

@@ -7,9 +7,12 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use papo_transport::{Lookup, Net, OpenError, Resolver, Waker, ZmqContext, ZmqNet};
+use papo_wire::reply::Reply;
+use papo_wire::request::Request;
 use thiserror::Error;
 
 use crate::driver::{Command, Driver};
+use crate::session::OnReply;
 use crate::{Ask, ClientSettings, Event, RequestId, SessionOptions};
 
 /// Capacity of the event queue.
@@ -101,6 +104,20 @@ impl Handle {
     /// fails after `patience`, or after the session's deadline if that is `None`.
     pub fn ask_as(&self, session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration>) {
         self.order(Command::Ask { session, request, ask, patience });
+    }
+
+    /// Sends a request with its own credentials, outside of any session. It is retried under one id for `patience`, except if it is
+    /// rate-limited. `on_reply` runs on the client's thread, and must not block.
+    pub fn call(
+        &self,
+        mut request: Request,
+        patience: Duration,
+        on_reply: impl FnOnce(Reply) + Send + 'static,
+    ) {
+        if request.request_id.is_none() && request.service().is_write() {
+            request.request_id = Some(RequestId::random().to_string());
+        }
+        self.order(Command::Call { request, patience, on_reply: OnReply(Box::new(on_reply)) });
     }
 
     /// Closes a session. No more events arrive for it.

@@ -12,11 +12,15 @@ use papo_client::{
     Answered, Ask, Client, ClientSettings, Event, Events, Handle, RequestId, SessionId, SessionOptions,
     StartError, Timing,
 };
+use papo_core::clock::{Lamport, WallTime};
 use papo_service::Metrics;
 use papo_transport::ZmqContext;
+use papo_wire::reply::{Failure, Reason, Reply};
+use papo_wire::request::Request;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::gauge::Gauge;
 use tokio::sync::mpsc::{Receiver, Sender, channel};
+use tokio::sync::oneshot;
 
 /// The number of events queued for one connection. A client that falls behind further is disconnected, and fetches the
 /// rest when it reconnects.
@@ -30,6 +34,9 @@ const TIMING: Timing = Timing {
     quiet: Duration::from_secs(20),
     busy: Duration::from_secs(300),
 };
+
+/// How long a call is retried. Programs that send alerts wait little longer.
+const CALL: Duration = Duration::from_secs(9);
 
 /// Opens sessions. Clones share everything.
 #[derive(Clone, Debug)]
@@ -77,6 +84,17 @@ impl People {
         present.insert(session, sender);
         self.connected.inc();
         Person { session, events, people: self.clone() }
+    }
+
+    /// Sends a request with its own credentials, without a login. It is retried through an election, and takes effect once.
+    pub async fn call(&self, request: Request) -> Reply {
+        let (service, (sender, reply)) = (request.service(), oneshot::channel());
+        self.client.call(request, CALL, move |reply| drop(sender.send(reply)));
+        reply.await.unwrap_or_else(|_| {
+            let reason = if service.is_write() { Reason::Unknown } else { Reason::Unavailable };
+            let answer = Err(Failure::new(service, reason));
+            Reply { time: WallTime::UNIX_EPOCH, clock: Lamport::default(), index: 0, answer }
+        })
     }
 }
 

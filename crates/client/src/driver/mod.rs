@@ -1,7 +1,8 @@
 //! The client's thread. It owns the sockets and the sessions, and passes messages between them.
 //!
 //! All sessions share one socket per broker and one subscription socket. Each request carries eight bytes, the session
-//! and the call, where a REQ socket puts its own correlation id; the answer returns them.
+//! and the call, where a REQ socket puts its own correlation id; the answer returns them. A call without a session
+//! carries only its own four.
 //!
 //! **One turn: wait, receive messages, execute commands, call the sessions that are due, and carry out their output.**
 //! Messages are received before the clock is read. So when the application stalls and does not read its events, no
@@ -20,11 +21,12 @@ use papo_core::clock::{Instant, Now, WallTime};
 use papo_transport::{Frames, Net, OpenError, Resolver, SocketId, TargetId};
 use papo_wire::publication::Publication;
 use papo_wire::reply::Reply;
+use papo_wire::request::Request;
 
 use self::agenda::Agenda;
 use self::brokers::Brokers;
 use self::subscriptions::Subscriptions;
-use crate::session::{CallId, Output, Session};
+use crate::session::{Attempt, CallId, OnReply, Output, Session, StatelessCalls};
 use crate::{Ask, ClientSettings, Event, RequestId, SessionId, SessionOptions};
 
 /// The maximum number of messages read from one socket before the others get their turn.
@@ -40,6 +42,7 @@ const BETWEEN_CHECKS: Duration = Duration::from_millis(4);
 pub(crate) enum Command {
     Open(SessionId, SessionOptions),
     Ask { session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration> },
+    Call { request: Request, patience: Duration, on_reply: OnReply },
     Close(SessionId),
     Stop,
 }
@@ -61,6 +64,9 @@ pub(crate) struct Driver<N> {
     subscriptions: Subscriptions,
     sessions: BTreeMap<SessionId, AttachedSession>,
     agenda: Agenda,
+    stateless: StatelessCalls,
+    /// The number of the broker connection that calls without a session use.
+    stateless_way: usize,
     care: Instant,
     started: std::time::Instant,
     commands: Receiver<Command>,
@@ -88,6 +94,8 @@ impl<N: Net> Driver<N> {
             subscriptions,
             sessions: BTreeMap::new(),
             agenda: Agenda::default(),
+            stateless: StatelessCalls::default(),
+            stateless_way: 0,
             care: Instant::ZERO,
             started: std::time::Instant::now(),
             commands,
@@ -102,7 +110,8 @@ impl<N: Net> Driver<N> {
     }
 
     fn turn(&mut self, ready: &mut Vec<SocketId>) -> Result<(), DriverEnd> {
-        let next = self.agenda.next().map_or(self.care, |at| at.min(self.care));
+        let next = [self.agenda.next(), self.stateless.next_deadline()];
+        let next = next.into_iter().flatten().fold(self.care, Instant::min);
         self.net.wait(Some(next.duration_since(self.now().instant)), ready);
         self.follow_addresses()?;
         for socket in ready.iter() {
@@ -181,6 +190,10 @@ impl<N: Net> Driver<N> {
         match Reply::decode(payload) {
             Ok(reply) => {
                 let now = self.now();
+                let Some(id) = id else {
+                    self.stateless.answered(now, call, reply);
+                    return Ok(());
+                };
                 self.with(id, |session| session.answered(now, call, reply))
             }
             Err(error) => {
@@ -203,6 +216,10 @@ impl<N: Net> Driver<N> {
                     let now = self.now();
                     self.with(session, |session| session.ask(now, request, ask, patience))?;
                 }
+                Ok(Command::Call { request, patience, on_reply }) => {
+                    let now = self.now();
+                    self.stateless.add(now, request, patience, on_reply);
+                }
                 Ok(Command::Close(id)) => {
                     self.sessions.remove(&id);
                     self.agenda.set(id, None);
@@ -222,6 +239,9 @@ impl<N: Net> Driver<N> {
         }
         while let Some(id) = self.agenda.take_due(now.instant) {
             self.with(id, |session| session.elapsed(now))?;
+        }
+        while let Some(attempt) = self.stateless.poll(now) {
+            self.send_stateless(now, attempt);
         }
         Ok(())
     }
@@ -258,6 +278,15 @@ impl<N: Net> Driver<N> {
         }
     }
 
+    fn send_stateless(&mut self, now: Now, Attempt { call, last_way, payload }: Attempt) {
+        // Later calls follow a retry, so that they do not all wait for a dead broker first.
+        let way = last_way.map_or(self.stateless_way, |way| way + 1);
+        let frames = vec![call.0.to_le_bytes().to_vec(), Vec::new(), payload];
+        let taken = self.brokers.send(&mut self.net, now.instant, way, &frames);
+        self.stateless_way = taken.unwrap_or(self.stateless_way);
+        self.stateless.sent(now, call, taken);
+    }
+
     fn now(&self) -> Now {
         let elapsed = u64::try_from(self.started.elapsed().as_nanos()).unwrap_or(u64::MAX);
         // Zero means "never".
@@ -271,8 +300,11 @@ fn correlation(SessionId(session): SessionId, CallId(call): CallId) -> Vec<u8> {
     [session.to_le_bytes(), call.to_le_bytes()].concat()
 }
 
-fn split(correlation: &[u8]) -> Option<(SessionId, CallId)> {
-    let (session, call) = correlation.split_at_checked(4)?;
-    let number = |bytes: &[u8]| bytes.try_into().map(u32::from_le_bytes).ok();
-    Some((SessionId(number(session)?), CallId(number(call)?)))
+fn split(correlation: &[u8]) -> Option<(Option<SessionId>, CallId)> {
+    let (session, call) = correlation.split_last_chunk()?;
+    let session = match session {
+        [] => None,
+        bytes => Some(SessionId(u32::from_le_bytes(bytes.try_into().ok()?))),
+    };
+    Some((session, CallId(u32::from_le_bytes(*call))))
 }

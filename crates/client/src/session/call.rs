@@ -5,12 +5,16 @@ use std::time::Duration;
 
 use papo_core::chat::Operation;
 use papo_core::clock::Instant;
-use papo_core::log::Name;
+use papo_core::log::{Index, Name};
 use papo_wire::Secret;
 use papo_wire::reply::{Failure, Reason};
 use papo_wire::request::{Body, Request};
 
 use crate::{RequestId, RequestOutcome, Saved};
+
+/// The least delay before a retry with a password. If many log in at once, hashing takes a while, and each copy of a request would
+/// take as long again.
+const HASHING: Duration = Duration::from_secs(3);
 
 /// Identifies a request within its session. All attempts share the id, so the first answer settles the request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -32,7 +36,8 @@ pub(super) enum Purpose {
 pub(crate) enum Effect {
     None,
     LogIn {
-        user: Name,
+        /// `None` if only the saved token says who this is.
+        user: Option<Name>,
         saved: Option<Box<Saved>>,
         password: Option<Secret>,
         invitation: Option<Secret>,
@@ -58,10 +63,12 @@ impl Effect {
 
 /// A request, from its first attempt to its end.
 #[derive(Debug)]
-pub(super) struct Call {
-    pub(super) purpose: Purpose,
+pub(super) struct Call<P = Purpose> {
+    pub(super) purpose: P,
     /// The encoded fields. Every attempt sends the same ones, except for `seen`.
     pub(super) request: Request,
+    /// The index of its record, if that has arrived before the answer.
+    pub(super) stored_at: Option<Index>,
     /// The number of attempts. At most the last one was not sent.
     attempts: u32,
     /// Whether an earlier attempt may still reach the log.
@@ -74,10 +81,21 @@ pub(super) struct Call {
 }
 
 impl Call {
-    pub(super) fn new(purpose: Purpose, request: Request, deadline: Option<Instant>) -> Self {
+    /// Whether the request manages its own credentials, so that the account's session must not replace them.
+    pub(super) fn brings_session(&self) -> bool {
+        matches!(
+            self.purpose,
+            Purpose::Asked(_, Effect::LogIn { .. } | Effect::SetPassword(_) | Effect::DeleteAccount)
+        )
+    }
+}
+
+impl<P> Call<P> {
+    pub(super) fn new(purpose: P, request: Request, deadline: Option<Instant>) -> Self {
         Self {
             purpose,
             request,
+            stored_at: None,
             attempts: 0,
             doubtful: false,
             open: false,
@@ -87,16 +105,24 @@ impl Call {
         }
     }
 
-    /// Whether the request manages its own credentials, so that the account's session must not replace them.
-    pub(super) fn brings_session(&self) -> bool {
-        matches!(
-            self.purpose,
-            Purpose::Asked(_, Effect::LogIn { .. } | Effect::SetPassword(_) | Effect::DeleteAccount)
-        )
+    /// When it must be sent again or given up.
+    pub(super) fn next(&self) -> Instant {
+        self.deadline.map_or(self.resend, |end| end.min(self.resend))
+    }
+
+    pub(super) fn is_late(&self, now: Instant) -> bool {
+        self.deadline.is_some_and(|deadline| deadline <= now)
+    }
+
+    /// Whether an attempt before the last one may have reached the log.
+    pub(super) const fn is_doubtful(&self) -> bool {
+        self.doubtful
     }
 
     /// Notes that the request is being sent. Returns the number of the attempt, from 1.
     pub(super) fn attempt(&mut self, now: Instant, retry: Duration) -> u32 {
+        let hashes = self.request.password.is_some() || self.request.new.is_some();
+        let retry = if hashes { retry.max(HASHING) } else { retry };
         // An unanswered attempt may still arrive.
         self.doubtful |= self.open;
         self.open = true;
@@ -203,7 +229,7 @@ impl Calls {
     /// What is due at `now`, oldest call first.
     pub(super) fn due(&self, now: Instant) -> Vec<Due> {
         let due = self.open.iter().filter_map(|(id, call)| {
-            if call.deadline.is_some_and(|deadline| deadline <= now) {
+            if call.is_late(now) {
                 Some(Due::GiveUp(*id))
             } else {
                 (call.resend <= now).then_some(Due::Resend(*id))
@@ -214,6 +240,6 @@ impl Calls {
 
     /// The next time at which [`Calls::due`] returns something.
     pub(super) fn next(&self) -> Option<Instant> {
-        self.open.values().map(|call| call.deadline.map_or(call.resend, |end| end.min(call.resend))).min()
+        self.open.values().map(Call::next).min()
     }
 }

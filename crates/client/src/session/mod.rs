@@ -15,6 +15,7 @@
 mod call;
 mod following;
 mod pulse;
+mod stateless;
 mod stream;
 
 use std::collections::VecDeque;
@@ -27,10 +28,11 @@ use papo_core::chat::operation::OperationReply;
 use papo_core::chat::{ConversationName, ConversationTopic, Record, Signal};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{Index, Name};
-use papo_wire::Service;
 use papo_wire::publication::Tip;
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
 use papo_wire::request::{Body, Request};
+use papo_wire::{Service, names};
+pub(crate) use stateless::{Attempt, OnReply, StatelessCalls};
 
 use self::call::{Call, Calls, Due, Purpose};
 use self::following::Account;
@@ -42,10 +44,6 @@ use crate::{Answered, Ask, Event, RequestId, RequestOutcome, Saved, Shown, Timin
 /// The delay before a retry when the request was rejected temporarily or no connection was available. The answer may
 /// ask for a longer one.
 const PAUSE: Duration = Duration::from_millis(100);
-
-/// The least delay before a retry with a password. If many log in at once, hashing takes a while, and each copy of a request would
-/// take as long again.
-const HASHING: Duration = Duration::from_secs(3);
 
 /// The options of a session.
 #[derive(Clone, Debug, Default)]
@@ -110,6 +108,11 @@ struct Waiting {
     deadline: Instant,
 }
 
+/// The outcome of a write whose answer is not known.
+fn stored(service: Service) -> RequestOutcome {
+    RequestOutcome::Stored(Answer::Done(service, OperationReply::default()))
+}
+
 /// How long to wait before the retry of a rejected request.
 fn pause(failure: &Failure) -> Duration {
     let usual = if failure.reason == Reason::RateLimited { Duration::from_secs(1) } else { PAUSE };
@@ -162,6 +165,7 @@ impl Session {
         self.seen = self.seen.max(reply.index);
         let waiting = self.calls.len() > 1;
         let Some(call) = self.calls.get_mut(id) else { return };
+        let (call_stored_at, service) = (call.stored_at, call.request.service());
         let outcome = match reply.answer {
             Ok(answer) => {
                 self.time = reply.time;
@@ -188,6 +192,9 @@ impl Session {
                     && self.retry_with_latest_session(now, id, &failure)
                 {
                     return;
+                }
+                if let Some(index) = call_stored_at {
+                    return self.end(now, id, index, stored(service));
                 }
                 RequestOutcome::Refused(failure)
             }
@@ -298,8 +305,11 @@ impl Session {
                 Due::Resend(id) => self.send(now, id),
                 Due::GiveUp(id) => {
                     if let Some(call) = self.calls.get_mut(id) {
-                        let outcome = call.give_up();
-                        self.end(now, id, 0, outcome);
+                        let (index, outcome) = match call.stored_at {
+                            Some(index) => (index, stored(call.request.service())),
+                            None => (0, call.give_up()),
+                        };
+                        self.end(now, id, index, outcome);
                     }
                 }
             }
@@ -396,7 +406,7 @@ impl Session {
                 request.new = Some(new.clone());
             }
             if let Effect::LogIn { user, saved, password, invitation, register } = effect {
-                request.author = Some(user.clone());
+                request.author.clone_from(user);
                 request.password = password.clone();
                 request.invitation = invitation.clone();
                 request.register = *register;
@@ -413,9 +423,7 @@ impl Session {
 
     fn send(&mut self, now: Now, id: CallId) {
         let call = self.calls.get_mut(id).expect("only calls in flight are sent");
-        let hashes = call.request.password.is_some() || call.request.new.is_some();
-        let least = if hashes { HASHING } else { Duration::ZERO };
-        let attempt = call.attempt(now.instant, self.options.timing.retry.max(least));
+        let attempt = call.attempt(now.instant, self.options.timing.retry);
         let payload = call.request.encode();
         self.pulse.asked(now.instant);
         self.out.push_back(Output::Send { call: id, attempt, payload });
@@ -459,7 +467,8 @@ impl Session {
         // Things are published under the registered spelling.
         match effect {
             Effect::LogIn { user: asked, saved, .. } => {
-                let user = Name { display: user.unwrap_or(asked.display), key: asked.key };
+                let display = user.or(asked.map(|asked| asked.display)).unwrap_or_default();
+                let user = Name { key: names::key(&display), display };
                 let token = session.unwrap_or_default();
                 let saved = *saved.unwrap_or_default();
                 let start = if self.options.from_now { index } else { since.unwrap_or(0) };
@@ -494,9 +503,11 @@ impl Session {
         if let Some(request) = &own
             && let Some(id) = self.calls.by_request(request.as_str())
         {
-            // The record proves that the request was stored.
-            let answer = Answer::Done(Service::from(&record.operation), OperationReply::default());
-            self.end(now, id, record.index, RequestOutcome::Stored(answer));
+            // The record proves that the request was stored. But only the answer says which mentions called nobody.
+            match self.calls.get_mut(id).filter(|_| record.operation.may_mention()) {
+                Some(call) => call.stored_at = Some(record.index),
+                None => self.end(now, id, record.index, stored(Service::from(&record.operation))),
+            }
         }
         self.tell(Event::Message(Shown { record, to, missed, own }));
     }

@@ -1,0 +1,218 @@
+//! Requests that bring their own credentials, such as those of a gateway's HTTP clients. They are retried like those of a session, but
+//! nothing is followed for them, and none waits for another.
+
+use std::collections::{BTreeSet, HashMap};
+use std::fmt;
+use std::time::Duration;
+
+use papo_core::clock::{Instant, Lamport, Now};
+use papo_core::log::Index;
+use papo_wire::reply::{Failure, Reason, Reply};
+use papo_wire::request::Request;
+
+use super::call::{Call, CallId};
+use super::{PAUSE, pause};
+use crate::Timing;
+
+/// Receives the final reply to a request.
+pub(crate) struct OnReply(pub(crate) Box<dyn FnOnce(Reply) + Send>);
+
+impl fmt::Debug for OnReply {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("OnReply")
+    }
+}
+
+/// A request to send to a broker. [`StatelessCalls::sent`] must follow.
+pub(crate) struct Attempt {
+    pub(crate) call: CallId,
+    /// The connection that the previous attempt used.
+    pub(crate) last_way: Option<usize>,
+    pub(crate) payload: Vec<u8>,
+}
+
+struct Caller {
+    on_reply: OnReply,
+    /// The `seen` that the request came with.
+    seen: Index,
+    way: Option<usize>,
+}
+
+/// The requests in flight.
+#[derive(Default)]
+pub(crate) struct StatelessCalls {
+    last: u32,
+    open: HashMap<CallId, Call<Caller>>,
+    due: BTreeSet<(Instant, CallId)>,
+    /// The highest index of any answer, so that every caller reads its own writes.
+    seen: Index,
+    clock: Lamport,
+}
+
+impl StatelessCalls {
+    pub(crate) fn add(&mut self, now: Now, mut request: Request, patience: Duration, on_reply: OnReply) {
+        self.last = self.last.wrapping_add(1);
+        self.clock = self.clock.tick();
+        let caller = Caller { on_reply, seen: request.seen, way: None };
+        request.seen = request.seen.max(self.seen);
+        request.clock = request.clock.max(self.clock);
+        self.put(CallId(self.last), Call::new(caller, request, Some(now.instant + patience)));
+    }
+
+    /// When to call [`StatelessCalls::poll`] next.
+    pub(crate) fn next_deadline(&self) -> Option<Instant> {
+        self.due.first().map(|(at, _)| *at)
+    }
+
+    /// Gives up the calls that are late, and returns the next attempt that is due.
+    pub(crate) fn poll(&mut self, now: Now) -> Option<Attempt> {
+        loop {
+            let (_, id) = *self.due.first().filter(|(at, _)| *at <= now.instant)?;
+            let mut call = self.take(id)?;
+            if call.is_late(now.instant) {
+                let outcome = call.give_up();
+                let other = || Failure::new(call.request.service(), Reason::Unavailable);
+                let answer = Err(outcome.failure().cloned().unwrap_or_else(other));
+                (call.purpose.on_reply.0)(Reply { time: now.wall, clock: self.clock, index: 0, answer });
+                continue;
+            }
+            call.attempt(now.instant, Timing::default().retry);
+            let attempt = Attempt { call: id, last_way: call.purpose.way, payload: call.request.encode() };
+            self.put(id, call);
+            return Some(attempt);
+        }
+    }
+
+    /// Notes which connection took the latest attempt, if any did.
+    pub(crate) fn sent(&mut self, now: Now, id: CallId, way: Option<usize>) {
+        if way.is_some() {
+            self.open.entry(id).and_modify(|call| call.purpose.way = way);
+        } else if let Some(mut call) = self.take(id) {
+            call.was_not_sent(now.instant, PAUSE);
+            self.put(id, call);
+        }
+    }
+
+    /// Handles the answer to any attempt of a call.
+    pub(crate) fn answered(&mut self, now: Now, id: CallId, reply: Reply) {
+        let Some(mut call) = self.take(id) else { return };
+        self.clock = self.clock.receive(reply.clock);
+        self.seen = self.seen.max(reply.index);
+        let Some(failure) = reply.answer.as_ref().err().filter(|failure| failure.reason.is_worth_a_retry())
+        else {
+            return (call.purpose.on_reply.0)(reply);
+        };
+        let is_final = match failure.reason {
+            // Our own index is that of a history which a restore has replaced. The caller's index is for the caller to correct.
+            Reason::Ahead => {
+                if call.purpose.seen < call.request.seen {
+                    self.seen = reply.index;
+                }
+                call.request.seen = call.purpose.seen.max(reply.index);
+                call.purpose.seen > reply.index
+            }
+            Reason::RateLimited => true,
+            _ => false,
+        };
+        if is_final && !(call.is_doubtful() && call.request.service().is_write()) {
+            return (call.purpose.on_reply.0)(reply);
+        }
+        call.was_turned_away(failure.clone(), now.instant, pause(failure));
+        self.put(id, call);
+    }
+
+    fn put(&mut self, id: CallId, call: Call<Caller>) {
+        self.due.insert((call.next(), id));
+        self.open.insert(id, call);
+    }
+
+    fn take(&mut self, id: CallId) -> Option<Call<Caller>> {
+        let call = self.open.remove(&id)?;
+        self.due.remove(&(call.next(), id));
+        Some(call)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::mpsc::{Receiver, channel};
+
+    use papo_core::chat::operation::{Logout, OperationReply};
+    use papo_core::clock::WallTime;
+    use papo_wire::Service;
+    use papo_wire::reply::Answer;
+    use papo_wire::request::Body;
+
+    use super::*;
+
+    const PATIENCE: Duration = Duration::from_secs(9);
+
+    fn at(millis: u64) -> Now {
+        Now { instant: Instant::ZERO + Duration::from_millis(millis), wall: WallTime::UNIX_EPOCH }
+    }
+
+    fn write(calls: &mut StatelessCalls, seen: Index) -> Receiver<Reply> {
+        let (sender, replies) = channel();
+        let request = Request {
+            session: Some("token".to_owned()),
+            request_id: Some("id".to_owned()),
+            seen,
+            ..Request::new(Body::Write(Logout::default().into()))
+        };
+        calls.add(at(1), request, PATIENCE, OnReply(Box::new(move |reply| sender.send(reply).unwrap())));
+        replies
+    }
+
+    /// Answers the attempt that is due, and returns its request.
+    fn answer(calls: &mut StatelessCalls, now: Now, index: Index, reason: Option<Reason>) -> Request {
+        let Attempt { call, payload, .. } = calls.poll(now).expect("one is due");
+        let done = Answer::Done(Service::SYNC, OperationReply::default());
+        let answer = reason.map_or(Ok(done), |reason| Err(Failure::new(None, reason)));
+        calls.answered(now, call, Reply { time: now.wall, clock: Lamport::default(), index, answer });
+        Request::decode(&payload).unwrap()
+    }
+
+    fn reason(replies: &Receiver<Reply>) -> Option<Reason> {
+        replies.try_recv().expect("it has ended").answer.err().map(|failure| failure.reason)
+    }
+
+    #[test]
+    fn a_retry_is_the_same_request_on_another_connection() {
+        let mut calls = StatelessCalls::default();
+        let replies = write(&mut calls, 0);
+        let first = calls.poll(at(1)).unwrap();
+        calls.sent(at(1), first.call, Some(3));
+        assert!(calls.poll(at(800)).is_none());
+        let second = calls.poll(at(801)).unwrap();
+        assert_eq!((second.payload, second.last_way), (first.payload, Some(3)));
+        assert!(calls.poll(at(9001)).is_none());
+        assert_eq!((reason(&replies), calls.next_deadline()), (Some(Reason::Unknown), None));
+    }
+
+    #[test]
+    fn a_rate_limit_is_reported_at_once_unless_the_write_may_be_stored() {
+        let mut calls = StatelessCalls::default();
+        let replies = write(&mut calls, 0);
+        answer(&mut calls, at(1), 0, Some(Reason::RateLimited));
+        assert_eq!(reason(&replies), Some(Reason::RateLimited));
+        let replies = write(&mut calls, 0);
+        answer(&mut calls, at(1), 0, Some(Reason::Unknown));
+        answer(&mut calls, at(200), 0, Some(Reason::RateLimited));
+        answer(&mut calls, at(2000), 7, None);
+        assert_eq!(reason(&replies), None);
+    }
+
+    #[test]
+    fn calls_see_earlier_answers_and_outlast_a_restore() {
+        let mut calls = StatelessCalls::default();
+        let _first = write(&mut calls, 0);
+        answer(&mut calls, at(1), 70, None);
+        let replies = write(&mut calls, 0);
+        assert_eq!(answer(&mut calls, at(1), 5, Some(Reason::Ahead)).seen, 70);
+        assert_eq!(answer(&mut calls, at(200), 6, None).seen, 5);
+        assert_eq!(reason(&replies), None);
+        let replies = write(&mut calls, 99);
+        answer(&mut calls, at(1), 6, Some(Reason::Ahead));
+        assert_eq!(reason(&replies), Some(Reason::Ahead));
+    }
+}
