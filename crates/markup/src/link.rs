@@ -81,10 +81,16 @@ pub(crate) fn labelled(href: &str, mut label: Vec<Node>) -> Vec<Node> {
     label
 }
 
-fn looks_like_address(word: &str) -> bool {
+pub(crate) fn looks_like_address(word: &str) -> bool {
     const DOTS: [char; 9] =
         ['.', '\u{701}', '\u{702}', '\u{2024}', '\u{3002}', '\u{a4f8}', '\u{fe52}', '\u{ff0e}', '\u{ff61}'];
-    word.contains("://") || word.trim_matches(|c: char| !c.is_alphanumeric()).contains(DOTS)
+    let inner = word.trim_matches(|c: char| !c.is_alphanumeric());
+    // `v1.2.3` and `99.5%` are numbers, but `10.0.0.1` is an address.
+    let is_decimal = |(at, dot): (usize, &str)| {
+        let is_digit = |c: char| c.is_ascii_digit();
+        dot == "." && inner[..at].ends_with(is_digit) && inner[at + 1..].starts_with(is_digit)
+    };
+    word.contains("://") || inner.matches(DOTS).count() > 2 || !inner.match_indices(DOTS).all(is_decimal)
 }
 
 fn without_scheme(address: &str) -> &str {

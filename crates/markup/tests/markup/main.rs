@@ -4,6 +4,7 @@ mod emoji;
 mod fuzz;
 mod mentions;
 mod tree;
+mod write;
 
 const USERS: [&str; 9] =
     ["ana", "Ana Maria", "ana.silva", "_bia_", "Zé", "田中", "Иван", "eva@example.org", "R2-D2"];

@@ -106,6 +106,9 @@ fn links_show_where_they_lead() {
         ("[](https://a.org)", "p(<https://a.org>(https://a.org))"),
         ("[a.org](https://a.org/)", "p(<https://a.org/>(a.org))"),
         ("[https://a.org](https://b.org)", "p(https://a.org (<https://b.org>(https://b.org)))"),
+        ("[v1.2.3 at 99.5%](https://a.org)", "p(<https://a.org>(v1.2.3 at 99.5%))"),
+        ("[10.0.0.1](https://b.org)", "p(10.0.0.1 (<https://b.org>(https://b.org)))"),
+        ("[a1.2a.org](https://b.org)", "p(a1.2a.org (<https://b.org>(https://b.org)))"),
         ("[see a。org](https://b.org)", "p(see a。org (<https://b.org>(https://b.org)))"),
     ]);
 }
