@@ -1,0 +1,99 @@
+//! Turns the payload of a Slack or Mattermost webhook into one message and its colour.
+//!
+//! An alert that arrives incomplete is better than one that is refused. So a field of an unexpected type is skipped, control
+//! characters are dropped, and a long text is shortened. `channel`, `username` and icons are ignored: the hook decides those.
+
+mod angle;
+mod attachment;
+mod blocks;
+mod color;
+mod fields;
+mod inline;
+mod mrkdwn;
+mod rich_text;
+
+use papo_wire::limits::MESSAGE_BYTES;
+use serde_json::Value;
+use thiserror::Error;
+
+use crate::fields::{items, paragraphs, text};
+use crate::mrkdwn::{Dialect, convert};
+
+/// What a hook publishes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    /// Markdown that is valid as the text of a message.
+    pub text: String,
+    /// The first colour of an attachment, as `#rrggbb`.
+    pub color: Option<String>,
+}
+
+/// Why a request's body gives no message. It never quotes the body.
+#[derive(Debug, Error)]
+pub enum PayloadError {
+    /// The body, or the form field `payload`, is not JSON.
+    #[error("The body is neither valid JSON nor a form with JSON in its field `payload`: {0}.")]
+    Json(#[from] serde_json::Error),
+    /// The JSON is a list, a string or a number.
+    #[error("The JSON must be an object, such as {{\"text\": \"Hello\"}}.")]
+    NoObject,
+    /// There is nothing to show.
+    #[error("The payload has no text: `text`, `attachments` and `blocks` are missing or empty.")]
+    NoText,
+}
+
+impl PayloadError {
+    /// The error message in Portuguese.
+    pub fn description(&self) -> String {
+        match self {
+            Self::Json(error) => format!(
+                "O corpo não é JSON válido nem um formulário com JSON no campo `payload`: erro na linha {}, coluna {}.",
+                error.line(),
+                error.column()
+            ),
+            Self::NoObject => r#"O JSON deve ser um objeto, como {"text": "Olá"}."#.to_owned(),
+            Self::NoText => {
+                "O pedido não tem texto: `text`, `attachments` e `blocks` faltam ou estão vazios.".to_owned()
+            }
+        }
+    }
+}
+
+impl Message {
+    /// Reads JSON, or a form with JSON in its field `payload`. It needs no content type, because `curl -d` calls everything a form.
+    ///
+    /// # Errors
+    /// Fails if the body is not a JSON object, or has nothing to show.
+    pub fn read(body: &[u8]) -> Result<Self, PayloadError> {
+        let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body);
+        let is_json = body.trim_ascii_start().starts_with(b"{");
+        let field =
+            if is_json { None } else { form_urlencoded::parse(body).find(|(key, _)| key == "payload") };
+        let payload: Value =
+            serde_json::from_slice(field.as_ref().map_or(body, |(_, json)| json.as_bytes()))?;
+        if !payload.is_object() {
+            return Err(PayloadError::NoObject);
+        }
+        let markdown = markdown(&payload);
+        if markdown.is_empty() {
+            return Err(PayloadError::NoText);
+        }
+        let color = items(&payload["attachments"]).find_map(|it| color::parse(&text(&it["color"])));
+        Ok(Self { text: papo_markup::shorten(&markdown, MESSAGE_BYTES), color })
+    }
+}
+
+fn markdown(payload: &Value) -> String {
+    let is_plain = payload["mrkdwn"] == false || payload["mrkdwn"] == "false";
+    let dialect = if is_plain { Dialect::Plain } else { Dialect::Unknown };
+    let mut top = blocks::render(&payload["blocks"]);
+    // Beside blocks, `text` is only their summary for notifications.
+    if top.is_empty() {
+        top = convert(&text(&payload["text"]), dialect);
+    }
+    let attachments = paragraphs(items(&payload["attachments"]).map(attachment::render));
+    // Some senders repeat an attachment's text for notifications.
+    let is_repeated = format!("\n\n{attachments}\n\n").contains(&format!("\n\n{top}\n\n"));
+    let all = if is_repeated { attachments } else { paragraphs([top, attachments]) };
+    if all.is_empty() { convert(&text(&payload["fallback"]), dialect) } else { all }
+}
