@@ -1,0 +1,196 @@
+//! Incoming webhooks, as Slack and Mattermost offer them: `POST /hooks/TOKEN` publishes a message in the hook's channel.
+//!
+//! The path is a secret. Nothing here logs it or repeats it in an answer.
+
+mod wrong_tokens;
+
+use axum::body::{Body, Bytes};
+use axum::extract::State;
+use axum::http::header::{ALLOW, CONTENT_ENCODING, RETRY_AFTER, USER_AGENT};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
+use axum::response::{IntoResponse, Response};
+use axum::routing::any;
+use axum::{Extension, Router};
+use papo_client::{Failure, Reason, Refusal};
+use papo_core::chat::HOOK_PREFIX;
+use papo_core::chat::operation::{Extensions, SendToChannel};
+use papo_slack::{Message, PayloadError};
+use papo_transport::Home;
+use papo_wire::request::{self, Request};
+
+pub(super) use self::wrong_tokens::WrongTokens;
+use super::body::{self, Unread};
+use super::guard::Visitor;
+use super::language::Language;
+use super::{Web, status};
+
+const PATH: &str = "/hooks";
+/// The hexadecimal digits of a token.
+const DIGITS: usize = 40;
+/// The most bytes of a body. A group of a thousand alerts fits, although only its beginning is shown.
+const BODY: usize = 1024 * 1024;
+/// The headers that are the same in every attempt of one delivery.
+const DELIVERY_IDS: [&str; 2] = ["idempotency-key", "x-gitea-delivery"];
+
+/// Why a message was not stored, or may not have been.
+enum Refused {
+    Method,
+    WrongToken,
+    TooManyWrongTokens,
+    Compressed,
+    Unread(Unread),
+    Payload(PayloadError),
+    Chat(Failure),
+}
+
+pub(super) fn routes() -> Router<Web> {
+    let paths = [PATH.to_owned(), format!("{PATH}/"), format!("{PATH}/{{*token}}")];
+    paths.iter().fold(Router::new(), |router, path| router.route(path, any(serve)))
+}
+
+async fn serve(
+    State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
+    method: Method,
+    uri: Uri,
+    headers: HeaderMap,
+    body: Body,
+) -> Response {
+    let token = uri.path().trim_start_matches(PATH).trim_matches('/');
+    let outcome = match (method, body::read(body, BODY).await) {
+        (Method::POST, Ok(body)) => deliver(web, visitor.home, token, &headers, body).await,
+        (Method::POST, Err(unread)) => Err(Refused::Unread(unread)),
+        _ => Err(Refused::Method),
+    };
+    match outcome {
+        // Alertmanager and Grafana compare these two bytes.
+        Ok(()) => "ok".into_response(),
+        Err(refused) => refused.explain(&headers),
+    }
+}
+
+async fn deliver(web: Web, home: Home, token: &str, headers: &HeaderMap, body: Bytes) -> Result<(), Refused> {
+    let wrong_tokens = &*web.wrong_tokens;
+    let wrong =
+        || if wrong_tokens.count(home, token) { Refused::WrongToken } else { Refused::TooManyWrongTokens };
+    // A servidor would also accept a person's token or session, which do not belong in an address.
+    if !is_hook_token(token) {
+        return Err(wrong());
+    }
+    if !wrong_tokens.admit(home, token).await {
+        return Err(Refused::TooManyWrongTokens);
+    }
+    web.limits.admit_call(home, token).map_err(Refused::Chat)?;
+    if headers.get(CONTENT_ENCODING).is_some_and(|name| !name.as_bytes().eq_ignore_ascii_case(b"identity")) {
+        return Err(Refused::Compressed);
+    }
+    // A large payload would hold up all other connections.
+    let message = tokio::task::spawn_blocking(move || Message::read(&body)).await;
+    let message = message.map_err(|_| Refused::Chat(Failure::new(None, Reason::Internal)))?;
+    let request = publication(token, headers, message.map_err(Refused::Payload)?);
+    match web.people.call(request).await.answer {
+        Ok(_) => {
+            wrong_tokens.trust(token);
+            Ok(())
+        }
+        Err(failure) if failure.reason == Reason::InvalidSession => Err(wrong()),
+        Err(failure) => Err(Refused::Chat(failure)),
+    }
+}
+
+fn is_hook_token(token: &str) -> bool {
+    let digits = token.strip_prefix(HOOK_PREFIX).unwrap_or_default();
+    digits.len() == DIGITS && digits.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+fn publication(token: &str, headers: &HeaderMap, message: Message) -> Request {
+    let color = message.color.and_then(|color| color.parse().ok());
+    let operation = SendToChannel {
+        // The servidor puts the hook's channel here.
+        channel: "hook".into(),
+        message: message.text.into(),
+        extensions: Extensions { color, ..Extensions::default() },
+    };
+    Request {
+        session: Some(token.to_owned()),
+        request_id: request_id(token, headers),
+        ..Request::new(request::Body::Write(operation.into()))
+    }
+}
+
+/// Hooks of one name share their request ids, so the id depends on the token too. It does not reveal the token.
+fn request_id(token: &str, headers: &HeaderMap) -> Option<String> {
+    let key = DELIVERY_IDS.iter().filter_map(|name| headers.get(*name)).find(|key| !key.is_empty())?;
+    let hash = blake3::hash(&[token.as_bytes(), key.as_bytes()].concat());
+    Some(hash.to_hex()[..32].to_owned())
+}
+
+impl Refused {
+    fn explain(&self, headers: &HeaderMap) -> Response {
+        let sentence = format!("{}\n", self.sentence(Language::of(headers)));
+        let is_alertmanager =
+            headers.get(USER_AGENT).is_some_and(|agent| agent.as_bytes().starts_with(b"Alertmanager/"));
+        let status = match self.status() {
+            // It retries after 5xx, but gives up after 429.
+            StatusCode::TOO_MANY_REQUESTS if is_alertmanager => StatusCode::SERVICE_UNAVAILABLE,
+            status => status,
+        };
+        let mut response = (status, sentence).into_response();
+        let (name, value) = match status {
+            StatusCode::METHOD_NOT_ALLOWED => (ALLOW, "POST"),
+            StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE => (RETRY_AFTER, "1"),
+            _ => return response,
+        };
+        response.headers_mut().insert(name, HeaderValue::from_static(value));
+        response
+    }
+
+    fn status(&self) -> StatusCode {
+        match self {
+            Self::Method => StatusCode::METHOD_NOT_ALLOWED,
+            Self::WrongToken => StatusCode::NOT_FOUND,
+            Self::TooManyWrongTokens => StatusCode::TOO_MANY_REQUESTS,
+            Self::Compressed => StatusCode::UNSUPPORTED_MEDIA_TYPE,
+            Self::Unread(Unread::TooLarge) => StatusCode::PAYLOAD_TOO_LARGE,
+            Self::Unread(Unread::Broken) | Self::Payload(_) => StatusCode::BAD_REQUEST,
+            // As Slack answers.
+            Self::Chat(failure) if failure.reason == Refusal::Archived.into() => StatusCode::GONE,
+            Self::Chat(failure) => status::of(failure.reason),
+        }
+    }
+
+    fn sentence(&self, language: Language) -> String {
+        let (english, portuguese) = match self {
+            Self::Method => ("A hook accepts only POST.", "Um webhook só aceita POST."),
+            Self::WrongToken => (
+                "No hook has this token: it is mistyped or revoked, or its channel was deleted.",
+                "Nenhum webhook tem este token: ele está errado ou foi revogado, ou o canal foi apagado.",
+            ),
+            Self::TooManyWrongTokens => (
+                "Too many wrong tokens came from this address. Wait a second.",
+                "Vieram tokens errados demais deste endereço. Espere um segundo.",
+            ),
+            Self::Compressed => (
+                "A hook accepts no compressed body: send it without Content-Encoding.",
+                "Um webhook não aceita corpo comprimido: envie sem Content-Encoding.",
+            ),
+            Self::Unread(Unread::TooLarge) => {
+                ("The body is too large: the limit is 1 MiB.", "O corpo é grande demais: o máximo é 1 MiB.")
+            }
+            Self::Unread(Unread::Broken) => ("The body is incomplete.", "O corpo chegou incompleto."),
+            Self::Payload(error) => return language.pick(error.to_string(), error.description()),
+            Self::Chat(failure) => match failure.reason {
+                Reason::IdReused => (
+                    "This Idempotency-Key or X-Gitea-Delivery was used for another message.",
+                    "Este Idempotency-Key ou X-Gitea-Delivery já foi usado em outra mensagem.",
+                ),
+                Reason::Unknown => (
+                    "No majority of the servidores confirmed the message in time. It may still appear. Try again.",
+                    "A maioria dos servidores não confirmou a mensagem a tempo. Ela ainda pode aparecer. Tente de novo.",
+                ),
+                _ => return language.explain(failure).to_owned(),
+            },
+        };
+        language.pick(english, portuguese).to_owned()
+    }
+}

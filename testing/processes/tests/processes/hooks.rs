@@ -1,0 +1,207 @@
+//! Incoming webhooks over HTTP. `testing/interop/python/senders.py` tries real senders.
+
+use std::fs;
+use std::io::{Read, Write};
+use std::net::TcpStream;
+
+use papo_kit::cluster::{Cluster, Gateway, PATIENCE, local};
+use papo_kit::{HttpResponse, PlainClient, get, until};
+use papo_processes::ask;
+use serde_json::{Value, json};
+
+const HELLO: &str = r#"{"text": "hello"}"#;
+const PAYLOADS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/slack/tests/slack/payloads");
+
+/// A chat in which Ana owns the channel `alerts`.
+struct Chat {
+    gateway: Gateway,
+    client: PlainClient,
+    session: Value,
+    cluster: Cluster,
+}
+
+impl Chat {
+    fn start(arguments: &[&str]) -> Self {
+        let cluster = Cluster::start();
+        let gateway = Gateway::start(&cluster, "gateway", arguments);
+        let mut client = cluster.plain_client("broker-1");
+        let login = json!({ "user": "ana", "password": "um bom segredo", "request_id": "login" });
+        let session = ask(&mut client, "login", &login).data["session"].clone();
+        let mut chat = Self { gateway, client, session, cluster };
+        chat.ask("channel", json!({ "channel": "alerts" }));
+        chat
+    }
+
+    #[track_caller]
+    fn ask(&mut self, service: &str, mut data: Value) -> Value {
+        (data["user"], data["session"]) = ("ana".into(), self.session.clone());
+        let reply = until(&format!("`{service}` is settled"), PATIENCE, || {
+            Some(ask(&mut self.client, service, &data))
+                .filter(|reply| !["not_ordered", "unavailable"].contains(&reply.reason()))
+        });
+        assert_eq!(reply.reason(), "", "{service}: {}", reply.data);
+        reply.data
+    }
+
+    /// Returns the token and the id of a new hook.
+    fn hook(&mut self) -> (String, Value) {
+        let hook = self.ask("hook", json!({ "channel": "alerts", "name": "monitor" }));
+        (hook["token"].as_str().expect("it is shown once").to_owned(), hook["id"].clone())
+    }
+
+    fn messages(&mut self) -> Vec<Value> {
+        // A write first, so that whichever servidor answers must have all earlier ones.
+        let seen = self.ask("join", json!({ "channel": "alerts" }))["index"].clone();
+        let page = self.ask("messages", json!({ "channel": "alerts", "limit": 100, "seen": seen }));
+        page["messages"]
+            .as_array()
+            .expect("a list")
+            .iter()
+            .filter(|it| it["user"] == "monitor")
+            .cloned()
+            .collect()
+    }
+
+    fn post(&self, token: &str, headers: &str, body: &str) -> HttpResponse {
+        send(self.gateway.port(), &format!("POST /hooks/{token}"), headers, body)
+    }
+
+    /// Posts as a sender that retries, which a busy machine may need.
+    #[track_caller]
+    fn deliver(&self, token: &str, headers: &str, body: &str) {
+        let answer = until("it is settled", PATIENCE, || {
+            Some(self.post(token, headers, body)).filter(|it| it.status != 503)
+        });
+        assert_eq!((answer.status, answer.body.as_str()), (200, "ok"));
+    }
+
+    fn assert_secret(&mut self, token: &str) {
+        let digits = token.trim_start_matches("hook_");
+        assert!(!self.gateway.process().log_tail(usize::MAX).contains(digits));
+        for name in self.cluster.names() {
+            assert!(!self.cluster.log_tail(&name, usize::MAX).contains(digits), "{name}");
+            assert!(
+                get(self.cluster.http_port(&name), "/metrics").is_none_or(|it| !it.body.contains(digits))
+            );
+        }
+    }
+}
+
+/// Each of `headers` ends with a CRLF.
+fn send(port: u16, request: &str, headers: &str, body: &str) -> HttpResponse {
+    let mut stream = TcpStream::connect(local(port)).expect("it listens");
+    stream.set_read_timeout(Some(PATIENCE)).expect("a socket has one");
+    let length = body.len();
+    let request = format!(
+        "{request} HTTP/1.1\r\nhost: chat.example.org\r\nconnection: close\r\ncontent-length: {length}\r\n{headers}\r\n{body}"
+    );
+    stream.write_all(request.as_bytes()).expect("it reads");
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer).expect("it answers");
+    let (head, body) = answer.split_once("\r\n\r\n").expect("it is HTTP");
+    HttpResponse {
+        status: head[9..12].parse().expect("it is HTTP"),
+        head: head.to_owned(),
+        body: body.to_owned(),
+    }
+}
+
+#[track_caller]
+fn assert_refused(answer: &HttpResponse, status: u16, cause: &str) {
+    assert!(answer.status == status && answer.body.contains(cause), "{answer:?}");
+    assert!(!format!("{answer:?}").contains("hook_"), "{answer:?}");
+}
+
+#[test]
+fn a_delivery_is_stored_once_and_ok_needs_a_majority() {
+    let mut chat = Chat::start(&[]);
+    let (token, _) = chat.hook();
+    for name in ["grafana", "gitlab-pipeline", "gitea-issue"] {
+        let file =
+            |extension| fs::read_to_string(format!("{PAYLOADS}/{name}.{extension}")).expect("it exists");
+        let json = file("json");
+        let (kind, body) = if name.starts_with("gitlab") {
+            let encoded: Vec<_> = json.bytes().map(|byte| format!("%{byte:02X}")).collect();
+            ("x-www-form-urlencoded", format!("payload={}", encoded.concat()))
+        } else {
+            ("json; charset=utf-8", json)
+        };
+        let headers = format!("content-type: application/{kind}\r\nx-gitea-delivery: {name}\r\n");
+        chat.deliver(&token, &headers, &body);
+        chat.deliver(&token, &headers, &body);
+        let last = chat.messages().pop().expect("it is stored");
+        let text = |key: &str| last[key].as_str().expect("a text");
+        assert_eq!(format!("{}\n{}\n", text("color"), text("message")), file("md"));
+        assert_eq!(last["bot"], true);
+    }
+    assert_eq!(chat.messages().len(), 3);
+
+    let (twin, _) = chat.hook();
+    let key = format!("idempotency-key: {}\r\n", "k".repeat(200));
+    for (token, headers) in
+        [(&token, key.as_str()), (&token, &key), (&twin, &key), (&token, ""), (&token, "")]
+    {
+        chat.deliver(token, headers, HELLO);
+    }
+    assert_eq!(chat.messages().len(), 7, "a key counts for one hook, and equal texts are no repeats");
+    assert_refused(&chat.post(&token, &key, r#"{"text": "other"}"#), 422, "Idempotency-Key");
+
+    let coordinator = chat.cluster.coordinator();
+    for name in chat.cluster.servidores().iter().filter(|name| **name != coordinator) {
+        chat.cluster.process(name).kill9();
+    }
+    let key = "idempotency-key: outage\r\n";
+    let answer = chat.post(&token, key, HELLO);
+    assert!(answer.status == 503 && answer.head.contains("retry-after"), "{answer:?}");
+    chat.cluster.start_all();
+    chat.deliver(&token, key, HELLO);
+    chat.cluster.wait_until_whole();
+    assert_eq!(chat.messages().len(), 8);
+    chat.assert_secret(&token);
+}
+
+#[test]
+fn each_refusal_names_its_cause() {
+    let mut chat = Chat::start(&["--requests-per-token=4"]);
+    let ((token, _), (revoked, id), (flooding, _)) = (chat.hook(), chat.hook(), chat.hook());
+    assert_refused(&chat.post(&token, "", "{\"text\": "), 400, "JSON");
+    assert_refused(&chat.post(&token, "", "{}"), 400, "no text");
+    assert_refused(&chat.post(&token, "accept-language: pt-BR\r\n", "{}"), 400, "não tem texto");
+    assert_refused(&chat.post(&token, "content-encoding: gzip\r\n", HELLO), 415, "Content-Encoding");
+    let long = |bytes| json!({ "text": "a".repeat(bytes) }).to_string();
+    assert_refused(&chat.post(&token, "", &long(4 << 20)), 413, "1 MiB");
+    chat.deliver(&format!("{token}/?from=test"), "", &long(1_000_000));
+    let answer = send(chat.gateway.port(), &format!("GET /hooks/{token}"), "", "");
+    assert_refused(&answer, 405, "POST");
+    assert!(answer.head.contains("allow: POST"));
+
+    chat.deliver(&revoked, "", HELLO);
+    chat.ask("revoke_token", json!({ "id": id }));
+    let personal = chat.ask("token", json!({ "name": "laptop" }))["token"].clone();
+    let unknown = format!("hook_{}", "0".repeat(40));
+    for wrong in [&revoked, &unknown, &token[..44], "", "%ff", personal.as_str().expect("a text")] {
+        assert_refused(&chat.post(wrong, "", HELLO), 404, "token");
+    }
+
+    let flood = |token: &str, headers: &str, usual: u16| {
+        let mut answers = (0..10_000).map(|_| chat.post(token, headers, "{}"));
+        answers.find(|answer| answer.status != usual).expect("there is a limit")
+    };
+    assert_refused(&flood(&flooding, "", 400), 429, "Too many requests");
+    assert_refused(&flood(&flooding, "user-agent: Alertmanager/0.25.0\r\n", 400), 503, "Too many requests");
+    let (unused, _) = chat.hook();
+    let refusal = (0..10_000).map(|_| chat.post("guess", "", HELLO)).find(|answer| answer.status != 404);
+    assert_refused(&refusal.expect("there is a limit"), 429, "wrong tokens");
+    chat.deliver(&unused, "", HELLO);
+
+    chat.ask("archive", json!({ "channel": "alerts" }));
+    assert_refused(&chat.post(&token, "", HELLO), 410, "archived");
+    chat.ask("delete_channel", json!({ "channel": "alerts" }));
+    let answer = until("the flood is forgotten", PATIENCE, || {
+        Some(chat.post(&token, "", HELLO)).filter(|it| it.status != 429)
+    });
+    assert_refused(&answer, 404, "deleted");
+    for token in [token, revoked] {
+        chat.assert_secret(&token);
+    }
+}
