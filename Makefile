@@ -32,6 +32,7 @@ test: setup ## Everything that needs no container or cluster
 	cargo build --workspace --bins
 	RUST_TEST_THREADS=$(THREADS) $(AS_ROOT) cargo test --workspace
 	scripts/with-local testing/interop/run
+	scripts/with-local scripts/python testing/api/check.py
 
 .PHONY: lint
 lint: setup ## What a change must pass besides the tests

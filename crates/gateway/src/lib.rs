@@ -2,7 +2,8 @@
 //!
 //! * [`people`]: the connected people. Each connection has its own session, and all sessions share one client. This
 //!   module knows nothing about browsers, so other kinds of connections can use it.
-//! * `web`: serves the page, handles logins, and exchanges requests and events over WebSockets.
+//! * `web`: serves the page, handles logins, and exchanges requests and events over WebSockets. Programs use its
+//!   HTTP API.
 //!
 //! A gateway stores nothing. The page keeps its own positions and unsent messages, and can continue at any other
 //! gateway. Servidores manage accounts and permissions: for them a gateway is a client with its own key.

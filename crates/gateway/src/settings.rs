@@ -5,6 +5,8 @@ use papo_service::{Mistake, Settings};
 use papo_transport::HostPort;
 use papo_wire::request::Registration;
 
+use crate::web::OidcSettings;
+
 /// Serves the chat as a web page
 ///
 /// Run any number of gateways behind one address: if one stops, its pages continue at another one and lose nothing.
@@ -39,6 +41,18 @@ pub struct GatewaySettings {
     #[arg(long, value_name = "N", default_value_t = 1000)]
     #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
     pub connections_per_address: u32,
+    /// Requests per second with one token, to the API or a hook; 0 is no limit. A burst may have five times as many
+    #[arg(long, value_name = "N", default_value_t = 100)]
+    #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
+    pub requests_per_token: u32,
+    /// Requests per second from one client address, to the API and to hooks; 0 is no limit. A burst may have five times as many
+    #[arg(long, value_name = "N", default_value_t = 300)]
+    #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
+    pub requests_per_address: u32,
+    /// Open event streams of the API per account
+    #[arg(long, value_name = "N", default_value_t = 100)]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
+    pub streams_per_account: u32,
     /// Trust the headers X-Forwarded-For, -Host and -Proto, or Forwarded. Use this behind a reverse proxy, such as an Ingress
     #[arg(long)]
     pub behind_proxy: bool,
@@ -48,11 +62,13 @@ pub struct GatewaySettings {
     /// Redirect to HTTPS if a proxy reports plain HTTP, and tell browsers to keep to HTTPS (HSTS)
     #[arg(long)]
     pub https_only: bool,
+    #[command(flatten)]
+    pub(crate) oidc: OidcSettings,
 }
 
 impl Settings for GatewaySettings {
     fn mistakes(&self) -> Vec<Mistake> {
-        let mut mistakes = Vec::new();
+        let mut mistakes = self.oidc.mistakes();
         if self.proxy_hops > 1 && !self.behind_proxy {
             mistakes.push(Mistake::new("proxy-hops", "needs --behind-proxy"));
         }

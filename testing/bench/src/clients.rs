@@ -1,6 +1,5 @@
-//! Plain REQ clients. Each waits for its answer before it sends the next request.
+//! Plain clients. Each waits for its answer before it sends the next request.
 
-use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use hdrhistogram::Histogram;
@@ -8,7 +7,7 @@ use mio::{Events, Poll, Token};
 use papo_service::Failure;
 
 use crate::Bench;
-use crate::connection::Connection;
+use crate::connection::{Connection, Server};
 
 /// The results of a run.
 pub(crate) struct Run {
@@ -31,8 +30,8 @@ struct Client {
 
 /// The requests of a run.
 pub(crate) struct Measurement<'a> {
-    /// The broker's address.
-    pub(crate) address: SocketAddr,
+    /// Where the clients connect.
+    pub(crate) server: Server,
     /// The number of simultaneous clients.
     pub(crate) clients: usize,
     /// The time before the measurement, in which clients connect and caches fill.
@@ -67,13 +66,13 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Runs all clients on this thread. A run lasts longer than planned if nothing was answered in its time.
 pub(crate) fn run(bench: &Bench, measurement: Measurement<'_>) -> Result<Run, Failure> {
-    let Measurement { address, clients, warm_up, duration, pause, request, accept, enough } = measurement;
+    let Measurement { server, clients, warm_up, duration, pause, request, accept, enough } = measurement;
     let mut poll = Poll::new()?;
     let (mut events, mut buffer) = (Events::with_capacity(1024), vec![0; 64 << 10]);
     let start = Instant::now();
     let mut all = Vec::with_capacity(clients);
     for number in 0..clients {
-        let connection = Connection::open(address, poll.registry(), Token(number))?;
+        let connection = Connection::open(server, poll.registry(), Token(number))?;
         all.push(Client { connection, sent: start, next: start, answered: 0 });
     }
     let mut waiting: Vec<usize> = (0..clients).collect();
@@ -117,7 +116,7 @@ pub(crate) fn run(bench: &Bench, measurement: Measurement<'_>) -> Result<Run, Fa
     let counted = ended.saturating_duration_since(counts_from).as_secs_f64();
     let total: u64 = all.iter().map(|client| client.answered).sum();
     if total == 0 && !enough() {
-        return Err(Failure::failed(format!("{address} answered no client")));
+        return Err(Failure::failed(format!("{server:?} answered no client")));
     }
     let least = all.iter().map(|client| client.answered).min().unwrap_or(0);
     let mean = total as f64 / clients as f64;

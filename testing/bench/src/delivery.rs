@@ -15,6 +15,7 @@ use serde::Serialize;
 
 use crate::Bench;
 use crate::clients::{Measurement, latencies, record, run};
+use crate::connection::Server;
 use crate::system::CHANNEL;
 use crate::throughput::{Throughput, publish};
 
@@ -49,7 +50,7 @@ pub(crate) fn measure(
     let (run, delivered) = thread::scope(|scope| {
         let subscriber = scope.spawn(|| subscribe(proxy, &stop));
         let measurement = Measurement {
-            address: local(system.port("broker-1")),
+            server: Server::Broker(local(system.port("broker-1"))),
             clients: CLIENTS,
             warm_up: settings.duration.min(Duration::from_secs(1)),
             duration: settings.duration,

@@ -16,6 +16,7 @@ use serde::Serialize;
 
 use crate::Bench;
 use crate::clients::{Measurement, run};
+use crate::connection::Server;
 
 /// The pause before a request that no server accepted is sent again.
 const RETRY: Duration = Duration::from_millis(5);
@@ -60,7 +61,7 @@ pub(crate) fn limits(bench: &Bench) -> Result<Vec<EchoLimit>, Failure> {
 
 fn limit(bench: &Bench, address: SocketAddr, clients: usize, payload: &[u8]) -> Result<EchoLimit, Failure> {
     let measurement = Measurement {
-        address,
+        server: Server::Broker(address),
         clients,
         warm_up: bench.settings.duration / 5,
         duration: bench.settings.duration,

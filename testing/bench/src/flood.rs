@@ -12,6 +12,7 @@ use serde::Serialize;
 
 use crate::Bench;
 use crate::clients::{Measurement, Run, latencies, run};
+use crate::connection::Server;
 use crate::throughput::{is_ok, publish};
 
 /// The number of other clients, and their total messages per second. This is a lively chat with some thousand people.
@@ -73,7 +74,7 @@ fn warm_up(bench: &Bench) -> Duration {
 fn write(bench: &Bench, broker: SocketAddr) -> Result<Run, Failure> {
     let payload = publish("alguém", bench.settings.bytes);
     let measurement = Measurement {
-        address: broker,
+        server: Server::Broker(broker),
         clients: CLIENTS,
         warm_up: warm_up(bench),
         duration: bench.settings.duration,

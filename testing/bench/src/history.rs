@@ -12,6 +12,7 @@ use serde::Serialize;
 
 use crate::Bench;
 use crate::clients::{Measurement, Run, run};
+use crate::connection::Server;
 use crate::throughput::{is_ok, publish};
 
 /// The number of clients that write while an empty servidor learns.
@@ -44,7 +45,7 @@ pub(crate) fn catch_up(system: &mut Cluster, bench: &Bench) -> Result<CatchUp, F
     let (run, seconds) = thread::scope(|scope| {
         let others = scope.spawn(|| -> Result<Run, Failure> {
             let measurement = Measurement {
-                address: broker,
+                server: Server::Broker(broker),
                 clients: OTHERS,
                 warm_up: Duration::ZERO,
                 duration: PATIENCE,

@@ -9,12 +9,13 @@
 //! | `clients`, `connection` | plain clients that wait for each answer |
 //! | `fill` | the long history |
 //! | `echo` | the echo limit |
-//! | `start`, `throughput`, `delivery`, `flood`, `pages`, `reads`, `history`, `footprint` | one figure each |
+//! | `start`, `throughput`, `api`, `delivery`, `flood`, `pages`, `reads`, `history`, `footprint` | one figure each |
 //! | `outage` | what clients notice when a process is killed |
 //! | `report` | the table and the JSON |
 //!
 //! Not measured: a real network, and the throughput of more than one broker.
 
+mod api;
 mod clients;
 mod connection;
 mod delivery;
@@ -97,6 +98,7 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
 
 fn measure_system(bench: &Bench, system: &mut Cluster, report: &mut Report) -> Result<(), Failure> {
     report.throughput = throughput::measure(system, bench, &report.echo)?;
+    report.api = Some(api::measure(system, bench)?);
     if bench.settings.only_throughput {
         return Ok(());
     }

@@ -12,6 +12,7 @@ use serde::Serialize;
 
 use crate::Bench;
 use crate::clients::{Measurement, run};
+use crate::connection::Server;
 use crate::fill::{CONVERSATIONS, History, PAGE};
 use crate::system::CHANNEL;
 
@@ -73,7 +74,7 @@ fn measure(
     is_right: impl Fn(Answer) -> bool,
 ) -> Result<Reads, Failure> {
     let measurement = Measurement {
-        address: local(system.port("broker-1")),
+        server: Server::Broker(local(system.port("broker-1"))),
         clients: 1,
         warm_up: bench.settings.duration.min(Duration::from_millis(500)),
         duration: bench.settings.duration,

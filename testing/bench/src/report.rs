@@ -5,6 +5,7 @@ use std::fmt;
 
 use serde::Serialize;
 
+use crate::api::Api;
 use crate::delivery::Delivery;
 use crate::disk::Disk;
 use crate::echo::EchoLimit;
@@ -24,6 +25,7 @@ pub(crate) struct Report {
     pub(crate) start_s: f64,
     pub(crate) echo: Vec<EchoLimit>,
     pub(crate) throughput: Vec<Throughput>,
+    pub(crate) api: Option<Api>,
     pub(crate) delivery: Option<Delivery>,
     pub(crate) flood: Option<Flood>,
     /// The share of a core that each service uses without any requests, in per cent.
@@ -52,6 +54,12 @@ impl fmt::Display for Report {
                 f,
                 "{:>7}  {:>12.0}  {:>6.0}  {:>5.2}  {:>6.2}  {:>6.2}  {:>13.2}×  {:>6}",
                 row.clients, echo.rate, row.rate, row.ratio, row.p50_ms, row.p99_ms, row.fairness, row.failed
+            )?;
+        }
+        if let Some(Api { clients, zeromq_rate, http_rate, ratio, p50_ms, p99_ms, failed }) = self.api {
+            writeln!(
+                f,
+                "\n{clients} HTTP clients at one gateway: {http_rate:.0} writes a second, {ratio:.2} of the {zeromq_rate:.0} of as many ZeroMQ clients; p50 {p50_ms:.2} ms, p99 {p99_ms:.2} ms, failed {failed}"
             )?;
         }
         if let Some(delivery) = &self.delivery {

@@ -12,6 +12,7 @@ use serde::Serialize;
 
 use crate::Bench;
 use crate::clients::{Measurement, run};
+use crate::connection::Server;
 use crate::echo::EchoLimit;
 use crate::system::CHANNEL;
 
@@ -45,7 +46,7 @@ pub(crate) fn measure(
     for (&clients, echo) in settings.clients.iter().zip(echo) {
         let payload = publish("alguém", settings.bytes);
         let measurement = Measurement {
-            address: local(system.port("broker-1")),
+            server: Server::Broker(local(system.port("broker-1"))),
             clients,
             warm_up: settings.duration / 5,
             duration: settings.duration,

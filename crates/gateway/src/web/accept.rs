@@ -27,6 +27,8 @@ impl<S> Accept<TcpStream, S> for LimitedAcceptor {
     type Future = Ready<io::Result<(Self::Stream, Self::Service)>>;
 
     fn accept(&self, stream: TcpStream, service: S) -> Self::Future {
+        // Otherwise an event would wait until the one before it is acknowledged.
+        let _gone = stream.set_nodelay(true);
         ready(self.place(&stream).map(|place| (stream, Extension(place).layer(service))))
     }
 }

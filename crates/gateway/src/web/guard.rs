@@ -8,10 +8,13 @@ use axum::http::header::{self, HeaderName, HeaderValue};
 use axum::http::{Method, StatusCode};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Redirect, Response};
+use papo_client::{Reason, Refusal};
 use papo_transport::Home;
 use tokio::time::timeout;
 
+use super::api::{self, Refused};
 use super::forwarded::Forwarded;
+use super::language::Language;
 use super::problems::Problem;
 use super::visit::Visit;
 use super::{CHAT, SESSION, Web};
@@ -47,6 +50,27 @@ pub(super) struct Visitor {
     pub(super) is_secure: bool,
 }
 
+/// The sender of a request to the API or to a hook.
+#[derive(Clone, Copy)]
+struct Program {
+    language: Language,
+    /// Hooks answer in plain text, as Slack does.
+    reads_json: bool,
+}
+
+impl Program {
+    fn of(request: &Request) -> Option<Self> {
+        let path = request.uri().path();
+        let reads_json = path.starts_with("/api/");
+        (reads_json || path.starts_with("/hooks/"))
+            .then(|| Self { language: Language::of(request.headers()), reads_json })
+    }
+
+    fn respond(self, refused: Refused) -> Response {
+        if self.reads_json { refused.respond(self.language) } else { refused.respond_in_text(self.language) }
+    }
+}
+
 /// Refuses requests from other sites' pages, and clients that exceed their limits.
 pub(super) async fn check(
     State(web): State<Web>,
@@ -61,13 +85,24 @@ pub(super) async fn check(
     let visitor =
         Visitor { home: visit.client().unwrap_or_else(|| peer.ip()).into(), is_secure: visit.is_secure() };
     let pins_https = visit.pins_https();
-    let mut response = if let Some(refusal) = refusal(&web, &request, &visit, visitor.home) {
+    let program = Program::of(&request);
+    let refusal = match program {
+        Some(program) => program_refusal(&web, &request, &visit).map(|refused| program.respond(refused)),
+        None => refusal(&web, &request, &visit, visitor.home),
+    };
+    let mut response = if let Some(refusal) = refusal {
         refusal
     } else {
         request.extensions_mut().insert(visitor);
-        timeout(PATIENCE, next.run(request))
-            .await
-            .unwrap_or_else(|_| StatusCode::REQUEST_TIMEOUT.into_response())
+        timeout(PATIENCE, next.run(request)).await.unwrap_or_else(|_| {
+            let refused = Refused::new(
+                Reason::Unknown,
+                "The request took too long. It may have taken effect.",
+                "O pedido demorou demais. Ele pode ter tido efeito.",
+            );
+            let status = StatusCode::REQUEST_TIMEOUT;
+            program.map_or_else(|| status.into_response(), |it| it.respond(refused.with_status(status)))
+        })
     };
     for (name, value) in HEADERS {
         response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
@@ -76,6 +111,34 @@ pub(super) async fn check(
         response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
     response
+}
+
+/// Programs prove themselves with tokens, which no browser adds by itself, so they may use any host name.
+fn program_refusal(web: &Web, request: &Request, visit: &Visit<'_>) -> Option<Refused> {
+    let is_login_of_page =
+        request.uri().path() == api::LOGIN && request.headers().contains_key(header::ORIGIN);
+    if visit.https_address().is_some() {
+        // A client that follows redirects would go on sending its token unencrypted, and nobody would notice.
+        Some(Refused::new(
+            Refusal::Denied.into(),
+            "This chat is served only over HTTPS.",
+            "Este chat só atende por HTTPS.",
+        ))
+    } else if is_login_of_page && (visit.is_foreign() || visit.may_be_rebound()) {
+        Some(Refused::new(
+            Refusal::Denied.into(),
+            "Pages of other sites may not log in here. Send no Origin header.",
+            "Páginas de outros sites não podem entrar aqui. Não envie o cabeçalho Origin.",
+        ))
+    } else if web.limits.is_full() {
+        Some(Refused::new(
+            Reason::Unavailable,
+            "The gateway has too many connections. Try again later.",
+            "O gateway tem conexões demais. Tente de novo mais tarde.",
+        ))
+    } else {
+        None
+    }
 }
 
 fn refusal(web: &Web, request: &Request, visit: &Visit<'_>, home: Home) -> Option<Response> {

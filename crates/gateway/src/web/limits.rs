@@ -1,9 +1,12 @@
 //! Limits for each address and for the whole process. Servidores enforce the limits for accounts.
 
+use std::hash::{BuildHasher, RandomState};
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use axum_server::Handle;
+use papo_client::{Failure, Reason};
 use papo_service::{Bucket, Buckets, Clock, RateLimit};
 use papo_transport::{Home, Share, Shares};
 use tokio::time::sleep;
@@ -18,6 +21,9 @@ const LOGINS: RateLimit = RateLimit::per_second(2, 20);
 /// all pages share the gateway's connections to the brokers.
 const REQUESTS: RateLimit = RateLimit::per_second(100, 200);
 
+/// For how many seconds' worth of requests a program may send at once. Alerts come in bursts.
+const BURST: u32 = 5;
+
 /// The limits and their state.
 #[derive(Debug)]
 pub(super) struct Limits {
@@ -28,6 +34,10 @@ pub(super) struct Limits {
     shares: Mutex<Shares>,
     clock: Clock,
     logins: Mutex<Buckets<Home>>,
+    /// The requests of programs. Tokens are kept only as hashes.
+    by_token: Option<Mutex<Buckets<u64>>>,
+    by_address: Option<Mutex<Buckets<Home>>>,
+    hasher: RandomState,
 }
 
 /// A connection that counts for its address until this is dropped.
@@ -48,6 +58,7 @@ impl Limits {
     /// Limits the connections to `server`, and those of each address.
     pub(super) fn new(settings: &GatewaySettings, server: Handle<SocketAddr>) -> Self {
         let per_address = settings.connections_per_address as usize;
+        let limit = |rate| RateLimit::new(rate, rate * BURST);
         Self {
             connections: settings.connections as usize,
             server,
@@ -55,6 +66,9 @@ impl Limits {
             shares: Mutex::new(Shares::new(Share::of_clients(per_address))),
             clock: Clock::start(),
             logins: Mutex::new(Buckets::new(LOGINS)),
+            by_token: limit(settings.requests_per_token).map(Buckets::new).map(Mutex::new),
+            by_address: limit(settings.requests_per_address).map(Buckets::new).map(Mutex::new),
+            hasher: RandomState::new(),
         }
     }
 
@@ -85,6 +99,40 @@ impl Limits {
     pub(super) fn admits_login(&self, home: Home) -> bool {
         lock(&self.logins).take(self.clock.now().instant, &home)
     }
+
+    /// Like [`Limits::admits_login`], with the reason.
+    pub(super) fn admit_login(&self, home: Home) -> Result<(), Failure> {
+        if self.admits_login(home) {
+            return Ok(());
+        }
+        Err(too_many(
+            "Too many logins from this address. Wait a second.",
+            "Logins demais deste endereço. Espere um segundo.",
+        ))
+    }
+
+    /// Counts a request of a program. The token comes first, so that one that floods does not use up the limit of its neighbours.
+    pub(super) fn admit_call(&self, home: Home, token: &str) -> Result<(), Failure> {
+        let now = self.clock.now().instant;
+        if self.by_token.as_ref().is_some_and(|all| !lock(all).take(now, &self.hasher.hash_one(token))) {
+            Err(too_many(
+                "Too many requests with this token. Wait a second.",
+                "Pedidos demais com este token. Espere um segundo.",
+            ))
+        } else if self.by_address.as_ref().is_some_and(|all| !lock(all).take(now, &home)) {
+            Err(too_many(
+                "Too many requests from this address. Wait a second.",
+                "Pedidos demais deste endereço. Espere um segundo.",
+            ))
+        } else {
+            Ok(())
+        }
+    }
+}
+
+fn too_many(english: &'static str, portuguese: &'static str) -> Failure {
+    let failure = Failure::explained(None, Reason::RateLimited, portuguese).in_english(english);
+    Failure { retry_after: Some(Duration::from_secs(1)), ..failure }
 }
 
 impl Drop for Place {

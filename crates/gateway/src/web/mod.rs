@@ -1,6 +1,8 @@
-//! The web server: the page's files, sessions, and WebSockets.
+//! The web server: the page's files, sessions, WebSockets, and the API for programs.
 
 mod accept;
+mod api;
+mod body;
 mod compatibility;
 mod cookie;
 mod emoji;
@@ -8,13 +10,17 @@ mod fallback;
 mod files;
 mod forwarded;
 mod guard;
+mod hooks;
+mod language;
 mod limits;
+mod oidc;
 mod presence;
 mod problems;
 mod relay;
 mod rendering;
 mod sessions;
 mod socket;
+mod status;
 mod timeouts;
 mod tls;
 mod tree;
@@ -33,7 +39,9 @@ use papo_wire::request::Registration;
 use tokio::sync::watch;
 
 use self::accept::LimitedAcceptor;
+use self::api::Streams;
 use self::limits::Limits;
+pub(crate) use self::oidc::OidcSettings;
 use self::problems::ProblemLog;
 use self::rendering::Rendering;
 use self::timeouts::Timeouts;
@@ -45,7 +53,7 @@ use crate::people::People;
 const SESSION: &str = "/session";
 /// The path of the WebSocket.
 const CHAT: &str = "/chat";
-/// The maximum size of a request's body in bytes. Only logins have one.
+/// The maximum size of a request's body in bytes. The API and hooks have their own limits.
 const BODY: usize = 16 * 1024;
 /// How long open requests may take after a shutdown was requested.
 const GRACE: Duration = Duration::from_secs(3);
@@ -58,7 +66,10 @@ struct Web {
     exposure: Exposure,
     problems: Arc<ProblemLog>,
     limits: Arc<Limits>,
+    streams: Arc<Streams>,
+    wrong_tokens: Arc<hooks::WrongTokens>,
     rendering: Rendering,
+    oidc: Option<Arc<oidc::Provider>>,
     /// Becomes true when the process must stop.
     stopping: watch::Receiver<bool>,
 }
@@ -86,7 +97,10 @@ pub(crate) async fn serve(
         exposure: settings.into(),
         problems: Arc::default(),
         limits: Arc::new(Limits::new(settings, handle.clone())),
+        streams: Arc::new(Streams::new(settings.streams_per_account)),
+        wrong_tokens: Arc::new(hooks::WrongTokens::new()),
         rendering: Rendering::default(),
+        oidc: oidc::start(&settings.oidc)?,
         stopping,
     };
     let acceptor = LimitedAcceptor { limits: Arc::clone(&web.limits), behind_proxy: settings.behind_proxy };
@@ -108,8 +122,11 @@ fn router(web: Web) -> Router {
             get(sessions::renew).post(sessions::begin).put(sessions::change).delete(sessions::end),
         )
         .route(CHAT, any(socket::open))
+        .route(api::ROUTE, any(api::serve))
         .route("/version", get(files::version))
         .route("/emoji.json", get(emoji::serve))
+        .merge(hooks::routes())
+        .merge(oidc::routes())
         .fallback(files::serve)
         .layer(DefaultBodyLimit::max(BODY))
         .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check))

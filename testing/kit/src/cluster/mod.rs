@@ -7,6 +7,7 @@
 //!
 //! The programs must be in the same directory as this one (`target/<profile>/`): run `cargo build --workspace --bins` first.
 
+mod api;
 mod bot;
 mod gateway;
 mod layout;
@@ -29,6 +30,7 @@ use crate::audit::{Evidence, Ledger, Report, audit};
 use crate::{PlainClient, Reach, ReadBack, Verdict, check_health, until};
 use layout::Ports;
 
+pub use api::{ApiAnswer, EventStream, ServerEvent};
 pub use bot::{Bot, BotEnd};
 pub use gateway::{Browser, Gateway, HttpAnswer};
 pub use layout::{CLIENTS, REFERENCIA, Route, Shape, local};

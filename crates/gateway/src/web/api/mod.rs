@@ -1,0 +1,60 @@
+//! The HTTP API for programs: every service that a person can request (`calls`), their events (`events`), and the description of
+//! both (`openapi`). It reads no cookie.
+
+mod calls;
+mod credentials;
+mod events;
+mod openapi;
+mod position;
+mod refused;
+mod streams;
+
+use axum::Extension;
+use axum::extract::{Request, State};
+use axum::http::Method;
+use axum::http::request::Parts;
+use axum::response::Response;
+use papo_wire::limits::REQUEST_BYTES;
+
+pub(super) use self::refused::Refused;
+pub(super) use self::streams::Streams;
+use super::guard::Visitor;
+use super::language::Language;
+use super::{Web, body};
+
+/// The route of everything here.
+pub(super) const ROUTE: &str = "/api/{*rest}";
+/// The only path that needs no bearer and changes something.
+pub(super) const LOGIN: &str = "/api/v1/login";
+const PREFIX: &str = "/api/v1/";
+
+/// Answers a request for any path below `/api/`.
+pub(super) async fn serve(
+    State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
+    request: Request,
+) -> Response {
+    let (head, body) = request.into_parts();
+    // Read first even if the request is refused, or its connection could not be used again.
+    let answer = match body::read(body, REQUEST_BYTES).await {
+        Ok(body) => route(&web, visitor, &head, &body).await,
+        Err(unread) => Err(unread.into()),
+    };
+    answer.unwrap_or_else(|refused| refused.respond(Language::of(&head.headers)))
+}
+
+async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result<Response, Refused> {
+    let is_get = [Method::GET, Method::HEAD].contains(&head.method);
+    match head.uri.path().strip_prefix(PREFIX).unwrap_or_default() {
+        "openapi.json" if is_get => Ok(openapi::serve()),
+        "events" if is_get => events::open(web, visitor, &head.headers).await,
+        "openapi.json" | "events" => Err(Refused::method("GET")),
+        name => match calls::offered(name) {
+            Some(service) if head.method == Method::POST => {
+                calls::answer(web, visitor, service, &head.headers, body).await
+            }
+            Some(_) => Err(Refused::method("POST")),
+            None => Err(Refused::unknown_service()),
+        },
+    }
+}

@@ -1,0 +1,226 @@
+//! `GET /api/v1/openapi.json`: the description of the API, made from the types of the operations and reads.
+
+use std::sync::LazyLock;
+
+use axum::http::header::CONTENT_TYPE;
+use axum::response::{IntoResponse, Response};
+use papo_client::{Service, Signal};
+use papo_wire::limits::REQUEST_BYTES;
+use papo_wire::schema;
+use serde_json::{Map, Value, json};
+
+use super::PREFIX;
+use super::calls::{LOGIN, OFFERED};
+
+/// The statuses of failures, each with the name and the description of its response.
+const FAILURES: [(&str, &str, &str); 10] = [
+    ("400", "BadRequest", "The body is not a JSON object, or a key or a header is missing or not valid."),
+    ("401", "Unauthorized", "The bearer is missing, revoked or expired, or the password is wrong."),
+    ("403", "Forbidden", "The account may not do this."),
+    ("404", "NotFound", "There is no such channel, user, message or token, or the account may not see it."),
+    ("408", "Timeout", "The request took too long. It may have taken effect."),
+    ("409", "Conflict", "The state of the chat does not allow this: a name is taken, or a limit is reached."),
+    ("413", "TooLarge", "The body is too large."),
+    ("422", "KeyReused", "The Idempotency-Key was used for another request."),
+    ("429", "TooManyRequests", "Too many requests or streams. Nothing has happened."),
+    (
+        "503",
+        "Unavailable",
+        "The chat cannot answer now. Nothing has happened, unless `outcome` is `unknown`.",
+    ),
+];
+
+static DOCUMENT: LazyLock<String> = LazyLock::new(|| document().to_string());
+
+pub(super) fn serve() -> Response {
+    ([(CONTENT_TYPE, "application/json")], DOCUMENT.as_str()).into_response()
+}
+
+fn document() -> Value {
+    let mut paths: Map<_, _> = OFFERED
+        .iter()
+        .map(|(name, service)| (format!("{PREFIX}{name}"), json!({ "post": call(*service) })))
+        .collect();
+    paths.insert(format!("{PREFIX}events"), json!({ "get": events() }));
+    paths.insert("/hooks/{token}".to_owned(), json!({ "post": hook() }));
+    let responses: Map<_, _> = FAILURES
+        .into_iter()
+        .map(|(status, name, description)| (name.to_owned(), failure(status, description)))
+        .collect();
+    json!({
+        "openapi": "3.1.0",
+        "info": {
+            "title": "Papo",
+            "version": env!("CARGO_PKG_VERSION"),
+            "description": format!(
+                "Everything that a person can do in the chat. A body has at most {REQUEST_BYTES} bytes, and an empty one \
+                 means `{{}}`. Failures are explained in English or Portuguese, as `Accept-Language` asks."
+            ),
+        },
+        // Relative to this document, because a proxy may serve the chat under a path.
+        "servers": [{ "url": "../.." }],
+        "security": [{ "bearer": [] }],
+        "paths": paths,
+        "components": {
+            "securitySchemes": {
+                "bearer": { "type": "http", "scheme": "bearer", "description": "A token, or the `session` of a login." },
+            },
+            "parameters": {
+                "IdempotencyKey": header(
+                    "Idempotency-Key",
+                    "For 24 hours, the account's requests with this key take effect once. Readers see it as `request_id`.",
+                ),
+            },
+            "schemas": {
+                "Done": schema::operation_reply(),
+                "Failure": schema::failure(),
+                "Record": schema::record(),
+            },
+            "responses": responses,
+        },
+    })
+}
+
+fn call(service: Service) -> Value {
+    let request = schema::request(service);
+    let description = request["description"].as_str().unwrap_or_default();
+    let reply = schema::read_reply(service).unwrap_or_else(|| reference("schemas", "Done"));
+    let meaning =
+        if service.is_write() { "It has taken effect, and is stored on a majority." } else { "The answer." };
+    let mut operation = json!({
+        "operationId": service.as_str(),
+        "summary": summary(description),
+        "description": description,
+        "tags": [if service.is_write() { "operations" } else { "reads" }],
+        "requestBody": {
+            "required": request["required"].is_array(),
+            "content": { "application/json": { "schema": request } },
+        },
+        "responses": responses(json!({ "description": meaning, "content": { "application/json": { "schema": reply } } })),
+    });
+    if service.is_write() {
+        operation["parameters"] = json!([reference("parameters", "IdempotencyKey")]);
+    }
+    if service.as_str() == LOGIN {
+        operation["security"] = json!([{}, { "bearer": [] }]);
+    }
+    operation
+}
+
+/// The first sentence, on one line.
+fn summary(description: &str) -> String {
+    let line = description.split_whitespace().collect::<Vec<_>>().join(" ");
+    line.split(". ").next().unwrap_or_default().trim_end_matches('.').to_owned()
+}
+
+fn events() -> Value {
+    let description = format!(
+        "Server-Sent Events. The `data` of each is a JSON object with `service`.\n\n\
+         * `ready` comes first, with the account's name in `user`.\n\
+         * `message` is a `Record` of `publish` or `message`. Other records, such as `edit` and `react`, are named like their service. \
+         Each record arrives once, in the order of the log.\n\
+         * `{}` are signals, which are not repeated after a reconnection.\n\
+         * `restored` says that the chat was restored from a backup: earlier records may be gone. The stream goes on after `upto`.\n\
+         * `closed` ends the stream of a bearer that is no longer valid.",
+        Signal::WIRE_NAMES.join("`, `")
+    );
+    let stream = json!({ "text/event-stream": { "schema": { "type": "string" } } });
+    json!({
+        "operationId": "events",
+        "summary": "Streams everything that the account receives",
+        "description": description,
+        "tags": ["events"],
+        "parameters": [header("Last-Event-ID", "The id of the last event, from any gateway. Without it, the stream begins now.")],
+        "responses": responses(json!({ "description": "The stream.", "content": stream })),
+    })
+}
+
+fn hook() -> Value {
+    let text = |description| json!({ "description": description, "content": { "text/plain": { "schema": { "type": "string" } } } });
+    let list = json!({ "type": "array", "items": { "type": "object" } });
+    let payload = json!({ "type": "object", "properties": { "text": { "type": "string" }, "attachments": list, "blocks": list } });
+    let form = json!({
+        "type": "object",
+        "properties": { "payload": { "type": "string", "contentMediaType": "application/json" } },
+        "required": ["payload"],
+    });
+    json!({
+        "operationId": "incoming_webhook",
+        "summary": "Posts a message in Slack's format to the channel of a hook",
+        "tags": ["webhooks"],
+        "security": [],
+        "parameters": [
+            { "name": "token", "in": "path", "required": true, "schema": { "type": "string", "pattern": "^hook_[0-9a-f]{40}$" } },
+            reference("parameters", "IdempotencyKey"),
+        ],
+        "requestBody": {
+            "required": true,
+            "content": { "application/json": { "schema": payload }, "application/x-www-form-urlencoded": { "schema": form } },
+        },
+        "responses": {
+            "200": text("`ok`: the message is stored on a majority."),
+            "4XX": text("Why it is refused: 400 the payload, 404 the token, 410 an archived channel, 413 the size, 429 the rate."),
+            "503": text("The chat cannot store it now."),
+        },
+    })
+}
+
+fn responses(success: Value) -> Value {
+    let failures = FAILURES.into_iter().map(|(status, name, _)| (status, reference("responses", name)));
+    failures.chain([("200", success)]).collect()
+}
+
+fn failure(status: &str, description: &str) -> Value {
+    let content = json!({ "application/json": { "schema": reference("schemas", "Failure") } });
+    let mut response = json!({ "description": description, "content": content });
+    match status {
+        "401" => {
+            response["headers"] =
+                json!({ "WWW-Authenticate": { "required": true, "schema": { "type": "string" } } })
+        }
+        "429" | "503" => {
+            let seconds =
+                json!({ "required": true, "description": "Seconds.", "schema": { "type": "integer" } });
+            response["headers"] = json!({ "Retry-After": seconds });
+        }
+        _ => {}
+    }
+    response
+}
+
+fn header(name: &str, description: &str) -> Value {
+    json!({ "name": name, "in": "header", "description": description, "schema": { "type": "string", "minLength": 1 } })
+}
+
+fn reference(kind: &str, name: &str) -> Value {
+    json!({ "$ref": format!("#/components/{kind}/{name}") })
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_client::Reason;
+
+    use super::*;
+    use crate::web::status;
+
+    #[test]
+    fn every_service_has_a_summary_and_lists_every_status() {
+        let document = document();
+        for name in OFFERED.keys() {
+            let operation = &document["paths"][format!("{PREFIX}{name}")]["post"];
+            assert!(operation["summary"].as_str().is_some_and(|it| !it.is_empty()), "{name}");
+            for status in Reason::all().map(status::of) {
+                assert!(operation["responses"][status.as_str()].is_object(), "{name} lacks {status}");
+            }
+        }
+    }
+
+    #[test]
+    fn every_reference_leads_somewhere() {
+        let document = document();
+        for rest in DOCUMENT.split("\"$ref\":\"#").skip(1) {
+            let pointer = rest.split('"').next().unwrap();
+            assert!(document.pointer(pointer).is_some(), "{pointer}");
+        }
+    }
+}

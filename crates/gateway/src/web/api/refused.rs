@@ -1,0 +1,124 @@
+//! Failures as the API reports them: the wire's keys, a fitting status, and a sentence in the client's language.
+
+use std::borrow::Cow;
+use std::time::SystemTime;
+
+use axum::Json;
+use axum::http::header::{ALLOW, RETRY_AFTER, WWW_AUTHENTICATE};
+use axum::http::{HeaderName, HeaderValue, StatusCode};
+use axum::response::{IntoResponse, Response};
+use papo_client::{Failure, Reason};
+use papo_core::clock::{Lamport, WallTime};
+use papo_wire::json;
+use papo_wire::limits::REQUEST_BYTES;
+use papo_wire::reply::Reply;
+use papo_wire::request::BadRequest;
+
+use crate::web::body::Unread;
+use crate::web::language::Language;
+use crate::web::status;
+
+/// Why a request has failed.
+#[derive(Debug)]
+pub(in crate::web) struct Refused {
+    status: StatusCode,
+    pub(super) failure: Failure,
+    /// The method to use instead.
+    allow: Option<&'static str>,
+}
+
+impl Refused {
+    pub(in crate::web) fn new(
+        reason: Reason,
+        english: impl Into<Cow<'static, str>>,
+        portuguese: impl Into<Cow<'static, str>>,
+    ) -> Self {
+        Failure::explained(None, reason, portuguese).in_english(english).into()
+    }
+
+    pub(in crate::web) fn with_status(self, status: StatusCode) -> Self {
+        Self { status, ..self }
+    }
+
+    pub(super) fn method(allowed: &'static str) -> Self {
+        let english = format!("This address takes only {allowed}.");
+        let refused = Self::new(Reason::BadRequest, english, format!("Este endereço só aceita {allowed}."));
+        Self { status: StatusCode::METHOD_NOT_ALLOWED, allow: Some(allowed), ..refused }
+    }
+
+    /// The path is not repeated, since a token may have slipped into it.
+    pub(super) fn unknown_service() -> Self {
+        Self::new(
+            Reason::UnknownService,
+            "There is no such service. /api/v1/openapi.json lists them all.",
+            "Serviço não encontrado. /api/v1/openapi.json lista todos.",
+        )
+    }
+
+    pub(super) fn invalid_bearer() -> Self {
+        Self::new(
+            Reason::InvalidSession,
+            "The token or session is not valid: it is mistyped, revoked or expired.",
+            "O token ou a sessão não vale: tem um erro, foi revogado ou venceu.",
+        )
+    }
+
+    pub(in crate::web) fn respond(self, language: Language) -> Response {
+        let (status, header) = (self.status, self.header());
+        let failure =
+            Failure { description: language.explain(&self.failure).to_owned().into(), ..self.failure };
+        let time = WallTime::UNIX_EPOCH.plus(SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default());
+        let reply = Reply { time, clock: Lamport::default(), index: 0, answer: Err(failure) };
+        (status, header, Json(json::reply(&reply))).into_response()
+    }
+
+    /// Answers with only the sentence.
+    pub(in crate::web) fn respond_in_text(self, language: Language) -> Response {
+        (self.status, self.header(), language.explain(&self.failure).to_owned()).into_response()
+    }
+
+    /// The header that belongs to the status.
+    fn header(&self) -> Option<[(HeaderName, HeaderValue); 1]> {
+        let wait = self.failure.retry_after.unwrap_or_default().as_millis().div_ceil(1000).max(1) as u64;
+        let header = match self.status {
+            StatusCode::UNAUTHORIZED => {
+                Some((WWW_AUTHENTICATE, HeaderValue::from_static("Bearer realm=\"papo\"")))
+            }
+            StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE => {
+                Some((RETRY_AFTER, wait.into()))
+            }
+            _ => self.allow.map(|method| (ALLOW, HeaderValue::from_static(method))),
+        };
+        header.map(|header| [header])
+    }
+}
+
+impl From<Failure> for Refused {
+    fn from(failure: Failure) -> Self {
+        Self { status: status::of(failure.reason), failure, allow: None }
+    }
+}
+
+impl From<BadRequest> for Refused {
+    fn from(bad: BadRequest) -> Self {
+        Failure::from(&bad).in_english(format!("The request is not valid: {bad}.")).into()
+    }
+}
+
+impl From<Unread> for Refused {
+    fn from(unread: Unread) -> Self {
+        match unread {
+            Unread::TooLarge => Self::new(
+                Reason::BadRequest,
+                format!("The body is too large: the limit is {REQUEST_BYTES} bytes."),
+                format!("O corpo é grande demais: o máximo é {REQUEST_BYTES} bytes."),
+            )
+            .with_status(StatusCode::PAYLOAD_TOO_LARGE),
+            Unread::Broken => Self::new(
+                Reason::BadRequest,
+                "The body did not arrive completely.",
+                "O corpo não chegou por inteiro.",
+            ),
+        }
+    }
+}

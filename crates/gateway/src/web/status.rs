@@ -1,0 +1,31 @@
+//! The HTTP status of each failure.
+
+use axum::http::StatusCode;
+use papo_client::{Reason, Refusal};
+
+/// Returns the status that tells a program what to do: correct the request (4xx), or repeat it later (429, 503).
+pub(super) fn of(reason: Reason) -> StatusCode {
+    match reason {
+        Reason::BadRequest
+        | Reason::PasswordRequired
+        | Reason::Refused(Refusal::BadGroup | Refusal::BadEndpoint) => StatusCode::BAD_REQUEST,
+        Reason::InvalidSession | Reason::WrongPassword | Reason::Refused(Refusal::NotAuthenticated) => {
+            StatusCode::UNAUTHORIZED
+        }
+        Reason::InvitationRequired
+        | Reason::Refused(Refusal::Denied | Refusal::Banned | Refusal::InvitationUsed) => {
+            StatusCode::FORBIDDEN
+        }
+        Reason::UnknownService => StatusCode::NOT_FOUND,
+        Reason::Refused(refusal) if refusal.as_str().starts_with("no_such_") => StatusCode::NOT_FOUND,
+        // `Other` is a refusal of a later release.
+        Reason::Refused(_) | Reason::Ahead | Reason::Other => StatusCode::CONFLICT,
+        Reason::IdReused => StatusCode::UNPROCESSABLE_ENTITY,
+        Reason::RateLimited => StatusCode::TOO_MANY_REQUESTS,
+        Reason::UpgradeUnfinished
+        | Reason::NotOrdered
+        | Reason::Unknown
+        | Reason::Unavailable
+        | Reason::Internal => StatusCode::SERVICE_UNAVAILABLE,
+    }
+}

@@ -1,0 +1,115 @@
+"""Checks the HTTP API of a running chat: the bot of docs/api.md answers, and schemathesis finds no answer outside the schema.
+
+usage: scripts/with-local scripts/python testing/api/check.py
+"""
+
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import time
+import urllib.error
+import urllib.request
+from pathlib import Path
+
+HOST, BROKER_PORT = sys.argv[1:3]
+# `papo local` serves the page two ports above its broker.
+URL = f"http://{HOST}:{int(BROKER_PORT) + 2}"
+MANUAL = Path(__file__).parents[2] / "docs/api.md"
+PATIENCE = 60
+os.environ["no_proxy"] = HOST
+
+# Some requests name what exists, so that they reach more than the refusals.
+SETTINGS = """
+[dictionaries.channels]
+values = ["geral"]
+[dictionaries.users]
+values = ["bia", "pong"]
+[dictionaries.messages]
+values = [{index}]
+[parameters]
+"body.channel" = {{ dictionary = "channels", probability = 0.7 }}
+"body.dst" = {{ dictionary = "users", probability = 0.7 }}
+"body.with" = {{ dictionary = "users", probability = 0.7 }}
+"body.target" = {{ dictionary = "messages", probability = 0.7 }}
+"path.token" = "{hook}"
+"""
+CHECKS = "not_a_server_error,status_code_conformance,content_type_conformance,response_headers_conformance,response_schema_conformance,unsupported_method"
+# These would end the session or delete the channel of the other requests, so they come last.
+DESTRUCTIVE = "/api/v1/(logout|password|forget|archive|delete_channel|leave|rename)$"
+
+
+def call(service, bearer=None, **data):
+    headers = {"Authorization": f"Bearer {bearer}"} if bearer else {}
+    request = urllib.request.Request(f"{URL}/api/v1/{service}", json.dumps(data).encode(), headers)
+    with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
+        return json.load(answer)
+
+
+def until(what, condition):
+    deadline = time.monotonic() + PATIENCE
+    while True:
+        try:
+            if found := condition():
+                return found
+        except urllib.error.URLError as error:
+            print(f"waiting until {what}: {error}")
+        assert time.monotonic() < deadline, f"within {PATIENCE} s it did not happen that {what}"
+        time.sleep(0.2)
+
+
+def log_in(user):
+    return until(f"{user} is in", lambda: call("login", user=user, password="um bom segredo")["session"])
+
+
+def check_bot(session):
+    source = re.search(r"```python\n(.*?)```", MANUAL.read_text(), re.DOTALL)[1]
+    assert len(source.splitlines()) <= 20, "the manual's bot has more than twenty lines"
+    call("bot", session, name="pong")
+    token = call("token", session, bot="pong", name="teste")["token"]
+
+    def pongs():
+        messages = call("messages", session, channel="geral", limit=200)["messages"]
+        return [(it["user"], it["bot"], it["request_id"]) for it in messages if it["message"] == "pong"]
+
+    def ping():
+        return call("publish", session, channel="geral", message="!ping")["index"]
+
+    bot = subprocess.Popen([sys.executable, "-I", "-S", "-c", source], env={**os.environ, "PAPO_URL": URL, "PAPO_TOKEN": token})
+    try:
+        until("the bot listens", lambda: ping() and pongs())
+        expected = [("pong", True, f"pong-{ping()}") for _ in range(3)]
+        until("the bot answers each ping once", lambda: pongs()[-3:] == expected)
+    finally:
+        bot.kill()
+        bot.wait()
+
+
+def check_schema(session):
+    index = call("publish", session, channel="geral", message="olá @bia")["index"]
+    call("react", session, target=index, emoji="👍")
+    hook = call("hook", session, channel="geral", name="alertas")["token"]
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "schemathesis.toml").write_text(SETTINGS.format(index=index, hook=hook))
+        for selection in "--exclude-path-regex", "--include-path-regex":
+            # A stream of events never ends.
+            options = [selection, DESTRUCTIVE, "--exclude-operation-id=events", f"--checks={CHECKS}"]
+            options += ["--phases=fuzzing", "--max-examples=10", "--seed=1", "--generation-database=none", "--no-color"]
+            options += ["--suppress-health-check=all", f"--request-timeout={PATIENCE}", f"--header=Authorization: Bearer {session}"]
+            command = [Path(sys.executable).with_name("schemathesis"), "run", f"{URL}/api/v1/openapi.json", f"--url={URL}"]
+            subprocess.run(command + options, cwd=folder, check=True)
+            if selection == "--exclude-path-regex":
+                call("users", session)
+
+
+def main():
+    session = log_in("ana")
+    log_in("bia")
+    call("channel", session, channel="geral")
+    check_bot(session)
+    check_schema(session)
+
+
+main()

@@ -1,0 +1,81 @@
+//! Measures acknowledged writes per second through a gateway's HTTP API, and compares them with the same writes over ZeroMQ.
+
+use std::time::Duration;
+
+use papo_client::Operation;
+use papo_client::operation::SendToChannel;
+use papo_kit::cluster::{Cluster, Gateway, local};
+use papo_service::Failure;
+use papo_wire::request::Request;
+use serde::Serialize;
+use serde_json::json;
+
+use crate::Bench;
+use crate::clients::{Measurement, run};
+use crate::connection::Server;
+use crate::system::CHANNEL;
+use crate::throughput::is_ok;
+
+/// The number of simultaneous clients, unless the settings ask only for fewer.
+const CLIENTS: usize = 64;
+
+/// The results for the API.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub(crate) struct Api {
+    /// The number of simultaneous clients of each kind.
+    pub(crate) clients: usize,
+    /// Acknowledged writes per second at a broker.
+    pub(crate) zeromq_rate: f64,
+    /// Acknowledged writes per second at the gateway.
+    pub(crate) http_rate: f64,
+    /// The second rate relative to the first.
+    pub(crate) ratio: f64,
+    /// The median time to an acknowledgement over HTTP, in milliseconds.
+    pub(crate) p50_ms: f64,
+    /// The 99th percentile, in milliseconds.
+    pub(crate) p99_ms: f64,
+    /// Writes of both kinds that were answered with an error.
+    pub(crate) failed: u64,
+}
+
+/// Both kinds of clients publish with the same token, one kind after the other.
+pub(crate) fn measure(system: &Cluster, bench: &Bench) -> Result<Api, Failure> {
+    let settings = &bench.settings;
+    let clients = settings.clients.iter().max().map_or(CLIENTS, |most| CLIENTS.min(*most));
+    let gateway =
+        Gateway::start(system, "gateway-api", &["--requests-per-token=0", "--requests-per-address=0"]);
+    let token = gateway.token(&gateway.session("programa"), None);
+    let text = "x".repeat(settings.bytes);
+    let body = json!({ "channel": CHANNEL, "message": text }).to_string();
+    let http = format!(
+        "POST /api/v1/publish HTTP/1.1\r\nhost: localhost\r\nauthorization: Bearer {token}\r\n\
+         content-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
+        body.len()
+    );
+    let operation = Operation::from(SendToChannel::new(CHANNEL.into(), text.into()));
+    let zeromq = Request { session: Some(token), ..Request::new(operation.into()) }.encode();
+    let write = |server, request: &[u8]| {
+        let measurement = Measurement {
+            server,
+            clients,
+            warm_up: settings.duration / 5,
+            duration: settings.duration,
+            pause: Duration::ZERO,
+            request: &|_, _| request.to_vec(),
+            accept: &mut |answer, _| is_ok(answer),
+            enough: &|| false,
+        };
+        run(bench, measurement)
+    };
+    let zeromq = write(Server::Broker(local(system.port("broker-1"))), &zeromq)?;
+    let http = write(Server::Gateway(local(gateway.port())), http.as_bytes())?;
+    Ok(Api {
+        clients,
+        zeromq_rate: zeromq.rate,
+        http_rate: http.rate,
+        ratio: http.rate / zeromq.rate,
+        p50_ms: http.latency.value_at_quantile(0.5) as f64 / 1e6,
+        p99_ms: http.latency.value_at_quantile(0.99) as f64 / 1e6,
+        failed: zeromq.failed + http.failed,
+    })
+}
