@@ -3,6 +3,7 @@
 usage: scripts/with-local scripts/python testing/api/check.py
 """
 
+import functools
 import json
 import os
 import re
@@ -13,6 +14,8 @@ import time
 import urllib.error
 import urllib.request
 from pathlib import Path
+
+import jsonschema
 
 HOST, BROKER_PORT = sys.argv[1:3]
 # `papo local` serves the page two ports above its broker.
@@ -41,11 +44,23 @@ CHECKS = "not_a_server_error,status_code_conformance,content_type_conformance,re
 DESTRUCTIVE = "/api/v1/(logout|password|forget|archive|delete_channel|leave|rename)$"
 
 
+@functools.cache
+def document():
+    with urllib.request.urlopen(f"{URL}/api/v1/openapi.json", timeout=PATIENCE) as answer:
+        return json.load(answer)
+
+
 def call(service, bearer=None, **data):
+    """Makes a request that must succeed, and checks it and its reply against their schemas."""
     headers = {"Authorization": f"Bearer {bearer}"} if bearer else {}
     request = urllib.request.Request(f"{URL}/api/v1/{service}", json.dumps(data).encode(), headers)
     with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
-        return json.load(answer)
+        reply = json.load(answer)
+    operation = document()["paths"][f"/api/v1/{service}"]["post"]
+    for value, part in (data, operation["requestBody"]), (reply, operation["responses"]["200"]):
+        schema = {**part["content"]["application/json"]["schema"], "components": document()["components"]}
+        jsonschema.Draft202012Validator(schema).validate(value)
+    return reply
 
 
 def until(what, condition):
@@ -87,9 +102,36 @@ def check_bot(session):
         bot.wait()
 
 
+def check_conversations(session, other):
+    """Random requests rarely find messages, so these fill the replies with every kind of record."""
+    call("join", other, channel="geral")
+    call("subject", session, channel="geral", subject="tudo")
+    call("profile", other, display_name="Bia Lima")
+    call("notify", session, channel="geral", level="all")
+    call("channel", session, channel="sigilo", private=True)
+    call("invite", session, channel="sigilo", user="bia")
+    call("remove", session, channel="sigilo", user="bia")
+    call("rename", session, channel="sigilo", title="segredo")
+    for service, to, where in ("publish", {"channel": "geral"}, {"channel": "geral"}), ("message", {"dst": "ana"}, {"with": "bia"}):
+        root = call(service, other, **to, message="olá @ana e @ninguém", color="#ff0000")["index"]
+        reply = call(service, other, **to, message="resposta", reply_to=root)["index"]
+        call("edit", other, target=root, message="oi @ana")
+        call("react", session, target=root, emoji="👍")
+        call("pin", session, target=root)
+        call("unread", session)
+        call("messages", session, **where, thread=root)
+        call("delete", other, target=reply)
+        call("read", session, **where, upto=root)
+        call("messages", session, **where)
+        call("history", session, **where)
+    call("about", session, channel="geral")
+    call("sync", session, since=0, limit=200)
+    for service in "directory", "people", "preferences", "presence", "tokens":
+        call(service, session)
+
+
 def check_schema(session):
-    index = call("publish", session, channel="geral", message="olá @bia")["index"]
-    call("react", session, target=index, emoji="👍")
+    index = call("publish", session, channel="geral", message="olá")["index"]
     hook = call("hook", session, channel="geral", name="alertas")["token"]
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "schemathesis.toml").write_text(SETTINGS.format(index=index, hook=hook))
@@ -98,17 +140,17 @@ def check_schema(session):
             options = [selection, DESTRUCTIVE, "--exclude-operation-id=events", f"--checks={CHECKS}"]
             options += ["--phases=fuzzing", "--max-examples=10", "--seed=1", "--generation-database=none", "--no-color"]
             options += ["--suppress-health-check=all", f"--request-timeout={PATIENCE}", f"--header=Authorization: Bearer {session}"]
-            command = [Path(sys.executable).with_name("schemathesis"), "run", f"{URL}/api/v1/openapi.json", f"--url={URL}"]
+            command = [Path(sys.executable).with_name("schemathesis"), "run", f"{URL}/api/v1/openapi.json"]
             subprocess.run(command + options, cwd=folder, check=True)
             if selection == "--exclude-path-regex":
                 call("users", session)
 
 
 def main():
-    session = log_in("ana")
-    log_in("bia")
+    session, other = log_in("ana"), log_in("bia")
     call("channel", session, channel="geral")
     check_bot(session)
+    check_conversations(session, other)
     check_schema(session)
 
 

@@ -111,9 +111,9 @@ pub fn record() -> Value {
         "user": text("Its author, unless it has `src` or `by`."),
         "src": text("Its author, in a private message."),
         "by": text("Its author, if `user` is somebody else."),
-        "channel": text("The first name of its channel."),
-        "dst": text("The recipient, in a private conversation."),
-        "message": { "type": ["string", "null"], "description": "The text as it is now; null if it was deleted." },
+        "channel": text_or_null("The first name of its channel."),
+        "dst": text_or_null("The recipient, in a private conversation."),
+        "message": text_or_null("The text as it is now; null if it was deleted."),
         "reply_to": number("The first message of its thread."),
         "bot": flag("Whether a program wrote it."),
         "request_id": text("The id of the request that caused it."),
@@ -167,6 +167,10 @@ fn add(schema: &mut Value, keys: Value, required: &[&str]) {
 
 fn text(description: &str) -> Value {
     json!({ "type": "string", "description": description })
+}
+
+fn text_or_null(description: &str) -> Value {
+    json!({ "type": ["string", "null"], "description": description })
 }
 
 fn number(description: &str) -> Value {

@@ -1,5 +1,6 @@
 //! Measures acknowledged writes per second through a gateway's HTTP API, and compares them with the same writes over ZeroMQ.
 
+use std::cell::RefCell;
 use std::time::Duration;
 
 use papo_client::Operation;
@@ -38,37 +39,46 @@ pub(crate) struct Api {
     pub(crate) failed: u64,
 }
 
-/// Both kinds of clients publish with the same token, one kind after the other.
+/// Both kinds of clients publish with the same tokens, one kind after the other. Servidores limit each account, so there are many.
 pub(crate) fn measure(system: &Cluster, bench: &Bench) -> Result<Api, Failure> {
     let settings = &bench.settings;
     let clients = settings.clients.iter().max().map_or(CLIENTS, |most| CLIENTS.min(*most));
     let gateway =
         Gateway::start(system, "gateway-api", &["--requests-per-token=0", "--requests-per-address=0"]);
-    let token = gateway.token(&gateway.session("programa"), None);
+    let owner = gateway.session("programadora");
+    let tokens: Vec<_> =
+        (0..CLIENTS).map(|number| gateway.token(&owner, Some(&format!("bot{number}")))).collect();
     let text = "x".repeat(settings.bytes);
     let body = json!({ "channel": CHANNEL, "message": text }).to_string();
-    let http = format!(
-        "POST /api/v1/publish HTTP/1.1\r\nhost: localhost\r\nauthorization: Bearer {token}\r\n\
-         content-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
-        body.len()
-    );
-    let operation = Operation::from(SendToChannel::new(CHANNEL.into(), text.into()));
-    let zeromq = Request { session: Some(token), ..Request::new(operation.into()) }.encode();
-    let write = |server, request: &[u8]| {
+    let http = |token: &str| {
+        let request = format!(
+            "POST /api/v1/publish HTTP/1.1\r\nhost: localhost\r\nauthorization: Bearer {token}\r\n\
+             content-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
+            body.len()
+        );
+        request.into_bytes()
+    };
+    let zeromq = |token: &str| {
+        let operation = Operation::from(SendToChannel::new(CHANNEL.into(), text.as_str().into()));
+        Request { session: Some(token.to_owned()), ..Request::new(operation.into()) }.encode()
+    };
+    let write = |server, encode: &dyn Fn(&str) -> Vec<u8>| {
+        let requests: Vec<_> = tokens.iter().map(|token| encode(token)).collect();
+        let requests = RefCell::new(requests.iter().cycle());
         let measurement = Measurement {
             server,
             clients,
             warm_up: settings.duration / 5,
             duration: settings.duration,
             pause: Duration::ZERO,
-            request: &|_, _| request.to_vec(),
+            request: &|_, _| requests.borrow_mut().next().cloned().unwrap_or_default(),
             accept: &mut |answer, _| is_ok(answer),
             enough: &|| false,
         };
         run(bench, measurement)
     };
     let zeromq = write(Server::Broker(local(system.port("broker-1"))), &zeromq)?;
-    let http = write(Server::Gateway(local(gateway.port())), http.as_bytes())?;
+    let http = write(Server::Gateway(local(gateway.port())), &http)?;
     Ok(Api {
         clients,
         zeromq_rate: zeromq.rate,

@@ -30,10 +30,23 @@ const FAILURES: [(&str, &str, &str); 10] = [
     ),
 ];
 
-static DOCUMENT: LazyLock<String> = LazyLock::new(|| document().to_string());
+static DOCUMENT: LazyLock<String> = LazyLock::new(|| without_links(&document().to_string()));
 
 pub(super) fn serve() -> Response {
     ([(CONTENT_TYPE, "application/json")], DOCUMENT.as_str()).into_response()
+}
+
+/// Descriptions are Rust's documentation, whose links lead nowhere here.
+fn without_links(text: &str) -> String {
+    let mut parts = text.split("](crate::");
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        if let Some(start) = plain.rfind('[') {
+            plain.remove(start);
+        }
+        plain.push_str(part.split_once(')').map_or(part, |(_, rest)| rest));
+    }
+    plain
 }
 
 fn document() -> Value {
@@ -217,7 +230,8 @@ mod tests {
 
     #[test]
     fn every_reference_leads_somewhere() {
-        let document = document();
+        let document: Value = serde_json::from_str(&DOCUMENT).unwrap();
+        assert!(!DOCUMENT.contains("crate::"));
         for rest in DOCUMENT.split("\"$ref\":\"#").skip(1) {
             let pointer = rest.split('"').next().unwrap();
             assert!(document.pointer(pointer).is_some(), "{pointer}");
