@@ -16,7 +16,7 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// End the sessions of all users, and replace the key that signs them
 ///
 /// Users log in again with their passwords. A name without a password is proven by its session only: `papo invite NAME`
-/// returns it to its owner.
+/// returns it to its owner. Tokens and webhooks keep working: `papo revoke` ends them.
 #[derive(clap::Parser)]
 #[command(name = "papo logout", version)]
 struct Logout {

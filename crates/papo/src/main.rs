@@ -1,6 +1,6 @@
 //! Runs the whole system on one machine, and operates a running one.
 //!
-//! Each subcommand is one module with its own settings and `--help`. Subcommands that talk to a running system share [`ask`].
+//! Each subcommand has its own settings and `--help`. Subcommands that talk to a running system share [`ask`].
 
 mod ask;
 mod backup;
@@ -16,6 +16,7 @@ mod members;
 #[cfg(feature = "all")]
 mod others;
 mod status;
+mod tokens;
 mod upgrade;
 
 use std::ffi::OsString;
@@ -27,12 +28,17 @@ use papo_service::Exit;
 /// A subcommand: its name, its description, and its `main`, which receives the remaining arguments.
 type Program = (&'static str, &'static str, fn(Vec<OsString>) -> ExitCode);
 
-const PROGRAMS: [Program; 13] = [
+const PROGRAMS: [Program; 18] = [
     ("local", "Run the whole system here, and the client in this terminal", local::run),
     ("status", "Show the servidores, the coordinator, and how far each is", status::run),
     ("members", "Show the members; admit, dismiss and replace servidores", members::run),
     ("upgrade", "Show whether an upgrade is finished, and finish it", upgrade::run),
     ("invite", "Create an invitation: for a new user, an administrator, or a lost password", invite::run),
+    ("bot", "Create an account for a program, and print its token", tokens::bot),
+    ("token", "Create another token for a bot", tokens::token),
+    ("hook", "Create a webhook that posts to a channel", tokens::hook),
+    ("tokens", "List tokens and webhooks", tokens::list),
+    ("revoke", "End a token or a webhook", tokens::revoke),
     ("export", "Write the users, channels and messages to files", export::run),
     ("import", "Import such files, or those of the old system, into a cluster", import::run),
     ("backup", "Write a verified backup into a folder, and remove the oldest", backup::run),

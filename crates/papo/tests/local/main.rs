@@ -5,6 +5,7 @@
 mod backups;
 mod legacy;
 mod terminal;
+mod tokens;
 
 use std::fs;
 use std::net::TcpListener;

@@ -1,0 +1,294 @@
+//! `papo bot`, `token`, `hook`, `tokens` and `revoke`: let programs into the chat, and out again.
+//!
+//! They ask a servidor directly, which requires an operator's key. Only standard output gets a secret, and nothing else with it, so
+//! that scripts can keep it in a file or a variable.
+
+use std::ffi::OsString;
+use std::io::{Write, stderr, stdout};
+use std::process::ExitCode;
+use std::time::Duration;
+
+use papo_core::chat::operation::{CreateBot, CreateHook, CreateToken, OperationReply, RevokeToken};
+use papo_core::chat::query::{QueryReply, TokenInfo, TokenList, Tokens};
+use papo_core::chat::{HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest};
+use papo_core::log::Index;
+use papo_service::{Boot, Failure, Settings, columns, print_line};
+use papo_transport::{HostPort, ZmqContext};
+use papo_wire::check::{self, BadPart, Origin};
+use papo_wire::limits::NAME_LETTERS;
+use papo_wire::reply::{Answer, Reason};
+use papo_wire::request::{Body, Request};
+use uuid::Uuid;
+
+use crate::ask::Client;
+use crate::members::nearby;
+
+/// Timeout for an answer from the servidores.
+const PATIENCE: Duration = Duration::from_secs(15);
+
+#[derive(clap::Args)]
+struct Servidores {
+    /// Servidores to ask, in turn [default: those on this machine that listen on 5570, or on the ports of `papo local`]
+    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
+    from: Vec<HostPort>,
+}
+
+/// Create an account for a program, and print its first token
+///
+/// The token is shown only this once, and is all that goes to standard output: `papo bot deploy > token`. It works in the HTTP API
+/// as `Authorization: Bearer TOKEN`, and with `cliente --token-file`. The bot's messages are marked as a bot's.
+#[derive(clap::Parser)]
+#[command(name = "papo bot", version)]
+struct NewBot {
+    /// The name of the account, which must be free
+    name: String,
+    /// What the token is for, as `papo tokens` shows it [default: the bot's name]
+    label: Option<String>,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+/// Create another token for a bot, and print it
+///
+/// The token is shown only this once. The bot's other tokens keep working until `papo revoke` ends them. People create their own
+/// tokens, on the page or with `/token` in `cliente`.
+#[derive(clap::Parser)]
+#[command(name = "papo token", version)]
+struct NewToken {
+    /// The name of the bot
+    bot: String,
+    /// What the token is for, as `papo tokens` shows it [default: the bot's name]
+    label: Option<String>,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+/// Create a Slack-compatible webhook for a public channel, and print its token
+///
+/// The token is shown only this once. Programs post to the page's address, followed by /hooks/TOKEN. The owner of a private channel
+/// creates its webhooks, on the page or with `/hook` in `cliente`.
+#[derive(clap::Parser)]
+#[command(name = "papo hook", version)]
+struct NewHook {
+    /// The channel that it posts to
+    channel: String,
+    /// The name that its messages appear under. Other webhooks may have it, but no person or bot
+    name: String,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+/// List the tokens of people and bots, and the webhooks, without their secrets
+#[derive(clap::Parser)]
+#[command(name = "papo tokens", version)]
+struct List {
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+/// End a token or a webhook, at once and for good
+#[derive(clap::Parser)]
+#[command(name = "papo revoke", version)]
+struct Revoke {
+    /// Its id, as `papo tokens` shows it, or the token itself
+    id: String,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+impl Settings for NewBot {}
+impl Settings for NewToken {}
+impl Settings for NewHook {}
+impl Settings for List {}
+impl Settings for Revoke {}
+
+pub(crate) fn bot(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<NewBot>| -> Result<(), Failure> {
+        let NewBot { name, label, servidores } = boot.settings;
+        let bot = checked(CreateBot { name: name.as_str().into() })?;
+        // Checked first, so that a wrong label leaves no bot without a token.
+        let token = token_for(&name, label.as_deref())?;
+        let mut operator = Operator::new(&boot.context, servidores)?;
+        operator.write(bot, |refusal| {
+            (refusal == Refusal::UserExists).then(|| {
+                format!(
+                    "the name {name} is taken. If it is a bot's, `papo token` creates another token for it"
+                )
+            })
+        })?;
+        let done = operator.write(token, |_| None).map_err(|error| {
+            Failure::failed(format!(
+                "the bot {name} was created, but may lack a token (`papo token`): {error}"
+            ))
+        })?;
+        print_secret(done)
+    })
+}
+
+pub(crate) fn token(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<NewToken>| -> Result<(), Failure> {
+        let NewToken { bot, label, servidores } = boot.settings;
+        let token = token_for(&bot, label.as_deref())?;
+        let done = Operator::new(&boot.context, servidores)?.write(token, |refusal| match refusal {
+            Refusal::NoSuchUser => Some(format!("there is no bot {bot}; `papo bot` creates one")),
+            Refusal::Denied => Some(format!(
+                "{bot} is not a bot, or was removed from the chat. People create their own tokens"
+            )),
+            _ => None,
+        })?;
+        print_secret(done)
+    })
+}
+
+pub(crate) fn hook(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<NewHook>| -> Result<(), Failure> {
+        let NewHook { channel, name, servidores } = boot.settings;
+        let mut operator = Operator::new(&boot.context, servidores)?;
+        let mut create = |channel: &str| {
+            operator.send(Body::Write(checked(CreateHook::new(channel.into(), name.as_str().into()))?))
+        };
+        let mut answer = create(&channel)?;
+        // People type the `#` that is shown before every channel, but a name may also begin with one.
+        if let Some(bare) = channel.strip_prefix('#').filter(|bare| !bare.is_empty())
+            && answer == Err(Refusal::NoSuchChannel)
+        {
+            answer = create(bare)?;
+        }
+        print_secret(done(answer, |refusal| match refusal {
+            Refusal::NoSuchChannel | Refusal::Denied => Some(format!(
+                "there is no public channel {channel}. The owner of a private one creates its webhooks, on the page or with /hook"
+            )),
+            Refusal::UserExists => Some(format!("the name {name} is taken by a person or a bot")),
+            _ => None,
+        })?)?;
+        print_line(
+            stderr(),
+            r#"To try it: curl -H 'Content-Type: application/json' -d '{"text": "Hello"}' PAGE-ADDRESS/hooks/TOKEN"#,
+        );
+        Ok(())
+    })
+}
+
+pub(crate) fn list(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<List>| -> Result<(), Failure> {
+        match Operator::new(&boot.context, boot.settings.servidores)?.send(Body::read(Tokens::default()))? {
+            Ok(Answer::Read(QueryReply::Tokens(list))) => print!("{}", table(&list)),
+            Ok(_) => return Err(unexpected()),
+            Err(refusal) => return Err(Failure::failed(refusal.english())),
+        }
+        Ok(())
+    })
+}
+
+pub(crate) fn revoke(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<Revoke>| -> Result<(), Failure> {
+        let Revoke { id, servidores } = boot.settings;
+        let id = if id.starts_with(TOKEN_PREFIX) || id.starts_with(HOOK_PREFIX) {
+            TokenDigest::of(id.trim()).id()
+        } else {
+            id.parse().map_err(|_| Failure::usage("that is neither a token nor an id from `papo tokens`"))?
+        };
+        Operator::new(&boot.context, servidores)?.write(RevokeToken { id }.into(), |refusal| {
+            (refusal == Refusal::NoSuchToken)
+                .then(|| "there is no such token or webhook; `papo tokens` lists those that work".to_owned())
+        })?;
+        println!("Revoked {id}.");
+        Ok(())
+    })
+}
+
+/// Sends an operator's requests, each of which sees the ones before it.
+struct Operator {
+    client: Client,
+    seen: Index,
+}
+
+impl Operator {
+    fn new(context: &ZmqContext, Servidores { from }: Servidores) -> Result<Self, Failure> {
+        let from = if from.is_empty() { nearby() } else { from };
+        Ok(Self { client: Client::new(context, &from, PATIENCE)?, seen: 0 })
+    }
+
+    /// Returns the answer, or the chat's refusal. Other failures are errors.
+    fn send(&mut self, body: Body) -> Result<Result<Answer, Refusal>, Failure> {
+        let random = || body.service().is_write().then(|| Uuid::new_v4().simple().to_string());
+        // The token is derived from `new`, so that a retry gets the same one.
+        let (request_id, new) = (random(), random().map(Into::into));
+        let reply = self.client.reply(&Request { request_id, new, seen: self.seen, ..Request::new(body) })?;
+        self.seen = self.seen.max(reply.index);
+        match reply.answer {
+            Ok(answer) => Ok(Ok(answer)),
+            Err(failure) => match failure.reason {
+                Reason::Refused(refusal) => Ok(Err(refusal)),
+                Reason::UnknownService | Reason::UpgradeUnfinished => Err(Failure::failed(
+                    "bots, tokens and webhooks work once the upgrade is finished: see `papo upgrade`",
+                )),
+                _ => Err(Failure::failed(failure)),
+            },
+        }
+    }
+
+    fn write(
+        &mut self,
+        operation: Operation,
+        explain: impl FnOnce(Refusal) -> Option<String>,
+    ) -> Result<OperationReply, Failure> {
+        done(self.send(Body::Write(operation))?, explain)
+    }
+}
+
+/// The result of an operation. `explain` gives a refusal a better sentence than the general one, if it has one.
+fn done(
+    answer: Result<Answer, Refusal>,
+    explain: impl FnOnce(Refusal) -> Option<String>,
+) -> Result<OperationReply, Failure> {
+    match answer {
+        Ok(Answer::Done(_, done)) => Ok(done),
+        Ok(_) => Err(unexpected()),
+        Err(refusal) => {
+            Err(Failure::failed(explain(refusal).unwrap_or_else(|| refusal.english().to_owned())))
+        }
+    }
+}
+
+fn unexpected() -> Failure {
+    Failure::failed("unexpected answer from the servidor")
+}
+
+fn token_for(bot: &str, label: Option<&str>) -> Result<Operation, Failure> {
+    checked(CreateToken::new(label.unwrap_or(bot).into(), Some(bot.into())))
+}
+
+/// Refuses invalid names here, since a servidor explains them only in Portuguese.
+fn checked(operation: impl Into<Operation>) -> Result<Operation, Failure> {
+    let mut operation = operation.into();
+    match check::operation(&mut operation, Origin::Here) {
+        Ok(()) => Ok(operation),
+        Err(BadPart::Key(_)) => {
+            Err(Failure::usage(format!("a label is one line of 1 to {NAME_LETTERS} letters")))
+        }
+        Err(bad) => Err(Failure::usage(bad.to_string())),
+    }
+}
+
+fn print_secret(done: OperationReply) -> Result<(), Failure> {
+    let lost = "find it with `papo tokens`, end it with `papo revoke`, and create another";
+    let token = done.token.ok_or_else(|| Failure::failed(format!("the token's secret was lost: {lost}")))?;
+    writeln!(stdout(), "{token}")
+        .map_err(|error| Failure::failed(format!("cannot print the token ({error}): {lost}")))
+}
+
+/// One row for each token, and one for each bot that has none.
+fn table(TokenList { tokens, bots, .. }: &TokenList) -> String {
+    let row = |TokenInfo { id, name, user, channel, created, bot }: &TokenInfo| {
+        let (kind, purpose) = match channel {
+            Some(channel) => ("hook", format!("#{channel}")),
+            None => (if *bot { "bot" } else { "person" }, name.clone()),
+        };
+        [id.to_string(), kind.to_owned(), user.clone(), purpose, created.clone()]
+    };
+    let idle = bots.iter().filter(|bot| !tokens.iter().any(|token| token.user == **bot));
+    let idle = idle.map(|bot| ["-", "bot", bot, "(no token)", "-"].map(str::to_owned));
+    let head = ["ID", "KIND", "ACCOUNT", "FOR", "CREATED"].map(str::to_owned);
+    columns([head].into_iter().chain(tokens.iter().map(row)).chain(idle))
+}
