@@ -25,6 +25,7 @@ use crate::settings::ClienteSettings;
 use crate::signals::{self, Signal};
 use crate::state::StateDir;
 use crate::terminal::{self, Assistant, Guard, Screen, Urgency};
+use crate::token;
 
 /// Practically for ever.
 const FOR_EVER: Duration = Duration::from_secs(10 * 365 * 24 * 3600);
@@ -61,7 +62,7 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
     let paint = Paint::new(at_terminal, variable);
     let state = StateDir::new(settings.state.clone(), |name| std::env::var_os(name).map(Into::into));
 
-    let password = settings.password_file.as_deref().map(read_password).transpose()?;
+    let (password, token) = credentials(&settings)?;
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let (handle, events) = Client::start(&boot.context, &chat)?;
     let controller = Controller::new(
@@ -72,6 +73,7 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
             channel: settings.channel.clone(),
             password,
             login_patience: (at_terminal || settings.stay).then_some(FOR_EVER),
+            is_logged: at_terminal && is_main_of_container(settings.stay),
         },
     );
     let format = if settings.json {
@@ -97,11 +99,29 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
 
     let stay = settings.stay;
     let mut input = Input::new(Arc::clone(&shared), settings, paint, state);
-    input.begin();
+    input.begin(token);
     input.run();
     // A person at a terminal has already seen the failures.
     let failed = shared.with(|controller| controller.has_failed()) && !at_terminal && !stay;
     if failed { Err(Failure::failed("some commands failed")) } else { Ok(()) }
+}
+
+/// Whether this is the client that people attach to. Its container's log keeps all that it prints.
+fn is_main_of_container(stay: bool) -> bool {
+    // The containers of a pod may share their processes.
+    std::process::id() == 1 || stay && std::env::var_os("KUBERNETES_SERVICE_HOST").is_some()
+}
+
+/// Reads the password and the token that the settings give.
+fn credentials(settings: &ClienteSettings) -> Result<(Option<Secret>, Option<Secret>), Failure> {
+    let (password_file, token_file) = (settings.password_file.as_deref(), settings.token_file.as_deref());
+    let password = password_file.map(read_password).transpose()?;
+    if password.as_ref().is_some_and(|password| token::is_in(password.reveal())) {
+        return Ok((None, token::given(token_file.or(password_file), None)?));
+    }
+    // The variable may be meant for other programs, so a script that has a password keeps using that.
+    let variable = std::env::var(token::VARIABLE).ok().filter(|_| password.is_none());
+    Ok((password, token::given(token_file, variable)?))
 }
 
 /// Reads the password from the first line of a file.

@@ -56,6 +56,8 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
         Some(Takes::History) => return history(line, start, channels.chain(users)),
         Some(Takes::Level) => [levels(begun), fitting(begun, channels.chain(users))].concat(),
         Some(Takes::Invitation) => fitting(begun, known.invitations.iter().map(String::as_str)),
+        Some(Takes::Bot) => signed(begun, '@', users.filter(|user| known.bots.is_bot(user))),
+        Some(Takes::Token) => fitting(begun, known.tokens.iter().map(String::as_str)),
         Some(Takes::Command) => fitting(begun, offered(&known.features).map(Command::name)),
         _ => Vec::new(),
     };

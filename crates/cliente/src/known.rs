@@ -1,5 +1,6 @@
 //! The users, channels and messages known so far.
 
+mod bots;
 mod people;
 mod seen;
 mod titles;
@@ -9,6 +10,7 @@ use std::collections::BTreeMap;
 use papo_client::Features;
 use papo_wire::names;
 
+pub(crate) use self::bots::Bots;
 pub(crate) use self::people::DisplayNames;
 use self::seen::Seen;
 pub(crate) use self::seen::SeenMessage;
@@ -25,9 +27,12 @@ pub(crate) struct Names {
 pub(crate) struct KnownNames {
     pub(crate) users: Names,
     pub(crate) display_names: DisplayNames,
+    pub(crate) bots: Bots,
     pub(crate) channels: Names,
     /// The numbers of the invitation links that were listed last.
     pub(crate) invitations: Vec<String>,
+    /// The numbers of the tokens or webhooks that were listed last.
+    pub(crate) tokens: Vec<String>,
     pub(crate) titles: Titles,
     pub(crate) seen: Seen,
     pub(crate) features: Features,

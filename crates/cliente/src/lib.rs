@@ -4,7 +4,7 @@
 //! * `controller`: the session's state, between the user and `papo-client`: who is logged in, the current channel, open requests.
 //! * `output`: formats events for people or programs, without control characters that could harm a terminal.
 //! * `terminal`: reads lines and prints output, so that arriving messages never disturb the line being typed.
-//! * `state`: what is kept between runs. `language`: Portuguese or English.
+//! * `state`: what is kept between runs. `language`: Portuguese or English. `token`: keeps tokens off the screen.
 //! * `app`: the threads.
 //!
 //! Not done: several users at a time. Unanswered requests are not retried by the next run. They may have been stored,
@@ -23,6 +23,7 @@ mod settings;
 mod signals;
 mod state;
 mod terminal;
+mod token;
 
 use std::ffi::OsString;
 use std::io::{IsTerminal, stderr};

@@ -6,6 +6,7 @@ use papo_transport::HostPort;
 use papo_wire::names;
 
 use crate::language::Language;
+use crate::token;
 
 /// Chat in channels and private messages, at a terminal or from a script
 ///
@@ -28,6 +29,10 @@ use crate::language::Language;
 ///
 /// Your login survives restarts: the state directory, readable by you only, keeps the session and how far you have
 /// read. With a password (`/password`) you can log in from anywhere.
+///
+/// Bots, and people who use the company login, have no password: they log in with a token, made on the page, with `/token` or
+/// with `papo bot`. Paste it in place of a name or a password, and it is saved like a session; or give it in --token-file or
+/// PAPO_TOKEN, and it is not. Other lines that contain a token are refused. Bots have [bot] before their names.
 #[derive(Clone, Debug, clap::Parser)]
 #[command(name = "cliente", version, after_long_help = AFTER)]
 pub(crate) struct ClienteSettings {
@@ -43,6 +48,10 @@ pub(crate) struct ClienteSettings {
     /// File that contains the password, for use in scripts. A new user gets this password
     #[arg(long, value_name = "FILE")]
     pub(crate) password_file: Option<PathBuf>,
+    /// File that contains a token to log in with, in place of --user and a password [default: the token in $PAPO_TOKEN, unless
+    /// there is a --password-file]
+    #[arg(long, value_name = "FILE")]
+    pub(crate) token_file: Option<PathBuf>,
     /// Channel to enter after the login; created if missing
     #[arg(long, value_name = "NAME")]
     pub(crate) channel: Option<String>,
@@ -67,6 +76,7 @@ Examples:
   cliente --broker broker:5557 --proxy proxy:5556 --stay
                                               run in a pod, for `kubectl attach -it`
   printf 'publish geral bom dia\\n' | cliente --user ana
+  echo 'deployed' | cliente --token-file token --channel geral
   cliente --user ana --channel geral --json --stay </dev/null | jq -r '.text // empty'
 
 JSON events (--json): each has `event`, and
@@ -77,7 +87,8 @@ JSON events (--json): each has `event`, and
   entered             channel: it is now the current channel
   message             index, channel or to, from, text (null if it was erased),
                       timestamp, clock, missed (it is shown late), own, link, and
-                      if present request_id, reply_to, mentions, mentions_all
+                      if present request_id, reply_to, mentions, mentions_all, bot
+                      (true if a program wrote it), color (#rrggbb)
   happened            another operation in a channel or in private: like message,
                       with service and its fields instead of text
   restored            index: a backup was put back; what was shown after index may be gone
@@ -86,7 +97,8 @@ JSON events (--json): each has `event`, and
   answer              request_id, service, index, outcome (stored, refused, unknown
                       or failed); reason and description unless stored; channel
                       or to, and text, if it was a message; title of a renamed channel;
-                      invitation of a new link; uncalled, if an @word called nobody:
+                      invitation of a new link; token (the secret) and id of a new
+                      token or webhook; uncalled, if an @word called nobody:
                       each with text, and user (not in the conversation) or ambiguous
   users, channels     users; channels: lists of names
   about               channel, subject, owner, private, users (its members), and if
@@ -96,7 +108,7 @@ JSON events (--json): each has `event`, and
                       older, newer, events, may, root of a thread, and messages as
                       they are now: index, user, message, timestamp, link, reactions,
                       replies, and if present edited, reply_to, mentions, mentions_all,
-                      pinned
+                      pinned, bot, color
   directory           channels: each with channel, title, subject, private, archived,
                       group, joined, members (a count), and if present users, default
   unread              conversations: each with channel or with, unread, mentions,
@@ -106,14 +118,17 @@ JSON events (--json): each has `event`, and
                       (`read` and `typing` with a request_id only confirm a command)
   presence            online: a list of names
   people              people: each with user, and if present display_name, admin,
-                      by_operator, removed; next, if another such event follows
+                      by_operator, removed, bot, owner (of a bot), sso, sso_only;
+                      next, if another such event follows
   invitations         invitations: each with id, invitation, by, created, used, and
                       if limited expires, uses
+  tokens              of /tokens or /hooks: tokens, each with id, name, user, created,
+                      and if present bot, channel; bots (names), may_create_bot
   preferences         conversations: each with channel or with, level; paused, and if
                       present paused_until
   member_joined       channel, user, at (the index of the join)
   member_left         channel, user
-  person              user: their display name, role or access has changed
+  person              user: their display name, role, access or tokens have changed
   preferences_changed (none): /notify or /pause was used on some device
                       (these four, `read` and `typing` may be lost or repeated)
   link                index, link
@@ -127,10 +142,17 @@ Colours are used only on a terminal, and only if NO_COLOR is not set.";
 impl Settings for ClienteSettings {
     fn mistakes(&self) -> Vec<Mistake> {
         let mut mistakes = Vec::new();
-        if let Some(Err(error)) = self.user.as_deref().map(|name| names::parse(NameKind::User, name)) {
+        if self.user.as_deref().is_some_and(token::is_in) {
+            mistakes
+                .push(Mistake::new("user", "that is a token, not a name: use --token-file or PAPO_TOKEN"));
+        } else if let Some(Err(error)) = self.user.as_deref().map(|name| names::parse(NameKind::User, name)) {
             mistakes.push(Mistake::new("user", error.to_string()));
         }
-        if let Some(Err(error)) = self.channel.as_deref().map(|name| names::parse(NameKind::Channel, name)) {
+        if self.channel.as_deref().is_some_and(token::is_in) {
+            mistakes.push(Mistake::new("channel", "that is a token, not a name"));
+        } else if let Some(Err(error)) =
+            self.channel.as_deref().map(|name| names::parse(NameKind::Channel, name))
+        {
             mistakes.push(Mistake::new("channel", error.to_string()));
         }
         mistakes

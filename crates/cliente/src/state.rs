@@ -113,6 +113,12 @@ impl StateDir {
 }
 
 impl UserState {
+    /// Like [`UserState::note`], but keeps the saved session of that cluster in place of the new one.
+    pub(crate) fn note_positions(&mut self, saved: Saved) {
+        let old = self.saved.iter().find(|old| old.cluster == saved.cluster);
+        self.note(Saved { token: old.map(|old| old.token.clone()).unwrap_or_default(), ..saved });
+    }
+
     /// Adds a session as the latest one, and removes the old one of the same cluster.
     pub(crate) fn note(&mut self, saved: Saved) {
         // Release 3e71388 saved no cluster.

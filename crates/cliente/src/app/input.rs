@@ -9,13 +9,13 @@ use papo_wire::Secret;
 
 use super::{FINAL_OUTPUT, FOR_EVER, Shared};
 use crate::command::{Line, without_colours};
-use crate::controller::{Controller, Flow, Question};
-use crate::invitation;
+use crate::controller::{Controller, Flow, Question, TokenSource};
 use crate::language::say;
 use crate::output::Paint;
 use crate::settings::ClienteSettings;
 use crate::state::StateDir;
 use crate::terminal::{self, LineEditor, LineRead, LineReader, Without};
+use crate::{invitation, token};
 
 /// How long to wait for the answer to a message before it is shown as pending.
 const SOON: Duration = Duration::from_millis(250);
@@ -63,11 +63,12 @@ impl Input {
     }
 
     /// Logs in the user given by the settings, or the user of an interrupted run.
-    pub(super) fn begin(&mut self) {
+    pub(super) fn begin(&mut self, token: Option<Secret>) {
         let user = self.settings.user.clone();
-        self.shared.with(|controller| match user {
-            Some(user) => controller.log_in(&user),
-            None => controller.come_back(),
+        self.shared.with(|controller| match (token, user) {
+            (Some(token), user) => controller.log_in_with_token(token, TokenSource::Settings, user),
+            (None, Some(user)) => controller.log_in(&user),
+            (None, None) => controller.come_back(),
         });
         self.wait();
     }
@@ -119,8 +120,8 @@ impl Input {
                 _ if !self.is_prompting() => {}
                 Question::Password(user) => {
                     let asked = say!(
-                        "Senha de {user}, ou um convite (vazia: deixar assim): ",
-                        "Password for {user}, or an invitation (Enter to skip): "
+                        "Senha de {user}, um token ou um convite (vazia: deixar assim): ",
+                        "Password for {user}, a token or an invitation (Enter to skip): "
                     );
                     let proof = self.read_secret(&asked);
                     is_given = proof.is_some();
@@ -143,9 +144,10 @@ impl Input {
     /// Reads a new password, twice at a terminal and once from a script.
     fn choose_password(&mut self, prompt: &str) -> Option<Secret> {
         let new = self.read_secret(prompt)?;
-        // Invitations are pasted, not typed, and need no confirmation.
+        // Invitations and tokens are pasted, not typed, and need no confirmation.
         if self.is_prompting()
             && invitation::find(new.reveal()).is_none()
+            && !token::is_in(new.reveal())
             && self.read_secret(&say!("A mesma, outra vez: ", "Type it again: ")).as_ref() != Some(&new)
         {
             let text = say!("Não foi a mesma; nada mudou.", "The two did not match; nothing has changed.");

@@ -12,6 +12,7 @@ mod label;
 mod messages;
 mod notifications;
 mod period;
+mod programs;
 mod table;
 mod team;
 mod words;
@@ -25,19 +26,21 @@ pub(crate) use self::history::{HistoryArguments, MOST_HISTORY, OLDER, ReadHistor
 pub(crate) use self::label::{Label, MessageArgument};
 pub(crate) use self::messages::{EDIT, MessageAction};
 pub(crate) use self::notifications::{LEVELS, NOT_CHANGED};
+pub(crate) use self::programs::NO_TOKEN;
 pub(crate) use self::table::{Action, LOGIN, NOT_SENT, TALK};
 pub(crate) use self::team::NEVER;
 use self::words::{begins_with_slash, is_mark};
 pub(crate) use self::words::{is_blank, quoted, split_word, without_colours};
 use crate::known::KnownNames;
 use crate::language::{Both, Language, say};
+use crate::token;
 
 /// Commands that also work in a channel without `/`, since hardly any sentence begins with these words. Otherwise a
 /// forgotten `/` would publish a private message.
 const UNSAID: [&str; 4] = ["msg", "publicar", "publish", "sair-do-canal"];
 
 /// All commands, under their headings in the help.
-const SECTIONS: [(Both, &[Command]); 5] = [
+const SECTIONS: [(Both, &[Command]); 6] = [
     (
         Both("Comandos (o que faltar é perguntado):", "Commands (missing arguments are asked for):"),
         table::COMMANDS,
@@ -58,6 +61,7 @@ const SECTIONS: [(Both, &[Command]); 5] = [
         ),
         notifications::COMMANDS,
     ),
+    (Both("Programas (sempre com a /):", "Programs (always with the /):"), programs::COMMANDS),
 ];
 
 /// The description of a command.
@@ -102,6 +106,9 @@ pub(crate) enum Takes {
     Limits,
     /// The number of an invitation link.
     Invitation,
+    Bot,
+    /// The number of a token or a webhook.
+    Token,
     Command,
 }
 
@@ -364,16 +371,30 @@ impl Form {
 
     /// Returns the action of the command, or an error message.
     pub(crate) fn run(&self, here: &Here<'_>, known: &KnownNames) -> Result<Action, String> {
+        self.refuse_token()?;
         self.refuse_display_name(known)?;
         let given = self.with_long_name(known).unwrap_or_else(|| self.given.clone());
         let mut fields = given.iter().zip(self.command.fields).map(|(given, (_, takes))| match takes {
-            Takes::User => known.users.meant(given, '@'),
+            Takes::User | Takes::Bot => known.users.meant(given, '@'),
             Takes::Channel => known.channels.meant(given, '#'),
             Takes::NewChannel => known.channels.spelled(given, '#').unwrap_or(new_channel(given)).to_owned(),
             _ => given.clone(),
         });
         let mut field = || fields.next().unwrap_or_default();
         (self.command.run)(here, &field(), &field())
+    }
+
+    /// A token in a message, a subject or a name would let every reader use it.
+    fn refuse_token(&self) -> Result<(), String> {
+        let takes_one =
+            self.command.words == LOGIN.words || matches!(self.command.fields, [(_, Takes::Token)]);
+        if takes_one || !self.given.iter().any(|given| token::is_in(given)) {
+            return Ok(());
+        }
+        Err(say!(
+            "Isso contém um token, que é secreto; nada foi enviado. Para entrar com ele: /login TOKEN. Para cancelar: /revogar-token TOKEN",
+            "This contains a token, which is secret; nothing was sent. To log in with it: /login TOKEN. To end it: /revoke-token TOKEN"
+        ))
     }
 
     /// `msg Tom Baker oi` must not reach an account `Tom`, nor whoever has chosen that display name.

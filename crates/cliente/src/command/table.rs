@@ -71,8 +71,8 @@ pub(crate) const NOT_SENT: Both = Both("a mensagem não foi", "the message was n
 pub(crate) const LOGIN: Command = Command {
     words: &["login"],
     service: Some("login"),
-    usage: Both("USUÁRIO", "USER"),
-    help: Both("entra no chat com esse nome", "logs in with this name"),
+    usage: Both("USUÁRIO|TOKEN", "USER|TOKEN"),
+    help: Both("entra no chat com esse nome, ou com um token", "logs in with this name, or with a token"),
     fields: &[(Both("Usuário", "User"), Takes::User)],
     run: |_, user, _| Ok(Action::Login(user.to_owned())),
 };

@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
-use papo_client::operation::{DeleteAccount, OperationReply};
-use papo_client::query::QueryReply;
+use papo_client::operation::{CreateToken, DeleteAccount, OperationReply};
+use papo_client::query::{Query, QueryReply};
 use papo_client::{Answer, Answered, ConversationName, Operation, Reason, Record, Refusal, RequestOutcome};
 use papo_wire::names;
 
 use super::pages::Purpose;
 use super::pending::{HistoryQuery, Pending};
 use super::team::AFTER_FAILURE;
-use super::{Chat, Controller, Notice, Question};
-use crate::command::{ReadHistory, new_channel};
+use super::{Chat, Controller, Notice, Question, tokens};
+use crate::command::{NO_TOKEN, ReadHistory, new_channel};
 use crate::language::say;
 
 /// Whether the record deletes this user's account.
@@ -23,8 +23,13 @@ fn deletes(own: &Record, user: Option<&str>) -> bool {
 }
 
 impl<C: Chat> Controller<C> {
-    pub(super) fn answered(&mut self, answered: Answered) {
+    pub(super) fn answered(&mut self, mut answered: Answered) {
         let Some(pending) = self.pending.remove(&answered.request) else { return };
+        if let (true, RequestOutcome::Refused(failure)) =
+            (pending.is_login_with_token(), &mut answered.outcome)
+        {
+            tokens::explain(failure);
+        }
         let was_busy = self.busy.as_ref() == Some(&answered.request);
         let other = if was_busy { None } else { self.busy.clone() };
         self.busy = None;
@@ -45,7 +50,9 @@ impl<C: Chat> Controller<C> {
         let absent = reason == Some(Refusal::NoSuchChannel.into());
         let next = match pending {
             Pending::Login(login)
-                if reason == Some(Refusal::UserExists.into()) && !login.others.is_empty() =>
+                if (reason == Some(Refusal::UserExists.into())
+                    || login.token.is_some() && reason == Some(Reason::InvalidSession))
+                    && !login.others.is_empty() =>
             {
                 self.try_another(*login);
                 return None;
@@ -109,10 +116,27 @@ impl<C: Chat> Controller<C> {
         let reason = answered.outcome.failure().map(|failure| failure.reason);
         let (own, hint) = match pending {
             pending if pending.is_quiet() => return,
+            Pending::Identify(_) if reason.is_none() => return,
+            Pending::SetPassword(_) if reason.is_some_and(Reason::is_denial) && self.has_token() => {
+                (None, Some(say!("você entrou com um token", "you are logged in with a token")))
+            }
             // The question for the password says what to do.
             Pending::Login(login) if !login.register && reason == Some(Reason::InvitationRequired) => {
                 self.failed = true;
                 return;
+            }
+            Pending::Do(own, _)
+                if matches!(own.operation, Operation::CreateToken(_))
+                    && reason.is_some_and(Reason::is_denial)
+                    && self.has_token() =>
+            {
+                (
+                    None,
+                    Some(say!(
+                        "um token não cria outro: use a página",
+                        "a token cannot create another: use the page"
+                    )),
+                )
             }
             Pending::Do(own, _) => {
                 (Some(own.clone()), reason.and_then(|reason| self.why_shut_out(own, reason)))
@@ -168,6 +192,14 @@ impl<C: Chat> Controller<C> {
                 self.first_logins.remove(&names::key(&login.user));
                 self.is_at_home();
             }
+            (Pending::Identify(identify), RequestOutcome::Stored(Answer::Done(_, done))) => {
+                self.identified(identify, done);
+            }
+            (Pending::Identify(identify), _) => self.question = identify.question(),
+            // The token stays saved, since it may be another chat's.
+            (Pending::Login(login), RequestOutcome::Refused(_)) if login.token.is_some() => {
+                self.question = Some(Question::Password(login.user));
+            }
             (Pending::Login(mut login), RequestOutcome::Refused(failure)) => {
                 if failure.reason == Reason::InvalidSession {
                     login.drop_session();
@@ -202,6 +234,7 @@ impl<C: Chat> Controller<C> {
             (Pending::Do(own, _), RequestOutcome::Stored(_))
                 if matches!(own.operation, Operation::Logout(_)) =>
             {
+                self.forget_token();
                 self.log_out();
             }
             (Pending::Do(own, _), RequestOutcome::Stored(_)) if deletes(&own, self.user()) => {
@@ -266,6 +299,13 @@ impl<C: Chat> Controller<C> {
                     me.leave(channel);
                 }
             }
+            // A bot can do nothing without a token.
+            (Operation::CreateBot(bot), _) => {
+                let name = bot.name.display();
+                self.meet(name);
+                self.known.bots.insert(name);
+                self.do_it(CreateToken::new(name.into(), Some(name.into())).into(), NO_TOKEN);
+            }
             (Operation::SetProfile(_), _) => {
                 self.refresh_people(Duration::ZERO);
                 self.ask_for_people();
@@ -291,7 +331,19 @@ impl<C: Chat> Controller<C> {
             (Pending::UnreadAtLogin, Answer::Read(QueryReply::Unread(counts))) => {
                 return self.notices.push(Notice::Unread(counts.clone()));
             }
+            (Pending::Query(Query::Tokens(asked)), Answer::Read(QueryReply::Tokens(list))) => {
+                self.known.tokens = list.tokens.iter().map(|token| token.id.to_string()).collect();
+                let channel = asked.channel.as_ref().map(|channel| channel.display().to_owned());
+                self.notices.push(Notice::Tokens { channel, list: list.clone() });
+                return self.notices.push(Notice::Reply(Box::new(answered)));
+            }
             (Pending::Query(_), reply) => {
+                match reply {
+                    Answer::Users(users) => self.ask_who_is_a_bot(users),
+                    Answer::About(about) => self.ask_who_is_a_bot(&about.users),
+                    Answer::Read(QueryReply::Presence(presence)) => self.ask_who_is_a_bot(&presence.online),
+                    _ => {}
+                }
                 if let Answer::Channels(all) = reply {
                     let following = self.me.iter().flat_map(|me| me.following.iter());
                     let followed = following.map(|name| self.known.titles.renamed(name).unwrap_or(name));

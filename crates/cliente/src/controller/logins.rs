@@ -11,11 +11,12 @@ use super::markers::Markers;
 use super::pending::{Login, Pending};
 use super::presence::Activity;
 use super::team::Team;
+use super::tokens::{self, TokenSource};
 use super::{Chat, Controller, Notice, Question};
-use crate::invitation;
 use crate::known::Names;
 use crate::language::say;
 use crate::state::{UserFile, UserState};
+use crate::{invitation, token};
 
 /// The minimum length of a new password, in characters.
 const SHORTEST: usize = 8;
@@ -48,6 +49,8 @@ pub(super) struct Me {
     pub(super) catching_up: bool,
     /// Whether the name has a password.
     pub(super) has_password: bool,
+    /// Where the token came from, if the user logged in with one.
+    pub(super) token: Option<TokenSource>,
     /// Whether a channel is followed whose title has not been asked for.
     pub(super) lacks_titles: bool,
     /// Whether the unread counts were asked for after the login.
@@ -101,8 +104,11 @@ impl<C: Chat> Controller<C> {
         self.log_in_with(user, self.options.password.clone(), None, true);
     }
 
-    /// Logs in with a typed name. An invitation in its place must not be registered as a name, which everybody can read.
+    /// Logs in with a typed name. A token or an invitation in its place must not be registered as a name, which everybody can read.
     pub(super) fn log_in_as_typed(&mut self, user: String) {
+        if self.take_token(&user, None) {
+            return;
+        }
         self.log_out();
         if let Some(invitation) = invitation::find(&user) {
             self.invitation = Some(invitation);
@@ -118,8 +124,11 @@ impl<C: Chat> Controller<C> {
         }
     }
 
-    /// Continues a login with a password or an invitation.
+    /// Continues a login with a password, a token or an invitation.
     pub(crate) fn prove(&mut self, user: String, proof: Secret) {
+        if self.take_token(proof.reveal(), Some(&user)) {
+            return;
+        }
         match invitation::find(proof.reveal()) {
             None => self.log_in_with(&user, Some(proof), None, true),
             invitation => self.question = Some(Question::FirstPassword { user, invitation }),
@@ -128,7 +137,7 @@ impl<C: Chat> Controller<C> {
 
     /// Registers a name with a password, or resets its password with an invitation.
     pub(crate) fn register(&mut self, user: String, password: Secret, invitation: Option<Secret>) {
-        if invitation::find(password.reveal()).is_some() {
+        if invitation::find(password.reveal()).is_some() || token::is_in(password.reveal()) {
             self.prove(user, password);
         } else if is_long_enough(&password) {
             if self.me.is_some() {
@@ -151,6 +160,13 @@ impl<C: Chat> Controller<C> {
     ) {
         let (mut state, file) = self.open_state(user);
         let mut others = state.saved.clone();
+        // A token is sent alone, so a revoked one would keep the password from being tried.
+        if password.is_some() {
+            others
+                .iter_mut()
+                .filter(|saved| token::is_in(&saved.token))
+                .for_each(|saved| saved.token.clear());
+        }
         let saved = (!others.is_empty()).then(|| others.remove(0));
         let request = if saved.is_some() {
             RequestId::random()
@@ -169,7 +185,7 @@ impl<C: Chat> Controller<C> {
         };
         self.ask_login(
             request,
-            Login { user: user.to_owned(), state, file, others, password, invitation, register },
+            Login { user: user.to_owned(), state, file, others, password, invitation, register, token: None },
             saved,
         );
     }
@@ -180,6 +196,11 @@ impl<C: Chat> Controller<C> {
             self.user().filter(|_| invitation::find(new.reveal()).is_some()).map(str::to_owned)
         {
             self.prove(user, new);
+        } else if token::is_in(new.reveal()) {
+            self.mistake(say!(
+                "Isso é um token, não uma senha; nada mudou.",
+                "That is a token, not a password; nothing has changed."
+            ));
         } else if is_long_enough(&new) {
             self.request_as_user(Pending::SetPassword(new));
         } else {
@@ -189,24 +210,30 @@ impl<C: Chat> Controller<C> {
 
     /// Leaves the session. The session stays valid, so the user can log in again.
     pub(crate) fn log_out(&mut self) {
+        let was_current = self.me.as_ref().is_some_and(|me| me.token != Some(TokenSource::Settings));
         let user = self.me.take().map(|mut me| {
             if let Err(error) = me.write() {
                 self.cannot_keep(&error);
             }
             me.name
         });
-        self.chat.close(self.session);
-        self.session = self.chat.open();
-        self.pending.clear();
+        self.reopen();
         self.doubtful.clear();
         self.shown.clear();
         self.read_last = None;
-        self.busy = None;
         self.connected = None;
-        if let Some(user) = user {
+        if was_current {
             self.forget_current();
-            self.notices.push(Notice::LoggedOut { user });
         }
+        self.notices.extend(user.map(|user| Notice::LoggedOut { user }));
+    }
+
+    /// Replaces the session with one that is not logged in.
+    pub(super) fn reopen(&mut self) {
+        self.chat.close(self.session);
+        self.session = self.chat.open();
+        self.pending.clear();
+        self.busy = None;
     }
 
     /// Saves the state, if it has changed.
@@ -229,14 +256,16 @@ impl<C: Chat> Controller<C> {
         let Some(login) = login else { return };
         let mut state = std::mem::take(&mut login.state);
         state.login = None;
-        let file = login.file.take();
+        let (file, token) = (login.file.take(), login.token);
         let following = Names::default();
         self.invitation = None;
         // They were another user's, or another chat's.
         self.known.seen.clear();
         self.known.titles = Default::default();
         self.known.display_names = Default::default();
+        self.known.bots = Default::default();
         self.known.invitations.clear();
+        self.known.tokens.clear();
         self.me = Some(Me {
             name: user,
             following,
@@ -247,6 +276,7 @@ impl<C: Chat> Controller<C> {
             unwritten: true,
             catching_up: true,
             has_password: false,
+            token,
             lacks_titles: true,
             knows_unread: false,
             last_own: None,
@@ -264,6 +294,7 @@ impl<C: Chat> Controller<C> {
         let user = me.name.clone();
         if let Some(dir) = &self.options.state
             && me.file.as_ref().is_some_and(|file| !file.is_shared())
+            && me.token != Some(TokenSource::Settings)
             && let Err(error) = dir.set_current(Some(&user))
         {
             self.cannot_keep(&error);
@@ -304,7 +335,16 @@ impl<C: Chat> Controller<C> {
         }
     }
 
-    pub(super) fn session_rejected(&mut self, failure: Failure) {
+    pub(super) fn session_rejected(&mut self, mut failure: Failure) {
+        if let Some(user) = self.me.as_ref().filter(|me| me.token.is_some()).map(|me| me.name.clone()) {
+            tokens::explain(&mut failure);
+            self.notices.push(Notice::SessionRejected(failure));
+            self.failed = true;
+            self.log_out();
+            // Without a question, the line that is being typed would be taken for a name.
+            self.question = Some(Question::Password(user));
+            return;
+        }
         self.notices.push(Notice::SessionRejected(failure));
         let Some(mut me) = self.me.take() else { return };
         if let Err(error) = me.write() {
@@ -314,23 +354,31 @@ impl<C: Chat> Controller<C> {
         // The chat may be empty and wait for an import. A name that had a password must not be taken there without one.
         let register = !me.has_password || self.options.password.is_some();
         drop(me);
-        self.chat.close(self.session);
-        self.session = self.chat.open();
-        self.pending.clear();
-        self.busy = None;
+        self.reopen();
         self.log_in_with(&user, self.options.password.clone(), None, register);
     }
 
-    fn ask_login(&mut self, request: RequestId, login: Login, saved: Option<Saved>) {
+    pub(super) fn ask_login(&mut self, request: RequestId, mut login: Login, saved: Option<Saved>) {
         let (user, password, invitation) =
             (login.user.clone(), login.password.clone(), login.invitation.clone());
-        let ask = Ask::Login { user, saved, password, invitation, register: login.register };
-        self.pending.insert(request.clone(), Pending::Login(Box::new(login)));
+        let source = login.token.take().unwrap_or(TokenSource::State);
+        let ask = match saved {
+            Some(saved) if token::is_in(&saved.token) => {
+                login.token = Some(source);
+                tokens::nameless(saved)
+            }
+            saved => Ask::Login { user, saved, password, invitation, register: login.register },
+        };
+        self.send_login(request, Pending::Login(Box::new(login)), ask);
+    }
+
+    pub(super) fn send_login(&mut self, request: RequestId, pending: Pending, ask: Ask) {
+        self.pending.insert(request.clone(), pending);
         self.busy = Some(request.clone());
         self.chat.ask(self.session, request, ask, self.options.login_patience);
     }
 
-    fn open_state(&mut self, user: &str) -> (UserState, Option<UserFile>) {
+    pub(super) fn open_state(&mut self, user: &str) -> (UserState, Option<UserFile>) {
         let Some(dir) = &self.options.state else { return Default::default() };
         match dir.open(user) {
             Ok((state, file)) => {

@@ -17,6 +17,7 @@ mod removal;
 mod team;
 #[cfg(test)]
 mod tests;
+mod tokens;
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -37,15 +38,16 @@ pub(crate) use self::pages::PageKind;
 use self::pages::PageQuery;
 use self::pending::{HistoryQuery, Pending, is_speech};
 use self::team::PeopleQuery;
+pub(crate) use self::tokens::TokenSource;
 use crate::command::{
     Action, ConversationArgument, Form, Here, HistoryArguments, LOG_IN_FIRST, LOGIN, Line, NOT_CHANGED,
     ReadHistory, TALK, all, help, offered, parse, pasted,
 };
-use crate::emoji;
 use crate::known::KnownNames;
 use crate::language::{Both, say};
 use crate::output::clean;
 use crate::state::StateDir;
+use crate::{emoji, token};
 
 /// The part of the client library that the controller uses. Tests replace it.
 pub(crate) trait Chat {
@@ -88,6 +90,8 @@ pub(crate) struct Options {
     pub(crate) password: Option<Secret>,
     /// Timeout for logins. `None` for the same as for other requests.
     pub(crate) login_patience: Option<Duration>,
+    /// Whether the screen is copied to a log, so that it must not show a new token.
+    pub(crate) is_logged: bool,
 }
 
 /// The state of the client.
@@ -134,7 +138,7 @@ pub(crate) struct Controller<C: Chat> {
 /// A question whose answer must not be echoed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Question {
-    /// The password of this name, or an invitation.
+    /// The password of this name, a token or an invitation.
     Password(String),
     /// A new password for this name.
     FirstPassword { user: String, invitation: Option<Secret> },
@@ -371,7 +375,10 @@ impl<C: Chat> Controller<C> {
     fn start(&mut self, action: Action) -> Result<(), String> {
         let can = |service| self.interactive && self.me.is_some() && self.known.features.offers(service);
         match action {
-            Action::Do(operation, failed) => self.do_it(operation, failed),
+            Action::Do(operation, failed) => {
+                self.keep_secret_from_log(&operation)?;
+                self.do_it(operation, failed);
+            }
             Action::Login(user) => self.log_in_as_typed(user),
             Action::SetPassword if self.me.is_none() => self.mistake(LOG_IN_FIRST.said()),
             Action::SetPassword => self.question = Some(Question::NewPassword),
@@ -436,7 +443,7 @@ impl<C: Chat> Controller<C> {
     /// Reports an invalid line.
     pub(crate) fn mistake(&mut self, text: impl Into<String>) {
         self.failed = true;
-        self.notices.push(Notice::Mistake(text.into()));
+        self.notices.push(Notice::Mistake(token::masked(&text.into()).into_owned()));
     }
 
     /// Handles an event of the library.
@@ -497,7 +504,10 @@ impl<C: Chat> Controller<C> {
             }
             Event::Progress(saved) => {
                 if let Some(me) = &mut self.me {
-                    me.state.note(saved);
+                    match me.token {
+                        Some(TokenSource::Settings) => me.state.note_positions(saved),
+                        _ => me.state.note(saved),
+                    }
                     me.unwritten = true;
                 }
             }
@@ -506,7 +516,7 @@ impl<C: Chat> Controller<C> {
 
     fn message(&mut self, shown: Shown) {
         let record = &shown.record;
-        self.meet(&record.from);
+        self.meet_author(record);
         self.note(record.index, record);
         self.note_members(record.index, record);
         if let Operation::RenameChannel(RenameChannel { channel, title, .. }) = &record.operation

@@ -1,6 +1,6 @@
 use std::sync::Arc;
 
-use papo_client::query::{MessagePage, Person, UnreadCounts};
+use papo_client::query::{MessagePage, Person, TokenList, UnreadCounts};
 use papo_client::{Answered, ConversationName, Failure, Record, RequestId, Shown, Signal};
 use papo_markup::Emoji;
 use papo_wire::Secret;
@@ -86,6 +86,11 @@ pub(crate) enum Notice {
         kind: PageKind,
     },
     People(Vec<Person>),
+    /// The user's tokens, or the webhooks of a channel.
+    Tokens {
+        channel: Option<String>,
+        list: Box<TokenList>,
+    },
     /// Somebody else has joined or left a channel.
     Member {
         channel: String,

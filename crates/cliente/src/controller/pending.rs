@@ -8,6 +8,7 @@ use papo_wire::Secret;
 use super::markers::{Place, marker};
 use super::pages::PageQuery;
 use super::team::PeopleQuery;
+use super::tokens::{Identify, TokenSource};
 use crate::command::{Action, ReadHistory};
 use crate::language::Both;
 use crate::state::{UserFile, UserState};
@@ -16,6 +17,7 @@ use crate::state::{UserFile, UserState};
 #[derive(Debug)]
 pub(super) enum Pending {
     Login(Box<Login>),
+    Identify(Identify),
     /// An operation, and the text that describes its failure.
     Do(Arc<Record>, Both),
     Create {
@@ -72,7 +74,7 @@ pub(super) struct HistoryQuery {
 }
 
 /// A login in progress.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Login {
     pub(super) user: String,
     pub(super) state: UserState,
@@ -84,6 +86,8 @@ pub(super) struct Login {
     pub(super) invitation: Option<Secret>,
     /// Whether to take the name if it is free.
     pub(super) register: bool,
+    /// Where the token came from, if one is tried in place of a session.
+    pub(super) token: Option<TokenSource>,
 }
 
 impl Login {
@@ -99,7 +103,7 @@ impl Pending {
     /// The request to send. Logins are sent separately.
     pub(super) fn ask(&self) -> Option<Ask> {
         Some(match self {
-            Self::Login(_) => return None,
+            Self::Login(_) | Self::Identify(_) => return None,
             Self::Do(own, _) => own.operation.clone().into(),
             Self::Create { channel, private } => {
                 CreateChannel { channel: channel.as_str().into(), private: *private }.into()
@@ -122,7 +126,7 @@ impl Pending {
     /// The text that describes its failure.
     pub(super) fn failed(&self) -> Both {
         match self {
-            Self::Login(_) => Both("não deu para entrar", "you could not log in"),
+            Self::Login(_) | Self::Identify(_) => Both("não deu para entrar", "you could not log in"),
             Self::Do(_, failed) => *failed,
             Self::Create { .. } => Both("o canal não foi criado", "the channel was not created"),
             Self::Enter { .. } => Both("não deu para entrar no canal", "you could not join the channel"),
@@ -148,7 +152,16 @@ impl Pending {
 
     /// Whether its answer changes what is shown, and how.
     pub(super) const fn is_learning(&self) -> bool {
-        matches!(self, Self::Features { after_login: true } | Self::Titles)
+        matches!(
+            self,
+            Self::Features { after_login: true }
+                | Self::Titles
+                | Self::People(PeopleQuery { is_urgent: true, .. })
+        )
+    }
+
+    pub(super) fn is_login_with_token(&self) -> bool {
+        matches!(self, Self::Identify(_)) || matches!(self, Self::Login(login) if login.token.is_some())
     }
 
     pub(super) fn is_leaving(&self) -> bool {

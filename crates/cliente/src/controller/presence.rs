@@ -13,7 +13,7 @@ use super::team::AFTER_SIGNAL;
 use super::{Chat, Controller, Notice};
 use crate::command::{Action, Form, Line, MessageAction, may_become_a_command};
 use crate::language::say;
-use crate::output::clean;
+use crate::output::account;
 
 /// How often the user is announced as online.
 const HEARTBEAT: Duration = Duration::from_secs(10);
@@ -79,7 +79,8 @@ impl<C: Chat> Controller<C> {
         let typists = self.me.as_ref()?.activity.typists.keys();
         let typists: Vec<_> =
             typists.filter(|(_, channel)| channel.is_none() || *channel == self.here).collect();
-        let names: Vec<_> = typists.iter().map(|(user, _)| clean::line(user)).collect();
+        let names: Vec<_> =
+            typists.iter().map(|(user, _)| account(user, self.known.bots.is_bot(user))).collect();
         let names = names.join(", ");
         Some(match typists.as_slice() {
             [] => return None,

@@ -56,6 +56,8 @@ pub(super) struct Team {
 pub(super) struct PeopleQuery {
     /// Whether the user asked for it.
     pub(super) is_shown: bool,
+    /// Whether output waits for it, to mark the bots in a list.
+    pub(super) is_urgent: bool,
     pub(super) after: Option<u64>,
     people: Vec<Person>,
 }
@@ -82,6 +84,13 @@ impl<C: Chat> Controller<C> {
         }
     }
 
+    /// Learns which of these users are bots before a list of them is printed, if any is new.
+    pub(super) fn ask_who_is_a_bot(&mut self, users: &[String]) {
+        if self.interactive && self.me.is_some() && users.iter().any(|user| self.known.bots.lacks(user)) {
+            self.ask(Pending::People(PeopleQuery { is_urgent: true, ..PeopleQuery::default() }));
+        }
+    }
+
     pub(super) fn refresh_people(&mut self, after: Duration) {
         if let Some(me) = &mut self.me {
             me.team.people.by(self.now + after);
@@ -90,6 +99,7 @@ impl<C: Chat> Controller<C> {
 
     pub(super) fn learn_people(&mut self, PeopleQuery { is_shown, people, .. }: PeopleQuery) {
         people.iter().for_each(|person| self.known.users.insert(&person.user));
+        self.known.bots.learn(&people);
         // What a script's lines mean must not depend on what others call themselves.
         if self.interactive {
             self.known.display_names = DisplayNames::new(&people);
@@ -104,6 +114,18 @@ impl<C: Chat> Controller<C> {
         if self.known.users.find(user).is_none() {
             self.known.users.insert(user);
             self.refresh_people(AFTER_SIGNAL);
+        }
+    }
+
+    /// Notes the author of a record. A program that posts in a channel may be a webhook, which cannot be written to: the list of
+    /// people has only the others.
+    pub(super) fn meet_author(&mut self, record: &Record) {
+        let is_bot = record.operation.extensions().is_some_and(|extensions| extensions.bot);
+        if is_bot && self.known.bots.insert(&record.from) {
+            self.refresh_people(AFTER_SIGNAL);
+        }
+        if !(is_bot && matches!(record.operation, Operation::SendToChannel(_))) {
+            self.meet(&record.from);
         }
     }
 

@@ -3,6 +3,7 @@ mod habits;
 mod messages;
 mod person;
 mod team;
+mod tokens;
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

@@ -30,6 +30,7 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         | Notice::Channels { .. }
         | Notice::Page { .. }
         | Notice::People(_)
+        | Notice::Tokens { .. }
         | Notice::Member { .. }
         | Notice::Welcome(_)
         | Notice::Unread(_) => return None,

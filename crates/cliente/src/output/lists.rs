@@ -39,7 +39,7 @@ impl Writer<'_> {
         for counts in &counts.conversations {
             let name = match (&counts.channel, &counts.with) {
                 (Some(channel), _) => self.channel(channel),
-                (None, with) => format!("@{}", clean::line(with.as_deref().unwrap_or_default())),
+                (None, with) => format!("@{}", self.plain(with.as_deref().unwrap_or_default())),
             };
             if counts.unread > 0 {
                 lines.push(format!("{name}: {}", self.count(counts.unread, counts.mentions)));

@@ -6,12 +6,13 @@ mod lists;
 mod markdown;
 mod pages;
 mod paint;
+mod programs;
 mod records;
 mod team;
 mod text;
 
 pub(crate) use self::paint::Paint;
-pub(crate) use self::text::Text;
+pub(crate) use self::text::{Text, account};
 use crate::controller::Notice;
 use crate::known::KnownNames;
 

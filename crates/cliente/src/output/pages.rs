@@ -118,6 +118,8 @@ impl Writer<'_> {
             label: Some(label),
             time: timestamp::parse(&message.timestamp),
             from: &message.user,
+            is_bot: message.bot,
+            color: message.color,
             to,
             answers: message.reply_to.map(|root| self.label(root)),
             text: message.message.as_deref(),

@@ -1,3 +1,5 @@
+use papo_client::operation::Color;
+
 /// Adds colours to text, or does nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Paint {
@@ -55,6 +57,15 @@ impl Paint {
         self.with(&format!("38;5;{colour}"), text)
     }
 
+    /// A bar in a message's colour, and a space. Empty without colours.
+    pub(crate) fn bar(self, color: Option<Color>) -> String {
+        let Some(Color(rgb)) = color.filter(|_| self.on) else { return String::new() };
+        // The nearest of the 216 colours that every terminal with 256 has. Their levels are 0, 95, 135, 175, 215 and 255.
+        let level = |value: u8| [48, 115, 155, 195, 235].iter().filter(|from| value >= **from).count();
+        let [red, green, blue] = rgb.map(level);
+        self.with(&format!("38;5;{}", 16 + 36 * red + 6 * green + blue), "▌") + " "
+    }
+
     pub(crate) fn styled(self, styles: &[Style], text: &str) -> String {
         let code = |style: &Style| match style {
             Style::Bold => "1",
@@ -82,6 +93,13 @@ mod tests {
         Paint::new(is_terminal, |name| {
             variables.iter().find(|(known, _)| *known == name).map(|(_, value)| (*value).to_owned())
         })
+    }
+
+    #[test]
+    fn a_bar_has_the_nearest_colour_if_colours_are_on() {
+        assert_eq!(paint(true, &[]).bar(Some(Color([0xff, 0, 0]))), "\x1b[38;5;196m▌\x1b[0m ");
+        assert_eq!(paint(true, &[]).bar(Some(Color([0x2e, 0xb8, 0x86]))), "\x1b[38;5;36m▌\x1b[0m ");
+        assert_eq!(paint(false, &[]).bar(Some(Color([0xff, 0, 0]))), "");
     }
 
     #[test]

@@ -2,8 +2,8 @@
 
 use jiff::Timestamp;
 use papo_client::operation::{
-    Ban, DeleteAccount, EditMessage, InviteToChannel, Mentions, MentionsAll, Pin, React, RenameChannel,
-    SetSubject, TransferChannel,
+    Ban, Color, DeleteAccount, EditMessage, InviteToChannel, Mentions, MentionsAll, Pin, React,
+    RenameChannel, SetSubject, TransferChannel,
 };
 use papo_client::{ConversationName, Operation, Record};
 use papo_core::clock::WallTime;
@@ -23,6 +23,8 @@ pub(super) struct Message<'a> {
     pub(super) label: Option<String>,
     pub(super) time: Option<WallTime>,
     pub(super) from: &'a str,
+    pub(super) is_bot: bool,
+    pub(super) color: Option<Color>,
     /// Its channel or its recipient.
     pub(super) to: &'a ConversationName,
     /// The name of the message that it answers, if that is to be shown.
@@ -47,6 +49,10 @@ impl Writer<'_> {
                     label: label(record.index),
                     time: Some(record.time),
                     from: &record.from,
+                    // The user's own message is shown from the request, which has no mark.
+                    is_bot: extensions.bot
+                        || self.me == Some(&record.from) && self.known.bots.is_bot(&record.from),
+                    color: extensions.color,
                     to: &record.conversation()?,
                     answers: record.thread().and_then(label),
                     text: record.text(),
@@ -58,7 +64,7 @@ impl Writer<'_> {
                 let head = did(&say!("editou {message_name}", "edited {message_name}"))?;
                 // A later edit or a deletion has erased the text.
                 let Some(text) = message.as_str() else { return Some(head) };
-                Some(format!("{head}: {}", self.body(text, &mentioned(mentions, *mentions_all))))
+                Some(format!("{head}: {}", self.body(text, &mentioned(mentions, *mentions_all), "")))
             }
             Operation::React(React { target, emoji, remove, .. }) => {
                 let (emoji, message) = (clean::line(emoji), self.quote(*target));
@@ -115,7 +121,7 @@ impl Writer<'_> {
 
     pub(super) fn message(&self, message: &Message<'_>) -> String {
         let paint = self.text.paint;
-        let from = self.person(message.from);
+        let from = self.person(message.from, message.is_bot);
         let head = match message.to {
             ConversationName::Channel(channel) => format!("{} {from}", paint.dim(&self.channel(channel))),
             ConversationName::User(user) if self.me == Some(message.from) => {
@@ -124,7 +130,7 @@ impl Writer<'_> {
             ConversationName::User(user) => format!("{from} → {}", self.name(user)),
         };
         let text = match message.text {
-            Some(text) => self.body(text, &message.mentions),
+            Some(text) => self.body(text, &message.mentions, &paint.bar(message.color)),
             None => paint.dim(&say!("(mensagem apagada)", "(deleted message)")),
         };
         let time = message.time.map(|time| self.time(time)).unwrap_or_default();
@@ -134,13 +140,13 @@ impl Writer<'_> {
         format!("{} {head}{answers}: {text}", paint.dim(&(time + &label)))
     }
 
-    /// The text of a message. Without styles, the marks of Markdown say more than their absence.
-    fn body(&self, text: &str, mentions: &Mentioned<'_>) -> String {
+    /// The text of a message, with a bar before each line. Without styles, the marks of Markdown say more than their absence.
+    fn body(&self, text: &str, mentions: &Mentioned<'_>, bar: &str) -> String {
         if !self.text.paint.is_on() {
             return clean::lines(text, INDENT);
         }
-        markdown::lines(text, mentions, &self.known.display_names, self.me, self.text.paint)
-            .join(&format!("\n{INDENT}"))
+        let lines = markdown::lines(text, mentions, &self.known.display_names, self.me, self.text.paint);
+        format!("{bar}{}", lines.join(&format!("\n{INDENT}{bar}")))
     }
 
     /// The name of a message in commands: its label for people, its index for scripts.

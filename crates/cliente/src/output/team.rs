@@ -13,7 +13,7 @@ use papo_wire::names;
 
 use super::clean;
 use super::paint::Paint;
-use super::text::{Writer, list};
+use super::text::{Writer, account, list};
 use crate::command::{LEVELS, quoted};
 use crate::controller::conversation;
 use crate::invitation::IN_ADDRESS;
@@ -24,18 +24,23 @@ const MOST_WELCOME: usize = 10;
 
 impl Writer<'_> {
     /// A user's name, and at a terminal their display name behind it.
-    pub(super) fn person(&self, user: &str) -> String {
+    pub(super) fn person(&self, user: &str, is_bot: bool) -> String {
         if !self.text.terminal {
-            return self.text.paint.person(user, &clean::line(user));
+            return self.text.paint.person(user, &account(user, is_bot));
         }
-        self.named(user, self.known.display_names.of(user))
+        self.named(user, is_bot, self.known.display_names.of(user))
     }
 
     /// The account's name comes first, and is quoted if it could be read as another name with a display name.
-    fn named(&self, user: &str, display_name: Option<&str>) -> String {
-        let (name, key) = (clean::line(user), names::key(user));
-        let is_deceptive = key.contains('(') && user != Name::DELETED_USER;
-        let name = self.text.paint.person(user, &if is_deceptive { format!("“{name}”") } else { name });
+    fn named(&self, user: &str, is_bot: bool, display_name: Option<&str>) -> String {
+        let key = names::key(user);
+        let name = match (key.contains('(') && user != Name::DELETED_USER, format!("“{}”", clean::line(user)))
+        {
+            (true, quoted) if is_bot => account(&quoted, true),
+            (true, quoted) => quoted,
+            (false, _) => account(user, is_bot),
+        };
+        let name = self.text.paint.person(user, &name);
         match display_name.filter(|display_name| names::key(display_name) != key) {
             Some(display_name) => format!("{name} ({})", clean::line(display_name)),
             None => name,
@@ -54,14 +59,16 @@ impl Writer<'_> {
                 Person { admin: true, .. } => Both(": administra", ": administrator"),
                 _ => Both("", ""),
             };
-            self.named(&person.user, person.display_name.as_deref()) + role.said()
+            let owner = person.owner.as_deref().map(clean::line);
+            let owner = owner.map(|owner| say!(": de {owner}", ": owned by {owner}")).unwrap_or_default();
+            self.named(&person.user, person.bot, person.display_name.as_deref()) + role.said() + &owner
         }))
     }
 
     pub(super) fn member(&self, channel: &str, user: &str, has_joined: bool) -> String {
         // A colour would end the dim style of the line.
         let plain = super::Text { paint: Paint::new(false, |_| None), ..self.text.clone() };
-        let who = Writer { text: &plain, ..*self }.person(user);
+        let who = Writer { text: &plain, ..*self }.person(user, self.known.bots.is_bot(user));
         self.remark(&format!("{}: {who} {}", self.channel(channel), membership(has_joined)))
     }
 
@@ -139,7 +146,7 @@ impl Writer<'_> {
                 Some(0) => say!("os avisos voltaram", "notifications are back on"),
                 seconds => self.paused(seconds.map(from_now)),
             },
-            _ => return None,
+            operation => return self.program_change(operation),
         })
     }
 

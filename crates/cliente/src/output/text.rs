@@ -6,6 +6,7 @@ use papo_client::{
     Answer, Answered, ChannelInfo, ConversationName, Failure, Operation, Reason, Record, Refusal,
     RequestOutcome,
 };
+use papo_wire::names;
 
 use super::clean;
 use super::lists::kind;
@@ -17,6 +18,9 @@ use crate::language::{Both, say};
 
 /// The prefix of every further line of a message.
 pub(super) const INDENT: &str = "      │ ";
+
+/// What precedes the name of a bot.
+const BOT: &str = "[bot] ";
 
 const BELL: &str = "\x07";
 
@@ -130,13 +134,15 @@ impl Writer<'_> {
                 RequestOutcome::Stored(Answer::Users(users)) if users.is_empty() => {
                     self.remark(&say!("não há usuários", "there are no users"))
                 }
-                RequestOutcome::Stored(Answer::Users(users)) => list(users.iter().map(|user| clean::line(user))),
+                RequestOutcome::Stored(Answer::Users(users)) => list(users.iter().map(|user| self.plain(user))),
                 RequestOutcome::Stored(Answer::About(about)) => self.about(about),
                 RequestOutcome::Stored(Answer::Read(reply)) => self.reply(reply)?,
                 _ => return None,
             },
             Notice::Page { of, page, kind } => self.present_page(of, page, *kind),
             Notice::People(people) => self.people(people),
+            Notice::Tokens { channel: None, list } => self.tokens(list),
+            Notice::Tokens { channel: Some(channel), list } => self.hooks(channel, &list.tokens),
             Notice::Member { channel, user, has_joined } => self.member(channel, user, *has_joined),
             Notice::Welcome(channels) => self.welcome(channels),
             Notice::Unread(counts) => self.unread(counts)?,
@@ -202,6 +208,9 @@ impl Writer<'_> {
             (Operation::CreateInvitationLink(link), Some(invitation)) => {
                 vec![self.new_link(link, invitation)]
             }
+            (Operation::CreateToken(_) | Operation::CreateHook(_), _) => {
+                self.new_secret(&own.operation, done).into_iter().collect()
+            }
             _ => done.uncalled.iter().map(|it| self.uncalled(it, own)).collect(),
         }
     }
@@ -228,7 +237,7 @@ impl Writer<'_> {
             // Behind a colon, which no name has, a display name cannot imitate the role.
             let display_name =
                 self.known.display_names.of(user).map(|name| format!(": {}", clean::line(name)));
-            clean::line(user) + if is_owner { role.said() } else { "" } + &display_name.unwrap_or_default()
+            self.plain(user) + if is_owner { role.said() } else { "" } + &display_name.unwrap_or_default()
         });
         format!("{head}\n{}", list(people)).trim_end().to_owned()
     }
@@ -266,7 +275,12 @@ impl Writer<'_> {
 
     /// A user, as part of a sentence.
     pub(super) fn name(&self, user: &str) -> String {
-        if self.me == Some(user) { say!("você", "you") } else { clean::line(user) }
+        if self.me == Some(user) { say!("você", "you") } else { self.plain(user) }
+    }
+
+    /// A user, without colours or a display name.
+    pub(super) fn plain(&self, user: &str) -> String {
+        account(user, self.known.bots.is_bot(user))
     }
 
     /// A channel: for people by its title, for scripts by its first name, which never changes.
@@ -306,6 +320,28 @@ impl Writer<'_> {
     fn bad(&self, what: &str, failure: &Failure) -> String {
         self.text.paint.bad(&format!("✗ {what}: {}", explanation(failure)))
     }
+}
+
+/// An account's name, with the mark if it is a bot's. The mark comes first, where no display name stands, and a person's name
+/// that could be read as one is quoted.
+pub(crate) fn account(user: &str, is_bot: bool) -> String {
+    let name = clean::line(user);
+    if is_bot {
+        format!("{BOT}{name}")
+    } else if resembles_mark(user) {
+        format!("“{name}”")
+    } else {
+        name
+    }
+}
+
+/// Whether a name begins with `bot` between any signs, or with three letters of other scripts that may look like it.
+fn resembles_mark(name: &str) -> bool {
+    let key = names::key(name);
+    let rest = key.trim_start_matches(|c: char| !c.is_alphanumeric());
+    let Some((word, _)) = rest.split_once(|c: char| !c.is_alphanumeric()) else { return false };
+    let fits = |(c, letter): (char, char)| c == letter || c == '0' || !c.is_ascii();
+    rest.len() < key.len() && word.chars().count() == 3 && word.chars().zip("bot".chars()).all(fits)
 }
 
 /// Whether the login failed only for lack of what the user is asked for next.

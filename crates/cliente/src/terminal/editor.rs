@@ -20,6 +20,7 @@ use super::resize::Typed;
 use super::{LineRead, NOT_UTF8, Screen};
 use crate::complete::listed;
 use crate::output::Paint;
+use crate::token;
 
 /// The number of lines kept in the history.
 const HISTORY: usize = 1000;
@@ -93,8 +94,8 @@ impl LineEditor {
         Ok(Self { editor, screen: screen.clone(), history })
     }
 
-    /// Reads a line. A line of a `form` is not added to the history. A line that `is_shown_again` is erased from the screen.
-    /// The line begins as `draft`.
+    /// Reads a line. A line of a `form` or with a token is not added to the history. A line that `is_shown_again` is erased from
+    /// the screen. The line begins as `draft`.
     pub(crate) fn read(
         &mut self,
         prompt: &str,
@@ -119,7 +120,7 @@ impl LineEditor {
         self.screen.between();
         match read {
             Ok(line) => {
-                if !form {
+                if !form && !token::is_in(&line) {
                     self.remember(&line);
                 }
                 LineRead::Line(line)
@@ -231,20 +232,24 @@ impl Highlighter for Help {
         Cow::Owned(if self.assistant.is_lost() { self.paint.bad(prompt) } else { self.paint.good(prompt) })
     }
 
-    /// Appends the status. A hint could not show it, since hints only change when a key is pressed. The editor does not
-    /// count its width, which is harmless as long as it stays in the line's only row.
+    /// Masks tokens, and appends the status. A hint could not show it, since hints only change when a key is pressed. The editor
+    /// does not count its width, which is harmless as long as it stays in the line's only row.
     fn highlight<'l>(&self, line: &'l str, cursor: usize) -> Cow<'l, str> {
         let status = self.assistant.status().filter(|_| !self.is_ended.get());
         let status = status.map(|status| format!("   {status}")).filter(|status| {
             Typed { prompt: &self.prompt, line: &format!("{line}{status}"), cursor }.is_one_row(columns())
         });
         self.has_status.set(status.is_some());
-        status.map_or(Cow::Borrowed(line), |status| Cow::Owned(format!("{line}{}", self.paint.dim(&status))))
+        let line = token::masked(line);
+        match status {
+            Some(status) => Cow::Owned(format!("{line}{}", self.paint.dim(&status))),
+            None => line,
+        }
     }
 
-    /// Makes the editor draw the whole line for each key, so that the status moves along.
-    fn highlight_char(&self, _: &str, _: usize, _: CmdKind) -> bool {
-        self.has_status.get()
+    /// Makes the editor draw the whole line for each key, so that the status moves along and a token stays masked.
+    fn highlight_char(&self, line: &str, _: usize, _: CmdKind) -> bool {
+        self.has_status.get() || token::masked(line) != line
     }
 }
 

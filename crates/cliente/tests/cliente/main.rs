@@ -11,3 +11,4 @@ mod lines;
 mod restart;
 mod team;
 mod terminal;
+mod tokens;
