@@ -42,6 +42,10 @@ fn a_bot_logs_in_with_its_token_and_resumes_until_that_is_revoked() {
     let state = fs::read_to_string(cluster.folder().join("ci/users/ci.json")).expect("it is saved");
     assert!(!state.contains("papo_") && !cluster.folder().join("ci/current").exists(), "{state}");
 
+    // A script may end before its own message is delivered, so only what it has fetched is certain to count as shown.
+    store(&mut ana, "well done");
+    let (printed, _) = run(&cluster, &secret(&first), &[], "");
+    assert!(printed.contains("ana: well done"), "{printed}");
     store(&mut ana, "thanks");
     fs::write(cluster.folder().join("token"), format!("{second}\n")).expect("it is written");
     let mut command = bare_command(&cluster, "ci");
