@@ -17,6 +17,7 @@ import './stories/names.mjs';
 import './stories/membership.mjs';
 import './stories/administration.mjs';
 import './stories/writing.mjs';
+import './stories/interruptions.mjs';
 import './stories/failures.mjs';
 import './stories/login.mjs';
 import './stories/notifications.mjs';
@@ -228,8 +229,9 @@ async function scrollToBeginning() {
 test('an administrator removes somebody from the chat', async () => {
   const admin = await enter(browser, `${address}/#convite=${chat.inviteAdmin()}`, 'Dona Rosa');
   await go(admin, '#/p/Caio');
-  await admin.click('header .danger');
-  await admin.click('dialog .danger');
+  await admin.click('header [name=manage]');
+  await admin.click('dialog [name=remove]');
+  await admin.click('dialog .buttons .danger');
   await caio.waitForSelector('papo-login');
 });
 

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { splitAtChannels } from '../../crates/gateway/page/logic/channels.js';
-import { addressees, commandIn, correct } from '../../crates/gateway/page/logic/commands.js';
+import { addressees, commandIn, correct, emote } from '../../crates/gateway/page/logic/commands.js';
 import { begunIn, complete } from '../../crates/gateway/page/logic/completion.js';
 import { codeIn, readInvitation } from '../../crates/gateway/page/logic/invitation.js';
 import { callToAll, endsInBlock, flawOf, tidy, withoutControls } from '../../crates/gateway/page/logic/outgoing.js';
+import { withDisplayNames } from '../../crates/gateway/page/logic/tree.js';
 
 const FENCE = '```';
 
@@ -13,7 +14,9 @@ test('commands of other chats and of the terminal are recognized, however they a
     message: ['/msg ana oi', '/DM @ana oi', '  /w ana', '\n/query ana', '\u200b/msg ana oi', '／ｍｓｇ ana oi', '/msg\u00a0ana\noi', '/msg'],
     secret: ['/password x', '/senha', '/login ana x', '/msg NickServ identify x', '/ns id x', '/ senha x', '\\login x'],
     unknown: ['/giphy cats', '/apagar-conta', '/histórico', '/msg:ana oi', '/msg@ana.s oi', '/ msg ana oi', '//msg ana oi', '\\msg ana oi', '"/msg ana oi"', '/constructor'],
-    buried: ['ok\n/msg ana secret', 'ok\n  /senha x'],
+    buried: ['ok\n/msg ana secret', 'ok\n  /senha x', '/me waves\n/msg ana secret', '/shrug\n/dm ana secret', '/topic a\n/msg ana secret'],
+    stacked: ['/msg ana oi\n/msg bia secret'],
+    say: ['/say a\n/msg ana oi'],
     correct: ['s/a/b/', 's/a/b', 's/a b//g'],
     me: ['/me waves'], join: ['/join #a', '/entrar a'], leave: ['/leave', '/part'], subject: ['/topic x', '/assunto'], help: ['/?'],
   };
@@ -34,6 +37,11 @@ test('a private message goes only to the one person whom it names', () => {
   assert.deepEqual(found('Ana Maria is late'), ['Ana|Maria is late', 'Ana Maria|is late']);
   assert.deepEqual(found('"Ana" Maria is late'), ['Ana|Maria is late']);
   assert.deepEqual(['Anabela oi', 'Tom hi', 'tb'].map(found), [[], [], ['tb|']]);
+});
+
+test('/me puts no marks where they would change a link or a name', () => {
+  assert.equal(emote('waves'), '_waves_');
+  for (const text of ['reads https://example.org/a', 'reads www.example.org', 'pokes @Tom', 'joins #a', 'one\n\ntwo', 'likes a_b']) assert.equal(emote(text), text);
 });
 
 test('a correction replaces plain text', () => {
@@ -94,7 +102,8 @@ test('no text breaks a parser, and none is changed by being shown or sent', () =
     assert.equal(flawOf(withoutControls(text)), undefined, context);
     if (!text.includes('\x1b')) assert.equal(tidy(text).trim(), text.trim(), context);
     assert.ok(text.endsWith(begunIn(text).join('')), context);
-    assert.equal(commandIn(`/msg ${text}`).kind, 'message', context);
+    assert.match(commandIn(`/msg ${text}`).kind, /^(message|stacked)$/, context);
+    assert.equal(withDisplayNames([text], [{ user: 'd', display_name: 'dev' }]).map((part) => (part.user ? '@dev' : part)).join(''), text, context);
     if (commandIn(text)?.kind === 'correct') assert.equal(typeof correct(text, text), 'string', context);
     for (const { rest } of addressees(text, [{ user: 'dev' }])) assert.ok(text.normalize().endsWith(rest), context);
     assert.equal(readInvitation(codeIn(text)).user, '', context);

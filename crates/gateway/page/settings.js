@@ -47,6 +47,12 @@ export function changeLanguage(chosen) {
   location.reload();
 }
 
+addEventListener('storage', ({ key }) => {
+  if (key !== KEY) return;
+  Object.assign(settings, load());
+  apply();
+});
+
 /** Without a chosen theme, the page follows the system. */
 export function apply() {
   document.documentElement.lang = language;

@@ -65,6 +65,23 @@ test('an administrator chooses a default channel, and creates, copies and revoke
   await admin.waitForSelector(`${star}[aria-pressed=false]`);
 });
 
+test('an administrator invites a name that has no account yet', async (context) => {
+  const admin = await accept(context, `${address}/#convite=${chat.inviteAdmin()}`, 'Zuleica');
+  await arrive(context, 'Zeno');
+  await go(admin, '#/convites');
+  await admin.click('summary');
+  await admin.fill('[name=invited]', 'zeno');
+  await admin.keyboard.press('Enter');
+  await admin.waitForSelector('details .error:has-text("já tem conta")');
+  await admin.fill('[name=invited]', 'Zilda');
+  await admin.keyboard.press('Enter');
+  const link = await admin.inputValue('[name=personal-link]');
+  await inspect(admin, 'named-invitation');
+  await accept(context, link, 'Zilda');
+  await go(admin, '#/pessoas');
+  await admin.waitForSelector('[data-user=Zilda]');
+});
+
 test('an administrator appoints, dismisses, removes, lets back in and deletes, and the others learn of it', async (context) => {
   const admin = await accept(context, `${address}/#convite=${chat.inviteAdmin()}`, 'Dona Alda');
   const [beto, clarice] = [await arrive(context, 'Beto'), await arrive(context, 'Clarice')];

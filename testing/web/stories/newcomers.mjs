@@ -10,6 +10,7 @@ const t = LANGUAGES['pt-BR'];
 test('the first person is led to a channel and an invitation, and newcomers land among their colleagues', async (context) => {
   const first = await arrive(context, 'Dona Ivone');
   await first.waitForSelector('[name=first-channel]');
+  assert.ok(!(await first.isVisible('papo-name-offer, papo-offer .question')), 'other offers compete with the first steps');
   await inspect(first, 'first-steps');
   await first.click('[name=first-channel]');
   assert.ok(await first.isChecked('dialog [name=default]'));
@@ -25,6 +26,7 @@ test('the first person is led to a channel and an invitation, and newcomers land
   assert.equal(await first.textContent('.team code:first-of-type'), "papo invite --admin 'Dona Ivone'");
   await inspect(first, 'address');
   await first.goBack();
+  await first.waitForSelector(message('Boas-vindas!'));
 
   const [second, third] = [await arrive(context, 'jo'), await arrive(context, 'kenji', PHONE)];
   for (const page of [second, third]) await page.waitForSelector(message('Boas-vindas!'));
@@ -45,7 +47,8 @@ test('the first person is led to a channel and an invitation, and newcomers land
   assert.equal(await second.locator('papo-name-offer').count(), 0);
 
   await request(first, [{ service: 'subject', channel: 'recepção', subject: 'Avisos e perguntas' }]);
-  await first.click('header .members');
+  await first.click('.intro button');
+  await first.waitForSelector('dialog [name=invite]:focus');
   await first.uncheck('dialog [name=default]');
   await go(second, '#/canais');
   await second.waitForSelector('[data-channel="recepção"] .hint:text-is("3 pessoas")');

@@ -37,6 +37,8 @@ test('commands are carried out or asked about, and never published', async (cont
 
   await enter(irving, '/dm Nobody a secret');
   await irving.waitForSelector('papo-composer .error:has-text("Nobody is called")');
+  await enter(irving, '/msg Irving a note\n/msg Jo Lima a secret');
+  await irving.waitForSelector('papo-composer .error:has-text("one command at a time")');
   for (const [text, words] of [['/giphy cats', 'looks like a command'], ['s/a/b/', 'correction'], ['/msg NickServ identify hunter2', 'password']]) {
     await enter(irving, text);
     if (words === 'password') await inspect(irving, 'command');
@@ -122,6 +124,19 @@ test('pasted text arrives as it was, and what cannot be sent says why', async (c
   }
 });
 
+test('Enter sends what was typed, unless a suggestion was chosen', async (context) => {
+  const page = await arrive(context, 'Enzo', EN);
+  await meet('suggesting', page);
+  const typed = ['use :set', 'then press #', 'meet @'];
+  for (const [text, ...keys] of [...typed.map((text) => [text]), ['a :volcano', 'Tab'], ['b :volcano', 'ArrowDown', 'Enter']]) {
+    await page.fill(FIELD, text);
+    await page.waitForSelector('.suggestions [role=option]');
+    for (const key of [...keys, 'Enter']) await page.keyboard.press(key);
+  }
+  await page.waitForSelector(message('b 🌋'));
+  assert.deepEqual(await texts(page), [...typed, 'a 🌋', 'b 🌋']);
+});
+
 test('formatting, channels and right-to-left lines are shown as people expect', async (context) => {
   const page = await arrive(context, 'Tal', EN);
   await meet('scripts', page);
@@ -144,6 +159,8 @@ test('formatting, channels and right-to-left lines are shown as people expect', 
     return range.getBoundingClientRect().x;
   }));
   assert.ok(english < last && last < first, 'each line has its own direction');
+  await enter(page, `| host | p99 |\n|------|-----|\n| db-1 | ${'9'.repeat(200)} |`);
+  await page.waitForSelector(`${message('db-1')} .tabular`);
   await inspect(page, 'scripts');
 });
 
@@ -168,6 +185,8 @@ test('names are offered, and the author learns of a mention that calls nobody', 
   await inspect(ursula, 'uncalled');
   await ursula.tap('.uncalled button:text("Add Violet")');
   await gone(ursula, '.uncalled :text("Violet")');
+  await say(ursula, 'thanks, @William!');
+  await will.waitForSelector(`${message('thanks')} mark`);
 
   await will.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => {
     const event = JSON.parse(text);
@@ -181,6 +200,20 @@ test('names are offered, and the author learns of a mention that calls nobody', 
   await will.keyboard.press('Enter');
   await will.click('dialog .primary');
   await ursula.waitForSelector('mark:text-is("@all")');
+});
+
+test('while an upgrade is unfinished, the author learns that @all calls nobody', async (context) => {
+  const page = await arrive(context, 'Alba', EN);
+  await meet('upgrading', page);
+  await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => {
+    const event = JSON.parse(text);
+    socket.send(JSON.stringify({ ...event, services: event.services?.filter((name) => name !== 'people') }));
+  }));
+  await page.addInitScript(() => localStorage.clear());
+  await page.reload();
+  await say(page, 'lunch, @all?');
+  await page.waitForSelector('.uncalled:has-text("@all does not work here")');
+  await page.waitForSelector(`${message('lunch')}:not(:has(mark))`);
 });
 
 test('the back key closes only the topmost dialog, and a closed dialog costs no step', async (context) => {

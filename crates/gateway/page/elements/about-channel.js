@@ -16,8 +16,9 @@ const SHOWN = 200;
 /**
  * Shows a channel's subject and members, and lets the user change them.
  * @param {Client} client @param {import('../logic/store.js').Conversation} channel
+ * @param {string} [focused] the name of the field to begin in
  */
-export function openAbout(client, channel) {
+export function openAbout(client, channel, focused) {
   const { name, id } = channel;
   const { people } = client;
   const content = h('div', { class: 'about' });
@@ -96,6 +97,7 @@ export function openAbout(client, channel) {
   }
 
   draw();
+  [...content.querySelectorAll('input')].find((input) => input.name === focused)?.focus();
   client.addEventListener('change', draw);
   dialog.addEventListener('close', () => client.removeEventListener('change', draw));
   client.loadAbout(id);
@@ -112,7 +114,7 @@ function subjectForm(subject, change) {
 /** @param {Client} client @param {import('../logic/store.js').Conversation} channel @param {(service: string, keys: object) => Promise<void>} change */
 function invitationForm(client, channel, change) {
   const [input, people] = personInput(client, 'invite', (user) => !channel.about?.users.includes(user));
-  const invite = iconButton('plus', t.about.inviteButton, null, { type: 'submit' });
+  const invite = iconButton('plus', t.about.addButton, null, { type: 'submit' });
   const send = async () => {
     await change('invite', { user: client.people.resolve(input.value) });
     input.value = '';

@@ -159,6 +159,7 @@ export class ChatPage extends View {
   /** Opens a message in its conversation. @param {string} link */
   async #follow(link) {
     const { client } = this;
+    if (!this.content?.firstElementChild) this.content?.replaceChildren(h('p', { class: 'welcome', role: 'status' }, t.loading));
     try {
       const { id, thread, found } = await client.locate(link);
       if (linkOfAddress() === link) this.#redirect(id, thread ? { thread } : undefined, found);

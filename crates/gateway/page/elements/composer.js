@@ -1,10 +1,12 @@
-import { button, h, iconButton, isTouch } from '../dom.js';
+import { button, h, iconButton, isTouch, reconcile } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
 import { isolate } from '../logic/names.js';
 import { labelOf } from '../logic/store.js';
 import { t } from '../settings.js';
 import { whyClosed } from './closed.js';
+import { keptText } from './kept.js';
 import { MessageField } from './message-field.js';
+import { isEqual } from './page.js';
 import { send } from './sending.js';
 import { forgetUncalled, UncalledNote } from './uncalled.js';
 import { View } from './view.js';
@@ -21,6 +23,7 @@ export class Composer extends View {
   #send = iconButton('send', t.composer.send, () => this.#field.submit(), { class: 'icon-button send' });
   #typing = h('p', { class: 'typing' });
   #uncalled = new UncalledNote();
+  #edits = h('div');
   #listening = new AbortController();
 
   build() {
@@ -61,15 +64,16 @@ export class Composer extends View {
     const typing = t.composer.typing(client.presence.typing(conversation, thread).map((user) => isolate(client.people.label(user))));
     if (this.#typing.textContent !== typing) this.#typing.textContent = typing;
     this.#uncalled.update(client, conversation, thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
+    this.#showEdits();
 
     const kind = this.#choose();
     if (kind === this.#kind) return;
     this.#kind = kind;
-    this.replaceChildren(...this.#draw(kind));
+    this.replaceChildren(this.#edits, ...this.#draw(kind));
     if (kind !== 'field') return this.#showDraft();
     this.#field.fit();
     // On a phone, the keyboard would cover the messages.
-    if (!isTouch()) this.#field.textarea.focus();
+    if (!isTouch() && !document.activeElement?.closest('.editor')) this.#field.textarea.focus();
   }
 
   #choose() {
@@ -114,14 +118,20 @@ export class Composer extends View {
   #showDraft() {
     const { value } = this.#field.textarea;
     if (!value.trim() || this.#kind === 'loading') return;
-    const discard = button(t.timeline.discard, () => {
+    const draft = keptText(t.composer.kept, value, () => {
       this.#field.setText('');
       draft.remove();
       this.client.changed();
     });
-    const draft = h('div', { class: 'outside kept' },
-      h('div', null, h('p', { class: 'hint' }, t.composer.kept), h('p', { class: 'kept-text', dir: 'auto', tabIndex: 0 }, value)), discard);
     this.append(draft);
+  }
+
+  #showEdits() {
+    const create = (/** @type {[number, string]} */ [index, text]) => keptText(t.timeline.editFailed, text, () => {
+      this.timeline.edits.set(index);
+      this.client.changed();
+    });
+    reconcile(this.#edits, this.timeline.strayEdits(), { key: ([index]) => String(index), isSame: isEqual, create });
   }
 
   /** @param {string} text @returns {Promise<void>} */

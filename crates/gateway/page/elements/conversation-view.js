@@ -5,7 +5,7 @@ import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAbout } from './about-channel.js';
 import { Composer } from './composer.js';
-import { removeFromChat } from './manage-person.js';
+import { openManagement } from './manage-person.js';
 import { notificationButton } from './notification-controls.js';
 import { backButton } from './page.js';
 import { Panel } from './panel.js';
@@ -31,8 +31,7 @@ export class ConversationView extends View {
   #subject = h('p', { class: 'subject', dir: 'auto' });
   #members = button('', () => openAbout(this.client, this.conversation), 'members', { title: t.about.open });
   #pins = iconButton('pin', t.pins.title, () => go(this.conversation.id, this.client.store.panel?.pinned ? undefined : { pinned: true }));
-  #removal = iconButton('leave', t.removal.action, () => this.client.attempt(removeFromChat(this.client, this.conversation.name)),
-    { class: 'icon-button danger quiet' });
+  #manage = iconButton('gear', '', () => openManagement(this.client, this.conversation.name), { name: 'manage' });
 
   build() {
     const { client, conversation } = this;
@@ -42,7 +41,7 @@ export class ConversationView extends View {
       h('header', null,
         backButton(client),
         this.#symbol, h('div', { class: 'title' }, this.#title, this.#subject),
-        notificationButton(client, conversation), this.#pins, isChannel ? this.#members : this.#removal),
+        notificationButton(client, conversation), this.#pins, isChannel ? this.#members : this.#manage),
       timeline,
       Object.assign(new Composer(), { client, timeline }),
     );
@@ -61,7 +60,7 @@ export class ConversationView extends View {
     const { panel: feed } = client.store;
     Object.assign(this.#pins, { hidden: !client.features.offers('pin') || conversation.feed.loaded === 'failed', ariaExpanded: String(!!feed?.pinned) });
     const other = client.people.get(conversation.name);
-    this.#removal.hidden = !client.admin || !other || other.user === client.user || !!other.admin || !!other.removed;
+    this.#manage.hidden = !client.admin || !other || other.user === client.user;
     if ((this.#panel?.timeline.feed ?? null) === feed) return;
     this.#panel?.remove();
     this.#panel = feed ? new Panel(client, conversation, feed) : undefined;
@@ -81,6 +80,7 @@ export class ConversationView extends View {
     this.#symbol.replaceChildren(drawSymbol(kind, title));
     this.#title.textContent = this.#title.title = title;
     this.#subject.textContent = subject;
+    this.#manage.title = this.#manage.ariaLabel = t.team.people.manage(isolate(title));
     this.#members.replaceChildren(icon('people'), count ? String(count) : '');
     this.#members.ariaLabel = count ? t.about.members(count) : t.about.title;
   }

@@ -12,10 +12,12 @@ import { confirmAsText, confirmCall } from './sending.js';
  */
 export function createEditor(timeline, entry, close) {
   const { client, conversation } = timeline;
+  /** @type {MessageField} */
   const field = new MessageField({
     client,
     conversation,
     thread: entry.reply_to,
+    written: () => timeline.edits.set(entry.index, field.textarea.value === entry.text ? undefined : field.textarea.value),
     async submit(text) {
       if (!text) return client.notice((t) => t.editor.empty);
       const command = commandIn(text);
@@ -30,7 +32,7 @@ export function createEditor(timeline, entry, close) {
     },
   });
   const { textarea } = field;
-  textarea.value = entry.text ?? '';
+  textarea.value = timeline.edits.texts.get(entry.index) ?? entry.text ?? '';
   textarea.ariaLabel = t.editor.label;
   const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, avatar(client.people.label(entry.from)), h('div', null, field.element,
     h('div', { class: 'buttons' }, h('span', { class: 'hint' }, t.editor.hint), button(t.cancel, close), button(t.save, () => field.submit(), 'primary'))));

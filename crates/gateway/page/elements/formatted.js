@@ -1,6 +1,7 @@
 /** Draws the tree that the gateway makes of a message's Markdown. */
 import { h } from '../dom.js';
 import { splitAtChannels } from '../logic/channels.js';
+import { isTable } from '../logic/tree.js';
 import { routeTo } from '../route.js';
 
 /** @typedef {import('../logic/entry.js').TextNode} TextNode */
@@ -43,6 +44,7 @@ function drawNode({ type, children = [], text, href, user, start }, client, isIn
     case 'heading':
     case 'paragraph': {
       const paragraph = h('p', { dir: 'auto', class: type === 'heading' ? type : null }, content);
+      if (isTable(paragraph.textContent ?? '')) return h('div', { class: 'tabular', tabIndex: 0, dir: 'ltr' }, content);
       if (RIGHT_TO_LEFT.test(paragraph.textContent ?? '')) paragraph.classList.add('bidi');
       return paragraph;
     }
@@ -59,8 +61,9 @@ function drawNode({ type, children = [], text, href, user, start }, client, isIn
       return h('code', { dir: 'ltr' }, text);
     case 'block':
       return h('pre', { tabIndex: 0, dir: 'ltr' }, h('code', null, text?.replace(/\n$/, '')));
-    // A mention without a user calls everybody.
+    // A mention without a user calls everybody, once the upgrade is finished.
     case 'mention':
+      if (!user && !client.features.offers('people')) return text ?? '';
       return h(!user || user === client.user ? 'mark' : 'span', { class: 'mention', dir: 'auto', title: user ? `@${user}` : null },
         user ? `@${client.people.label(user)}` : text);
     case 'break':

@@ -1,5 +1,6 @@
 import { button, h, icon, reconcile } from '../dom.js';
 import { isLoopback, shellWord } from '../logic/addresses.js';
+import { personIn } from '../logic/names.js';
 import { addressOfInvitation, addressOfPage } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -38,8 +39,8 @@ class Links extends View {
 
   build() {
     const texts = t.team.invite;
-    if (!this.client.features.offers('invitation_link')) return this.replaceChildren(this.#singleForm());
-    this.replaceChildren(this.#linkForm(), h('section', null, h('h2', null, texts.open), this.#note, this.#list));
+    if (!this.client.features.offers('invitation_link')) return this.replaceChildren(this.#singleForm(), this.#namedForm());
+    this.replaceChildren(this.#linkForm(), h('section', null, h('h2', null, texts.open), this.#note, this.#list), this.#namedForm());
     this.#fetch();
     this.#timer = setInterval(() => document.hidden || this.#fetch(), PAUSE);
   }
@@ -95,6 +96,24 @@ class Links extends View {
       form(create, h('div', null, h('button', { class: 'primary', name: 'create' }, texts.create))), result);
   }
 
+  #namedForm() {
+    const { people } = this.client;
+    const texts = t.team.invite;
+    const name = h('input', { name: 'invited', required: true, maxLength: 200, dir: 'auto', autocomplete: 'off', oninput: () => result.replaceChildren() });
+    const result = h('div');
+    const create = async () => {
+      const user = personIn(name.value);
+      await people.fetch();
+      // Whoever got the link could take over that account.
+      if (people.get(user)) throw complaint(texts.hasAccount(people.inFull(user)));
+      const { invitation } = await this.#create('invitation', { for: user });
+      result.replaceChildren(copyField('personal-link', t.team.manage.link, addressOfInvitation(invitation)));
+      result.querySelector('button')?.focus();
+    };
+    return h('details', null, h('summary', null, texts.namedTitle), h('div', { class: 'card' },
+      form(create, field(t.login.name, h('span', { class: 'row' }, name, h('button', null, texts.create)), texts.namedHint)), result));
+  }
+
   /** @param {Link} link @returns {HTMLElement} */
   #draw({ id, invitation, by, expires, uses, used }) {
     const { client } = this;
@@ -112,7 +131,7 @@ class Links extends View {
 
 customElements.define('papo-links', Links);
 
-/** What somebody who is no administrator can do to bring people in. @param {Client} client @param {string} registration @returns {HTMLElement[]} */
+/** What somebody who is no administrator can do to bring people in. @param {Client} client @param {string} registration @returns {(HTMLElement | false)[]} */
 function adviceFor({ user, people }, registration) {
   const texts = t.team.invite;
   const admins = people.active().filter(({ admin }) => admin).map((admin) => people.inSentence(admin.user));
@@ -121,7 +140,8 @@ function adviceFor({ user, people }, registration) {
     registration === 'open'
       ? h('section', { class: 'card' }, h('h2', null, texts.addressTitle), h('p', { class: 'hint' }, texts.addressHint), copyField('address', texts.address, addressOfPage()))
       : h('section', { class: 'card' }, h('h2', null, texts.onlyAdmins), admins.length > 0 && h('p', null, texts.ask(admins))),
-    h('p', { class: 'hint' }, before, h('code', null, `papo invite --admin ${shellWord(user)}`), between, h('code', null, addressOfInvitation('')), after),
+    !admins.length && h('p', { class: 'hint' },
+      before, h('code', null, `papo invite --admin ${shellWord(user)}`), between, h('code', null, addressOfInvitation('')), after),
   ];
 }
 

@@ -71,7 +71,7 @@ function dismiss(client, user) {
 }
 
 /** @type {Action} */
-export function removeFromChat(client, user) {
+function removeFromChat(client, user) {
   const name = client.people.inFull(user);
   return askAndSend(client, { title: t.removal.title(name), text: t.team.manage.removeText, action: t.removal.action }, 'remove', { user }, t.removal.done(name));
 }
@@ -86,7 +86,8 @@ function deleteAccount(client, user) {
 const showLink = (purpose) => async (client, user) => {
   const { invitation } = await client.connection.ask('invitation', { for: user }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
   const texts = t.team.manage;
-  openDialog({ title: texts[purpose], kind: 'small' }, h('p', null, texts.linkText(client.people.inFull(user))), loopbackWarning(),
+  const dialog = openDialog({ title: texts[purpose], kind: 'small' }, h('p', null, texts.linkText(client.people.inFull(user))), loopbackWarning(),
     copyField('personal-link', texts.link, addressOfInvitation(invitation)));
-  return true;
+  // The dialog below must close last, or the focus would have no place to return to.
+  return new Promise((resolve) => dialog.addEventListener('close', () => resolve(true)));
 };

@@ -19,7 +19,8 @@ let fields = 0;
 export class MessageField {
   /** @type {Suggestion[]} */
   #suggestions = [];
-  #chosen = 0;
+  /** The suggestion that Enter takes; -1 if none. */
+  #chosen = -1;
   /** The sign of the word that is being completed; empty if none is. */
   #sign = '';
   /** The text whose command waits for the chat. A second Enter must not repeat it. @type {string | undefined} */
@@ -100,12 +101,13 @@ export class MessageField {
   #press(event) {
     const { key, shiftKey } = event;
     const count = this.#suggestions.length;
-    const isComplete = count > 0 && this.#suggestions[this.#chosen].text.trim().toLowerCase() === begunIn(this.#beforeCursor).join('').toLowerCase();
+    const chosen = this.#suggestions[this.#chosen];
+    const completes = chosen && chosen.text.trim().toLowerCase() !== begunIn(this.#beforeCursor).join('').toLowerCase();
     if (/^(ArrowLeft|ArrowRight|Home|End)$/.test(key)) this.#complete('');
     if (key === 'Enter' && (event.ctrlKey || event.metaKey)) this.submit();
     else if (count && key === 'ArrowDown') this.#choose((this.#chosen + 1) % count);
-    else if (count && key === 'ArrowUp') this.#choose((this.#chosen + count - 1) % count);
-    else if (count && !shiftKey && ((key === 'Enter' && !isComplete) || key === 'Tab')) this.#take(this.#suggestions[this.#chosen]);
+    else if (count && key === 'ArrowUp') this.#choose((Math.max(0, this.#chosen) + count - 1) % count);
+    else if (count && !shiftKey && ((key === 'Enter' && completes) || key === 'Tab')) this.#take(chosen ?? this.#suggestions[0]);
     else if (count && key === 'Escape') this.#complete('');
     // On a touch screen, Enter begins a new line, as it does in other apps there.
     else if (key === 'Enter' && !shiftKey && !isTouch() && !endsInBlock(this.#beforeCursor)) this.submit();
@@ -129,7 +131,7 @@ export class MessageField {
     const suggestions = sign === this.#sign ? suggestionsFor(this.#owner, sign, begun) : [];
     const before = this.#suggestions;
     if (before.length && before.map(({ text }) => text).join() === suggestions.map(({ text }) => text).join()) return;
-    const chosen = suggestions.findIndex(({ text }) => this.#chosen && text === before[this.#chosen]?.text);
+    const chosen = suggestions.findIndex(({ text }) => this.#chosen > 0 && text === before[this.#chosen]?.text);
     this.#suggestions = suggestions;
     this.#list.hidden = !suggestions.length;
     this.#list.replaceChildren(...suggestions.map((suggestion, index) => h('div', {
@@ -141,7 +143,8 @@ export class MessageField {
       },
     }, h('span', { class: 'image' }, suggestion.image), h('span', { class: 'name' }, suggestion.label),
     suggestion.hint && h('span', { class: 'hint' }, suggestion.hint))));
-    this.#choose(Math.max(0, chosen));
+    // Enter must send a text that ends in `:id`, or in a lone sign.
+    this.#choose(Math.max(begun && sign !== ':' ? 0 : -1, chosen));
   }
 
   /** @param {number} index */

@@ -1,6 +1,7 @@
 import { avatar, button, h, icon } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
+import { withDisplayNames } from '../logic/tree.js';
 import { t } from '../settings.js';
 import { drawTree } from './formatted.js';
 
@@ -78,8 +79,9 @@ function whyFailed(write, failure) {
 }
 
 /** A text has no tree until the chat has stored it. @param {Entry} entry @param {Client} client */
-function drawText({ text, tree }, client) {
-  const element = h('div', { class: 'text' }, drawTree(tree ?? [{ type: 'paragraph', children: [text ?? ''] }], client));
+function drawText({ text, tree, mentions }, client) {
+  const called = (mentions ?? []).flatMap((user) => client.people.get(user) ?? []);
+  const element = h('div', { class: 'text' }, drawTree(withDisplayNames(tree ?? [{ type: 'paragraph', children: [text ?? ''] }], called), client));
   element.classList.toggle('large', ONLY_EMOJI.test(element.textContent ?? ''));
   return element;
 }

@@ -122,10 +122,12 @@ class Offer extends View {
 
   /** @param {import('../logic/device.js').DeviceState} state @returns {string} empty if there is nothing to say */
   #textOf(state) {
-    const { drawer } = this.client;
+    const { drawer, people, preferences } = this.client;
     const { states, offer, offerCalled } = t.notifications;
     if (state === 'subscribed' || state === 'off') this.#isAccepted = false;
     if (this.#isAccepted) return states[state];
+    // The first person has other steps to take, and nobody to hear from.
+    if (preferences.isPaused || people.active().length === 1) return '';
     if (FAULTS.includes(state)) return drawer.get('knownFault') === state ? '' : states[state];
     // A newcomer who has declined is asked once more, when somebody talks to them.
     if (drawer.get('quiet') || (!this.#isCalled && drawer.get('quietUntilCalled'))) return '';

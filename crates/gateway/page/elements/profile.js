@@ -1,4 +1,4 @@
-import { button, h, iconButton } from '../dom.js';
+import { button, h, iconButton, isTouch } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -42,19 +42,29 @@ export class NameOffer extends View {
     const { client } = this;
     const texts = t.team.profile;
     const choose = () => {
-      const dialog = openDialog({ title: texts.choose, kind: 'small' }, displayNameForm(client, 'first-display-name', () => dialog.close()));
+      const dialog = openDialog({ title: texts.choose, kind: 'small' }, displayNameForm(client, 'first-display-name', () => {
+        dialog.close();
+        this.#leave();
+      }));
       dialog.querySelector('input')?.focus();
     };
     this.setAttribute('role', 'region');
     this.setAttribute('aria-label', texts.title);
     this.replaceChildren(h('p', null, texts.offer(isolate(client.user)), ' ', button(texts.choose, choose, 'link')),
-      iconButton('close', texts.decline, () => this.remove()));
+      iconButton('close', texts.decline, () => this.#leave()));
   }
 
   update() {
     const { people, features, user } = this.client;
     this.hidden = !features.offers('profile');
-    if (people.get(user)?.display_name) this.remove();
+    // A name with a space is a full name already.
+    if (people.get(user)?.display_name || user.includes(' ')) this.remove();
+  }
+
+  /** Passes the focus on, which would otherwise be lost with the offer. */
+  #leave() {
+    this.remove();
+    if (!isTouch()) document.querySelector('textarea')?.focus();
   }
 }
 

@@ -1,6 +1,6 @@
 /** What happens to a text when the user sends it. Nothing that looks like a command is published without a question. */
 import { h } from '../dom.js';
-import { addressees, commandIn, correct } from '../logic/commands.js';
+import { addressees, commandIn, correct, emote } from '../logic/commands.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { callToAll, flawOf } from '../logic/outgoing.js';
 import { isRoom, labelOf } from '../logic/store.js';
@@ -86,8 +86,9 @@ const ACTIONS = {
   unknown: asText,
   secret: asText,
   buried: asText,
+  stacked: (_, { word }) => Promise.reject(complaint(t.commands.stacked(word))),
   say: (timeline, command, text) => (command.rest ? say(timeline, command.rest) : asText(timeline, command, text)),
-  me: (timeline, command, text) => (command.rest ? say(timeline, `_${command.rest}_`) : asText(timeline, command, text)),
+  me: (timeline, command, text) => (command.rest ? say(timeline, emote(command.rest)) : asText(timeline, command, text)),
   shrug: (timeline, { rest }) => say(timeline, `${rest} ${SHRUG}`.trim()),
 
   async help() {

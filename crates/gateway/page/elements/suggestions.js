@@ -58,7 +58,7 @@ function channels({ client }, begun) {
 
 /** @param {Place} place @param {string} begun @returns {Suggestion[]} */
 function emoji({ client }, begun) {
-  // Enter must send a text that ends in ":D", ":-D" or ":80".
+  // ":D", ":-D" and ":80" begin no name of an emoji.
   if (!/^(\p{L}.|[+-]1)/u.test(begun)) return [];
   return findEmoji(catalog, begun).slice(0, SUGGESTED).map((item) => {
     const image = inTone(item, client.drawer.get('tone'));

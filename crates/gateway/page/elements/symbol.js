@@ -4,7 +4,7 @@ import { t } from '../settings.js';
 /** @typedef {'hash' | 'lock' | 'archive' | 'people' | 'person' | 'online'} SymbolKind */
 
 /** @param {import('../logic/client.js').Client} client @param {string} user @returns {SymbolKind} */
-export const kindOfPerson = ({ presence }, user) => (presence.online.has(user) ? 'online' : 'person');
+export const kindOfPerson = ({ presence, people }, user) => (presence.online.has(user) && !people.get(user)?.removed ? 'online' : 'person');
 
 /** @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} conversation @returns {SymbolKind} */
 export function kindOf(client, { isChannel, name, group, isArchived, isPrivate }) {

@@ -1,4 +1,5 @@
 import { button, h, icon, isTouch, reconcile } from '../dom.js';
+import { UnfinishedEdits } from '../logic/edits.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
 import { isSame, keyOf, rowsOf } from '../logic/rows.js';
 import { isRoom, labelOf } from '../logic/store.js';
@@ -34,10 +35,13 @@ export class Timeline extends View {
   /** @type {import('../logic/feed.js').Feed} */
   // @ts-ignore: set right after the element is created.
   feed;
+  /** @type {UnfinishedEdits} */
+  // @ts-ignore: set when the element is built.
+  edits;
 
   /** The feed's version that the range belongs to. */
   #version = 0;
-  /** The versions of the people and channels that the rows name. */
+  /** The versions of the people and channels that the rows name, and whether `@all` works. */
   #names = '';
   /** The entries that have elements, including the user's writes. @type {Entry[]} */
   #drawn = [];
@@ -67,6 +71,7 @@ export class Timeline extends View {
   #actions = new MessageActions(this, this.#log);
 
   build() {
+    this.edits = new UnfinishedEdits(this.client.drawer, this.conversation.id, this.feed.thread);
     this.replaceChildren(this.#log, this.#toNewest);
     const { signal } = this.#listening;
     if (this.feed.pinned) this.#log.ariaLabel = t.pins.title;
@@ -99,6 +104,8 @@ export class Timeline extends View {
       const [row, log] = [start.getBoundingClientRect(), this.#log.getBoundingClientRect()];
       this.#log.scrollTop += row.top - log.top - log.height / 3;
     }
+    const unfinished = isFirst && !this.#editor && !this.conversation.ending && this.#drawn.find(({ index, text }) => text && this.edits.texts.has(index));
+    if (unfinished) this.edit(unfinished);
     if (loaded === 'yes') this.#scrolled();
     else this.#attend();
   }
@@ -145,12 +152,20 @@ export class Timeline extends View {
     if (this.#editor?.index === entry.index) return this.#editor.focus();
     const { element, focus } = createEditor(this, entry, () => {
       this.#editor = undefined;
+      this.edits.set(entry.index);
       this.#keepPlace(() => this.#draw());
       if (!isTouch()) this.focusField();
     });
     this.#editor = { index: entry.index, element, focus };
     this.#keepPlace(() => this.#draw());
     focus();
+    this.client.changed();
+  }
+
+  /** The unfinished edits whose editor is not shown, for example because the message is gone. @returns {[number, string][]} */
+  strayEdits() {
+    const isLoading = this.feed.loaded !== 'yes' && this.feed.loaded !== 'failed';
+    return isLoading ? [] : [...this.edits.texts].filter(([index]) => index !== this.#editor?.index || !this.#editor.element.isConnected);
   }
 
   /** Starts with the message that a link has led to, or with the newest entries, including all unread ones. */
@@ -192,7 +207,7 @@ export class Timeline extends View {
     const line = (isOldest && !feed.older) || drawn[0]?.index <= (this.#line ?? 0) ? this.#line : null;
     const rows = rowsOf(this.#drawn, { line, thread, isApart: feed.pinned, found, editing: this.#editor?.index, threads: conversation.threads });
     const create = (/** @type {Row} */ row) => (row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client));
-    const names = `${client.people.version} ${client.directory.version}`;
+    const names = `${client.people.version} ${client.directory.version} ${client.features.offers('people')}`;
     const isRenamed = names !== this.#names;
     this.#names = names;
     reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame: isRenamed ? ({ type }) => type === 'editor' : isSame });
@@ -228,7 +243,7 @@ export class Timeline extends View {
       const hint = group ? t.about.group : isChannel ? t.timeline.channelHint : name === client.user ? t.timeline.selfHint : t.timeline.privateHint;
       const title = isChannel && !group ? t.timeline.beginChannel(label) : t.timeline.beginPrivate((group ?? [name]).map((user) => client.people.inSentence(user)));
       const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
-        : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation));
+        : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation, 'invite'));
       this.#intro.replaceChildren(h('h2', null, title), h('p', null, hint), action);
     }
   }

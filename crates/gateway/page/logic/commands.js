@@ -2,8 +2,9 @@
 import { withoutCode } from './outgoing.js';
 
 /**
- * `secret` is a command that takes a password, `buried` a private one after other lines, and `unknown` any other.
- * @typedef {keyof typeof WORDS | 'correct' | 'buried' | 'unknown'} Kind
+ * `secret` is a command that takes a password, `buried` a private one after other lines, `stacked` one after a private message, and `unknown`
+ * any other.
+ * @typedef {keyof typeof WORDS | 'correct' | 'buried' | 'stacked' | 'unknown'} Kind
  */
 /** `word` is as it was typed. @typedef {{kind: Kind, word: string, rest: string}} Command */
 
@@ -38,6 +39,17 @@ const isPrivate = (kind) => kind === 'message' || kind === 'secret';
 
 /** Returns the command that a text looks like, if any. @param {string} text @returns {Command | undefined} */
 export function commandIn(text) {
+  const first = leadingCommand(text);
+  if (first?.kind === 'say' || first?.kind === 'secret') return first;
+  for (const line of withoutCode(text.replace(/^[\s\p{Cf}]+/u, '')).split('\n').slice(1)) {
+    const [, word, name, rest] = SLASHED.exec(line) ?? [];
+    if (rest && isPrivate(kindOf(name))) return { kind: first?.kind === 'message' ? 'stacked' : 'buried', word, rest: '' };
+  }
+  return first;
+}
+
+/** @param {string} text @returns {Command | undefined} */
+function leadingCommand(text) {
   const [, word, name, rest] = SLASHED.exec(text) ?? [];
   if (word && !PATH.test(name)) {
     const kind = kindOf(name) ?? 'unknown';
@@ -46,13 +58,11 @@ export function commandIn(text) {
   const [, slip, meant] = MISTYPED.exec(text) ?? [];
   // `// help` is a comment in a program.
   if (slip && (slip.startsWith('// ') ? isPrivate(kindOf(meant)) : kindOf(meant))) return { kind: kindOf(meant) === 'secret' ? 'secret' : 'unknown', word: slip, rest: '' };
-  if (CORRECTION.test(text)) return { kind: 'correct', word: text, rest: '' };
-  for (const line of withoutCode(text).split('\n').slice(1)) {
-    const [, word, name, rest] = SLASHED.exec(line) ?? [];
-    if (rest && isPrivate(kindOf(name))) return { kind: 'buried', word, rest: '' };
-  }
-  return undefined;
+  return CORRECTION.test(text) ? { kind: 'correct', word: text, rest: '' } : undefined;
 }
+
+/** The text of `/me`: in italics, unless the marks could become part of a link, a name or other formatting. @param {string} text @returns {string} */
+export const emote = (text) => (/[_*`\\\n@#/]|www\./i.test(text) ? text : `_${text}_`);
 
 /** Applies `s/old/new/` to a text. Both parts are plain text. @param {string} command @param {string} text @returns {string} */
 export function correct(command, text) {

@@ -25,13 +25,13 @@ const errors = {
   upgrade_unfinished: 'Isso só funciona quando a atualização do chat for concluída.',
   restored: 'O chat voltou a um backup. Se você tentar de novo, o texto vai para a conversa, não como resposta.',
   denied: 'Você não tem permissão para isso. Quem cuida do canal ou do chat pode ajudar.',
-  removed: 'Você foi tirado deste canal. Quem cuida dele pode convidar você de volta.',
+  removed: 'Você foi tirado deste canal. Quem cuida dele pode incluir você de novo.',
   expired: 'Passou mais de um dia. Talvez já tenha chegado: confira antes de enviar de novo.',
   last_admin: 'O chat precisa de alguém que o administre. Nomeie outra pessoa antes.',
   no_password: 'Esse nome não tem senha, por isso não pode administrar o chat.',
   too_many_invitations: 'Já há 100 links de convite em aberto. Revogue um antes.',
   no_such_invitation: 'Esse link de convite se esgotou, venceu ou foi revogado.',
-  bad_endpoint: 'O chat não pode enviar notificações ao serviço de push deste navegador.',
+  bad_endpoint: 'O chat não pode enviar avisos ao serviço de push deste navegador.',
   offline: 'Não consegui falar com o chat. Confira sua conexão e tente de novo.',
   cookies_blocked: 'Este navegador não guarda o cookie do chat, e sem ele não dá para continuar. Permita cookies deste site e entre.',
   foreign_origin: 'Um proxy na frente do chat muda o cabeçalho Host. Quem opera o chat precisa repassá-lo como veio, com a porta (docs/proxies.md).',
@@ -76,7 +76,7 @@ export default {
     forgotten: 'Esqueceu a senha?',
     nameHint: 'Você entra com ele, e os outros o veem. Pode ter espaços e acentos.',
     invitationHint: 'O código que começa com “convite.”, ou o link inteiro.',
-    resetHint: 'Peça um convite com o seu nome a quem administra o chat. Com ele você escolhe outra senha, e suas mensagens continuam lá.',
+    resetHint: 'Peça a quem administra o chat um link para uma senha nova, e abra-o ou cole-o aqui. Suas mensagens continuam lá.',
     invitedHint: 'Sua equipe está esperando. Escolha um nome e uma senha, e pronto.',
     named: 'Escolha sua senha',
     namedHint: 'Este convite é para um só nome. Se ele já tem conta, a senha é trocada e as mensagens continuam lá.',
@@ -104,11 +104,11 @@ export default {
     label: 'Conversas',
     jump: 'Ir para…',
     channels: 'Canais',
-    people: 'Pessoas',
+    people: 'Conversas particulares',
     browse: 'Procurar ou criar canais',
     talk: 'Conversar com alguém',
-    noChannels: 'Procure um canal para começar.',
-    noPeople: 'Ninguém falou com você em particular ainda.',
+    noChannels: 'Você ainda não está em nenhum canal.',
+    noPeople: 'Nenhuma ainda.',
     /** @param {number} n */
     unread: (n) => count(n, 'mensagem nova', 'mensagens novas'),
     /** @param {number} n */
@@ -162,7 +162,7 @@ export default {
     privateHint: 'Só vocês dois veem esta conversa.',
     selfHint: 'Um lugar para suas anotações. Só você vê.',
     /** @param {string} from @param {string} [user] */
-    invited: (from, user) => `${from} convidou ${user}`,
+    invited: (from, user) => `${from} incluiu ${user}`,
     /** @param {string} from @param {string} [user] */
     removed: (from, user) => `${from} tirou ${user} do canal`,
     /** @param {string} from @param {string} [subject] */
@@ -286,6 +286,8 @@ export default {
     /** @param {string} word */
     buried: (word) => `Uma linha começa com ${word}. No meio de uma mensagem, isso não é um comando, nem é particular.`,
     /** @param {string} word */
+    stacked: (word) => `Outra linha começa com ${word}. Nada foi enviado: mande um comando de cada vez.`,
+    /** @param {string} word */
     correct: (word) => `${word} parece uma correção, mas não há uma última mensagem sua que ela mudaria.`,
     /** @param {string} place */
     seenIn: (place) => `O texto inteiro ficaria visível na conversa ${place}.`,
@@ -337,18 +339,19 @@ export default {
     noSubject: 'Ainda sem assunto',
     /** @param {number} n */
     members: (n) => count(n, 'pessoa', 'pessoas'),
-    private: 'Canal privado. Só quem foi convidado vê.',
+    private: 'Canal privado. Só quem faz parte dele o vê.',
     /** @param {string} name */
     owner: (name) => `${name} cuida dele.`,
     isOwner: 'cuida do canal',
     you: 'você',
-    invite: 'Convidar alguém',
+    invite: 'Incluir alguém',
+    addButton: 'Incluir',
     inviteButton: 'Convidar',
     /** @param {string} name */
     remove: (name) => `Tirar ${name} do canal`,
     leave: 'Sair do canal',
     leaveTitle: 'Sair do canal?',
-    leavePrivate: 'Para voltar, alguém terá de convidar você.',
+    leavePrivate: 'Para voltar, alguém terá de incluir você.',
     group: 'Só vocês veem esta conversa.',
     leaveGroup: 'Sair da conversa',
     leaveGroupText: 'Você deixa de ver as mensagens dela.',
@@ -367,7 +370,7 @@ export default {
     createNew: 'Criar um canal',
     name: 'Nome do canal',
     private: 'Privado',
-    privateHint: 'Só quem for convidado vê o canal e o que é dito nele.',
+    privateHint: 'Só quem for incluído vê o canal e o que é dito nele.',
     createButton: 'Criar canal',
     nothing: 'Nenhum canal com esse nome.',
     /** @param {number} n */
@@ -404,7 +407,7 @@ export default {
       ['R, T, E, L', 'Reagir, responder, editar, copiar o link'],
       ['Delete', 'Apagar a mensagem escolhida'],
       ['Esc', 'Cancelar a edição, fechar o painel, ou voltar às mais novas'],
-      ['@  #  :', 'Completar um nome, um canal ou um emoji'],
+      ['@  #  :', 'Completar um nome, um canal ou um emoji, com Tab'],
       ['@todos  @aqui', 'Avisar todos, ou quem está on-line'],
       ['/msg nome texto', 'Escrever para alguém em particular'],
       ['/entrar  /sair-do-canal', 'Entrar num canal ou sair dele; também /convidar e /assunto'],
@@ -439,7 +442,6 @@ export default {
   removal: {
     /** @param {string} name */
     title: (name) => `Tirar ${name} do chat?`,
-    text: 'As sessões e a senha dessa pessoa deixam de valer. O que ela disse continua. Para que ela volte, crie um convite com o nome dela.',
     action: 'Tirar do chat',
     /** @param {string} name */
     done: (name) => `${name} não está mais no chat.`,

@@ -9,7 +9,7 @@ export default {
   levelHints: {
     all: 'Every message in this conversation.',
     mentions: 'When you are mentioned, and replies in your threads.',
-    none: 'Not even mentions. Messages are still marked as new.',
+    none: 'Mutes the conversation, even mentions. Messages are still marked as new.',
   },
   usual: 'default',
   waiting: 'Not saved yet: there is no connection. Keep this page open.',

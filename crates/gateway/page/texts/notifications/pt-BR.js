@@ -9,7 +9,7 @@ export default {
   levelHints: {
     all: 'Todas as mensagens desta conversa.',
     mentions: 'Quando mencionarem você, e respostas onde você participa.',
-    none: 'Nem de menções. As mensagens ainda são marcadas como novas.',
+    none: 'Silencia a conversa, até as menções. As mensagens ainda são marcadas como novas.',
   },
   usual: 'padrão',
   waiting: 'Ainda não foi salvo: não há conexão. Deixe esta página aberta.',

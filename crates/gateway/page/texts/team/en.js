@@ -79,6 +79,9 @@ export default {
     linkTitle: 'Create an invitation link',
     linkHint: 'Everybody who opens it can create an account.',
     singleHint: 'It lets one person create an account, within 7 days.',
+    namedTitle: 'Invite one person by name',
+    namedHint: 'The link creates an account with this name only. It works once, within 7 days.',
+    hasAccount: (name) => `${name} has an account already. For a new password, use the list of all people.`,
     uses: 'For how many people',
     unlimited: 'No limit',
     expiry: 'Valid for',
@@ -88,7 +91,7 @@ export default {
     linkBy: (name) => `Link by ${name}`,
     open: 'Open links',
     none: 'No link is open.',
-    used: (used, uses) => (uses === undefined ? `Used ${used === 1 ? 'once' : `${used} times`}` : `${used} of ${uses} used`),
+    used: (used, uses) => (uses === undefined ? ['Not used yet', 'Used once'][used] ?? `Used ${used} times` : `${used} of ${uses} used`),
     until: (time) => `until ${time}`,
     forever: 'does not expire',
     revoke: 'Revoke',
@@ -101,7 +104,8 @@ export default {
     onlyAdmins: 'Only administrators can invite people to this chat',
     ask: (names) => `Ask ${either.format(names)} for a link.`,
     becomeAdmin: ['To become an administrator, run ', ' where the chat runs, and open ', ' followed by what it prints.'],
-    loopback: (host) => `Others cannot open an address with “${host}”: it works only on this computer. Open the chat at its address in the network, and invite from there.`,
+    loopback: (host) => `Others cannot open an address with “${host}”: it works only on this computer. `
+      + 'Let the chat listen on the network, as its README shows, and invite from that address.',
   },
 
   copy: { action: 'Copy', done: 'Copied.', failed: 'The browser does not let the page copy. The text is selected: copy it yourself.' },

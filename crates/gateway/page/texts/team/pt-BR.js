@@ -95,6 +95,10 @@ export default {
     linkTitle: 'Crie um link de convite',
     linkHint: 'Quem o abrir pode criar uma conta.',
     singleHint: 'Com ele, uma pessoa cria uma conta, em até 7 dias.',
+    namedTitle: 'Convidar uma pessoa pelo nome',
+    namedHint: 'O link só cria uma conta com este nome. Ele vale uma vez, por 7 dias.',
+    /** @type {Named} */
+    hasAccount: (name) => `${name} já tem conta. Para uma senha nova, use a lista de todas as pessoas.`,
     uses: 'Para quantas pessoas',
     unlimited: 'Sem limite',
     expiry: 'Vale por',
@@ -107,7 +111,7 @@ export default {
     open: 'Links que estão valendo',
     none: 'Nenhum link está valendo.',
     /** @param {number} used @param {number} [uses] */
-    used: (used, uses) => (uses === undefined ? `Usado ${used} ${used === 1 ? 'vez' : 'vezes'}` : `Usos: ${used} de ${uses}`),
+    used: (used, uses) => (uses === undefined ? ['Ainda não foi usado', 'Usado 1 vez'][used] ?? `Usado ${used} vezes` : `Usos: ${used} de ${uses}`),
     /** @type {Named} */
     until: (time) => `até ${time}`,
     forever: 'sem prazo',
@@ -123,7 +127,8 @@ export default {
     ask: (names) => `Peça um link a ${either.format(names)}.`,
     becomeAdmin: ['Para administrar o chat, execute ', ' onde ele roda, e abra ', ' seguido do que aparecer.'],
     /** @type {Named} */
-    loopback: (host) => `Os outros não conseguem abrir um endereço com “${host}”: ele só funciona neste computador. Abra o chat pelo endereço dele na rede, e convide de lá.`,
+    loopback: (host) => `Os outros não conseguem abrir um endereço com “${host}”: ele só funciona neste computador. `
+      + 'Ponha o chat na rede, como mostra o README, e convide por aquele endereço.',
   },
 
   copy: { action: 'Copiar', done: 'Copiado.', failed: 'O navegador não deixa a página copiar. O texto está selecionado: copie-o você.' },

@@ -1,0 +1,41 @@
+/** What the page finds in a message's tree beyond what the gateway has marked. */
+
+/** @typedef {import('./entry.js').TextNode} TextNode */
+/** @typedef {import('./people.js').Person} Person */
+
+/** An at sign that begins a word, and so is not part of an e-mail address. */
+const SIGN = /(?<![\p{L}\p{N}_./@])@(?=\S)/gu;
+/** The line below a table's heading: in Markdown, from a database's shell, or of box drawing characters. */
+const RULE = /^(?=.*[-=─━═]{3})(?=.*[|+┼╋╪╬╇])[-=+|:\s\u2500-\u257f]+$/;
+
+/**
+ * Marks the mentions that use a display name, or its first word. The gateway knows only the names of accounts.
+ * @param {TextNode[]} nodes @param {Person[]} called whom the servidor has found in the message @returns {TextNode[]}
+ */
+export const withDisplayNames = (nodes, called) => nodes.flatMap((node) => {
+  if (typeof node === 'string') return splitAtNames(node, called);
+  return node.children && node.type !== 'link' ? { ...node, children: withDisplayNames(node.children, called) } : node;
+});
+
+/** @param {string} text @param {Person[]} called @returns {TextNode[]} */
+function splitAtNames(text, called) {
+  const parts = [];
+  let done = 0;
+  for (const { index } of text.matchAll(SIGN)) {
+    const after = text.slice(index + 1);
+    const fits = (/** @type {string} */ name) =>
+      name && after.slice(0, name.length).toLowerCase() === name.toLowerCase() && !/^[-_.]?[\p{L}\p{N}]/u.test(after.slice(name.length));
+    const [longest, next] = called.flatMap(({ user, display_name = '' }) =>
+      [display_name, display_name.split(' ')[0]].filter(fits).slice(0, 1).map(({ length }) => ({ user, length }))).sort((a, b) => b.length - a.length);
+    if (index < done || !longest || longest.length === next?.length) continue;
+    parts.push(text.slice(done, index), { type: 'mention', user: longest.user });
+    done = index + 1 + longest.length;
+  }
+  return [...parts, text.slice(done)].filter(Boolean);
+}
+
+/** Whether a paragraph is a pasted table, whose columns line up only in a font of fixed width. @param {string} text @returns {boolean} */
+export function isTable(text) {
+  const lines = text.split('\n');
+  return lines.some((line) => RULE.test(line)) && lines.some((line) => /[|│┃║]/.test(line) && !RULE.test(line));
+}
