@@ -72,7 +72,7 @@ test('several people have one private conversation', async (context) => {
   };
   await gather(ada, ['Ben', 'Cid']);
   await say(ada, 'Almoço?');
-  await ben.tap('[aria-label=Pessoas] a[title="Ada, Cid"]:has(.calls)');
+  await ben.tap('[aria-label="Conversas particulares"] a[title="Ada, Cid"]:has(.calls)');
   await say(ben, 'Vamos');
   await gather(cid, ['Ada', 'Ben']);
   for (const page of [ada, ben, cid]) for (const text of ['Almoço?', 'Vamos']) await page.waitForSelector(message(text));

@@ -25,19 +25,20 @@ async function decline(page, words) {
 const suggested = (page) => page.locator('.suggestions .name').allTextContents();
 
 test('commands are carried out or asked about, and never published', async (context) => {
-  const [irving, jo] = [await arrive(context, 'Irving', EN), await arrive(context, 'Jo Lima', EN)];
+  const [irving, jo] = [await arrive(context, 'Irving', EN), await arrive(context, 'Joy Lima', EN)];
+  await arrive(context, 'Joy');
   await meet('habits', irving);
-  await enter(irving, '/invite jo lima');
+  await enter(irving, '/invite joy lima');
   await jo.waitForSelector('papo-sidebar a:has-text("habits")');
-  await enter(irving, '/msg @Jo Lima a secret');
+  await enter(irving, '/msg "Joy Lima" a secret');
   await irving.waitForSelector(message('a secret'));
-  assert.match(irving.url(), /#\/p\/Jo%20Lima$/);
+  assert.match(irving.url(), /#\/p\/Joy%20Lima$/);
   await enter(irving, '/join #habits');
   await irving.waitForSelector('h1[title=habits]');
 
   await enter(irving, '/dm Nobody a secret');
   await irving.waitForSelector('papo-composer .error:has-text("Nobody is called")');
-  await enter(irving, '/msg Irving a note\n/msg Jo Lima a secret');
+  await enter(irving, '/msg Irving a note\n/msg Joy Lima a secret');
   await irving.waitForSelector('papo-composer .error:has-text("one command at a time")');
   for (const [text, words] of [['/giphy cats', 'looks like a command'], ['s/a/b/', 'correction'], ['/msg NickServ identify hunter2', 'password']]) {
     await enter(irving, text);

@@ -20,6 +20,8 @@ export class Composer extends View {
   // @ts-ignore: set when the element is built.
   #field;
   #kind = '';
+  /** Why the conversation has ended. That can change, as when a removed person's account is deleted. */
+  #why = '';
   #send = iconButton('send', t.composer.send, () => this.#field.submit(), { class: 'icon-button send' });
   #typing = h('p', { class: 'typing' });
   #uncalled = new UncalledNote();
@@ -66,9 +68,10 @@ export class Composer extends View {
     this.#uncalled.update(client, conversation, thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
     this.#showEdits();
 
-    const kind = this.#choose();
-    if (kind === this.#kind) return;
-    this.#kind = kind;
+    const why = whyClosed(client, conversation);
+    const kind = why ? 'ended' : this.#choose();
+    if (kind === this.#kind && why === this.#why) return;
+    [this.#kind, this.#why] = [kind, why];
     this.replaceChildren(this.#edits, ...this.#draw(kind));
     if (kind !== 'field') return this.#showDraft();
     this.#field.fit();
@@ -79,7 +82,6 @@ export class Composer extends View {
   #choose() {
     const { conversation, feed } = this.timeline;
     const { joined, about, may, isArchived } = conversation;
-    if (whyClosed(this.client, conversation)) return 'ended';
     // Until the channel's details have arrived, it is unknown whether the user is a member.
     if (!joined && !about) return feed.loaded === 'failed' ? 'nothing' : 'loading';
     if (isArchived) return this.client.may(conversation, 'unarchive') ? 'unarchive' : 'archived';
@@ -100,7 +102,7 @@ export class Composer extends View {
       case 'field':
         return [this.#uncalled.element, this.#field.element, this.#typing];
       case 'ended':
-        return note(whyClosed(client, this.timeline.conversation));
+        return note(this.#why);
       case 'outside':
         return note(t.composer.notJoined, button(t.composer.join, change('join'), 'primary'));
       case 'unarchive':

@@ -58,13 +58,16 @@ async function say(timeline, text) {
 const asText = async (timeline, command, text) => (await confirmAsText(timeline, command)) && say(timeline, text);
 
 /** The one person whose name begins a command's arguments. @param {Timeline} timeline @param {Command} command @returns {Promise<{user: string, rest: string}>} */
-async function addressee({ client }, { word, rest }) {
+async function addressee({ client }, { kind, word, rest }) {
   if (!rest) throw complaint(t.commands.needsName(word));
   // The list may lack somebody who has just registered.
   const asking = client.connection.state === 'online' && client.connection.ask('users');
   /** @type {string[]} */
   const users = (await Promise.race([asking, new Promise((resolve) => setTimeout(resolve, PATIENCE))]))?.users ?? [];
   const found = addressees(rest, [...client.people.active(), ...users.filter((user) => !client.people.get(user)).map((user) => ({ user }))]);
+  // Nothing follows the name of whom one adds, so `/invite Jo Lima` cannot mean Jo.
+  const whole = kind === 'invite' ? found.filter((one) => !one.rest) : [];
+  if (whole.length === 1) return whole[0];
   if (found.length > 1) throw complaint(t.commands.several(word, found.map(({ user }) => user)));
   if (!found.length) throw complaint(t.commands.nobody(rest.split(/\s/, 1)[0]));
   return found[0];
