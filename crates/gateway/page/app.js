@@ -7,6 +7,7 @@
 import { ChatPage } from './elements/chat-page.js';
 import { LoginForm } from './elements/login-form.js';
 import { raiseNotice, showNotice } from './elements/notice.js';
+import { announceOutcome } from './elements/sso.js';
 import { watchUncalled } from './elements/uncalled.js';
 import { UnsentBar } from './elements/unsent.js';
 import { h } from './dom.js';
@@ -17,6 +18,7 @@ import { registerWorker } from './notifications.js';
 import { invitationOfAddress } from './route.js';
 import { finishLogout, probe, session } from './session.js';
 import { apply, t } from './settings.js';
+import { takeOutcome } from './sso.js';
 import { browserShelf } from './storage.js';
 import { followUpdates } from './updates.js';
 
@@ -47,8 +49,10 @@ async function start() {
     clearTimeout(slow);
   }
   // An invitation may be opened by a member, or by a newcomer on a member's computer.
-  if (invitationOfAddress()) showLogin({ registration: who.registration, current: who });
-  else showChat(who);
+  if (invitationOfAddress()) return showLogin({ registration: who.registration, current: who });
+  const outcome = takeOutcome();
+  showChat(who, outcome === 'registered');
+  announceOutcome(outcome);
 }
 
 /** @param {string} why */

@@ -12,7 +12,7 @@ const PAUSE = 5000;
 const memory = new Drawer('', browserShelf);
 
 /** @param {string} address @param {string} method @param {object} [body] @returns {Promise<any>} */
-async function call(address, method, body) {
+export async function call(address, method, body) {
   const response = await fetch(address, {
     method,
     headers: body && { 'content-type': 'application/json' },

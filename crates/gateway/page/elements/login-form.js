@@ -7,7 +7,10 @@ import { newId } from '../logic/outbox.js';
 import { invitationOfAddress, routeTo } from '../route.js';
 import { logIn, probe } from '../session.js';
 import { changeLanguage, language, t } from '../settings.js';
+import { takeOutcome } from '../sso.js';
+import { complaint } from './complaint.js';
 import { field } from './forms.js';
+import { describeFailure, ssoLink } from './sso.js';
 
 /** `named` is an invitation for one name, which may have an account. @typedef {'login' | 'register' | 'invited' | 'named' | 'forgotten'} Mode */
 /** @typedef {import('../session.js').Session} Session */
@@ -52,6 +55,8 @@ export class LoginForm extends HTMLElement {
     if (this.current && !this.#invitation.user && !this.#invitation.isAdmin) return this.#showCurrent(this.current);
     this.#show(this.#code ? this.#invitedMode : 'login');
     if (this.reason) this.#complain({ reason: this.reason });
+    const failure = describeFailure(takeOutcome());
+    if (failure) this.#complain(complaint(failure));
   }
 
   /** @returns {Mode} */
@@ -108,6 +113,7 @@ export class LoginForm extends HTMLElement {
       h('form', { noValidate: true, onsubmit: (/** @type {SubmitEvent} */ event) => this.#submit(event, mode) },
         h('h1', null, hasExpired ? t.login.expired : title),
         hint && h('p', { class: 'hint' }, hasExpired ? t.login.expiredHint : hint),
+        (mode === 'login' || mode === 'register') && ssoLink(),
         asksInvitation && invitation,
         field(t.login.name, name, mode === 'register' || mode === 'invited' ? t.login.nameHint : ''),
         field(isNew ? t.login.newPassword : t.login.password, h('span', { class: 'with-button' }, password, reveal)),

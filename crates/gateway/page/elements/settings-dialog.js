@@ -8,6 +8,7 @@ import { confirm, openDialog } from './dialog.js';
 import { field, form } from './forms.js';
 import { notificationSettings } from './notification-controls.js';
 import { profileSection } from './profile.js';
+import { ssoSection } from './sso.js';
 
 export function openHelp() {
   const named = (/** @type {string} */ keys) => keys.replace(/mod (.)/, (_, key) => modifier(key));
@@ -24,7 +25,8 @@ export function openSettings(client) {
     choice(t.settings.theme, [['', system], ['light', light], ['dark', dark]], settings.theme ?? '', (theme) =>
       change({ theme: /** @type {any} */ (theme || undefined) })),
     choice(t.settings.language, LANGUAGES, language, (chosen) => changeLanguage(/** @type {any} */ (chosen))),
-    passwordForm(client.user),
+    ssoSection(client.people.get(client.user)),
+    !client.people.get(client.user)?.sso_only && passwordForm(client.user),
     h('div', { class: 'buttons' },
       button(t.settings.logoutAll, () => logout(client, '?all'), 'quiet'),
       button(t.settings.logout, () => logout(client, ''))),

@@ -4,7 +4,7 @@ import { throttle } from './throttle.js';
 
 /**
  * An account, as the service `people` reports it.
- * @typedef {{user: string, display_name?: string, admin?: boolean, by_operator?: boolean, removed?: boolean}} Person
+ * @typedef {{user: string, display_name?: string, admin?: boolean, by_operator?: boolean, removed?: boolean, sso?: boolean, sso_only?: boolean}} Person
  */
 /**
  * What a list needs of the client.

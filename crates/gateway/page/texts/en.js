@@ -1,4 +1,5 @@
 import notifications from './notifications/en.js';
+import sso from './sso/en.js';
 import team from './team/en.js';
 
 /** @param {number} n @param {string} one @param {string} many */
@@ -48,6 +49,7 @@ export default {
   locale: 'en',
   team,
   notifications,
+  sso,
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
     if (reason === 'rate_limited') {
       return `Too many attempts. Wait ${retry_after_ms ? count(Math.ceil(retry_after_ms / 1000), 'second', 'seconds') : 'a moment'} and try again.`;

@@ -1,4 +1,5 @@
 import notifications from './notifications/pt-BR.js';
+import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
 
 /** @param {number} n @param {string} one @param {string} many */
@@ -46,6 +47,7 @@ export default {
   locale: 'pt-BR',
   team,
   notifications,
+  sso,
   /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number}} error */
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
     if (reason === 'rate_limited') {

@@ -1,20 +1,20 @@
 /** The keys are the gateway's causes of a failed login. @type {Record<string, string>} */
 const failures = {
-  not_configured: 'O login único não está configurado neste bate-papo. Entre com uma senha.',
-  foreign_origin: 'Um proxy na frente do bate-papo altera o cabeçalho Host. Quem opera o bate-papo precisa repassá-lo intacto, com a porta (docs/proxies.md).',
+  not_configured: 'O login único não está configurado neste chat. Entre com uma senha.',
+  foreign_origin: 'Um proxy na frente do chat altera o cabeçalho Host. Quem opera o chat precisa repassá-lo intacto, com a porta (docs/proxies.md).',
   rate_limited: 'Há logins demais vindos da sua rede. Espere um pouco e tente de novo.',
-  provider_down: 'O provedor de login não responde. Tente de novo daqui a pouco. As senhas deste bate-papo continuam valendo.',
-  provider_untrusted: 'O bate-papo não confia no certificado do provedor de login. Quem opera o bate-papo encontra os detalhes no log do gateway.',
-  misconfigured: 'As configurações do bate-papo e do provedor de login não combinam. Quem opera o bate-papo encontra os detalhes no log do gateway.',
+  provider_down: 'O provedor de login não responde. Tente de novo daqui a pouco. As senhas deste chat continuam valendo.',
+  provider_untrusted: 'O chat não confia no certificado do provedor de login. Quem opera o chat encontra os detalhes no log do gateway.',
+  misconfigured: 'As configurações do chat e do provedor de login não combinam. Quem opera o chat encontra os detalhes no log do gateway.',
   refused: 'O login foi cancelado ou recusado no provedor. Tente de novo, ou peça acesso a quem o administra.',
   state_lost: 'Este login demorou demais, já foi usado ou começou em outro navegador. Tente de novo, com os cookies deste site permitidos.',
-  clock: 'Os relógios do bate-papo e do provedor de login estão muito diferentes. Quem opera o bate-papo precisa acertá-los.',
-  not_in_group: 'Você não está no grupo que pode usar este bate-papo. Peça a quem administra o provedor de login para incluir você.',
-  removed: 'Um administrador removeu a sua conta deste bate-papo.',
-  upgrade_unfinished: 'O login único só funciona depois que a atualização do bate-papo for concluída. As senhas deste bate-papo continuam valendo.',
-  unavailable: 'O bate-papo não respondeu. Tente de novo em alguns segundos.',
+  clock: 'Os relógios do chat e do provedor de login estão muito diferentes. Quem opera o chat precisa acertá-los.',
+  not_in_group: 'Você não está no grupo que pode usar este chat. Peça a quem administra o provedor de login para incluir você.',
+  removed: 'Um administrador removeu a sua conta deste chat.',
+  upgrade_unfinished: 'O login único só funciona depois que a atualização do chat for concluída. As senhas deste chat continuam valendo.',
+  unavailable: 'O chat não respondeu. Tente de novo em alguns segundos.',
   session_ended: 'Sua sessão terminou antes de a conta ser conectada. Entre com a sua senha e conecte de novo.',
-  already_connected: 'Esse login já pertence a outra conta deste bate-papo. Use aquela conta, ou peça a um administrador para apagá-la.',
+  already_connected: 'Esse login já pertence a outra conta deste chat. Use aquela conta, ou peça a um administrador para apagá-la.',
 };
 
 export default {

@@ -1,0 +1,49 @@
+import { h } from '../dom.js';
+import { call } from '../session.js';
+import { t } from '../settings.js';
+import { addressOfLogin, addressToReturnTo, withProvider } from '../sso.js';
+import { complaint } from './complaint.js';
+import { form } from './forms.js';
+import { showNotice } from './notice.js';
+
+/** The sentence for an outcome that is a failure. Anybody can write an outcome into a link. @param {string} outcome @returns {string | undefined} */
+export const describeFailure = (outcome) => (Object.hasOwn(t.sso.failures, outcome) ? t.sso.failures[outcome] : undefined);
+
+/** Tells somebody who is in the chat how their visit to the provider has ended. @param {string} outcome */
+export function announceOutcome(outcome) {
+  const text = outcome === 'connected' ? t.sso.justConnected : describeFailure(outcome);
+  if (text) showNotice(text);
+}
+
+/** The login form's way to the provider. It is a link, because browsers may block a form's redirect to another site. @returns {HTMLElement} */
+export function ssoLink() {
+  const part = h('div', { class: 'sso' });
+  withProvider((provider) => {
+    part.hidden = !provider;
+    // The place in the address may change while the form is shown.
+    const link = provider && h('a', { class: 'primary', href: addressOfLogin(), onclick: () => link?.setAttribute('href', addressOfLogin()) },
+      t.sso.enter(provider.label));
+    part.replaceChildren(...(link ? [link, h('p', { class: 'hint' }, t.sso.or)] : []));
+  });
+  return part;
+}
+
+/** The section of the settings that connects an account to the provider. @param {{sso?: boolean} | undefined} me @returns {HTMLElement} */
+export function ssoSection(me) {
+  const connect = async () => {
+    const { address } = await call('oidc/connect', 'POST', { page: addressToReturnTo() }).catch((error) => {
+      throw complaint(describeFailure(error.reason) ?? t.errorText(error));
+    });
+    location.assign(address);
+  };
+  const section = h('section', { class: 'sso' });
+  withProvider((provider) => {
+    section.hidden = !provider;
+    if (!provider) return;
+    const { label } = provider;
+    section.replaceChildren(h('h3', null, t.sso.title), me?.sso
+      ? h('p', { class: 'hint' }, t.sso.connected(label))
+      : form(connect, h('button', null, t.sso.connect(label)), h('p', { class: 'hint' }, t.sso.connectHint(label))));
+  });
+  return section;
+}

@@ -1,0 +1,262 @@
+/** Single sign-on with a real provider. Every login begins at one gateway, and returns at another. */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer, request as forward } from 'node:http';
+import { connect } from 'node:net';
+import { after, before, describe, test } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
+import * as chat from '../chat.mjs';
+import { inspect } from '../inspect.mjs';
+import { enter, join, LANGUAGES, logIn, open, PHONE, request, settled } from '../people.mjs';
+import { CLIENT, startProvider } from '../provider.mjs';
+import { browser } from '../stage.mjs';
+
+const HOST = '127.0.0.1';
+const OPTIONS = { locale: 'en', ignoreHTTPSErrors: true };
+const t = LANGUAGES.en;
+const LINK = 'a:text-is("Log in with Acme")';
+
+const member = (preferred_username, groups = ['chat']) => ({ token: { preferred_username, groups } });
+const accounts = {
+  iara: { token: { groups: 'chat' }, userinfo: { preferred_username: 'iara.sso', name: 'Iara Campos' } },
+  twin: { token: { email: 'jonas.sso@example.org' }, userinfo: { groups: ['chat'] } },
+  chief: member('chief.sso', ['chat-admins']),
+  outsider: member('outsider.sso', ['sales']),
+  ...Object.fromEntries(['tabs', 'leaver', 'linked', 'brief', 'patient'].map((name) => [name, member(`${name}.sso`)])),
+};
+
+let provider, address, front;
+const gateways = [];
+/** The ports of the gateways at which logins begin and return. */
+const ports = { begin: 0, end: 0 };
+
+async function until(what, condition) {
+  for (const deadline = Date.now() + 60_000; !(await condition()); await pause(50)) assert.ok(Date.now() < deadline, what);
+}
+
+const logOf = (name) => readFileSync(chat.logOf(`sso-${name}`), 'utf8');
+
+/** @param {string} name @param {Record<string, string>} settings without their `PAPO_OIDC_` @returns {Promise<number>} its port */
+async function startGateway(name, settings) {
+  const all = { ISSUER: provider.issuer, CA: provider.ca, CLIENT_ID: CLIENT.client_id, GROUP: 'chat', ADMIN_GROUP: 'chat-admins', LABEL: 'Acme', ...settings };
+  const variables = Object.fromEntries(Object.entries(all).map(([key, value]) => [`PAPO_OIDC_${key}`, value]));
+  const port = await chat.freePort();
+  gateways.push(chat.startGateway(`sso-${name}`, port, { ...variables, NO_PROXY: 'localhost' }));
+  await until(`${name} has tried the provider`, () => logOf(name).includes('single sign-on'));
+  return port;
+}
+
+/** A reverse proxy that serves the chat at the root and under /team, without telling the gateways. */
+function startFront() {
+  const strip = (path) => path.replace(/^\/team\//, '/');
+  const server = createServer(({ url, method, headers }, response) => {
+    const port = url.includes('/oidc/callback') ? ports.end : ports.begin;
+    const way = forward({ host: HOST, port, path: strip(url), method, headers, agent: false });
+    way.on('response', (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers))).on('error', () => response.destroy());
+    response.req.pipe(way);
+  });
+  server.on('upgrade', ({ url, headers }, socket) => {
+    const way = connect(ports.begin, HOST);
+    way.write(`GET ${strip(url)} HTTP/1.1\r\n${Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`);
+    socket.on('error', () => way.destroy()).pipe(way).on('error', () => socket.destroy()).pipe(socket);
+  });
+  return server.listen(0, HOST);
+}
+
+async function visit(context, place = '/', options = {}) {
+  const page = await open(browser, `${address}${place}`, { ...OPTIONS, ...options });
+  context.after(() => page.context().close());
+  return page;
+}
+
+/** Fills in the provider's form. */
+async function answer(page, account, action = 'enter') {
+  await page.fill('[name=account]', account);
+  await page.click(`[value=${action}]`);
+}
+
+async function signOn(context, account, place) {
+  const page = await visit(context, place);
+  await page.click(LINK);
+  await answer(page, account);
+  await inChat(page);
+  return page;
+}
+
+const inChat = (page) => page.waitForSelector('papo-sidebar', { state: 'attached' });
+const whoIs = (page) => page.evaluate(async () => (await fetch('session')).json());
+
+/** Makes a token for the person in the page. */
+const makeToken = (page) => page.evaluate(() => new Promise((done) => {
+  const socket = new WebSocket(new URL('chat', location.href).href.replace(/^http/, 'ws'));
+  socket.onopen = () => [{ service: 'resume', positions: null }, { service: 'token', name: 'laptop' }].forEach((it) => socket.send(JSON.stringify(it)));
+  socket.onmessage = ({ data }) => JSON.parse(data).event === 'answer' && done(JSON.parse(data).token);
+}));
+
+/** Ends the session behind the page's back, and comes back with one click: the provider still knows the browser. */
+async function comeBack(page) {
+  await page.evaluate(() => fetch('session', { method: 'DELETE' }));
+  await page.reload();
+  await page.click(LINK);
+}
+
+/** The login form and a gateway's log both name the cause. */
+async function assertFailure(page, cause, gateway = 'end', texts = t) {
+  await page.waitForSelector(`papo-login [role=alert]:has-text("${texts.sso.failures[cause]}")`);
+  await until(`${cause} is logged`, () => logOf(gateway).includes(cause));
+}
+
+describe('single sign-on', () => {
+  const secretFile = () => `${provider.folder}/secret`;
+
+  before(async () => {
+    front = startFront();
+    await once(front, 'listening');
+    address = `http://${HOST}:${front.address().port}`;
+    provider = await startProvider(['', '/team'].map((path) => `${address}${path}/oidc/callback`), accounts);
+    writeFileSync(secretFile(), `${CLIENT.client_secret}\n`);
+    // Gateways must start without it.
+    provider.isDown = true;
+    ports.begin = await startGateway('begin', { CLIENT_SECRET: CLIENT.client_secret });
+    ports.end = await startGateway('end', { CLIENT_SECRET_FILE: secretFile() });
+    provider.isDown = false;
+  });
+
+  after(() => {
+    for (const gateway of gateways) gateway.kill();
+    front.close().closeAllConnections();
+    provider.stop();
+  });
+
+  test('a newcomer reaches the place that they wanted under a path, makes a token, and writes from a terminal', async (context) => {
+    const host = await enter(browser, address, 'Jonas.sso', OPTIONS);
+    context.after(() => host.context().close());
+    await request(host, [{ service: 'channel', channel: 'Matriz' }]);
+    await join(host, 'Matriz');
+
+    const page = await signOn(context, 'iara', '/team/#/c/Matriz');
+    await page.waitForSelector('h1[title="Matriz"]');
+    assert.equal(page.url(), `${address}/team/#/c/Matriz`);
+    const { user, admin } = await whoIs(page);
+    assert.deepEqual([user, admin], ['iara.sso', false]);
+    for (const { name, path, sameSite, httpOnly } of (await page.context().cookies()).filter(({ domain }) => domain === HOST)) {
+      assert.deepEqual([path, sameSite, httpOnly], ['/team', 'Strict', true], name);
+    }
+
+    await page.waitForSelector('papo-sidebar:has-text("Iara Campos")');
+    await page.click(`[title="${t.sidebar.settings}"]`);
+    await page.waitForSelector(`dialog :text("${t.sso.connected('Acme')}")`);
+    assert.ok(!(await page.isVisible('[name=new-password]')));
+    const PAPO_TOKEN = await makeToken(page);
+    const options = [...chat.clientOptions, '--channel=Matriz', `--state=${provider.folder}/state`];
+    execFileSync(chat.program('cliente'), options, { input: 'From the terminal\n', env: { ...process.env, PAPO_TOKEN }, timeout: 60_000 });
+    await settled(host, 'From the terminal');
+    await host.waitForSelector('article:has-text("From the terminal"):has-text("Iara Campos")');
+
+    assert.equal((await whoIs(await signOn(context, 'twin'))).user, 'jonas.sso2', 'a name or an e-mail address opens no account');
+  });
+
+  test('groups admit, appoint and dismiss, and a removed person stays out', async (context) => {
+    const outsider = await visit(context, '/', { ...PHONE, locale: 'pt-BR' });
+    await outsider.click('a:text-is("Entrar com Acme")');
+    await answer(outsider, 'outsider');
+    await assertFailure(outsider, 'not_in_group', 'end', LANGUAGES['pt-BR']);
+    await inspect(outsider, 'sso-refused');
+
+    const [chief, leaver] = [await signOn(context, 'chief'), await signOn(context, 'leaver')];
+    assert.equal((await whoIs(chief)).admin, true);
+    await request(chief, [{ service: 'remove', user: 'leaver.sso' }]);
+    await leaver.click(LINK);
+    await assertFailure(leaver, 'removed');
+
+    accounts.chief = member('renamed.sso');
+    provider.rotate();
+    await comeBack(chief);
+    await inChat(chief);
+    const { user, admin } = await whoIs(chief);
+    assert.deepEqual([user, admin], ['chief.sso', false]);
+  });
+
+  test('two tabs log in at once, and no other browser can finish their login', async (context) => {
+    const one = await visit(context, '/#/canais');
+    const two = await one.context().newPage();
+    await two.goto(`${address}/#/pessoas`);
+    for (const page of [one, two]) {
+      await page.click(LINK);
+      await page.waitForSelector('[name=account]');
+    }
+    const returned = one.waitForRequest('**/oidc/callback?*');
+    for (const [page, place] of [[one, 'canais'], [two, 'pessoas']]) {
+      await answer(page, 'tabs');
+      await inChat(page);
+      assert.equal(page.url(), `${address}/#/${place}`);
+    }
+    await assertFailure(await visit(context, (await returned).url().slice(address.length)), 'state_lost');
+  });
+
+  test('passwords work while the provider is down, and each failure names its cause', async (context) => {
+    const page = await visit(context);
+    provider.isDown = true;
+    context.after(() => (provider.isDown = false));
+    await page.click(LINK);
+    await assertFailure(page, 'provider_down', 'begin');
+    const other = await enter(browser, address, 'Otto.sso', OPTIONS);
+    await other.context().close();
+    provider.isDown = false;
+
+    await page.click(LINK);
+    await answer(page, '', 'cancel');
+    await assertFailure(page, 'refused');
+
+    writeFileSync(secretFile(), 'a wrong secret');
+    await page.click(LINK);
+    await answer(page, 'patient');
+    await assertFailure(page, 'misconfigured').finally(() => writeFileSync(secretFile(), CLIENT.client_secret));
+    assert.match(logOf('end'), /invalid_client/);
+    assert.doesNotMatch(logOf('begin') + logOf('end'), /a (wrong )?secret/);
+    await page.click(LINK);
+    await inChat(page);
+
+    const suspicious = await fetch(`http://${HOST}:${await startGateway('without-ca', { CA: '' })}/oidc/login`, { redirect: 'manual' });
+    assert.equal(suspicious.headers.get('location'), '../?sso=provider_untrusted#');
+  });
+
+  test('somebody with a password connects their account, but not to a login that has one', async (context) => {
+    await signOn(context, 'patient');
+    const page = await visit(context);
+    const status = () => page.evaluate(async () => {
+      const body = JSON.stringify({ page: location.href });
+      return (await fetch('oidc/connect', { method: 'POST', headers: { 'content-type': 'application/json' }, body })).status;
+    });
+    assert.equal(await status(), 401);
+    await page.click(`text=${t.login.register}`);
+    await logIn(page, 'Lena.sso');
+    for (const [account, notice] of [['patient', t.sso.failures.already_connected], ['linked', t.sso.justConnected]]) {
+      await page.context().clearCookies({ domain: 'localhost' });
+      await page.click(`[title="${t.sidebar.settings}"]`);
+      await page.click('dialog :text-is("Connect to Acme")');
+      await answer(page, account);
+      await page.waitForSelector(`.notice:has-text("${notice}")`);
+      assert.equal((await whoIs(page)).user, 'Lena.sso');
+    }
+    assert.equal((await whoIs(await signOn(context, 'linked'))).user, 'Lena.sso');
+  });
+
+  test('a session ends at its age, however much it is used', async (context) => {
+    const usual = ports.end;
+    ports.end = await startGateway('brief', { CLIENT_SECRET: CLIENT.client_secret, SESSION_AGE: '2s' });
+    const page = await visit(context);
+    await page.click(LINK);
+    const returned = page.waitForResponse('**/oidc/callback?*');
+    await answer(page, 'brief');
+    assert.equal((await returned).headers().location, '../?sso=registered#');
+    ports.end = usual;
+    await page.waitForSelector('papo-sidebar, papo-login');
+    await until('the session ends', async () => (await whoIs(page)).reason === 'invalid_session');
+    await page.reload();
+    await page.click(LINK);
+    await inChat(page);
+  });
+});
