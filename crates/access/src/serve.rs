@@ -342,7 +342,10 @@ impl Received {
                 let is_open = self.access.registration != Registration::Closed;
                 let is_other_admin =
                     user.as_ref().is_some_and(|user| user.key != self.author().key && chat.is_admin(user));
-                if *is_admin || is_other_admin || !is_open || !chat.is_admin(&self.author()) {
+                // A password would outlast the decision of a provider of single sign-on.
+                let is_own = user.as_ref().is_some_and(|user| user.key == self.author().key);
+                let is_escape = is_own && chat.is_without_password(session.user());
+                if *is_admin || is_other_admin || is_escape || !is_open || !chat.is_admin(&self.author()) {
                     return Err(Refusal::Denied.into());
                 }
             }

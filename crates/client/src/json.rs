@@ -207,7 +207,12 @@ pub fn answer_keys(answered: &Answered) -> Map<String, Value> {
     };
     keys.insert("outcome".to_owned(), outcome.into());
     if let RequestOutcome::Stored(Answer::Done(_, done)) = &answered.outcome {
-        let names = [("channel", &done.channel), ("title", &done.title), ("invitation", &done.invitation), ("token", &done.token)];
+        let names = [
+            ("channel", &done.channel),
+            ("title", &done.title),
+            ("invitation", &done.invitation),
+            ("token", &done.token),
+        ];
         keys.extend(
             names.into_iter().filter_map(|(key, name)| Some((key.to_owned(), name.as_deref()?.into()))),
         );

@@ -58,10 +58,17 @@ impl<'a> Names<'a> {
     }
 
     /// Returns the user that the at sign at `sign` mentions, and where the name ends. The mention before it ended at `previous`.
-    pub(crate) fn mention(&mut self, text: &str, sign: Range<usize>, previous: usize) -> Option<(String, usize)> {
+    pub(crate) fn mention(
+        &mut self,
+        text: &str,
+        sign: Range<usize>,
+        previous: usize,
+    ) -> Option<(String, usize)> {
         // `@ana/@bia` are two people, but `example.org/@ana` is a path.
         let is_next = previous > 0 && &text[previous..sign.start] == "/";
-        if !is_next && text[..sign.start].ends_with(|c| is_word_letter(c) || "/\\@_".contains(c)) || self.is_exhausted() {
+        if !is_next && text[..sign.start].ends_with(|c| is_word_letter(c) || "/\\@_".contains(c))
+            || self.is_exhausted()
+        {
             return None;
         }
         let rest = &text[sign.end..];

@@ -98,14 +98,16 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         }
         Operation::CreateToken(token) if origin != Origin::Backup => {
             let label = token.name.as_str().unwrap_or_default().trim();
-            let is_valid = (1..=NAME_LETTERS).contains(&label.chars().count()) && !label.contains(char::is_control);
+            let is_valid =
+                (1..=NAME_LETTERS).contains(&label.chars().count()) && !label.contains(char::is_control);
             token.name = is_valid.then(|| label.into()).ok_or(BadPart::Key("name"))?;
         }
         Operation::SingleSignOn(login) if origin != Origin::Backup => {
             let required = |key, text: &Option<Text>| {
                 text.as_ref().and_then(Text::as_str).map(str::to_owned).ok_or(BadPart::Key(key))
             };
-            let (issuer, subject) = (required("issuer", &login.issuer)?, required("subject", &login.subject)?);
+            let (issuer, subject) =
+                (required("issuer", &login.issuer)?, required("subject", &login.subject)?);
             login.identity = SingleSignOn::identity_of(&issuer, &subject);
         }
         Operation::SetProfile(profile) => *profile = self::profile(profile, origin)?,

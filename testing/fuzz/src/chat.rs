@@ -21,8 +21,8 @@ pub const USERS: [&str; 5] = ["ana", "bia", "caio", "dora", "eva"];
 /// The names that [`MemoryChat::act`] gives to channels.
 pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
 
-/// The names that [`MemoryChat::act`] gives to bots, hooks and tokens. The last may be a person's.
-const BOTS: [&str; 3] = ["robo", "alertas", "eva"];
+/// The names that [`MemoryChat::act`] gives to bots, hooks and tokens.
+const BOTS: [&str; 2] = ["robo", "alertas"];
 
 /// A founded chat that applies each write at once. Its methods panic if they are given keys that no client could send.
 #[derive(Clone, Debug)]
@@ -73,7 +73,9 @@ impl MemoryChat {
     }
 
     fn salt(&self) -> Salt {
-        Salt(u128::from(self.state.last_applied() + 1).to_le_bytes())
+        // A restored chat must not draw what its original did.
+        let time = u128::from(self.time.as_nanos().cast_unsigned());
+        Salt((time << 64 | u128::from(self.state.last_applied() + 1)).to_le_bytes())
     }
 
     /// Appends and applies an entry. Returns the index at which the request took effect, or its refusal.
@@ -94,8 +96,7 @@ impl MemoryChat {
         }
     }
 
-    /// Does what a servidor does before it submits a write, except that the caller says who is mentioned. A token is its
-    /// prefix and the index of its entry.
+    /// Does what a servidor does before it submits a write, except that the caller says who is mentioned.
     pub fn authorize(&self, author: &str, mut operation: Operation) -> Result<Payload, Refusal> {
         if let Operation::RenameChannel(rename) = &mut operation {
             rename.name = rename.title.as_str().map(Into::into);
@@ -113,7 +114,8 @@ impl MemoryChat {
         handler.use_random(self.salt());
         handler.use_state(&self.state);
         if let Some((prefix, digest)) = handler.token_mut() {
-            *digest = TokenDigest::of(&format!("{prefix}{}", self.state.last_applied() + 1));
+            *digest =
+                TokenDigest::of(&format!("{prefix}{}.{}", self.time.as_nanos(), self.state.last_applied()));
         }
         if let Some(extensions) = operation.extensions_mut() {
             extensions.bot =
@@ -239,7 +241,7 @@ impl MemoryChat {
             "id": self.any_id(service, random), "name": random.choice(BOTS), "identity": user, "color": "#a30200",
         });
         let keys = keys.as_object_mut().expect("a map");
-        keys.retain(|_, _| random.u8(..10) > 0);
+        keys.retain(|key, _| key == "name" || random.u8(..10) > 0);
         for key in
             ["endpoint", "p256dh", "auth", "language", "page"].into_iter().filter(|_| service == "subscribe")
         {

@@ -59,7 +59,7 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "display_name": "Ana Lima", "display_key": "ana lima", "admin": true, "uses": 5, "expires_in": 3600, "id": 7, "secret": text,
             "level": "mentions", "seconds": 1800, "endpoint": "https://push.example/1", "p256dh": "BAc", "auth": "c2Fs",
             "language": "pt-BR", "page": "https://papo.example/", "signing_key": "07".repeat(32),
-            "color": "#a30200", "digest": "07".repeat(32), "identity": "07".repeat(32), "issuer": "https://sso.example",
+            "color": "#a30200", "digest": if service == "hook" { "07" } else { "08" }.repeat(32), "identity": "07".repeat(32), "issuer": "https://sso.example",
             "session_seconds": 3600,
         }),
     ];
@@ -229,7 +229,9 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     });
     // Nobody in the sample is an administrator, so only a backup can hold what they do.
     let administered =
-        ["role", "invitation_link", "revoke_invitation", "revoke_token"].into_iter().filter(|_| version >= 2);
+        ["role", "invitation_link", "revoke_invitation", "revoke_token", "bot", "token", "hook"]
+            .into_iter()
+            .filter(|_| version >= 2);
     let restored = restored.chain(administered.map(|service| {
         let (operation, clock) = (operation(service, "Geral", "bia", "segredo"), Lamport::new(5));
         let step =

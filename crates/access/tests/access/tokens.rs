@@ -260,3 +260,49 @@ fn a_session_from_single_sign_on_is_not_extended_and_sets_no_password() {
     chat.0.time = TIME.plus(Duration::from_secs(3600));
     assert_eq!([chat.say(&renewed), chat.say(&token)], [INVALID, Ok(Value::Null)]);
 }
+
+#[test]
+fn a_revoked_secret_never_comes_back() {
+    let (mut chat, keys) =
+        (Chat::new(), json!({"channel": "geral", "name": "alertas", "request_id": "setup"}));
+    let (hook, id) = chat.token("bia", "hook", keys.clone());
+    chat.0.time = TIME.plus(Duration::from_hours(48));
+    chat.ask(&chat.session("bia"), "revoke_token", json!({"id": id})).expect("it is hers");
+    assert_eq!([chat.ask(&chat.session("bia"), "hook", keys), chat.say(&hook)], [DENIED, INVALID]);
+}
+
+#[test]
+fn a_removed_person_loses_the_tokens_of_their_bots_but_their_hooks_go_on() {
+    let mut chat = Chat::new();
+    chat.0.must("ana", "role", json!({"user": "bia", "admin": true}));
+    chat.0.must("bia", "bot", json!({"name": "robo"}));
+    let [(hers, _), (other, _)] =
+        ["bia", "ana"].map(|user| chat.token(user, "token", json!({"name": "x", "bot": "robo"})));
+    let (hook, _) = chat.token("bia", "hook", json!({"channel": "geral", "name": "alertas"}));
+    chat.0.must("ana", "role", json!({"user": "bia", "admin": false}));
+    chat.0.must("ana", "remove", json!({"user": "bia"}));
+    assert_eq!([&hers, &other, &hook].map(|token| chat.say(token).is_ok()), [false, true, true]);
+    chat.0.must("ana", "forget", json!({"user": "alertas"}));
+    assert_eq!(chat.say(&hook), INVALID);
+    chat.0.must("alertas", "login", json!({}));
+}
+
+#[test]
+fn deleting_a_bot_leaves_the_channel_that_its_name_once_made() {
+    let mut chat = Chat::new();
+    let made = chat.0.must("deploy", "channel", json!({"channel": "obras"}));
+    chat.0.must("ana", "bot", json!({"name": "deploy"}));
+    chat.0.must("ana", "forget", json!({"user": "deploy"}));
+    let left = chat.0.tables.log[made as usize - 1].clone().take_plaintexts();
+    assert_eq!(left.iter().flatten().map(|it| &*it.text).collect::<Vec<_>>(), ["obras"]);
+}
+
+#[test]
+fn an_invitation_disconnects_an_identity_and_nobody_without_a_password_invites_themselves() {
+    let mut chat = Chat::new();
+    chat.sign_on("x", "1", json!({"session": chat.session("bia")})).expect("it is connected");
+    chat.0.invite("bia", false);
+    assert_eq!(chat.sign_on("bia", "1", json!({})), Err(Refusal::UserExists.into()));
+    let session = chat.sign_on("dora", "2", json!({"admin": true})).expect("it is free")["session"].take();
+    assert_eq!(chat.ask(&session, "invitation", json!({"for": "dora"})), DENIED);
+}

@@ -234,16 +234,11 @@ impl ChatState {
         }
     }
 
-    /// Brings a user who is in no channel into the default ones. That may also be somebody whose name was imported earlier.
     pub(super) fn join_default_channels(&mut self, user: Index) {
-        if self.channels_of(user).next().is_none() {
-            let open = self
-                .default_channels
-                .iter()
-                .filter(|it| !self.is_archived(**it) && !self.is_banned(user, **it));
-            for channel in open.copied().collect::<Vec<_>>() {
-                self.join(user, channel);
-            }
+        let open =
+            self.default_channels.iter().filter(|it| !self.is_archived(**it) && !self.is_banned(user, **it));
+        for channel in open.copied().collect::<Vec<_>>() {
+            self.join(user, channel);
         }
     }
 

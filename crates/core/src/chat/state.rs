@@ -45,6 +45,8 @@ pub struct ChatState {
     pub(super) session_key: Option<SessionKey>,
     pub(super) users: Names,
     pub(super) accounts: Accounts,
+    /// The users who were imported from another system, and have not logged in here yet.
+    pub(super) unclaimed: BTreeSet<Index>,
     pub(super) bots: BTreeMap<Index, Bot>,
     pub(super) tokens: Tokens,
     /// The account of each identity at a provider of single sign-on.
@@ -115,6 +117,7 @@ impl ChatState {
             session_key: None,
             users: Names::default(),
             accounts: Accounts::default(),
+            unclaimed: BTreeSet::new(),
             bots: BTreeMap::new(),
             tokens: Tokens::default(),
             identities: BTreeMap::new(),

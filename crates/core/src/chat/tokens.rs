@@ -57,17 +57,28 @@ pub(super) enum Purpose {
 pub(super) struct Token {
     pub(super) entry: Index,
     pub(super) user: Index,
+    /// Who made it, and so has seen it.
+    pub(super) author: Index,
     pub(super) purpose: Purpose,
     pub(super) digest: TokenDigest,
     pub(super) created: WallTime,
 }
 
-/// All tokens that are valid.
+impl Token {
+    /// Whether it lets that user read. A hook only posts, and alerts must not end with the person who set them up.
+    pub(super) fn gives_access_to(&self, user: Index) -> bool {
+        self.user == user || self.author == user && matches!(self.purpose, Purpose::Account(_))
+    }
+}
+
+/// The valid tokens, and the ids of the others.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Tokens {
     pub(super) by_id: BTreeMap<u64, Token>,
     /// The channel, the account and the id of each hook.
     hooks: BTreeSet<(Index, Index, u64)>,
+    /// A request that is repeated after days would derive the same token again.
+    revoked: BTreeSet<u64>,
 }
 
 impl Tokens {
@@ -77,6 +88,10 @@ impl Tokens {
             self.hooks.insert((channel, token.user, id));
         }
         self.by_id.insert(id, token);
+    }
+
+    pub(super) fn is_new(&self, digest: &TokenDigest) -> bool {
+        !self.by_id.contains_key(&digest.id()) && !self.revoked.contains(&digest.id())
     }
 
     pub(super) fn count(&self, is_meant: impl Fn(&Token) -> bool) -> usize {
@@ -127,11 +142,14 @@ impl ChatState {
 
     /// Ends the tokens that `is_meant` selects, and erases their labels.
     pub(super) fn revoke_tokens(&mut self, is_meant: impl Fn(&Token) -> bool) {
-        for (id, token) in self.tokens.by_id.extract_if(.., |_, token| is_meant(token)) {
+        let ended: Vec<_> = self.tokens.by_id.extract_if(.., |_, token| is_meant(token)).collect();
+        for (id, token) in ended {
+            self.tokens.revoked.insert(id);
             match token.purpose {
                 Purpose::Account(label) => {
                     self.erasures.push(ErasableData::Text(label.set));
-                    self.changes.push(Change::Person { user: token.user });
+                    self.replace_topics_of(token.user, self.last_applied + 1);
+                    self.note(Change::Person { user: token.user });
                 }
                 Purpose::Hook(channel) => _ = self.tokens.hooks.remove(&(channel, token.user, id)),
             }

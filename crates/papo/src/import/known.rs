@@ -5,7 +5,9 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use papo_core::chat::operation::{Ban, CreateBot, CreateChannel, CreateGroup, CreateHook, Login, RenameChannel};
+use papo_core::chat::operation::{
+    Ban, CreateBot, CreateChannel, CreateGroup, CreateHook, Login, RenameChannel,
+};
 use papo_core::chat::{Operation, Provenance, Record};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Index, NameRef};
@@ -106,7 +108,9 @@ impl Known {
             Operation::Subscribe(_) => (Some(author), &self.access_changed),
             // A new password ends no token.
             Operation::CreateToken(token) => {
-                return self.expelled_here.contains(&names::key(token.bot.as_ref().map_or(author, NameRef::display)));
+                return self
+                    .expelled_here
+                    .contains(&names::key(token.bot.as_ref().map_or(author, NameRef::display)));
             }
             operation => (changes_access_of(operation, author), &self.access_changed),
         };
@@ -148,6 +152,7 @@ fn changes_access_of<'a>(operation: &'a Operation, author: &'a str) -> Option<&'
 fn changes_role_of<'a>(operation: &'a Operation, author: &'a str) -> Option<&'a str> {
     match operation {
         Operation::Login(Login { grant: Some(grant), .. }) if grant.is_admin() => Some(author),
+        Operation::SingleSignOn(login) => login.admin.and(Some(author)),
         Operation::SetRole(role) => Some(role.user.display()),
         _ => None,
     }

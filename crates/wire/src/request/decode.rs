@@ -111,7 +111,14 @@ fn author(body: &Body, said: Authors<'_>, has_session: bool) -> Result<Option<Na
     };
     let said = said.of(operation);
     let needed = match body {
-        Body::Write(operation) if matches!(operation.handler().requester(), Requester::Anybody | Requester::AuthenticatedOrOperator) => None,
+        Body::Write(operation)
+            if matches!(
+                operation.handler().requester(),
+                Requester::Anybody | Requester::AuthenticatedOrOperator
+            ) =>
+        {
+            None
+        }
         Body::Write(operation) => Some(operation.handler().author_key()),
         // Later reads are refused for the missing session instead.
         Body::Read(query) if body.service().since_version() == 1 => {
@@ -227,7 +234,10 @@ fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operatio
     });
     let author = author.transpose()?;
     if author.is_none()
-        && matches!(operation.handler().requester(), Requester::Named | Requester::Authenticated | Requester::Gateway)
+        && matches!(
+            operation.handler().requester(),
+            Requester::Named | Requester::Authenticated | Requester::Gateway
+        )
     {
         return Err(missing(operation.handler().author_key()));
     }

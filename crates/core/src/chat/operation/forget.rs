@@ -42,14 +42,17 @@ impl OperationHandler for DeleteAccount {
 
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         let user = self.deleted_user(context);
-        // The entry that made a bot has its name in a field.
-        let of_bot = chat.is_bot(user).then_some(ErasableData::ChannelName(user));
+        // The entry that made a bot has its name in a field. One that adopted an older name may have made a channel.
+        let of_bot = (chat.is_bot(user) && chat.channels.is_deleted(user)).then_some(ErasableData::ChannelName(user));
         [ErasableData::Name(user)].into_iter().chain(of_bot).chain(chat.accounts.password_data_to_erase(user)).collect()
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = self.deleted_user(context);
-        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        // The account of a hook is not listed.
+        if !chat.is_bot(user) {
+            chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        }
         let is_allowed =
             user == context.author || chat.may_manage_bot(context.author, user) || chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
         // An import must not delete accounts of this chat.
@@ -66,8 +69,9 @@ impl OperationHandler for DeleteAccount {
         chat.remove_display_name(user);
         chat.end_subscriptions(user, None);
         chat.revoke_invitation_links(|_, link| link.author == user);
-        chat.revoke_tokens(|token| token.user == user);
+        chat.revoke_tokens(|token| token.gives_access_to(user));
         chat.bots.remove(&user);
+        chat.unclaimed.remove(&user);
         chat.identities.retain(|_, of| *of != user);
         chat.preferences.remove(&user);
         chat.accounts.remove(user);

@@ -53,7 +53,7 @@ impl OperationHandler for CreateHook {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_writer(context, &self.channel)?;
-        let is_new = !chat.tokens.by_id.contains_key(&self.digest.id());
+        let is_new = chat.tokens.is_new(&self.digest);
         context.require(is_new && chat.may_manage_hooks(context.author, channel))?;
         let purpose = Purpose::Hook(channel);
         if !context.is_restored && chat.tokens.count(|token| token.purpose == purpose) >= MAX_TOKENS {
@@ -61,7 +61,7 @@ impl OperationHandler for CreateHook {
         }
         let user = chat.add_bot(context, &self.name, Bot::Hook)?;
         let (entry, created) = (context.index, context.time);
-        chat.tokens.add(Token { entry, user, purpose, digest: self.digest.clone(), created });
+        chat.tokens.add(Token { entry, user, author: context.author, purpose, digest: self.digest.clone(), created });
         chat.note_person(context.author);
         Ok(())
     }

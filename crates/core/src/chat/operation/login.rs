@@ -68,10 +68,21 @@ impl OperationHandler for Login {
             chat.replace_topics_of(context.author, context.index);
             chat.end_subscriptions(context.author, None);
         }
-        if chat.users.is_listed(context.author) {
-            chat.note(Change::Person { user: context.author });
+        if replaces {
+            // Whoever had stolen a session may have connected an identity of their own.
+            chat.identities.retain(|_, user| *user != context.author);
         }
-        chat.join_default_channels(context.author);
+        // Records of another system count as authenticated, also in a backup. A first login here never is.
+        let is_foreign = context.is_imported && context.is_authenticated;
+        let is_listed = chat.users.is_listed(context.author);
+        if is_listed {
+            chat.note(Change::Person { user: context.author });
+        } else if is_foreign {
+            chat.unclaimed.insert(context.author);
+        }
+        if !is_listed || !is_foreign && chat.unclaimed.remove(&context.author) {
+            chat.join_default_channels(context.author);
+        }
         chat.users.list(context.author);
         Ok(())
     }

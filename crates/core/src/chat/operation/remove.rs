@@ -62,7 +62,7 @@ impl OperationHandler for Ban {
             chat.accounts.disable(user, context.index);
             chat.replace_topics_of(user, context.index);
             chat.end_subscriptions(user, None);
-            chat.revoke_tokens(|token| token.user == user);
+            chat.revoke_tokens(|token| token.gives_access_to(user));
             chat.note(Change::Person { user });
             return Ok(());
         };

@@ -2,7 +2,6 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, OperationHandler, Requester};
-use crate::chat::tokens::Purpose;
 use crate::chat::{ChatState, Refusal};
 
 /// Ends a token or a hook. The author manages it, or is an administrator.
@@ -25,12 +24,9 @@ impl OperationHandler for RevokeToken {
         context.require(true)?;
         let may_revoke_any = context.is_restored || chat.accounts.is_admin(context.author);
         let token = chat.tokens.by_id.get(&self.id);
-        let Some(token) = token.filter(|token| may_revoke_any || chat.may_manage_token(context.author, token)) else {
+        if !token.is_some_and(|token| may_revoke_any || chat.may_manage_token(context.author, token)) {
             // A backup lacks the tokens that had ended.
             return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchToken) };
-        };
-        if let (Purpose::Account(_), user) = (&token.purpose, token.user) {
-            chat.replace_topics_of(user, context.index);
         }
         chat.revoke_tokens(|token| token.digest.id() == self.id);
         chat.note_person(context.author);

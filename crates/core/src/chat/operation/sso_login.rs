@@ -10,7 +10,7 @@ use crate::log::{Name, Text};
 
 /// Logs in somebody whom a provider of single sign-on has identified to a gateway.
 ///
-/// A known identity enters its account. A new one is linked to the author's account if the request has a session, and otherwise
+/// A known identity enters its account. A new one replaces that of the author's account if the request has a session, and otherwise
 /// registers the author's name. It never enters an account only because the names are equal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
@@ -86,7 +86,9 @@ impl OperationHandler for SingleSignOn {
             return Err(Refusal::UserExists);
         }
         context.require(user != 0 && !chat.is_removed(user) && !chat.is_bot(user))?;
-        chat.identities.insert(self.identity.clone(), user);
+        if chat.identities.insert(self.identity.clone(), user).is_none() {
+            chat.identities.retain(|identity, of| *of != user || *identity == self.identity);
+        }
         if chat.accounts.password(user).is_none() {
             chat.accounts.create_without_password(user, context.index);
             chat.replace_topics_of(user, context.index);

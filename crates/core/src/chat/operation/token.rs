@@ -56,7 +56,7 @@ impl OperationHandler for CreateToken {
         }
         let user = self.bot.as_ref().map_or(context.author, |bot| bot.id(context.index));
         chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
-        let is_new = !chat.tokens.by_id.contains_key(&self.digest.id());
+        let is_new = chat.tokens.is_new(&self.digest);
         let is_allowed = self.bot.is_none() || chat.may_manage_bot(context.author, user);
         context.require(is_new && is_allowed && !chat.is_removed(user))?;
         if !context.is_restored {
@@ -67,7 +67,7 @@ impl OperationHandler for CreateToken {
             }
         }
         let (entry, purpose) = (context.index, Purpose::Account(ErasableText::new(context.index, &self.name)));
-        chat.tokens.add(Token { entry, user, purpose, digest: self.digest.clone(), created: context.time });
+        chat.tokens.add(Token { entry, user, author: context.author, purpose, digest: self.digest.clone(), created: context.time });
         chat.note_person(context.author);
         Ok(())
     }

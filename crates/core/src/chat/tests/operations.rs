@@ -16,7 +16,7 @@ fn samples() -> impl Iterator<Item = Operation> {
         "channel": TEXTS[1], "dst": TEXTS[2], "user": TEXTS[2], "message": TEXTS[3], "subject": TEXTS[3], "target": 1, "hash": TEXTS[4],
         "emoji": "👍", "title": TEXTS[1], "name": TEXTS[1], "users": [TEXTS[2]], "reply_to": 1, "mentions": [TEXTS[2]],
         "markers": [{"channel": TEXTS[1], "upto": 1, "users": [TEXTS[2]]}],
-        "display_name": TEXTS[3], "display_key": TEXTS[3], "admin": true, "id": 7, "secret": TEXTS[3], "level": "all",
+        "display_name": TEXTS[3], "display_key": TEXTS[3], "admin": true, "issuer": TEXTS[3], "id": 7, "secret": TEXTS[3], "level": "all",
         "endpoint": TEXTS[3], "p256dh": TEXTS[3], "auth": TEXTS[3], "language": TEXTS[3], "page": TEXTS[3], "signing_key": TEXTS[3],
     });
     Operation::WIRE_NAMES.iter().map(move |wire_name| {

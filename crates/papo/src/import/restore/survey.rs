@@ -181,7 +181,10 @@ impl Survey {
                 named.iter().for_each(|id| self.party(*id).is_pending |= here.is_none());
                 return;
             }
-            operation => matches!(operation, Operation::SendMessage(_) | Operation::TransferChannel(_) | Operation::CreateHook(_)),
+            operation => matches!(
+                operation,
+                Operation::SendMessage(_) | Operation::TransferChannel(_) | Operation::CreateHook(_)
+            ),
         };
         let channel = named.iter().find(|id| id.0 == NameKind::Channel).copied();
         let private = channel.filter(|id| self.parties[id].is_private);

@@ -99,7 +99,8 @@ impl MemoryChat {
                 // A marker moves back to a message, which the counts do not notice.
                 keys.retain(|key, _| key != "request_id" && key != "upto");
                 for (key, value) in keys {
-                    let is_index = ["index", "joined", "reply_to", "thread", "last", "found"].contains(&key.as_str());
+                    let is_index =
+                        ["index", "joined", "reply_to", "thread", "last", "found"].contains(&key.as_str());
                     match value.as_u64().filter(|index| is_index && *index > 0) {
                         Some(index) => *value = self.clock(index).into(),
                         None => self.portable(value),
