@@ -20,6 +20,7 @@ import './stories/writing.mjs';
 import './stories/interruptions.mjs';
 import './stories/failures.mjs';
 import './stories/login.mjs';
+import './stories/tokens.mjs';
 import './stories/sso.mjs';
 import './stories/notifications.mjs';
 

@@ -7,6 +7,7 @@ export const THREADS = '#/respostas';
 export const CHANNELS = '#/canais';
 export const PEOPLE = '#/pessoas';
 export const INVITATIONS = '#/convites';
+export const TOKENS = '#/tokens';
 
 /** @param {string | null} id of a conversation @param {Panel} [panel] */
 export function routeTo(id, panel) {

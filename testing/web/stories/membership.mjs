@@ -27,7 +27,7 @@ test('a channel moves on while one watches from outside, any member adds a colle
   await ian.waitForSelector('papo-composer textarea');
   await tablet.waitForSelector('papo-sidebar a[title=vitrola]');
   await gaspar.waitForSelector('header .members:text("3")');
-  const [heading, person] = [await hana.locator('.about h3').boundingBox(), await hana.locator('.about .avatar').first().boundingBox()];
+  const [heading, person] = [await hana.locator('[data-part=people] h3').boundingBox(), await hana.locator('.about .avatar').first().boundingBox()];
   assert.ok(person.y - heading.y - heading.height >= 8, 'the heading touches the first member');
 
   await ian.click('header .members');

@@ -4,9 +4,10 @@ import { go } from '../route.js';
 import { t } from '../settings.js';
 import { confirm, openDialog } from './dialog.js';
 import { field, form } from './forms.js';
+import { hooksSection } from './hooks.js';
 import { checkbox, personInput } from './inputs.js';
 import { managementButtons } from './manage-channel.js';
-import { drawSymbol, kindOfPerson } from './symbol.js';
+import { botTag, drawSymbol, kindOfPerson } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -27,7 +28,8 @@ export function openAbout(client, channel, focused) {
   const change = (/** @type {string} */ service, /** @type {object} */ keys) => client.change(service, name, keys);
 
   /** Each part is drawn again only when what it shows changes, so that the others keep the focus and what is typed. */
-  const [intro, forms, members, landing, buttons] = ['intro', 'forms', 'people', 'default', 'manage'].map((part) => h('div', { 'data-part': part }));
+  const [intro, forms, members, landing, hooks, buttons] = ['intro', 'forms', 'people', 'default', 'hooks', 'manage']
+    .map((part) => h('div', { 'data-part': part }));
   /** @type {Map<HTMLElement, string>} */
   const drawn = new Map();
   /** @param {HTMLElement} part @param {unknown[]} state @param {() => any[]} create */
@@ -50,7 +52,7 @@ export function openAbout(client, channel, focused) {
   function draw() {
     const { about, isPrivate, joined, group } = channel;
     if (!about) return content.replaceChildren(h('p', { class: 'hint' }, channel.feed.failure ? t.timeline.gone : t.loading));
-    if (!intro.isConnected) content.replaceChildren(intro, forms, members, landing, buttons);
+    if (!intro.isConnected) content.replaceChildren(intro, forms, members, landing, hooks, buttons);
     const { owner, subject, isDefault } = about;
     drawPart(intro, [titleOf(channel), isPrivate, owner && people.label(owner)], () => {
       dialog.querySelector('h2')?.replaceChildren(titleOf(channel));
@@ -67,7 +69,7 @@ export function openAbout(client, channel, focused) {
     drawPart(members, [listed, users.length, owner, may('remove')], () => [
       h('h3', null, t.about.members(users.length)),
       h('ul', { class: 'members' }, listed.map(({ user, label, kind }) => h('li', null,
-        button([drawSymbol(kind, label), h('span', { class: 'name', dir: 'auto' }, label),
+        button([drawSymbol(kind, label), h('span', { class: 'name', dir: 'auto' }, label), botTag(kind),
           h('span', { class: 'hint' }, [user === client.user && t.about.you, user === owner && t.about.isOwner].filter(Boolean).join(', '))],
         () => talkTo(user), 'person', { title: `@${user}` }),
         may('remove') && user !== client.user && user !== owner
@@ -76,6 +78,7 @@ export function openAbout(client, channel, focused) {
     ]);
     drawPart(landing, [may('default_channel')], () => [may('default_channel') && defaultChoice]);
     if (!isChoosing) isDefaultBox.checked = isDefault;
+    drawPart(hooks, [may('hook')], () => [may('hook') && hooksSection(client, name)]);
     const management = managementButtons(client, channel);
     drawPart(buttons, [joined, management.map(({ textContent }) => textContent)], () =>
       [joined && button([icon('leave'), group ? t.about.leaveGroup : t.about.leave], leave, 'quiet', { name: 'leave' }), ...management]);

@@ -1,7 +1,7 @@
 import { h, isTyping } from '../dom.js';
 import { labelOf } from '../logic/store.js';
 import { showCount, watchNotifications } from '../notifications.js';
-import { CHANNELS, CLUSTER, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, THREADS } from '../route.js';
+import { CHANNELS, CLUSTER, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, THREADS, TOKENS } from '../route.js';
 import { t } from '../settings.js';
 import { channelsPage } from './channel-list.js';
 import { ClusterPage } from './cluster-page.js';
@@ -14,6 +14,7 @@ import { NameOffer } from './profile.js';
 import { openHelp } from './settings-dialog.js';
 import { Sidebar } from './sidebar.js';
 import { ThreadsPage } from './threads-page.js';
+import { tokensPage } from './tokens-page.js';
 import { View } from './view.js';
 
 const phone = matchMedia('(max-width: 720px)');
@@ -102,7 +103,7 @@ export class ChatPage extends View {
   #findBasis() {
     const { admin, features, people } = this.client;
     const admins = !admin && location.hash === INVITATIONS && people.active().filter((person) => person.admin);
-    return JSON.stringify([admin, features.offers('people'), admins]);
+    return JSON.stringify([admin, features.offers('people'), features.offers('tokens'), admins]);
   }
 
   /** Shows what the address selects. @param {number} [found] the message to show there */
@@ -145,6 +146,8 @@ export class ChatPage extends View {
         return peoplePage(client);
       case INVITATIONS:
         return invitationsPage(client, this.registration);
+      case TOKENS:
+        return client.features.offers('tokens') ? tokensPage(client) : undefined;
       case CLUSTER:
         return client.admin ? Object.assign(new ClusterPage(), { client }) : undefined;
     }

@@ -1,5 +1,5 @@
 import { button, h, iconButton, isTouch, reconcile } from '../dom.js';
-import { commandIn } from '../logic/commands.js';
+import { isSecret } from '../logic/commands.js';
 import { isolate } from '../logic/names.js';
 import { labelOf } from '../logic/store.js';
 import { t } from '../settings.js';
@@ -34,9 +34,7 @@ export class Composer extends View {
     const draft = `draft:${conversation.id}${thread ? `\n${thread}` : ''}`;
     const written = () => {
       const { value } = this.#field.textarea;
-      const command = commandIn(value);
-      // A password must not stay on the disk.
-      client.drawer.set(draft, (command?.kind !== 'secret' && value) || undefined);
+      client.drawer.set(draft, (!isSecret(value) && value) || undefined);
       this.#send.disabled = !value.trim();
       if (value && !value.startsWith('/')) client.presence.type(conversation, thread);
     };

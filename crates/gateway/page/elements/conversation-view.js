@@ -9,7 +9,7 @@ import { openManagement } from './manage-person.js';
 import { notificationButton } from './notification-controls.js';
 import { backButton } from './page.js';
 import { Panel } from './panel.js';
-import { drawSymbol, kindOf } from './symbol.js';
+import { botTag, drawSymbol, kindOf } from './symbol.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
 
@@ -27,6 +27,7 @@ export class ConversationView extends View {
   #timeline = new Timeline();
   #pane = h('div', { class: 'pane' });
   #symbol = h('span', { class: 'symbol' });
+  #tag = h('span', { hidden: true }, botTag('bot'));
   #title = h('h1', { dir: 'auto' });
   #subject = h('p', { class: 'subject', dir: 'auto' });
   #members = button('', () => openAbout(this.client, this.conversation), 'members', { title: t.about.open });
@@ -40,7 +41,7 @@ export class ConversationView extends View {
     this.#pane.replaceChildren(
       h('header', null,
         backButton(client),
-        this.#symbol, h('div', { class: 'title' }, this.#title, this.#subject),
+        this.#symbol, h('div', { class: 'title' }, this.#title, this.#subject), this.#tag,
         notificationButton(client, conversation), this.#pins, isChannel ? this.#members : this.#manage),
       timeline,
       Object.assign(new Composer(), { client, timeline }),
@@ -78,6 +79,7 @@ export class ConversationView extends View {
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
     this.#symbol.replaceChildren(drawSymbol(kind, title));
+    this.#tag.hidden = kind !== 'bot';
     this.#title.textContent = this.#title.title = title;
     this.#subject.textContent = subject;
     this.#manage.title = this.#manage.ariaLabel = t.team.people.manage(isolate(title));

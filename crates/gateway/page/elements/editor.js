@@ -1,9 +1,10 @@
 import { avatar, button, h } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
 import { callToAll } from '../logic/outgoing.js';
+import { holdsToken } from '../logic/tokens.js';
 import { t } from '../settings.js';
 import { MessageField } from './message-field.js';
-import { confirmAsText, confirmCall } from './sending.js';
+import { confirmAsText, confirmCall, confirmToken } from './sending.js';
 
 /**
  * Creates the row in which the user edits a message.
@@ -20,6 +21,7 @@ export function createEditor(timeline, entry, close) {
     written: () => timeline.edits.set(entry.index, field.textarea.value === entry.text ? undefined : field.textarea.value),
     async submit(text) {
       if (!text) return client.notice((t) => t.editor.empty);
+      if (text !== entry.text && holdsToken(text) && !(await confirmToken())) return;
       const command = commandIn(text);
       if (command && command.word !== commandIn(entry.text ?? '')?.word && !(await confirmAsText(timeline, command))) return;
       if (!callToAll(entry.text ?? '') && !(await confirmCall(timeline, text, entry.reply_to))) return;

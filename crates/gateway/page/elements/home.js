@@ -41,7 +41,7 @@ export class Home extends View {
     const { directory: { channels }, people, store, user } = client;
     const texts = t.team.home;
     const isKnown = !!channels && people.hasAnswer;
-    const [hasChannel, hasCompany, isMember] = [!!channels?.length, people.active().length > 1, store.list().channels.length > 0];
+    const [hasChannel, hasCompany, isMember] = [!!channels?.length, people.active().filter(({ bot }) => !bot).length > 1, store.list().channels.length > 0];
     const isNew = isKnown && !(hasChannel && hasCompany);
     const hasLists = isKnown && (hasChannel || hasCompany) && !(this.isInSidebar && isMember);
     this.hidden = this.isInSidebar && !isNew && !hasLists;

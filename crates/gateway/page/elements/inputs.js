@@ -12,7 +12,8 @@ export function personInput({ people }, name, isSuggested) {
   const list = h('datalist', { id: `${name}-people` });
   let suggested = '';
   const suggest = () => {
-    const options = people.active().filter(({ user }) => isSuggested(user)).map(({ user }) => ({ value: user, label: people.label(user) }));
+    const options = people.active().filter(({ user }) => isSuggested(user))
+      .map(({ user, bot }) => ({ value: user, label: people.markedAuthor({ from: user, bot }) }));
     // Browsers close an open list whose options are replaced.
     if (JSON.stringify(options) !== suggested) list.replaceChildren(...options.map((option) => h('option', option)));
     suggested = JSON.stringify(options);

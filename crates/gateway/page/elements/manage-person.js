@@ -11,18 +11,18 @@ import { loopbackWarning, whyNoInvitation } from './invitations-page.js';
 
 /** Opens a dialog with what the user may do with an account. @param {Client} client @param {string} user */
 export function openManagement(client, user) {
-  const { admin, by_operator, removed } = client.people.get(user) ?? {};
+  const { admin, by_operator, removed, bot } = client.people.get(user) ?? {};
   const texts = t.team.manage;
   const [hasRoles, isSelf] = [client.features.offers('role'), user === client.user];
   const isProtected = !!by_operator && !isSelf;
   // While an upgrade is unfinished, the list does not say who administers. The chat then refuses what is not allowed.
   const isMember = !admin && !isSelf;
   const actions = /** @type {const} */ ([
-    ['appoint', 'star', hasRoles && isMember && !removed, appoint],
+    ['appoint', 'star', hasRoles && isMember && !bot && !removed, appoint],
     ['dismiss', 'star', hasRoles && admin && !isProtected, dismiss],
-    ['reset', 'link', isMember && !removed, showLink('reset')],
-    ['readmit', 'link', removed, showLink('readmit')],
-    ['remove', 'leave', isMember && !removed, removeFromChat],
+    ['reset', 'link', isMember && !bot && !removed, showLink('reset')],
+    ['readmit', 'link', removed && !bot, showLink('readmit')],
+    ['remove', 'leave', isMember && !bot && !removed, removeFromChat],
     ['delete', 'trash', isMember, deleteAccount],
   ]);
   const error = h('p', { class: 'error', role: 'alert' });

@@ -158,8 +158,8 @@ function focusControl(message, step) {
 }
 
 /** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
-function askToDelete({ people }, { from, text }) {
-  const quote = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.label(from)), h('p', { dir: 'auto' }, text));
+function askToDelete({ people }, { from, bot, text }) {
+  const quote = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })), h('p', { dir: 'auto' }, text));
   return confirm({ title: t.timeline.deleteTitle, text: t.timeline.deleteText, action: t.actions.delete }, quote);
 }
 

@@ -4,6 +4,7 @@ import { isMessage } from '../logic/pending.js';
 import { withDisplayNames } from '../logic/tree.js';
 import { t } from '../settings.js';
 import { drawTree } from './formatted.js';
+import { botTag, drawSymbol } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/rows.js').Row} Row */
@@ -39,19 +40,23 @@ export function drawRow(row, client) {
 
 /** @param {Extract<Row, {type: 'message'}>} row @param {Client} client */
 function drawMessage({ key, entry, first, isFound, replies, unread }, client) {
-  const { from, text, timestamp, own, edited, pinned, write } = entry;
-  const author = client.people.label(from);
+  const { from, text, timestamp, own, edited, pinned, write, bot, color } = entry;
+  const author = client.people.author(entry);
+  const name = client.people.hasAccount(entry)
+    ? button(author, null, 'author', { tabIndex: -1, dir: 'auto', title: `@${from}`, 'data-action': 'talk' })
+    : h('span', { class: 'author', dir: 'auto' }, author);
   const date = new Date(timestamp);
   // There is no room for AM and PM beside the text.
   const clock = first ? time.format(date) : time.format(date).replace(/\s[AP]M$/, '');
   const when = h('time', { dateTime: timestamp, title: moment.format(date) }, clock);
   const failure = write?.failure;
   const isPending = !!write && !write.index && !failure;
-  const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found'];
-  return h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, 'aria-label': author },
-    first ? avatar(author) : when,
+  const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && 'colored'];
+  const label = client.people.markedAuthor(entry);
+  const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, 'aria-label': label },
+    first ? (bot ? drawSymbol('bot', author) : avatar(author)) : when,
     h('div', { class: 'body' },
-      first && h('div', { class: 'head' }, button(author, null, 'author', { tabIndex: -1, dir: 'auto', title: `@${from}`, 'data-action': 'talk' }), when),
+      first && h('div', { class: 'head' }, name, bot && botTag('bot'), when),
       text ? drawText(entry, client) : h('p', { class: 'deleted' }, t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && h('p', { class: 'failure' }, `${whyFailed(write, failure)} `,
@@ -63,6 +68,9 @@ function drawMessage({ key, entry, first, isFound, replies, unread }, client) {
       replies > 0 && button([icon('thread'), t.threads.replies(replies), unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread))],
         null, 'replies', { tabIndex: -1, 'data-action': 'thread' })),
   );
+  // The content security policy forbids `reconcile` to copy a style, so the colour is on the one element that a row always keeps.
+  if (color) article.style.setProperty('--color', color);
+  return article;
 }
 
 /**

@@ -5,7 +5,7 @@ import { go, INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
 import { openManagement } from './manage-person.js';
 import { filterField, isEqual, page, pageHeader, setText } from './page.js';
-import { drawSymbol, kindOfPerson } from './symbol.js';
+import { botTag, drawSymbol, kindOfPerson } from './symbol.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -63,13 +63,14 @@ export class PeopleList extends View {
   }
 
   /** @param {Item} item @returns {HTMLElement} */
-  #draw({ user, label, kind, admin, removed, manages }) {
+  #draw({ user, label, kind, admin, removed, manages, owner }) {
     const { client } = this;
-    const facts = [isolate(`@${user}`), admin && t.team.people.admin, removed && t.team.people.removed, user === client.user && t.about.you];
+    const facts = [isolate(`@${user}`), admin && t.team.people.admin, removed && t.team.people.removed,
+      owner && t.tokens.botOf(client.people.inSentence(owner)), user === client.user && t.about.you];
     return h('li', { 'data-user': user },
       button([drawSymbol(kind, label),
         h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, label), h('span', { class: 'hint' }, facts.filter(Boolean).join(' · '))),
-        !removed && h('span', { class: 'write' }, t.team.people.write)], () => go(`@${user}`), 'entry'),
+        botTag(kind), !removed && h('span', { class: 'write' }, t.team.people.write)], () => go(`@${user}`), 'entry'),
       manages && iconButton('gear', t.team.people.manage(isolate(label)), () => openManagement(client, user), { name: 'manage' }));
   }
 }

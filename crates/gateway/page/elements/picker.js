@@ -2,7 +2,7 @@ import { h } from '../dom.js';
 import { channelIn, personIn } from '../logic/names.js';
 import { fold, search } from '../logic/text.js';
 import { openDialog } from './dialog.js';
-import { drawSymbol } from './symbol.js';
+import { botTag, drawSymbol } from './symbol.js';
 
 /**
  * An item to choose. `kind` selects its icon. `alias` is another name that finds it. `key` identifies it while the list changes.
@@ -18,7 +18,7 @@ let pickers = 0;
 function find(items, typed) {
   const [channel, person] = [channelIn(typed), personIn(typed)];
   const plain = typed.trim().normalize();
-  const kinds = channel !== plain ? ['hash', 'lock', 'archive'] : person !== plain ? ['person', 'online', 'people'] : undefined;
+  const kinds = channel !== plain ? ['hash', 'lock', 'archive'] : person !== plain ? ['person', 'online', 'bot', 'people'] : undefined;
   const fitting = kinds ? items.filter(({ kind }) => kinds.includes(kind)) : items;
   const wanted = channel !== plain ? channel : person;
   const found = new Set([...search(fitting, wanted, ({ name }) => name), ...search(fitting, wanted, ({ alias = '' }) => alias)]);
@@ -91,6 +91,7 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
       h('div', { role: 'option', id: `${id}-${index}`, 'aria-selected': 'false' },
         drawSymbol(kind, name),
         h('span', { class: 'name', dir: 'auto' }, name),
+        botTag(kind),
         hint && h('span', { class: 'hint' }, hint))));
     list.hidden = !found.length;
     note.textContent = !found.length ? nothing : matching.length > SHOWN && more ? more(matching.length - SHOWN) : '';

@@ -26,9 +26,11 @@ function itemOf(client, conversation) {
 }
 
 /** Everybody who can log in, by name. @param {Client} client @returns {(Item & {alias: string})[]} */
-const peopleOf = ({ people }) => people.active().map(({ user }) => {
+const peopleOf = ({ people }) => people.active().map(({ user, bot }) => {
   const name = people.label(user);
-  return { key: `@${user}`, kind: /** @type {const} */ ('person'), name, alias: user, hint: name === user ? '' : isolate(`@${user}`), choose: () => go(`@${user}`) };
+  /** @type {Item['kind']} */
+  const kind = bot ? 'bot' : 'person';
+  return { key: `@${user}`, kind, name, alias: user, hint: name === user ? '' : isolate(`@${user}`), choose: () => go(`@${user}`) };
 }).sort((a, b) => byName(a.name, b.name));
 
 /** All channels that the user can see, by name, and the archived ones last. @param {Client} client @returns {Item[]} */

@@ -4,6 +4,7 @@ import { addressees, commandIn, correct, emote } from '../logic/commands.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { callToAll, flawOf } from '../logic/outgoing.js';
 import { isRoom, labelOf } from '../logic/store.js';
+import { holdsToken } from '../logic/tokens.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -24,10 +25,14 @@ const SHRUG = '¯\\_(ツ)_/¯';
  * Sends a text, or carries out its command. Throws what the user must correct.
  * @param {Timeline} timeline @param {string} text @returns {Promise<boolean>} whether the text is used up
  */
-export function send(timeline, text) {
+export async function send(timeline, text) {
+  if (holdsToken(text) && !(await confirmToken())) return false;
   const command = commandIn(text);
   return command ? ACTIONS[command.kind](timeline, command, text) : say(timeline, text);
 }
+
+/** Asks before a text gives a token away. @returns {Promise<boolean>} */
+export const confirmToken = () => confirm(t.tokens.leak);
 
 /** Asks whether a command is meant as text. @param {Timeline} timeline @param {Command} command @returns {Promise<boolean>} */
 export function confirmAsText({ conversation }, { kind, word }) {

@@ -1,6 +1,7 @@
 import { button, h, modifier } from '../dom.js';
 import { LANGUAGES } from '../logic/language.js';
 import { forgetDevice } from '../notifications.js';
+import { TOKENS } from '../route.js';
 import { logOutLater, session } from '../session.js';
 import { change, changeLanguage, language, settings, t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -19,14 +20,21 @@ export function openHelp() {
 /** @param {import('../logic/client.js').Client} client */
 export function openSettings(client) {
   const { system, light, dark } = t.settings;
-  openDialog({ title: t.settings.title }, h('div', { class: 'settings' },
+  const me = client.people.get(client.user);
+  const openTokens = () => {
+    dialog.close();
+    location.assign(TOKENS);
+  };
+  const dialog = openDialog({ title: t.settings.title }, h('div', { class: 'settings' },
     profileSection(client),
     notificationSettings(client),
     choice(t.settings.theme, [['', system], ['light', light], ['dark', dark]], settings.theme ?? '', (theme) =>
       change({ theme: /** @type {any} */ (theme || undefined) })),
     choice(t.settings.language, LANGUAGES, language, (chosen) => changeLanguage(/** @type {any} */ (chosen))),
-    ssoSection(client.people.get(client.user)),
-    !client.people.get(client.user)?.sso_only && passwordForm(client.user),
+    ssoSection(me),
+    !me?.sso_only && !me?.bot && passwordForm(client.user),
+    client.features.offers('tokens') && h('section', null,
+      h('h3', null, t.tokens.title), h('p', { class: 'hint' }, t.tokens.hint), button(t.tokens.open, openTokens, '', { name: 'tokens' })),
     h('div', { class: 'buttons' },
       button(t.settings.logoutAll, () => logout(client, '?all'), 'quiet'),
       button(t.settings.logout, () => logout(client, ''))),

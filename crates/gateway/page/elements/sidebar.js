@@ -6,7 +6,7 @@ import { notificationOffer } from './notification-controls.js';
 import { isEqual } from './page.js';
 import { openChannels, openPeople, openSwitcher } from './pickers.js';
 import { openHelp, openSettings } from './settings-dialog.js';
-import { drawSymbol, kindOf } from './symbol.js';
+import { botTag, drawSymbol, kindOf } from './symbol.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
@@ -125,6 +125,7 @@ function draw({ href, name, kind, unread, calls, label, isShown, isMuted, hasDra
   return h('a', { href, class: isMuted ? 'muted' : unread ? 'unread' : '', 'aria-current': isShown ? 'page' : null, title: name },
     drawSymbol(kind, name),
     h('span', { class: 'name', dir: 'auto' }, name),
+    botTag(kind),
     hasDraft && mark('pencil', t.composer.draft),
     isMuted && mark('bellOff', t.team.muted),
     unread > 0 && h('span', { class: calls ? 'badge calls' : 'badge' },

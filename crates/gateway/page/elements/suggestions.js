@@ -1,11 +1,12 @@
 /** What the text field offers after `@`, `#` and `:`. */
-import { avatar, icon } from '../dom.js';
+import { icon } from '../dom.js';
 import { complete } from '../logic/completion.js';
 import { findEmoji, inTone } from '../logic/emoji.js';
 import { t } from '../settings.js';
 import { catalog, loadEmoji, nameOf } from './emoji-picker.js';
+import { drawSymbol } from './symbol.js';
 
-/** `text` replaces what was begun. @typedef {{text: string, label: string, image: Node | string, hint?: string}} Suggestion */
+/** `text` replaces what was begun. @typedef {{text: string, label: string, image: Node | string, kind?: string, hint?: string}} Suggestion */
 /** @typedef {{client: import('../logic/client.js').Client, conversation: import('../logic/store.js').Conversation, thread?: number}} Place */
 
 const SUGGESTED = 6;
@@ -44,7 +45,8 @@ function people({ client, conversation, thread }, begun) {
     const text = `@${user} `;
     if (words.has(user) && !members.has(user)) return { text, label: `@${user}`, image: icon('people'), hint: words.get(user) };
     const label = client.people.label(user);
-    return { text, label, image: avatar(label), hint: !members.has(user) ? t.composer.notHere : label === user ? '' : `@${user}` };
+    const kind = client.people.get(user)?.bot ? 'bot' : 'person';
+    return { text, label, kind, image: drawSymbol(kind, label), hint: !members.has(user) ? t.composer.notHere : label === user ? '' : `@${user}` };
   });
 }
 

@@ -1,10 +1,13 @@
 import { avatar, h, icon } from '../dom.js';
 import { t } from '../settings.js';
 
-/** @typedef {'hash' | 'lock' | 'archive' | 'people' | 'person' | 'online'} SymbolKind */
+/** @typedef {'hash' | 'lock' | 'archive' | 'people' | 'person' | 'online' | 'bot'} SymbolKind */
 
 /** @param {import('../logic/client.js').Client} client @param {string} user @returns {SymbolKind} */
-export const kindOfPerson = ({ presence, people }, user) => (presence.online.has(user) && !people.get(user)?.removed ? 'online' : 'person');
+export function kindOfPerson({ presence, people }, user) {
+  const { bot, removed } = people.get(user) ?? {};
+  return bot ? 'bot' : presence.online.has(user) && !removed ? 'online' : 'person';
+}
 
 /** @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} conversation @returns {SymbolKind} */
 export function kindOf(client, { isChannel, name, group, isArchived, isPrivate }) {
@@ -12,8 +15,12 @@ export function kindOf(client, { isChannel, name, group, isArchived, isPrivate }
   return group ? 'people' : isArchived ? 'archive' : isPrivate ? 'lock' : 'hash';
 }
 
+/** The mark after a bot's name. It is an element of its own, which no name can imitate. @param {string | undefined} kind @returns {HTMLElement | false} */
+export const botTag = (kind) => kind === 'bot' && h('span', { class: 'bot-tag' }, t.tokens.mark);
+
 /** The picture before the name of a conversation or a person. @param {SymbolKind | 'plus' | 'thread' | 'search' | 'link'} kind @param {string} name @returns {Element} */
 export function drawSymbol(kind, name) {
+  if (kind === 'bot') return h('span', { class: 'avatar bot', 'aria-hidden': 'true' }, icon('bot'));
   if (kind !== 'person' && kind !== 'online') return icon(kind);
   const dot = kind === 'online' && h('span', { class: 'online', role: 'img', 'aria-label': t.online, title: t.online });
   return h('span', { class: 'portrait' }, avatar(name), dot);

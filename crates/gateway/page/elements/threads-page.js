@@ -12,7 +12,7 @@ const SHOWN = 50;
 export class ThreadsPage extends View {
   #list = h('div', { class: 'threads' });
   #empty = h('p', { class: 'hint' }, t.threads.nothing);
-  /** The first messages by their index; undefined while they are fetched. @type {Map<number, {user: string, message: string | null} | undefined>} */
+  /** The first messages by their index; undefined while they are fetched. @type {Map<number, {user: string, bot?: boolean, message: string | null} | undefined>} */
   #roots = new Map();
 
   build() {
@@ -32,7 +32,8 @@ export class ThreadsPage extends View {
       }
       const first = this.#roots.get(root);
       const text = first ? first.message ?? t.timeline.deleted : t.loading;
-      return { href: routeTo(conversation.id, { thread: root }), place: labelOf(conversation), unread, user: first && people.label(first.user), text };
+      const user = first && people.markedAuthor({ from: first.user, bot: first.bot });
+      return { href: routeTo(conversation.id, { thread: root }), place: labelOf(conversation), unread, user, text };
     });
     this.#empty.hidden = items.length > 0;
     reconcile(this.#list, items, {

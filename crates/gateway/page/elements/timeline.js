@@ -200,7 +200,7 @@ export class Timeline extends View {
       if (!keepsEnd) this.#to = drawn[MOST - 1].index;
     }
     const writes = client.writes(conversation);
-    const awaited = this.#to === Infinity && !feed.newer && !feed.pinned ? awaitedIn(feed, writes, client.user) : [];
+    const awaited = this.#to === Infinity && !feed.newer && !feed.pinned ? awaitedIn(feed, writes, client.user, client.people.get(client.user)?.bot) : [];
     this.#drawn = withChanges([...drawn, ...awaited], writes, client.user);
     const isOldest = drawn[0] === entries[0];
     // The line is left out while the place where it belongs is not drawn.

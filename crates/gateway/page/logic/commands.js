@@ -1,5 +1,6 @@
 /** Recognizes what people type from the habits of other chats, and of the terminal client. */
 import { withoutCode } from './outgoing.js';
+import { holdsToken } from './tokens.js';
 
 /**
  * `secret` is a command that takes a password, `buried` a private one after other lines, `stacked` one after a private message, and `unknown`
@@ -36,6 +37,9 @@ const SERVICE = /^@?(nick|chan|auth|oper)serv\b/i;
 const kindOf = (word) => KINDS.get(word?.normalize('NFKC').toLowerCase() ?? '');
 /** @param {Kind | undefined} kind */
 const isPrivate = (kind) => kind === 'message' || kind === 'secret';
+
+/** Whether a text has a password or a token, and so must not stay on the disk. @param {string} text @returns {boolean} */
+export const isSecret = (text) => commandIn(text)?.kind === 'secret' || holdsToken(text);
 
 /** Returns the command that a text looks like, if any. @param {string} text @returns {Command | undefined} */
 export function commandIn(text) {

@@ -21,7 +21,7 @@
 const PATIENCE = 30_000;
 /** The time until a failed subscription is tried again, in milliseconds. */
 const RETRY = 60_000;
-/** The servidor reports a subscription for a day after it was stored. This leaves room for wrong clocks. In milliseconds. */
+/** The servidor reports a subscription for a week after it was stored. This leaves room for wrong clocks. In milliseconds. */
 const REMEMBERED = 20 * 3600_000;
 
 /** Whether this browser notifies, and its push subscription. */

@@ -1,4 +1,4 @@
-import { commandIn } from './commands.js';
+import { isSecret } from './commands.js';
 
 /** The edits that the user has begun in a feed, and neither saved nor cancelled. They are stored like drafts. */
 export class UnfinishedEdits {
@@ -16,8 +16,7 @@ export class UnfinishedEdits {
 
   /** @param {number} index @param {string} [text] without one, the edit is forgotten */
   set(index, text) {
-    // A password must not stay on the disk.
-    const kept = text && commandIn(text)?.kind !== 'secret' ? text : undefined;
+    const kept = text && !isSecret(text) ? text : undefined;
     if (kept) this.texts.set(index, kept);
     else this.texts.delete(index);
     this.#drawer.set(this.#prefix + index, kept);

@@ -12,6 +12,8 @@
  * @property {number} asOf  The entry reflects all events up to this index.
  * @property {string} from
  * @property {boolean} own
+ * @property {boolean} [bot]  Whether a bot or a hook wrote it.
+ * @property {string} [color]  The colour of a bar beside it.
  * @property {string} timestamp
  * @property {string | null} [text]  Also null while the edit or deletion that erased it has not arrived.
  * @property {TextNode[]} [tree]
@@ -44,8 +46,8 @@ export const ofHappening = ({ by: from, ...rest }, reader, asOf) => ({ ...rest, 
 
 /** @param {ChatEvent} event @param {string} reader @returns {Entry} */
 export function ofEvent(event, reader) {
-  const { index, from, timestamp, service, user, subject, title, text, tree, mentions, mentions_all, reply_to, link, request_id } = event;
-  const rest = service ? { service, user, subject, title } : { text, tree, mentions, mentions_all, reply_to, link, request_id };
+  const { index, from, timestamp, service, user, subject, title, text, tree, mentions, mentions_all, reply_to, link, request_id, bot, color } = event;
+  const rest = service ? { service, user, subject, title } : { text, tree, mentions, mentions_all, reply_to, link, request_id, bot, color };
   return { index, from, timestamp, own: from === reader, asOf: index, ...rest };
 }
 

@@ -109,7 +109,7 @@ export class Notifier {
     for (const message of messages) {
       const [conversation, subject] = [store.get(store.idOf(message) ?? ''), this.#subjectOf(message)];
       if (!preferences.calls(conversation, message) || this.#isObsolete(subject)) continue;
-      const author = people.label(message.from);
+      const author = people.markedAuthor({ from: message.from, bot: message.bot });
       newest.set(subject.route, [conversation.isChannel ? `${author} · ${labelOf(conversation)}` : author, bodyOf(message), subject]);
     }
     for (const notification of newest.values()) this.#tray.show(...notification);

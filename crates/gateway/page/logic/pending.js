@@ -32,14 +32,15 @@ function afterWrite(entry, write, user) {
 
 /**
  * The user's messages that will follow a feed's entries. A reply that failed also appears in its conversation, since its thread may be gone.
- * @param {import('./feed.js').Feed} feed @param {Write[]} writes @param {string} user @returns {Entry[]}
+ * @param {import('./feed.js').Feed} feed @param {Write[]} writes @param {string} user @param {boolean} [bot] whether the user is one
+ * @returns {Entry[]}
  */
-export function awaitedIn({ entries, thread, through }, writes, user) {
+export function awaitedIn({ entries, thread, through }, writes, user, bot) {
   const messages = writes.filter((write) => isMessage(write) && (write.request.reply_to === thread || (write.failure && !thread)));
   return messages.flatMap((write) => {
     const { request: { request_id, message: text }, written, index = Infinity } = write;
     if (index <= through || entries.some((entry) => entry.own && entry.request_id === request_id)) return [];
-    return { index, asOf: 0, from: user, own: true, text, timestamp: new Date(written).toISOString(), request_id, write };
+    return { index, asOf: 0, from: user, own: true, bot, text, timestamp: new Date(written).toISOString(), request_id, write };
   });
 }
 

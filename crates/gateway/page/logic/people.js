@@ -4,8 +4,10 @@ import { throttle } from './throttle.js';
 
 /**
  * An account, as the service `people` reports it.
- * @typedef {{user: string, display_name?: string, admin?: boolean, by_operator?: boolean, removed?: boolean, sso?: boolean, sso_only?: boolean}} Person
+ * @typedef {{user: string, display_name?: string, admin?: boolean, by_operator?: boolean, removed?: boolean, sso?: boolean, sso_only?: boolean,
+ *   bot?: boolean, owner?: string}} Person
  */
+/** Who wrote a message. @typedef {{from: string, bot?: boolean}} Author */
 /**
  * What a list needs of the client.
  * @typedef {{ask: import('./connection.js').Connection['ask'], features: import('./features.js').Features, changed: () => void}} Chat
@@ -57,6 +59,21 @@ export class People {
   /** What to call somebody: the display name, with the account's name if it could be taken for another person. @param {string} user @returns {string} */
   label(user) {
     return user === DELETED ? this.deletedLabel : this.#labels.get(keyOf(user)) ?? user;
+  }
+
+  /** Whether a message's author has an account to write to. Hooks are not in the list. @param {Author} message @returns {boolean} */
+  hasAccount({ from, bot }) {
+    return !bot || !!this.get(from)?.bot;
+  }
+
+  /** What to call a message's author. A program never gets the display name of a person. @param {Author} message @returns {string} */
+  author(message) {
+    return message.from === DELETED || this.hasAccount(message) ? this.label(message.from) : message.from;
+  }
+
+  /** The same where only text can mark a bot, as in a push. No person's name has a colon. @param {Author} message @returns {string} */
+  markedAuthor(message) {
+    return (message.bot ? 'bot: ' : '') + this.author(message);
   }
 
   /** The label for use within a sentence. @param {string} user @returns {string} */

@@ -61,7 +61,7 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
     else if (service) separate({ key: String(index), type: 'event', entry });
     else if (index === editing && text) separate({ key: `editor ${index}`, type: 'editor' });
     else {
-      const first = group?.from !== from || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
+      const first = group?.from !== from || !group.bot !== !entry.bot || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
       if (first && !isApart) group = entry;
       const counts = thread ? { replies: 0, unread: 0 } : { replies, unread: threads?.get(index)?.unread ?? 0 };
       rows.push({ key: keyOf(entry), type: 'message', entry, first, isFound: index === found, ...counts });

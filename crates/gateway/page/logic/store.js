@@ -396,14 +396,14 @@ const keyOf = (id) => id.normalize().toLowerCase();
 const isListed = ({ isChannel, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending);
 
 /** Applies what an event changes about a channel. @param {Conversation} conversation @param {ChatEvent} event */
-function change(conversation, { service, from, user = from, subject, title }) {
+function change(conversation, { service, from, user = from, subject, title, bot }) {
   if (service === 'rename') conversation.title = title;
   if (service === 'archive' || service === 'unarchive') conversation.isArchived = service === 'archive';
   const { about } = conversation;
   if (!about) return;
   if (service === 'subject') about.subject = subject ?? null;
   if (service === 'transfer') about.owner = user;
-  // The signal of a join may be lost, but a user who writes is a member.
+  // The signal of a join may be lost, but a user who writes is a member. A hook writes without being one.
   if (service === 'remove' || service === 'leave') about.users = about.users.filter((other) => other !== user);
-  else if ((!service || ['invite', 'transfer', 'join'].includes(service)) && !about.users.includes(user)) about.users = [...about.users, user];
+  else if ((service ? ['invite', 'transfer', 'join'].includes(service) : !bot) && !about.users.includes(user)) about.users = [...about.users, user];
 }

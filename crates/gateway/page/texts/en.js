@@ -1,6 +1,7 @@
 import notifications from './notifications/en.js';
 import sso from './sso/en.js';
 import team from './team/en.js';
+import tokens from './tokens/en.js';
 
 /** @param {number} n @param {string} one @param {string} many */
 const count = (n, one, many) => (n === 1 ? `1 ${one}` : `${n.toLocaleString('en')} ${many}`);
@@ -33,6 +34,8 @@ const errors = {
   no_password: 'That name has no password, so it cannot be an administrator.',
   too_many_invitations: 'There are 100 open invitation links already. Revoke one first.',
   no_such_invitation: 'That invitation link was used up, has expired or was revoked.',
+  too_many_tokens: 'An account or a channel can have at most 50 tokens or webhooks. Revoke one first.',
+  no_such_token: 'That token or webhook was revoked already.',
   bad_endpoint: 'The chat cannot send notifications to this browser’s push service.',
   offline: 'I could not reach the chat. Check your connection and try again.',
   cookies_blocked: 'This browser does not keep the chat’s cookie, so you cannot stay logged in. Allow cookies for this site, and log in.',
@@ -48,6 +51,7 @@ const errors = {
 export default {
   locale: 'en',
   team,
+  tokens,
   notifications,
   sso,
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {

@@ -1,6 +1,7 @@
 import notifications from './notifications/pt-BR.js';
 import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
+import tokens from './tokens/pt-BR.js';
 
 /** @param {number} n @param {string} one @param {string} many */
 const count = (n, one, many) => (n === 1 ? `1 ${one}` : `${n.toLocaleString('pt-BR')} ${many}`);
@@ -32,6 +33,8 @@ const errors = {
   no_password: 'Esse nome não tem senha, por isso não pode administrar o chat.',
   too_many_invitations: 'Já há 100 links de convite em aberto. Revogue um antes.',
   no_such_invitation: 'Esse link de convite se esgotou, venceu ou foi revogado.',
+  too_many_tokens: 'Uma conta ou um canal pode ter até 50 tokens ou webhooks. Revogue um antes.',
+  no_such_token: 'Esse token ou webhook já foi revogado.',
   bad_endpoint: 'O chat não pode enviar avisos ao serviço de push deste navegador.',
   offline: 'Não consegui falar com o chat. Confira sua conexão e tente de novo.',
   cookies_blocked: 'Este navegador não guarda o cookie do chat, e sem ele não dá para continuar. Permita cookies deste site e entre.',
@@ -46,6 +49,7 @@ const errors = {
 export default {
   locale: 'pt-BR',
   team,
+  tokens,
   notifications,
   sso,
   /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number}} error */

@@ -1,0 +1,117 @@
+/** What tokens and hooks have in common: each is created under a name, shown once, listed and revoked. */
+import { button, h, icon, reconcile } from '../dom.js';
+import { isolate } from '../logic/names.js';
+import { t } from '../settings.js';
+import { complaint } from './complaint.js';
+import { copyField } from './copy.js';
+import { confirm, openDialog } from './dialog.js';
+import { field, form } from './forms.js';
+import { setText } from './page.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/tokens.js').Token} Token */
+
+const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+let forms = 0;
+
+/** A view of the answer to `tokens`. Secrets are never in that answer. */
+export class SecretsView extends View {
+  /** The keys of the request. */
+  keys = {};
+  /** @type {{tokens: Token[], bots?: string[], may_create_bot?: boolean} | undefined} */
+  answer;
+  /** Says why there is no list. */
+  note = h('p', { class: 'hint', role: 'status' }, t.loading);
+
+  /** The number of fetches begun. Answers may overtake each other. */
+  #fetches = 0;
+  #hear = (/** @type {Event} */ heard) => ['person', 'caught_up', 'restored'].includes(/** @type {CustomEvent} */ (heard).detail.event) && this.fetch();
+
+  connectedCallback() {
+    super.connectedCallback();
+    this.client.addEventListener('heard', this.#hear);
+    this.fetch();
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.client.removeEventListener('heard', this.#hear);
+  }
+
+  /** @returns {Promise<void>} */
+  async fetch() {
+    const number = ++this.#fetches;
+    try {
+      const { tokens = [], bots, may_create_bot } = await this.client.connection.ask('tokens', this.keys);
+      if (number === this.#fetches) this.answer = { tokens, bots, may_create_bot };
+      setText(this.note, '');
+    } catch (/** @type {any} */ failure) {
+      setText(this.note, t.errorText(failure));
+    }
+    this.update();
+  }
+
+  /** Sends a write, and fetches the list after it. @param {string} service @param {object} keys @returns {Promise<Record<string, any>>} */
+  async change(service, keys) {
+    this.client.requireConnection();
+    return this.client.connection.ask(service, keys).finally(() => this.fetch());
+  }
+
+  /** @param {'token' | 'hook'} service @param {object} keys @returns {Promise<string>} the secret */
+  async create(service, keys) {
+    const { token } = await this.change(service, keys);
+    if (!token) throw complaint(t.tokens.lost);
+    return token;
+  }
+
+  /** @param {HTMLElement} list @param {Token[]} tokens */
+  drawList(list, tokens) {
+    list.hidden = !tokens.length;
+    reconcile(list, tokens, { key: ({ id, created }) => `${id} ${created}`, isSame: () => true, create: (token) => this.#draw(token) });
+  }
+
+  /** @param {Token} token @returns {HTMLElement} */
+  #draw({ id, name, created }) {
+    const texts = t.tokens;
+    const revoke = async () => {
+      if (await confirm({ title: texts.revokeTitle(isolate(name)), text: texts.revokeText, action: texts.revoke })) await this.change('revoke_token', { id });
+    };
+    return h('li', null,
+      h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, name), h('span', { class: 'hint' }, texts.created(moment.format(new Date(created))))),
+      button(texts.revoke, () => this.client.attempt(revoke()), 'danger quiet', { name: 'revoke', 'aria-label': texts.revokeNamed(isolate(name)) }));
+  }
+}
+
+/**
+ * A form that creates something under a name. `refusals` replace the usual sentences, by reason.
+ * @param {{kind: string, label: string, action: string, example?: string, hint?: string, refusals?: Record<string, string>}} options
+ * @param {(name: string) => Promise<void>} create @returns {HTMLFormElement}
+ */
+export function nameForm({ kind, label, action, example, hint, refusals }, create) {
+  const input = h('input', { name: `${kind}-${++forms}`, required: true, maxLength: 128, dir: 'auto', autocomplete: 'off', placeholder: example });
+  /** @type {Record<string, string | undefined>} */
+  const sentences = { bad_request: t.tokens.badName, ...refusals };
+  const submit = async () => {
+    await create(input.value.trim().normalize()).catch((failure) => {
+      const sentence = sentences[failure.reason];
+      throw sentence ? complaint(sentence) : failure;
+    });
+    input.value = '';
+  };
+  const element = form(submit, field(label, h('span', { class: 'row' }, input, h('button', null, action)), hint));
+  element.dataset.creates = kind;
+  return element;
+}
+
+/**
+ * Shows a secret, which leaves the page with the dialog.
+ * @param {{title: string, warning: string, label: string, secret: string, command: string, usage: string}} content
+ */
+export function showSecret({ title, warning, label, secret, command, usage }) {
+  const fields = [copyField('secret', label, secret), copyField('command', t.tokens.command, command)];
+  // Browsers save what fields hold, to restore a closed tab.
+  for (const input of fields.flatMap((one) => [...one.querySelectorAll('input')])) input.autocomplete = 'off';
+  const dialog = openDialog({ title }, h('p', { class: 'warning' }, icon('lock'), h('span', null, warning)), ...fields,
+    h('p', { class: 'hint' }, usage), h('div', { class: 'buttons' }, button(t.tokens.done, () => dialog.close(), 'primary', { name: 'done' })));
+  fields[0].querySelector('button')?.focus();
+}

@@ -1,0 +1,61 @@
+/** @type {typeof import('./pt-BR.js').default} */
+export default {
+  title: 'Tokens and bots',
+  hint: 'For logging in at the terminal, and for programs that use the chat.',
+  open: 'Manage tokens and bots',
+  mark: 'Bot',
+  botOf: (owner) => `bot of ${owner}`,
+  badName: 'That name does not work. Use at most 64 letters, with no colon and no invisible characters.',
+  lost: 'It was created, but its secret was lost on the way. Revoke it, and create another.',
+  created: (time) => `created ${time}`,
+  revoke: 'Revoke',
+  revokeNamed: (name) => `Revoke ${name}`,
+  revokeTitle: (name) => `Revoke “${name}”?`,
+  revokeText: 'Whatever uses this secret stops working at once. The messages stay. This cannot be undone.',
+  command: 'Try it with curl',
+  hello: 'Hello!',
+  done: 'Done',
+
+  token: {
+    title: 'Your tokens',
+    hint: 'A token acts in your name until it is revoked, even after you change your password or log out.',
+    name: 'Name of a new token',
+    example: 'laptop',
+    create: 'Create token',
+    needsPassword: 'Only accounts with a password or single sign-on can have tokens.',
+    shownTitle: (user) => `New token of ${user}`,
+    once: 'Copy it now: it is not shown again. Anybody who has the token can read and write as this account.',
+    label: 'Token',
+    terminal: 'The command sends you a private message. At a terminal, start cliente and paste the token in place of a name. Scripts give it in PAPO_TOKEN.',
+  },
+
+  bot: {
+    title: 'Bots',
+    hint: 'A bot is an account for a program. Its messages are marked, and it begins in no channel.',
+    onlyAdmins: 'Only administrators can create bots.',
+    name: 'Name of a new bot',
+    create: 'Create bot',
+    firstToken: 'first token',
+    delete: 'Delete the bot',
+    deleteTitle: (name) => `Delete the bot ${name}?`,
+    deleteText: 'Its tokens stop working, and its name becomes free. The messages stay, without a name. This cannot be undone.',
+  },
+
+  hook: {
+    title: 'Webhooks',
+    name: 'Name of a new webhook',
+    hint: 'An address through which Alertmanager, Grafana, GitLab and others post here, under this name.',
+    create: 'Create webhook',
+    taken: 'A person or a bot has that name. Choose another one.',
+    shownTitle: (name) => `New webhook ${name}`,
+    once: 'Copy it now: it is not shown again. Anybody who has the address can post to this channel.',
+    label: 'Address',
+    usage: 'Give the address to a program that asks for a Slack or Mattermost webhook.',
+  },
+
+  leak: {
+    title: 'Send a secret?',
+    text: 'This text contains a token or the address of a webhook. Anybody who reads it can use it until it is revoked.',
+    action: 'Send anyway',
+  },
+};
