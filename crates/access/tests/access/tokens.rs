@@ -47,7 +47,8 @@ impl Chat {
     /// Does what a servidor does, for requests that need no password.
     fn send(&mut self, access: Access, service: &str, keys: Value) -> Result<Value, Reason> {
         let chat = &mut self.0;
-        let payload = rmp_serde::to_vec(&json!({"service": service, "data": keys})).expect("plain data");
+        let payload = rmp_serde::to_vec(&Value::from_iter([("service", service.into()), ("data", keys)]))
+            .expect("plain data");
         let mut request = Received(Request { access, ..Request::decode(&payload).expect("a request") });
         if request.lacks_key(&chat.state) {
             return DENIED;

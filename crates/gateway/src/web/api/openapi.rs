@@ -189,7 +189,7 @@ fn failure(status: &str, description: &str) -> Value {
     match status {
         "401" => {
             response["headers"] =
-                json!({ "WWW-Authenticate": { "required": true, "schema": { "type": "string" } } })
+                json!({ "WWW-Authenticate": { "required": true, "schema": { "type": "string" } } });
         }
         "429" | "503" => {
             let seconds =

@@ -51,7 +51,7 @@ pub(super) fn start(settings: &OidcSettings) -> Result<Option<Arc<Provider>>, pa
             match provider.discover().await {
                 Ok(_) => tracing::info!(issuer = provider.issuer.as_str(), "single sign-on is ready"),
                 Err(failure) => {
-                    tracing::warn!(detail = failure.to_string(), "single sign-on does not work yet")
+                    tracing::warn!(detail = failure.to_string(), "single sign-on does not work yet");
                 }
             }
         });
