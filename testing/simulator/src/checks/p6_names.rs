@@ -1,6 +1,6 @@
 //! P6: a name has one owner.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use papo_core::chat::operation::Field;
 use papo_core::chat::{Operation, Outcome, Record};
@@ -17,6 +17,8 @@ pub struct Names {
     winners: HashMap<(NameKind, String), Index>,
     /// The later names of each channel, by its first one.
     aliases: HashMap<String, Vec<String>>,
+    /// The names of hooks, which share one account with later hooks of that name, but with nobody else.
+    of_hooks: HashSet<String>,
 }
 
 impl Names {
@@ -28,6 +30,11 @@ impl Names {
         if let Operation::RenameChannel(rename) = &record.operation {
             let aliases = self.aliases.entry(rename.channel.display().to_owned()).or_default();
             aliases.extend(rename.name.as_ref().map(|name| name.display().to_owned()));
+        }
+        if let Operation::CreateHook(hook) = &record.operation
+            && !self.of_hooks.insert(names::key(hook.name.display()))
+        {
+            return Ok(());
         }
         let mut operation = record.operation.clone();
         let user = matches!(operation, Operation::Login(_)).then_some((NameKind::User, &*record.from));
@@ -56,6 +63,7 @@ impl Names {
 
     /// Frees the name of a deleted account.
     pub fn give_back(&mut self, user: &str) {
+        self.of_hooks.remove(&names::key(user));
         self.winners.remove(&(NameKind::User, names::key(user)));
     }
 }
