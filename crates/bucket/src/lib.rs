@@ -1,0 +1,18 @@
+//! S3 buckets, through `object_store`.
+//!
+//! A servidor keeps chunks of files in a [`Bucket`], each encrypted under a key of its own. The keys stay in the chat, so an
+//! erased file cannot be read from a bucket that keeps old versions. Backups use [`S3Settings::open`], and are not encrypted here.
+
+mod address;
+mod bucket;
+mod credentials;
+mod encryption;
+mod error;
+mod http_client;
+mod settings;
+
+pub use address::Address;
+pub use bucket::Bucket;
+pub use error::BucketError;
+pub use object_store;
+pub use settings::{BucketSettings, S3Settings};

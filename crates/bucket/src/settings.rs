@@ -1,0 +1,135 @@
+use std::path::PathBuf;
+use std::time::Duration;
+
+use http::Uri;
+use object_store::RetryConfig;
+use object_store::aws::{AmazonS3, AmazonS3Builder};
+use papo_service::Mistake;
+
+use crate::http_client::Http;
+use crate::{Address, BucketError, credentials};
+
+/// Looks up an environment variable.
+pub(crate) type Variables<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+pub(crate) fn environment(name: &str) -> Option<String> {
+    std::env::var(name).ok().filter(|value| !value.is_empty())
+}
+
+/// The bucket for files, which `servidor` and `papo local` share.
+#[derive(Clone, Debug, Default, clap::Args)]
+pub struct BucketSettings {
+    /// Keeps new files in this bucket, encrypted. The credentials are AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+    #[arg(long, value_name = "s3://BUCKET/PREFIX")]
+    pub files_bucket: Option<Address>,
+    /// The bucket's server.
+    #[command(flatten)]
+    pub server: S3Settings,
+}
+
+impl BucketSettings {
+    /// What is wrong with the settings and the credentials, as far as can be told without the server.
+    pub fn mistakes(&self) -> Vec<Mistake> {
+        let error = self.files_bucket.as_ref().and_then(|address| self.server.open(address).err());
+        error.map(|error| Mistake::new("files-bucket", error.to_string())).into_iter().collect()
+    }
+
+    /// The flags that pass these settings on, with their values. A setting that was not given has an empty one.
+    pub fn flags(&self) -> [(&'static str, String); 5] {
+        let S3Settings { s3_endpoint, s3_region, s3_ca_file, s3_addressing } = self.server.clone();
+        [
+            ("files-bucket", self.files_bucket.as_ref().map(Address::to_string).unwrap_or_default()),
+            ("s3-endpoint", s3_endpoint.unwrap_or_default()),
+            ("s3-region", s3_region.unwrap_or_default()),
+            ("s3-ca-file", s3_ca_file.unwrap_or_default().display().to_string()),
+            ("s3-addressing", s3_addressing.unwrap_or_default()),
+        ]
+    }
+}
+
+/// How to reach an S3 server.
+#[derive(Clone, Debug, Default, clap::Args)]
+pub struct S3Settings {
+    /// The S3 server, as in https://s3.example.com or http://garage:3900 [default: AWS_ENDPOINT_URL, or Amazon's]
+    #[arg(long, value_name = "URL", value_parser = endpoint)]
+    s3_endpoint: Option<String>,
+    /// The bucket's region [default: AWS_REGION, or us-east-1]
+    #[arg(long, value_name = "NAME", value_parser = region)]
+    s3_region: Option<String>,
+    /// Certificate authorities to trust for the S3 server, beside the system's [default: AWS_CA_BUNDLE]
+    #[arg(long, value_name = "FILE")]
+    s3_ca_file: Option<PathBuf>,
+    /// Whether the bucket's name goes into the path or the host name [default: path]
+    #[arg(long, value_name = "path|virtual", hide_possible_values = true, value_parser = ["path", "virtual"])]
+    s3_addressing: Option<String>,
+}
+
+impl S3Settings {
+    /// Makes a client for the bucket of `address`, without connecting. Paths start at the bucket's root. A request may take a
+    /// minute, and is repeated for a while. Show its errors as [`BucketError`]s: its own can hold a session token.
+    pub fn open(&self, address: &Address) -> Result<AmazonS3, BucketError> {
+        let retry =
+            RetryConfig { max_retries: 7, retry_timeout: Duration::from_mins(2), ..Default::default() };
+        self.open_with(address, &environment, Duration::from_mins(1), retry)
+    }
+
+    pub(crate) fn open_with(
+        &self,
+        address: &Address,
+        variable: Variables,
+        patience: Duration,
+        retry: RetryConfig,
+    ) -> Result<AmazonS3, BucketError> {
+        let first_of = |names: [&str; 2], parse: fn(&str) -> Result<String, &'static str>| {
+            let parsed = |name| Some(parse(&variable(name)?).map_err(|error| format!("{name}: {error}")));
+            names.into_iter().find_map(parsed).transpose().map_err(BucketError::Settings)
+        };
+        let endpoint = match &self.s3_endpoint {
+            None => first_of(["AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"], endpoint)?,
+            given => given.clone(),
+        };
+        let region = match &self.s3_region {
+            None => first_of(["AWS_REGION", "AWS_DEFAULT_REGION"], region)?,
+            given => given.clone(),
+        };
+        let ca_file = self.s3_ca_file.clone().or_else(|| variable("AWS_CA_BUNDLE").map(PathBuf::from));
+        let is_virtual = self.s3_addressing.as_deref() == Some("virtual");
+        let mut builder = AmazonS3Builder::new()
+            .with_bucket_name(&address.bucket)
+            .with_region(region.as_deref().unwrap_or("us-east-1"))
+            .with_virtual_hosted_style_request(is_virtual)
+            // Google's and some other servers cannot delete several objects in one request.
+            .with_disable_bulk_delete(true)
+            .with_retry(retry)
+            .with_http_connector(Http::new(ca_file.as_deref(), patience)?);
+        if let Some(endpoint) = endpoint {
+            let with_bucket = endpoint.replacen("://", &format!("://{}.", address.bucket), 1);
+            builder = builder.with_endpoint(if is_virtual {
+                self::endpoint(&with_bucket).map_err(|_| {
+                    BucketError::Settings(
+                        "--s3-addressing virtual needs an endpoint with a host name".to_owned(),
+                    )
+                })?
+            } else {
+                endpoint
+            });
+        }
+        Ok(credentials::add(builder, variable)?.build()?)
+    }
+}
+
+fn endpoint(text: &str) -> Result<String, &'static str> {
+    let is_plain =
+        |uri: Uri| matches!(uri.scheme_str(), Some("http" | "https")) && !text.contains(['@', '?', '#']);
+    // The signer parses it again, by other rules, and would panic.
+    let is_url = text.parse().is_ok_and(is_plain) && url::Url::parse(text).is_ok();
+    is_url
+        .then(|| text.trim_end_matches('/').to_owned())
+        .ok_or("it must look like https://s3.example.com or http://garage:3900, without credentials")
+}
+
+fn region(text: &str) -> Result<String, &'static str> {
+    let is_name =
+        !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    is_name.then(|| text.to_owned()).ok_or("a region has letters, digits and dashes, as in eu-west-1")
+}
