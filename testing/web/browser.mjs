@@ -17,6 +17,7 @@ import './stories/names.mjs';
 import './stories/membership.mjs';
 import './stories/administration.mjs';
 import './stories/writing.mjs';
+import './stories/files.mjs';
 import './stories/interruptions.mjs';
 import './stories/failures.mjs';
 import './stories/login.mjs';

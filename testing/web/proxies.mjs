@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { download, noise, pick } from './attaching.mjs';
 import { freePort, logOf, program, startGateway } from './chat.mjs';
 import { enter, go, LANGUAGES, logIn, open, require, say, settled } from './people.mjs';
+import { png } from './photos.mjs';
 import { caddy, CHROMIUM_OPTIONS, end, folder, listening, nginx } from './reverse-proxies.mjs';
 
 const ENGLISH = { locale: 'en' };
@@ -51,7 +53,7 @@ async function arrive(context, address) {
   return { user, page };
 }
 
-/** Two people talk, and one of them reloads the page. @param {object} context @param {string} address */
+/** Two people talk and send files, and one of them reloads the page. @param {object} context @param {string} address */
 async function talk(context, address) {
   const [ana, bia] = [await arrive(context, address), await arrive(context, address)];
   await go(bia.page, `#/p/${ana.user}`);
@@ -60,6 +62,13 @@ async function talk(context, address) {
   await settled(bia.page, 'Through the proxy');
   await bia.page.reload();
   await settled(bia.page, 'Through the proxy');
+
+  // nginx refuses bodies of more than 1 MB, unless it is told otherwise.
+  const large = noise(3_300_000);
+  await pick(ana.page, { 'large.bin': large, 'small.png': png(40, 30) });
+  await ana.page.click('.send');
+  await bia.page.waitForSelector('.frame [data-state=shown]');
+  assert.ok((await download(bia.page, '.file')).bytes.equals(large));
   return bia.page;
 }
 
@@ -69,7 +78,7 @@ for (const [name, proxy, recipe, path] of [
   ['Caddy', caddy, CADDY, ''],
   ['Caddy under a path', caddy, CADDY_UNDER_PATH, '/team'],
 ]) {
-  test(`people talk through the recipe for ${name}`, async (context) => {
+  test(`people talk and send files through the recipe for ${name}`, async (context) => {
     const origin = await proxy(context, recipe);
     const page = await talk(context, origin + path);
     const cookies = await page.context().cookies();

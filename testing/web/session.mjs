@@ -13,16 +13,16 @@ export class Session {
   gateway = new Gateway();
   #answered = new Set();
 
-  /** @param {Shelf} [shelf] */
-  constructor(shelf = new Shelf()) {
-    this.client = new Client({ user: 'ana', admin: false, connect: this.gateway.connect, shelf });
+  /** @param {Shelf} [shelf] @param {object} [fileTools] */
+  constructor(shelf = new Shelf(), fileTools) {
+    this.client = new Client({ user: 'ana', admin: false, connect: this.gateway.connect, shelf, fileTools });
     this.client.connection.start();
     this.gateway.socket.onopen();
   }
 
-  /** Logs in, as a member of `geral`. @param {object} features @param {Shelf} [shelf] @returns {Promise<Session>} */
-  static async open(features, shelf) {
-    const session = new Session(shelf);
+  /** Logs in, as a member of `geral`. @param {object} features @param {Shelf} [shelf] @param {object} [fileTools] @returns {Promise<Session>} */
+  static async open(features, shelf, fileTools) {
+    const session = new Session(shelf, fileTools);
     session.gateway.tell({ event: 'login', user: 'ana' }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 100 });
     await session.answer('features', features);
     return session;

@@ -7,14 +7,17 @@
 import { ChatPage } from './elements/chat-page.js';
 import { LoginForm } from './elements/login-form.js';
 import { raiseNotice, showNotice } from './elements/notice.js';
+import { reloadFailedMedia } from './elements/picture.js';
 import { announceOutcome } from './elements/sso.js';
 import { watchUncalled } from './elements/uncalled.js';
 import { UnsentBar } from './elements/unsent.js';
 import { h } from './dom.js';
-import { ignoreComposingKeys, refuseFiles } from './input.js';
+import { put } from './files.js';
+import { acceptFiles, ignoreComposingKeys } from './input.js';
 import { Client } from './logic/client.js';
 import { Diagnosis } from './logic/diagnosis.js';
 import { registerWorker } from './notifications.js';
+import { prepare } from './pictures.js';
 import { invitationOfAddress } from './route.js';
 import { finishLogout, probe, session } from './session.js';
 import { apply, t } from './settings.js';
@@ -85,7 +88,7 @@ function showChat({ user, admin, registration }, isNewcomer = false) {
     socket.addEventListener('close', () => hasOpened || diagnosis.failed());
     return socket;
   };
-  const client = new Client({ user, admin, connect, shelf: browserShelf });
+  const client = new Client({ user, admin, connect, shelf: browserShelf, fileTools: { prepare, put } });
   const page = Object.assign(new ChatPage(), { client, registration, isNewcomer });
   const listening = new AbortController();
   const { signal } = listening;
@@ -111,11 +114,14 @@ function showChat({ user, admin, registration }, isNewcomer = false) {
   });
   client.addEventListener('notice', (event) => showNotice(/** @type {CustomEvent} */ (event).detail(t)), { signal });
   addEventListener('storage', ({ key }) => {
-    if (!client.drawer.keyOf(key)?.startsWith('outbox:')) return;
+    if (!/^(outbox|upload):/.test(client.drawer.keyOf(key) ?? '')) return;
     client.connection.sendNext();
+    client.uploads.sync();
     client.changed();
   }, { signal });
-  addEventListener('beforeunload', (event) => client.drawer.hasUnsavedText && event.preventDefault(), { signal });
+  addEventListener('beforeunload', (event) => (client.drawer.hasUnsavedText || client.uploads.isBusy) && event.preventDefault(), { signal });
+  addEventListener('pagehide', () => client.uploads.abandon(), { signal });
+  client.addEventListener('login', reloadFailedMedia, { signal });
 
   show(page);
   page.prepend(Object.assign(new UnsentBar(), { client }));
@@ -126,7 +132,7 @@ function showChat({ user, admin, registration }, isNewcomer = false) {
 
 apply();
 ignoreComposingKeys();
-refuseFiles();
+acceptFiles();
 registerWorker();
 // An invitation that is opened in this tab changes only the end of the address.
 addEventListener('hashchange', () => invitationOfAddress() && location.reload());

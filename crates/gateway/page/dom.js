@@ -51,18 +51,32 @@ export function reconcile(parent, items, { key, create, isSame }) {
 const drawn = new WeakMap();
 
 /**
- * Makes an element equal to another one. Equal parts are not replaced, so that screen readers do not read them again.
+ * Makes an element equal to another one. Equal parts are not replaced, so that screen readers do not read them again. A child with
+ * `data-identity` looks after itself: it stays untouched as long as the model has one with the same identity.
  * @param {HTMLElement} element @param {HTMLElement} model
  */
 function renew(element, model) {
   for (const name of element.getAttributeNames()) if (!model.hasAttribute(name)) element.removeAttribute(name);
   for (const { name, value } of model.attributes) if (element.getAttribute(name) !== value) element.setAttribute(name, value);
   const [before, now] = [[...element.childNodes], [...model.childNodes]];
+  const from = before.findIndex(identityOf);
+  const to = from < 0 ? -1 : now.findIndex((child) => identityOf(child) === identityOf(before[from]));
+  if (to < 0) return renewChildren(element, before, now, null);
+  renewChildren(element, before.slice(0, from), now.slice(0, to), before[from]);
+  renewChildren(element, before.slice(from + 1), now.slice(to + 1), null);
+}
+
+/** @param {Node} node */
+const identityOf = (node) => (node instanceof HTMLElement ? node.dataset.identity : undefined);
+
+/** @param {HTMLElement} element @param {ChildNode[]} before some of its children @param {ChildNode[]} now @param {Node | null} end what follows them */
+function renewChildren(element, before, now, end) {
   now.forEach((child, index) => {
-    if (!before[index]) element.append(child);
+    if (!before[index]) element.insertBefore(child, end);
     else if (!before[index].isEqualNode(child)) {
       const [old, fresh] = [before[index], child];
-      if (old instanceof HTMLElement && fresh instanceof HTMLElement && old.tagName === fresh.tagName) renew(old, fresh);
+      const isAlike = old instanceof HTMLElement && fresh instanceof HTMLElement && old.tagName === fresh.tagName;
+      if (isAlike && !identityOf(old) && !identityOf(fresh)) renew(old, fresh);
       else old.replaceWith(fresh);
     }
   });
@@ -79,11 +93,15 @@ const ICONS = {
   bellOn: 'M4 14h12l-1.5-2.5v-3a4.5 4.5 0 0 0-9 0v3zM8.5 16.7h3M2.8 7c.2-1.4.9-2.7 2-3.6M17.2 7c-.2-1.4-.9-2.7-2-3.6',
   bot: 'M4.5 7h11v9h-11zM10 7V4M10 3.6h.01M7.8 10.3v.9M12.2 10.3v.9M8.3 13.6h3.4M2.3 10.3v2.4M17.7 10.3v2.4',
   check: 'm4.5 10.5 3.5 3.5 7.5-8',
+  clip: 'm16 9.6-6 6a3.8 3.8 0 0 1-5.4-5.4l6.2-6.2a2.5 2.5 0 0 1 3.6 3.6l-6.1 6.1a1.3 1.3 0 0 1-1.8-1.8l5.6-5.6',
   clock: 'M10 3.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M10 6.5V10l2.3 1.6',
   close: 'm5 5 10 10M15 5 5 15',
   cluster: 'M4 3.5h12v4H4zM4 12.5h12v4H4zM7 5.5h.01M7 14.5h.01M10 7.5v5',
   eye: 'M2.5 10c3.5-6.5 11.5-6.5 15 0-3.5 6.5-11.5 6.5-15 0M10 7.7a2.3 2.3 0 1 0 0 4.6 2.3 2.3 0 0 0 0-4.6',
   down: 'M10 4v12M5 11l5 5 5-5',
+  download: 'M10 3.5v9M6 9l4 4 4-4M4 16.5h12',
+  file: 'M5 3h6.5L15 6.5V17H5zM11.3 3v3.7H15',
+  forward: 'm8 4 6 6-6 6',
   gear: 'M3 6h7M14 6h3M3 14h3M10 14h7M12 4a2 2 0 1 0 0 4 2 2 0 0 0 0-4M8 12a2 2 0 1 0 0 4 2 2 0 0 0 0-4',
   hash: 'M8 3.5 6.5 16.5M13.5 3.5 12 16.5M4 7.5h12.5M3.5 12.5H16',
   help: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M8 8a2 2 0 1 1 2.8 1.9c-.5.3-.8.6-.8 1.4M10 13.8h.01',
@@ -92,6 +110,7 @@ const ICONS = {
   lock: 'M5 9h10v7.5H5zM7 9V6.5a3 3 0 0 1 6 0V9',
   pencil: 'm4 16 .8-3.6 8.7-8.7 2.8 2.8-8.7 8.7zM11.7 5.5l2.8 2.8',
   people: 'M7.5 4a2.8 2.8 0 1 0 0 5.6 2.8 2.8 0 0 0 0-5.6M2.5 16.5c0-3 2.2-4.6 5-4.6s5 1.6 5 4.6M13 4.4a2.8 2.8 0 0 1 0 4.9M14.5 12.3c2 .6 3.2 2 3.2 4.2',
+  picture: 'M3.5 4h13v12h-13zM3.5 13.5l4-4 3.5 3.5 2-2 3.5 3.5M12.8 7.5h.01',
   pin: 'M7 3.5h6M8 3.5V8l-2.5 4h9L12 8V3.5M10 12v5',
   plus: 'M10 4v12M4 10h12',
   search: 'M9 3.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11M13 13l4 4',
@@ -127,14 +146,6 @@ export const button = (content, onclick, className = '', options) =>
  */
 export const iconButton = (name, label, onclick, options) =>
   button(icon(name), onclick, 'icon-button', { title: label, 'aria-label': label, ...options });
-
-/** The first letter of a name, on a colour that depends only on the name. @param {string} name */
-export function avatar(name) {
-  const hue = [...name.toLowerCase()].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 360, 7);
-  const element = h('span', { class: 'avatar', 'aria-hidden': 'true' }, (/[^\p{Cf}\s]/u.exec(name)?.[0] ?? '').toUpperCase());
-  element.style.setProperty('--hue', String(hue));
-  return element;
-}
 
 /** Whether keys typed now go into a text field. @param {EventTarget | null} target */
 export const isTyping = (target) => target instanceof HTMLElement && target.matches('input, textarea, select');

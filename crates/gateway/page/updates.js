@@ -27,10 +27,11 @@ async function served() {
   }
 }
 
-/** Drafts and the outbox survive a reload if the browser has stored them. Forms do not. @returns {boolean} */
+/** Drafts and the outbox survive a reload if the browser has stored them. Forms, running uploads and what is playing do not. @returns {boolean} */
 function isBusy() {
   const hasForm = !!document.querySelector('dialog[open], .editor') || [...document.querySelectorAll('input')].some(({ value }) => value);
-  return hasForm || Date.now() - activeAt < IDLE || !current?.drawer.isComplete;
+  const isPlaying = [...document.querySelectorAll('audio'), ...document.querySelectorAll('video')].some(({ paused }) => !paused);
+  return hasForm || isPlaying || !!current?.uploads.isBusy || Date.now() - activeAt < IDLE || !current?.drawer.isComplete;
 }
 
 const reloader = new Reloader({

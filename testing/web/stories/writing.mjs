@@ -112,17 +112,6 @@ test('pasted text arrives as it was, and what cannot be sent says why', async (c
 
   await enter(page, 'x'.repeat(8200));
   await page.waitForSelector('.error:has-text("too long by 8 characters")');
-  for (const type of ['paste', 'drop']) {
-    const isLeftToBrowser = await page.$eval(FIELD, (field, type) => {
-      const data = new DataTransfer();
-      data.items.add(new File(['.'], 'a.png', { type: 'image/png' }));
-      document.querySelector('.notice').replaceChildren();
-      const options = { bubbles: true, cancelable: true, clipboardData: data, dataTransfer: data };
-      return field.dispatchEvent(new (type === 'drop' ? DragEvent : ClipboardEvent)(type, options));
-    }, type);
-    await page.waitForSelector('.notice:has-text("cannot send files")');
-    if (type === 'drop') assert.ok(!isLeftToBrowser, 'the browser would open the file');
-  }
 });
 
 test('Enter sends what was typed, unless a suggestion was chosen', async (context) => {

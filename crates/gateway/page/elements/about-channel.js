@@ -65,11 +65,11 @@ export function openAbout(client, channel, focused) {
     ]);
     const byName = new Intl.Collator(t.locale).compare;
     const users = about.users.map((user) => ({ user, label: people.label(user) })).sort((a, b) => byName(a.label, b.label));
-    const listed = users.slice(0, SHOWN).map((member) => ({ ...member, kind: kindOfPerson(client, member.user) }));
+    const listed = users.slice(0, SHOWN).map((member) => ({ ...member, kind: kindOfPerson(client, member.user), picture: people.pictureOf(member.user) }));
     drawPart(members, [listed, users.length, owner, may('remove')], () => [
       h('h3', null, t.about.members(users.length)),
-      h('ul', { class: 'members' }, listed.map(({ user, label, kind }) => h('li', null,
-        button([drawSymbol(kind, label), h('span', { class: 'name', dir: 'auto' }, label), botTag(kind),
+      h('ul', { class: 'members' }, listed.map(({ user, label, kind, picture }) => h('li', null,
+        button([drawSymbol(kind, label, picture), h('span', { class: 'name', dir: 'auto' }, label), botTag(kind),
           h('span', { class: 'hint' }, [user === client.user && t.about.you, user === owner && t.about.isOwner].filter(Boolean).join(', '))],
         () => talkTo(user), 'person', { title: `@${user}` }),
         may('remove') && user !== client.user && user !== owner

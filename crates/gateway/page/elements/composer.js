@@ -1,5 +1,8 @@
 import { button, h, iconButton, isTouch, reconcile } from '../dom.js';
+import { chooseFiles } from '../input.js';
 import { isSecret } from '../logic/commands.js';
+import { draftOf } from '../logic/files/held.js';
+import { MOST_FILES } from '../logic/files/uploads.js';
 import { isolate } from '../logic/names.js';
 import { labelOf } from '../logic/store.js';
 import { t } from '../settings.js';
@@ -9,6 +12,7 @@ import { MessageField } from './message-field.js';
 import { isEqual } from './page.js';
 import { send } from './sending.js';
 import { forgetUncalled, UncalledNote } from './uncalled.js';
+import { UploadList } from './upload-list.js';
 import { View } from './view.js';
 
 /** What is below a timeline: the field for new messages, or why there is none. Each conversation and thread keeps its draft. */
@@ -23,6 +27,9 @@ export class Composer extends View {
   /** Why the conversation has ended. That can change, as when a removed person's account is deleted. */
   #why = '';
   #send = iconButton('send', t.composer.send, () => this.#field.submit(), { class: 'icon-button send' });
+  #attach = iconButton('clip', t.files.attach, async () => this.attach(await chooseFiles({ multiple: true })), { name: 'attach' });
+  /** @type {UploadList | undefined} */
+  #uploads;
   #typing = h('p', { class: 'typing' });
   #uncalled = new UncalledNote();
   #edits = h('div');
@@ -31,23 +38,51 @@ export class Composer extends View {
   build() {
     const { client, timeline } = this;
     const { conversation, feed: { thread } } = timeline;
-    const draft = `draft:${conversation.id}${thread ? `\n${thread}` : ''}`;
+    const draft = `draft:${this.#draft}`;
     const written = () => {
       const { value } = this.#field.textarea;
       client.drawer.set(draft, (!isSecret(value) && value) || undefined);
-      this.#send.disabled = !value.trim();
+      this.#enableSending();
       if (value && !value.startsWith('/')) client.presence.type(conversation, thread);
     };
     const submit = (/** @type {string} */ text) => this.#submit(text);
-    this.#field = new MessageField({ client, conversation, thread, written, submit, press: (event) => this.#press(event) }, this.#send);
+    this.#field = new MessageField({ client, conversation, thread, written, submit, press: (event) => this.#press(event) }, this.#send, this.#attach);
+    this.#uploads = new UploadList(client, () => client.uploads.inDraft(this.#draft), (upload) => {
+      client.uploads.remove(upload);
+      this.#field.clearError();
+    });
     const load = () => {
       this.#field.textarea.value = client.drawer.get(draft) ?? '';
-      this.#send.disabled = !this.#field.textarea.value.trim();
+      this.#enableSending();
       this.#field.fit();
     };
     load();
     // Otherwise a text that was sent in another tab would still wait here.
     addEventListener('storage', ({ key }) => client.drawer.owns(key, draft) && load(), { signal: this.#listening.signal });
+    client.addEventListener('draft', (event) => /** @type {CustomEvent} */ (event).detail === draft && load(), { signal: this.#listening.signal });
+  }
+
+  get #draft() {
+    return draftOf(this.timeline.conversation.id, this.timeline.feed.thread);
+  }
+
+  /** Why files cannot be attached here, if so. @returns {string | undefined} */
+  get whyNoFiles() {
+    const { features } = this.client;
+    if (this.#kind !== 'field') return t.files.nowhere;
+    if (features.offers('upload')) return undefined;
+    return !features.hasAnswer ? t.errorText({ reason: 'offline' }) : features.isUpgrading ? t.files.upgrading : t.files.off;
+  }
+
+  /** @param {File[]} files */
+  attach(files) {
+    if (this.client.uploads.add(this.#draft, files)) this.client.notice((t) => t.files.tooMany(MOST_FILES));
+    if (!isTouch()) this.#field.textarea.focus();
+    this.#enableSending();
+  }
+
+  #enableSending() {
+    this.#send.disabled = !this.#field.textarea.value.trim() && !this.client.uploads.inDraft(this.#draft).length;
   }
 
   disconnectedCallback() {
@@ -65,12 +100,14 @@ export class Composer extends View {
     if (this.#typing.textContent !== typing) this.#typing.textContent = typing;
     this.#uncalled.update(client, conversation, thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
     this.#showEdits();
+    this.#enableSending();
+    this.#attach.hidden = !client.features.offers('upload');
 
     const why = whyClosed(client, conversation);
     const kind = why ? 'ended' : this.#choose();
     if (kind === this.#kind && why === this.#why) return;
     [this.#kind, this.#why] = [kind, why];
-    this.replaceChildren(this.#edits, ...this.#draw(kind));
+    this.replaceChildren(this.#edits, this.#uploads ?? '', ...this.#draw(kind));
     if (kind !== 'field') return this.#showDraft();
     this.#field.fit();
     // On a phone, the keyboard would cover the messages.
@@ -136,7 +173,7 @@ export class Composer extends View {
 
   /** @param {string} text @returns {Promise<void>} */
   async #submit(text) {
-    if (!text) return;
+    if (!text && !this.client.uploads.inDraft(this.#draft).length) return;
     const { textarea } = this.#field;
     const typed = textarea.value;
     forgetUncalled(this.timeline.conversation);

@@ -9,7 +9,7 @@ import { openManagement } from './manage-person.js';
 import { notificationButton } from './notification-controls.js';
 import { backButton } from './page.js';
 import { Panel } from './panel.js';
-import { botTag, drawSymbol, kindOf } from './symbol.js';
+import { botTag, drawSymbol, kindOf, pictureOf } from './symbol.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
 
@@ -75,10 +75,11 @@ export class ConversationView extends View {
     const { isChannel, name, about, ending } = conversation;
     const subject = isChannel ? about?.subject ?? '' : [title !== name && isolate(`@${name}`), kind === 'online' && t.online].filter(Boolean).join(' · ');
     this.#members.hidden = !!ending && !about;
-    const drawn = JSON.stringify([kind, title, count, subject]);
+    const picture = pictureOf(client, conversation);
+    const drawn = JSON.stringify([kind, title, count, subject, picture]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
-    this.#symbol.replaceChildren(drawSymbol(kind, title));
+    this.#symbol.replaceChildren(drawSymbol(kind, title, picture));
     this.#tag.hidden = kind !== 'bot';
     this.#title.textContent = this.#title.title = title;
     this.#subject.textContent = subject;

@@ -1,10 +1,12 @@
-import { avatar, button, h } from '../dom.js';
+import { button, h } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
 import { callToAll } from '../logic/outgoing.js';
 import { holdsToken } from '../logic/tokens.js';
 import { t } from '../settings.js';
+import { drawAttachments } from './attachments.js';
 import { MessageField } from './message-field.js';
 import { confirmAsText, confirmCall, confirmToken } from './sending.js';
+import { avatar } from './symbol.js';
 
 /**
  * Creates the row in which the user edits a message.
@@ -20,7 +22,7 @@ export function createEditor(timeline, entry, close) {
     thread: entry.reply_to,
     written: () => timeline.edits.set(entry.index, field.textarea.value === entry.text ? undefined : field.textarea.value),
     async submit(text) {
-      if (!text) return client.notice((t) => t.editor.empty);
+      if (!text && !entry.files?.length) return client.notice((t) => t.editor.empty);
       if (text !== entry.text && holdsToken(text) && !(await confirmToken())) return;
       const command = commandIn(text);
       if (command && command.word !== commandIn(entry.text ?? '')?.word && !(await confirmAsText(timeline, command))) return;
@@ -36,7 +38,8 @@ export function createEditor(timeline, entry, close) {
   const { textarea } = field;
   textarea.value = timeline.edits.texts.get(entry.index) ?? entry.text ?? '';
   textarea.ariaLabel = t.editor.label;
-  const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, avatar(client.people.label(entry.from)), h('div', null, field.element,
+  const author = avatar(client.people.label(entry.from), client.people.pictureOf(entry.from));
+  const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, author, h('div', null, drawAttachments(entry.files), field.element,
     h('div', { class: 'buttons' }, h('span', { class: 'hint' }, t.editor.hint), button(t.cancel, close), button(t.save, () => field.submit(), 'primary'))));
   const focus = () => {
     field.fit();

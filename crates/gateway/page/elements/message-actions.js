@@ -1,4 +1,5 @@
 import { h, iconButton, isTouch } from '../dom.js';
+import { summaryOf } from '../logic/files/display.js';
 import { addressOfMessage, go } from '../route.js';
 import { t } from '../settings.js';
 import { copyField } from './copy.js';
@@ -74,6 +75,7 @@ export class MessageActions {
       case 'talk':
       case 'retry':
       case 'discard':
+      case 'take_back':
         return true;
       case 'link':
         return !!entry.link && client.features.offers('messages');
@@ -107,7 +109,7 @@ export class MessageActions {
     if (event.altKey || event.ctrlKey || event.metaKey || (!message && target !== this.#log)) return;
     const action = KEYS[key.toLowerCase()];
     if (key === 'ArrowUp' || key === 'ArrowDown') this.focusMessage(message, key === 'ArrowUp' ? -1 : 1);
-    else if (!message || target instanceof HTMLPreElement) return;
+    else if (!message || target instanceof HTMLPreElement || target instanceof HTMLMediaElement) return;
     else if (key === 'ArrowLeft' || key === 'ArrowRight') focusControl(message, key === 'ArrowLeft' ? -1 : 1);
     else if (!action || (key.length === 1 && !this.#isBrowsing) || !this.#act(action, message)) return;
     event.preventDefault();
@@ -126,6 +128,10 @@ export class MessageActions {
       talk: () => go(`@${entry.from}`),
       retry: () => client.retry(entry.write?.request.request_id ?? ''),
       discard: () => client.discard(entry.write?.request.request_id ?? ''),
+      take_back: () => {
+        if (entry.write?.isHeld) client.held.takeBack(entry.write);
+        if (!isTouch()) timeline.focusField();
+      },
       toggle: () => client.react(id, entry, emoji),
       react: () => pickEmoji(client, t.actions.react, (chosen) => client.react(id, timeline.entryOf(key) ?? entry, chosen)),
       reply: openThread,
@@ -158,8 +164,8 @@ function focusControl(message, step) {
 }
 
 /** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
-function askToDelete({ people }, { from, bot, text }) {
-  const quote = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })), h('p', { dir: 'auto' }, text));
+function askToDelete({ people }, { from, bot, text, files }) {
+  const quote = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })), h('p', { dir: 'auto' }, summaryOf(text, files)));
   return confirm({ title: t.timeline.deleteTitle, text: t.timeline.deleteText, action: t.actions.delete }, quote);
 }
 

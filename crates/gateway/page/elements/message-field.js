@@ -41,17 +41,21 @@ export class MessageField {
     onclick: () => this.#complete(''),
   });
 
-  /** @param {import('./suggestions.js').Place & Handlers} owner @param {HTMLElement} [end] is shown after the text */
-  constructor(owner, end) {
+  /** @param {import('./suggestions.js').Place & Handlers} owner @param {HTMLElement} [end] is shown after the text @param {HTMLElement} [start] and this before it */
+  constructor(owner, end, start) {
     this.#owner = owner;
     const smile = iconButton('smile', t.composer.emoji, () => pickEmoji(owner.client, t.composer.emoji, (emoji) => this.#insert(emoji)));
-    this.element = h('div', { class: 'writing' }, this.#list, this.#error, this.#hint, h('div', { class: 'field' }, smile, this.textarea, end));
+    this.element = h('div', { class: 'writing' }, this.#list, this.#error, this.#hint, h('div', { class: 'field' }, start, smile, this.textarea, end));
   }
 
   /** Makes the field as high as its text, up to the limit in the style sheet. */
   fit() {
     this.textarea.style.height = 'auto';
     this.textarea.style.height = `${this.textarea.scrollHeight}px`;
+  }
+
+  clearError() {
+    this.#error.textContent = '';
   }
 
   /** @param {string} text */
@@ -89,7 +93,7 @@ export class MessageField {
 
   /** @param {boolean} isTyped */
   #written(isTyped) {
-    this.#error.textContent = '';
+    this.clearError();
     const hint = endsInBlock(this.textarea.value) && !isTouch() ? t.composer.inBlock(modifier('Enter')) : '';
     if (this.#hint.textContent !== hint) this.#hint.textContent = hint;
     this.fit();

@@ -1,10 +1,13 @@
-import { avatar, button, h, icon } from '../dom.js';
+import { button, h, icon } from '../dom.js';
+import { hasContent } from '../logic/entry.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
 import { withDisplayNames } from '../logic/tree.js';
 import { t } from '../settings.js';
+import { drawAttachments } from './attachments.js';
 import { drawTree } from './formatted.js';
-import { botTag, drawSymbol } from './symbol.js';
+import { avatar, botTag, drawSymbol } from './symbol.js';
+import { drawHeldFiles } from './upload-list.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/rows.js').Row} Row */
@@ -51,18 +54,25 @@ function drawMessage({ key, entry, first, isFound, replies, unread }, client) {
   const when = h('time', { dateTime: timestamp, title: moment.format(date) }, clock);
   const failure = write?.failure;
   const isPending = !!write && !write.index && !failure;
+  const mark = isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored);
   const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && 'colored'];
   const label = client.people.markedAuthor(entry);
+  // A hook may have the name of a person.
+  const picture = client.people.hasAccount(entry) ? client.people.pictureOf(from) : undefined;
+  const isWaiting = !!write?.isHeld && !client.uploads.inWrite(write).every(({ info }) => info);
+  const files = write?.isHeld ? client.uploads.inWrite(write).flatMap(({ info }) => info ?? []) : entry.files;
   const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, 'aria-label': label },
-    first ? (bot ? drawSymbol('bot', author) : avatar(author)) : when,
+    first ? (bot ? drawSymbol('bot', author, picture) : avatar(author, picture)) : when,
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), when),
-      text ? drawText(entry, client) : h('p', { class: 'deleted' }, t.timeline.deleted),
+      text ? drawText(entry, client) : !hasContent(entry) && h('p', { class: 'deleted' }, t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && h('p', { class: 'failure' }, `${whyFailed(write, failure)} `,
         button(t.retry, null, 'link', { 'data-action': 'retry' }), ' ',
         button(t.timeline.discard, null, 'link', { 'data-action': 'discard' })),
-      own && text && !failure && (isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored)),
+      own && text && !failure && mark,
+      write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files),
+      own && !text && hasContent(entry) && !failure && !isWaiting && mark,
       pinned && h('p', { class: 'pinned' }, icon('pin'), t.pins.mark),
       drawReactions(entry, client),
       replies > 0 && button([icon('thread'), t.threads.replies(replies), unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread))],
@@ -80,10 +90,14 @@ function drawMessage({ key, entry, first, isFound, replies, unread }, client) {
 const state = (name, label) =>
   h('span', { class: 'state', role: 'img', 'aria-live': 'off', 'aria-label': label, title: label }, icon(name));
 
+/** Says why a message with files is not sent yet. @param {boolean} isStuck */
+const drawHeld = (isStuck) => h('p', { class: isStuck ? 'failure' : 'held' }, `${isStuck ? t.files.stuck : t.files.held} `,
+  button(t.files.takeBack, null, 'link', { 'data-action': 'take_back' }));
+
 /** @param {import('../logic/outbox.js').Write} write @param {import('../logic/outbox.js').Failure} failure */
 function whyFailed(write, failure) {
   if (!isMessage(write)) return `${t.timeline.editFailed} ${t.errorText(failure)}`;
-  return `${t.timeline.failed} ${failure.reason === 'no_such_message' ? t.composer.closed : t.errorText(failure)}`;
+  return `${t.timeline.failed} ${failure.reason === 'no_such_message' ? t.composer.closed : t.files.why(failure) ?? t.errorText(failure)}`;
 }
 
 /** A text has no tree until the chat has stored it. @param {Entry} entry @param {Client} client */

@@ -63,12 +63,12 @@ export class PeopleList extends View {
   }
 
   /** @param {Item} item @returns {HTMLElement} */
-  #draw({ user, label, kind, admin, removed, manages, owner }) {
+  #draw({ user, label, kind, admin, removed, manages, owner, avatar }) {
     const { client } = this;
     const facts = [isolate(`@${user}`), admin && t.team.people.admin, removed && t.team.people.removed,
       owner && t.tokens.botOf(client.people.inSentence(owner)), user === client.user && t.about.you];
     return h('li', { 'data-user': user },
-      button([drawSymbol(kind, label),
+      button([drawSymbol(kind, label, avatar),
         h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, label), h('span', { class: 'hint' }, facts.filter(Boolean).join(' · '))),
         botTag(kind), !removed && h('span', { class: 'write' }, t.team.people.write)], () => go(`@${user}`), 'entry'),
       manages && iconButton('gear', t.team.people.manage(isolate(label)), () => openManagement(client, user), { name: 'manage' }));

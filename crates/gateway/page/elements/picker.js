@@ -7,7 +7,7 @@ import { botTag, drawSymbol } from './symbol.js';
 /**
  * An item to choose. `kind` selects its icon. `alias` is another name that finds it. `key` identifies it while the list changes.
  * @typedef {{kind: import('./symbol.js').SymbolKind | 'plus', name: string, alias?: string, key?: string, hint?: string, keepsOpen?: boolean,
- *   choose: () => void}} Item
+ *   picture?: string, choose: () => void}} Item
  */
 
 /** The maximum number of items shown. */
@@ -87,9 +87,9 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
   function draw(kept) {
     const matching = find(items, input.value);
     found = [...matching.slice(0, SHOWN), ...extra(input.value.trim())];
-    list.replaceChildren(...found.map(({ kind, name, hint }, index) =>
+    list.replaceChildren(...found.map(({ kind, name, hint, picture }, index) =>
       h('div', { role: 'option', id: `${id}-${index}`, 'aria-selected': 'false' },
-        drawSymbol(kind, name),
+        drawSymbol(kind, name, picture),
         h('span', { class: 'name', dir: 'auto' }, name),
         botTag(kind),
         hint && h('span', { class: 'hint' }, hint))));

@@ -7,7 +7,7 @@ import { t } from '../settings.js';
 import { openCreation } from './create-channel.js';
 import { form } from './forms.js';
 import { pick } from './picker.js';
-import { kindOf } from './symbol.js';
+import { kindOf, pictureOf } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('./picker.js').Item} Item */
@@ -22,15 +22,16 @@ function itemOf(client, conversation) {
   const { id, name, group, isChannel, unread } = conversation;
   const title = titleOf(conversation);
   const hint = unread ? t.sidebar.unread(unread) : !isChannel && title !== name ? isolate(`@${name}`) : '';
-  return { key: id, kind: kindOf(client, conversation), name: title, alias: group ? `${group.join(', ')},` : name, hint, choose: () => go(id) };
+  const [kind, picture] = [kindOf(client, conversation), pictureOf(client, conversation)];
+  return { key: id, kind, picture, name: title, alias: group ? `${group.join(', ')},` : name, hint, choose: () => go(id) };
 }
 
 /** Everybody who can log in, by name. @param {Client} client @returns {(Item & {alias: string})[]} */
-const peopleOf = ({ people }) => people.active().map(({ user, bot }) => {
+const peopleOf = ({ people }) => people.active().map(({ user, bot, avatar: picture }) => {
   const name = people.label(user);
   /** @type {Item['kind']} */
   const kind = bot ? 'bot' : 'person';
-  return { key: `@${user}`, kind, name, alias: user, hint: name === user ? '' : isolate(`@${user}`), choose: () => go(`@${user}`) };
+  return { key: `@${user}`, kind, picture, name, alias: user, hint: name === user ? '' : isolate(`@${user}`), choose: () => go(`@${user}`) };
 }).sort((a, b) => byName(a.name, b.name));
 
 /** All channels that the user can see, by name, and the archived ones last. @param {Client} client @returns {Item[]} */

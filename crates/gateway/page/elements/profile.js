@@ -4,6 +4,7 @@ import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 import { openDialog } from './dialog.js';
 import { field, form } from './forms.js';
+import { ProfilePicture } from './profile-picture.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -28,10 +29,10 @@ function displayNameForm(client, name, saved) {
   return form(save, field(t.team.profile.displayName, h('span', { class: 'row' }, input, h('button', null, t.save)), result));
 }
 
-/** The section of the settings for the user's display name. It is hidden while an upgrade is unfinished. @param {Client} client @returns {HTMLElement} */
+/** The section of the settings for the user's picture and display name. It is hidden while an upgrade is unfinished. @param {Client} client @returns {HTMLElement} */
 export function profileSection(client) {
   const section = displayNameForm(client, 'display-name');
-  section.prepend(h('h3', null, t.team.profile.title));
+  section.prepend(h('h3', null, t.team.profile.title), Object.assign(new ProfilePicture(), { client }));
   section.hidden = !client.features.offers('profile');
   return section;
 }

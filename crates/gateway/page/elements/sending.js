@@ -1,6 +1,9 @@
 /** What happens to a text when the user sends it. Nothing that looks like a command is published without a question. */
 import { h } from '../dom.js';
 import { addressees, commandIn, correct, emote } from '../logic/commands.js';
+import { hasContent } from '../logic/entry.js';
+import { draftOf } from '../logic/files/held.js';
+import { MOST_FILES } from '../logic/files/uploads.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { callToAll, flawOf } from '../logic/outgoing.js';
 import { isRoom, labelOf } from '../logic/store.js';
@@ -50,11 +53,20 @@ export async function confirmCall({ client, conversation }, text, thread) {
   return !word || confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true });
 }
 
+/** The files that go with the text. Throws unless all of them can. @param {Timeline} timeline @returns {import('../logic/files/uploads.js').Upload[]} */
+function filesOf({ client: { uploads }, conversation, feed }) {
+  const files = uploads.inDraft(draftOf(conversation.id, feed.thread));
+  if (files.some((upload) => uploads.failureOf(upload))) throw complaint(t.files.unsendable);
+  if (files.length > MOST_FILES) throw complaint(t.files.tooMany(MOST_FILES));
+  return files;
+}
+
 /** @param {Timeline} timeline @param {string} text @returns {Promise<boolean>} */
 async function say(timeline, text) {
   const { client, conversation, feed: { thread } } = timeline;
   if (!(await confirmCall(timeline, text, thread))) return false;
-  client.say(conversation.id, text, thread);
+  const files = filesOf(timeline);
+  if (text || files.length) client.say(conversation.id, text, thread, files);
   timeline.showNewest();
   return true;
 }
@@ -106,7 +118,8 @@ const ACTIONS = {
 
   async message(timeline, command) {
     const { user, rest } = await addressee(timeline, command);
-    if (rest) timeline.client.say(`@${user}`, rest);
+    const files = filesOf(timeline);
+    if (rest || files.length) timeline.client.say(`@${user}`, rest, undefined, files);
     go(`@${user}`);
     return true;
   },
@@ -159,9 +172,9 @@ const ACTIONS = {
 
   async correct(timeline, command, text) {
     const { client, conversation, feed } = timeline;
-    const entry = feed.newer ? undefined : feed.entries.findLast(({ own, text }) => own && text);
+    const entry = feed.newer ? undefined : feed.entries.findLast((one) => one.own && hasContent(one));
     // A message that is still on its way is the last one, and cannot be edited yet.
-    const isLast = entry && !client.writes(conversation).some(({ request, failure }) => request.message && !failure);
+    const isLast = entry && !client.writes(conversation).some(({ request, failure }) => (request.message || request.files) && !failure);
     const corrected = isLast && client.may(conversation, 'edit', entry) ? correct(text, entry.text ?? '') : '';
     if (!entry || !corrected.trim() || corrected === entry.text || flawOf(corrected)) return asText(timeline, command, text);
     const choice = await choose({ title: t.commands.correctTitle, actions: [[t.commands.asText, ''], [t.commands.correctAction, 'primary']] }, excerpt(corrected));

@@ -78,7 +78,8 @@ function passwordForm(user) {
  * @param {import('../logic/client.js').Client} client @param {string} query
  */
 async function logout(client, query) {
-  const unsent = client.drawer.keys('outbox:').length + client.drawer.keys('draft:').length;
+  const drafts = new Set([...client.drawer.keys('draft:'), ...client.uploads.inDraft().map(({ draft }) => `draft:${draft}`)]);
+  const unsent = client.drawer.keys('outbox:').length + drafts.size;
   const question = { title: t.settings.logoutTitle, text: t.settings.unsent(unsent), action: t.settings.logout };
   if (unsent && !(await confirm(question))) return;
   const failure = await session('DELETE', undefined, query).then(() => undefined, (error) => error);

@@ -1,4 +1,4 @@
-import { avatar, button, h, icon, iconButton, modifier, reconcile } from '../dom.js';
+import { button, h, icon, iconButton, modifier, reconcile } from '../dom.js';
 import { callsOf, isRoom, titleOf } from '../logic/store.js';
 import { CHANNELS, CLUSTER, INVITATIONS, PEOPLE, routeTo, THREADS } from '../route.js';
 import { t } from '../settings.js';
@@ -6,14 +6,14 @@ import { notificationOffer } from './notification-controls.js';
 import { isEqual } from './page.js';
 import { openChannels, openPeople, openSwitcher } from './pickers.js';
 import { openHelp, openSettings } from './settings-dialog.js';
-import { botTag, drawSymbol, kindOf } from './symbol.js';
+import { avatar, botTag, drawSymbol, kindOf, pictureOf } from './symbol.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
 /**
  * What the list shows of a conversation. `calls` are the unread messages that are meant for the user.
  * @typedef {{href: string, name: string, kind: Parameters<typeof drawSymbol>[0], unread: number, calls: number, label: string, isShown: boolean,
- *   isMuted?: boolean, hasDraft?: boolean}} Item
+ *   isMuted?: boolean, hasDraft?: boolean, picture?: string}} Item
  */
 
 /** If there are more conversations than this, only the most relevant ones are listed, but at least `FEWEST`. */
@@ -56,7 +56,8 @@ export class Sidebar extends View {
     const { client } = this;
     const { store, features, drawer } = client;
     const { channels, people } = store.list();
-    const drafts = new Set(drawer.keys('draft:').map((key) => key.slice('draft:'.length).split('\n')[0]));
+    const begun = [...drawer.keys('draft:').map((key) => key.slice('draft:'.length)), ...client.uploads.inDraft().map(({ draft }) => draft)];
+    const drafts = new Set(begun.map((draft) => draft.split('\n')[0]));
     // A channel whose details are unknown may be a private conversation.
     const isListed = (/** @type {Conversation} */ { id, unread, isPrivate, isArchived }) =>
       unread > 0 || (isPrivate !== null && (!isArchived || id === store.shown || drafts.has(id)));
@@ -74,8 +75,9 @@ export class Sidebar extends View {
     this.classList.toggle('without-conversations', !channels.length && !people.length);
     if (this.cluster) this.cluster.hidden = !client.admin;
     if (this.cluster) this.cluster.ariaCurrent = location.hash === CLUSTER ? 'page' : null;
-    const name = client.people.label(client.user);
-    if (this.#self.lastChild?.textContent !== name) this.#self.replaceChildren(avatar(name), h('span', { class: 'name', dir: 'auto' }, name));
+    const [name, picture] = [client.people.label(client.user), client.people.pictureOf(client.user)];
+    if (this.#self.lastChild?.textContent === name && this.#self.querySelector('img')?.dataset.identity === picture) return;
+    this.#self.replaceChildren(avatar(name, picture), h('span', { class: 'name', dir: 'auto' }, name));
   }
 
   /**
@@ -95,7 +97,8 @@ export class Sidebar extends View {
       const label = [t.sidebar.unread(unread), isRoom(conversation) && mentions && t.sidebar.mentions(mentions)].filter(Boolean).join(', ');
       const [name, kind] = [titleOf(conversation), kindOf(this.client, conversation)];
       const [isShown, isMuted] = [id === shown, this.client.isMuted(conversation)];
-      return { href: routeTo(id), name, kind, unread, calls: isMuted ? 0 : callsOf(conversation), label, isShown, isMuted, hasDraft: !isShown && drafts.has(id) };
+      const picture = pictureOf(this.client, conversation);
+      return { href: routeTo(id), name, kind, picture, unread, calls: isMuted ? 0 : callsOf(conversation), label, isShown, isMuted, hasDraft: !isShown && drafts.has(id) };
     }));
   }
 }
@@ -121,9 +124,9 @@ const drawItems = (list, items) =>
 const mark = (name, label) => h('span', { class: 'mark', role: 'img', 'aria-label': label }, icon(name));
 
 /** @param {Item} item */
-function draw({ href, name, kind, unread, calls, label, isShown, isMuted, hasDraft }) {
+function draw({ href, name, kind, picture, unread, calls, label, isShown, isMuted, hasDraft }) {
   return h('a', { href, class: isMuted ? 'muted' : unread ? 'unread' : '', 'aria-current': isShown ? 'page' : null, title: name },
-    drawSymbol(kind, name),
+    drawSymbol(kind, name, picture),
     h('span', { class: 'name', dir: 'auto' }, name),
     botTag(kind),
     hasDraft && mark('pencil', t.composer.draft),

@@ -46,7 +46,7 @@ function people({ client, conversation, thread }, begun) {
     if (words.has(user) && !members.has(user)) return { text, label: `@${user}`, image: icon('people'), hint: words.get(user) };
     const label = client.people.label(user);
     const kind = client.people.get(user)?.bot ? 'bot' : 'person';
-    return { text, label, kind, image: drawSymbol(kind, label), hint: !members.has(user) ? t.composer.notHere : label === user ? '' : `@${user}` };
+    return { text, label, kind, image: drawSymbol(kind, label, client.people.pictureOf(user)), hint: !members.has(user) ? t.composer.notHere : label === user ? '' : `@${user}` };
   });
 }
 

@@ -1,5 +1,6 @@
-import { avatar, h, icon } from '../dom.js';
+import { h, icon } from '../dom.js';
 import { t } from '../settings.js';
+import { picture } from './picture.js';
 
 /** @typedef {'hash' | 'lock' | 'archive' | 'people' | 'person' | 'online' | 'bot'} SymbolKind */
 
@@ -18,10 +19,25 @@ export function kindOf(client, { isChannel, name, group, isArchived, isPrivate }
 /** The mark after a bot's name. It is an element of its own, which no name can imitate. @param {string | undefined} kind @returns {HTMLElement | false} */
 export const botTag = (kind) => kind === 'bot' && h('span', { class: 'bot-tag' }, t.tokens.mark);
 
-/** The picture before the name of a conversation or a person. @param {SymbolKind | 'plus' | 'thread' | 'search' | 'link'} kind @param {string} name @returns {Element} */
-export function drawSymbol(kind, name) {
-  if (kind === 'bot') return h('span', { class: 'avatar bot', 'aria-hidden': 'true' }, icon('bot'));
+/** A person's picture, over the first letter of the name on a colour that depends only on the name. @param {string} name @param {string} [id] of the picture */
+export function avatar(name, id) {
+  const hue = [...name.toLowerCase()].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 360, 7);
+  const element = h('span', { class: 'avatar', 'aria-hidden': 'true' }, (/[^\p{Cf}\s]/u.exec(name)?.[0] ?? '').toUpperCase());
+  element.style.setProperty('--hue', String(hue));
+  if (id) element.append(picture(id, ''));
+  return element;
+}
+
+/** The id of the picture of a private conversation. @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} conversation */
+export const pictureOf = ({ people }, { isChannel, name }) => (isChannel ? undefined : people.pictureOf(name));
+
+/**
+ * The picture before the name of a conversation or a person.
+ * @param {SymbolKind | 'plus' | 'thread' | 'search' | 'link'} kind @param {string} name @param {string} [id] of the person's picture @returns {Element}
+ */
+export function drawSymbol(kind, name, id) {
+  if (kind === 'bot') return h('span', { class: 'avatar bot', 'aria-hidden': 'true' }, icon('bot'), id && picture(id, ''));
   if (kind !== 'person' && kind !== 'online') return icon(kind);
   const dot = kind === 'online' && h('span', { class: 'online', role: 'img', 'aria-label': t.online, title: t.online });
-  return h('span', { class: 'portrait' }, avatar(name), dot);
+  return h('span', { class: 'portrait' }, avatar(name, id), dot);
 }

@@ -1,4 +1,5 @@
 import { h, reconcile } from '../dom.js';
+import { summaryOf } from '../logic/files/display.js';
 import { labelOf } from '../logic/store.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
@@ -12,7 +13,7 @@ const SHOWN = 50;
 export class ThreadsPage extends View {
   #list = h('div', { class: 'threads' });
   #empty = h('p', { class: 'hint' }, t.threads.nothing);
-  /** The first messages by their index; undefined while they are fetched. @type {Map<number, {user: string, bot?: boolean, message: string | null} | undefined>} */
+  /** The first messages by their index; undefined while they are fetched. @type {Map<number, {user: string, bot?: boolean, message: string | null, files?: {name: string}[]} | undefined>} */
   #roots = new Map();
 
   build() {
@@ -31,7 +32,7 @@ export class ThreadsPage extends View {
         store.fetch(conversation.id, { thread: root, limit: 1 }).then((page) => this.#roots.set(root, page.root), () => {});
       }
       const first = this.#roots.get(root);
-      const text = first ? first.message ?? t.timeline.deleted : t.loading;
+      const text = first ? summaryOf(first.message, first.files) || t.timeline.deleted : t.loading;
       const user = first && people.markedAuthor({ from: first.user, bot: first.bot });
       return { href: routeTo(conversation.id, { thread: root }), place: labelOf(conversation), unread, user, text };
     });

@@ -1,5 +1,6 @@
 import { button, h, icon, isTouch, reconcile } from '../dom.js';
 import { UnfinishedEdits } from '../logic/edits.js';
+import { hasContent } from '../logic/entry.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
 import { isSame, keyOf, rowsOf } from '../logic/rows.js';
 import { isRoom, labelOf } from '../logic/store.js';
@@ -104,7 +105,7 @@ export class Timeline extends View {
       const [row, log] = [start.getBoundingClientRect(), this.#log.getBoundingClientRect()];
       this.#log.scrollTop += row.top - log.top - log.height / 3;
     }
-    const unfinished = isFirst && !this.#editor && !this.conversation.ending && this.#drawn.find(({ index, text }) => text && this.edits.texts.has(index));
+    const unfinished = isFirst && !this.#editor && !this.conversation.ending && this.#drawn.find((entry) => hasContent(entry) && this.edits.texts.has(entry.index));
     if (unfinished) this.edit(unfinished);
     if (loaded === 'yes') this.#scrolled();
     else this.#attend();
@@ -141,7 +142,7 @@ export class Timeline extends View {
   /** Opens the editor for the user's last message. @returns {boolean} whether there is one that may be edited */
   editLast() {
     if (this.feed.newer || this.#to !== Infinity) return false;
-    const entry = this.#drawn.findLast(({ own, text }) => own && text);
+    const entry = this.#drawn.findLast((entry) => entry.own && hasContent(entry));
     if (!entry || !this.client.may(this.conversation, 'edit', entry)) return false;
     this.edit(entry);
     return true;

@@ -13,11 +13,11 @@ export class UnsentBar extends View {
   }
 
   update() {
-    const { store, connection } = this.client;
-    const unsent = unsentElsewhere(store, connection.outbox.writes);
+    const { store, connection, uploads } = this.client;
+    const unsent = unsentElsewhere(store, connection.outbox.writes, (write) => uploads.isStuck(write));
     const [first] = unsent;
-    const hasFailed = !!first?.write.failure;
-    const count = unsent.filter(({ write }) => !!write.failure === hasFailed).length;
+    const hasFailed = !!first?.hasFailed;
+    const count = unsent.filter((one) => one.hasFailed === hasFailed).length;
     const text = first ? `${t.unsent[hasFailed ? 'failed' : 'waiting'](count)} ` : '';
     const link = first && h('a', { href: routeTo(first.conversation.id, { thread: first.thread }) }, t.unsent.show(isolate(labelOf(first.conversation))));
     if (this.textContent === text + (link?.textContent ?? '') && this.querySelector('a')?.href === link?.href) return;

@@ -5,6 +5,8 @@ import { Endings } from './endings.js';
 import { HAPPENINGS } from './entry.js';
 import { Features } from './features.js';
 import { PAGE } from './feed.js';
+import { HeldMessages } from './files/held.js';
+import { Uploads } from './files/uploads.js';
 import { Markers } from './markers.js';
 import { isMessage } from './pending.js';
 import { People } from './people.js';
@@ -34,8 +36,8 @@ const SERVICES = { post: 'publish', reply: 'edit' };
  *
  * Dispatches `heard` for every event of the connection, `change` when the state has changed,
  * `news` for new messages, `notice` with a text for the user, `login` for each new
- * connection, `restored` when indexes have lost their meaning, `alias` with the id of the channel that the shown name belongs to, and
- * `session_rejected` when the session is no longer valid.
+ * connection, `restored` when indexes have lost their meaning, `alias` with the id of the channel that the shown name belongs to,
+ * `draft` with the key of a draft that a message has returned to, and `session_rejected` when the session is no longer valid.
  */
 export class Client extends EventTarget {
   #changing = false;
@@ -54,9 +56,10 @@ export class Client extends EventTarget {
   #wasAdmin;
 
   /**
-   * @param {{user: string, admin: boolean, connect: () => import('./connection.js').Socket, shelf: import('./drawer.js').Shelf}} options
+   * @param {{user: string, admin: boolean, connect: () => import('./connection.js').Socket, shelf: import('./drawer.js').Shelf,
+   *   fileTools: import('./files/uploads.js').FileTools}} options
    */
-  constructor({ user, admin, connect, shelf }) {
+  constructor({ user, admin, connect, shelf, fileTools }) {
     super();
     this.user = user;
     this.#wasAdmin = admin;
@@ -88,6 +91,10 @@ export class Client extends EventTarget {
     this.presence = new Presence(signal, () => this.#draw());
     /** @type {Preferences} */
     this.preferences = new Preferences(this);
+    /** @type {Uploads} */
+    this.uploads = new Uploads(this, fileTools);
+    /** @type {HeldMessages} */
+    this.held = new HeldMessages(this);
   }
 
   /** Whether the user is an administrator. @returns {boolean} */
@@ -208,6 +215,7 @@ export class Client extends EventTarget {
 
   /** @param {Write} write */
   #hearStored(write) {
+    for (const upload of this.uploads.inWrite(write)) this.uploads.forget(upload);
     const conversation = this.#conversationOf(write);
     // The event may arrive later. Until then, the write keeps its place on the screen.
     if (conversation.joined) this.#stored = [...this.#stored.filter((earlier) => this.#isAwaited(earlier)), write];
@@ -257,6 +265,7 @@ export class Client extends EventTarget {
   /** Fetches what is shown and missing, updates the elements and saves the state. The last two happen once for many changes. */
   changed() {
     this.#loadShown();
+    this.held.update();
     this.#draw();
     if (this.#saving) return;
     this.#saving = true;
@@ -327,6 +336,7 @@ export class Client extends EventTarget {
    */
   end() {
     this.connection.stop();
+    this.uploads.end();
     this.#isOver = true;
   }
 
@@ -402,14 +412,14 @@ export class Client extends EventTarget {
     return entry.index !== Infinity && !entry.deleted && (entry.own ? may.own : may.others).includes(action);
   }
 
-  /** @param {string} id @param {string} message @param {number} [thread] */
-  say(id, message, thread) {
+  /** @param {string} id @param {string} message @param {number} [thread] @param {import('./files/uploads.js').Upload[]} [uploads] */
+  say(id, message, thread, uploads = []) {
     const conversation = this.store.get(id);
     if (!thread) {
       this.store.markRead(id);
       conversation.line = null;
     }
-    this.#write(id, conversation.isChannel ? 'publish' : 'message', { message, ...(thread && { reply_to: thread }) });
+    this.#write(id, conversation.isChannel ? 'publish' : 'message', { message, ...(thread && { reply_to: thread }) }, uploads.map(({ key }) => key));
   }
 
   /** @param {string} id @param {Entry} entry @param {string} message */
@@ -435,10 +445,10 @@ export class Client extends EventTarget {
     this.#write(id, 'delete', { target });
   }
 
-  /** @param {string} id @param {string} service @param {object} keys */
-  #write(id, service, keys) {
+  /** @param {string} id @param {string} service @param {object} keys @param {string[]} [uploads] */
+  #write(id, service, keys, uploads) {
     const { isChannel, name } = this.store.get(id);
-    this.connection.write(service, { ...(isChannel ? { channel: name } : { dst: name }), ...keys });
+    this.connection.write(service, { ...(isChannel ? { channel: name } : { dst: name }), ...keys }, uploads);
     this.changed();
   }
 
@@ -471,6 +481,7 @@ export class Client extends EventTarget {
   discard(request_id) {
     const write = this.connection.outbox.find(request_id);
     if (write) this.connection.outbox.remove(write);
+    for (const upload of write ? this.uploads.inWrite(write) : []) this.uploads.remove(upload);
     this.changed();
   }
 

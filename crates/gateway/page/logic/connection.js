@@ -18,11 +18,11 @@ const LONGEST_PAUSE = 10_000;
 const ANSWER_DEADLINE = 20_000;
 
 /** The reasons of temporary failures, after which the same request may succeed. */
-const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
+export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
 
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
-  operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', ...HAPPENINGS],
+  operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'upload', ...HAPPENINGS],
   events: ['restored', 'tree', 'read', 'typing', 'presence', 'member_joined', 'member_left', 'person', 'preferences_changed'],
 };
 
@@ -140,17 +140,22 @@ export class Connection {
 
   /**
    * Puts a write into the outbox, which sends it as soon as possible.
-   * @param {string} service @param {object} keys
+   * @param {string} service @param {object} keys @param {string[]} [uploads] the keys of a message's files
    */
-  write(service, keys) {
-    this.outbox.sync(this.#sending);
-    this.outbox.add(service, keys);
+  write(service, keys, uploads) {
+    this.syncOutbox();
+    this.outbox.add(service, keys, uploads);
     this.sendNext();
+  }
+
+  /** Adopts what other tabs have done to the outbox. */
+  syncOutbox() {
+    this.outbox.sync(this.#sending);
   }
 
   /** Sends the next write, unless one is in flight. It may be another tab's. */
   sendNext() {
-    this.outbox.sync(this.#sending);
+    this.syncOutbox();
     if (!this.#caughtUp || this.#sending) return;
     const write = this.outbox.next();
     if (!write) return;

@@ -9,17 +9,21 @@ const isText = (value) => typeof value === 'string';
 const isRecord = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
 /** @param {any} value @param {(item: any) => boolean} fits */
 const isList = (value, fits) => Array.isArray(value) && value.every(fits);
+/** @param {any} value */
+const isFile = ({ id, name, size, type }) => isText(id) && isText(name) && size >= 0 && isText(type ?? '');
 
 /** What the page relies on in stored values, by the first word of their keys. @type {Record<string, (value: any) => boolean>} */
 const SHAPES = {
   draft: isText,
   emoji: (recent) => isList(recent, isText),
   last: (route) => isText(route) && route.startsWith('#'),
-  outbox: ({ request, written }) => isText(request.service) && isText(request.request_id) && isText(request.channel ?? request.dst)
-    && isText(request.message ?? '') && new Date(written).getTime() >= 0,
+  outbox: ({ request, written, uploads = [], files = [] }) => isText(request.service) && isText(request.request_id) && isText(request.channel ?? request.dst)
+    && isText(request.message ?? '') && new Date(written).getTime() >= 0 && isList(uploads, isText) && isList(files, isFile),
   state: ({ conversations = {}, features = { services: [] }, people = [], positions }) => isList(features.services, isText)
     && isRecord(conversations) && isText(positions ?? '') && isList(people, ({ user }) => isText(user))
     && Object.entries(conversations).every(([id, { group, title }]) => /^[#@]./s.test(id) && isList(group ?? [], isText) && isText(title ?? '')),
+  upload: ({ key, draft, name, size, added, alive, info, failure = {}, location = 'none' }) => [key, draft, name].every(isText)
+    && [size, added, alive].every(Number.isFinite) && (!info || isFile(info)) && isRecord(failure) && ['none', 'removed', 'possible'].includes(location),
 };
 
 /** The values that a shelf has refused, by key. They last until the page is closed. @type {WeakMap<Shelf, Map<string, string | undefined>>} */
@@ -72,7 +76,7 @@ export class Drawer {
 
   /** Whether closing the page would lose a draft or an unsent message. */
   get hasUnsavedText() {
-    return [...this.#unsaved].some(([stored, text]) => text && /^(draft|outbox):/.test(this.keyOf(stored) ?? ''));
+    return [...this.#unsaved].some(([stored, text]) => text && /^(draft|outbox|upload):/.test(this.keyOf(stored) ?? ''));
   }
 
   /** The keys that begin with `start`. @param {string} start @returns {string[]} */

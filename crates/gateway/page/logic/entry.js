@@ -17,6 +17,7 @@
  * @property {string} timestamp
  * @property {string | null} [text]  Also null while the edit or deletion that erased it has not arrived.
  * @property {TextNode[]} [tree]
+ * @property {import('./files/display.js').FileInfo[]} [files]
  * @property {string[]} [mentions]
  * @property {boolean} [mentions_all]
  * @property {Record<string, string[]>} [reactions]
@@ -37,6 +38,9 @@
 /** The operations that a conversation shows as a sentence. */
 export const HAPPENINGS = ['subject', 'invite', 'remove', 'rename', 'archive', 'unarchive', 'transfer'];
 
+/** Whether a message has a text or files to show. @param {Entry} entry @returns {boolean} */
+export const hasContent = ({ text, files, write }) => !!(text || files?.length || write?.isHeld);
+
 /** Converts an item of `messages` in an answer. @param {any} message @param {string} reader @param {number} asOf @returns {Entry} */
 export const ofMessage = ({ user: from, message: text, ...rest }, reader, asOf) =>
   ({ ...rest, from, text, own: from === reader, deleted: text === null, asOf });
@@ -46,8 +50,8 @@ export const ofHappening = ({ by: from, ...rest }, reader, asOf) => ({ ...rest, 
 
 /** @param {ChatEvent} event @param {string} reader @returns {Entry} */
 export function ofEvent(event, reader) {
-  const { index, from, timestamp, service, user, subject, title, text, tree, mentions, mentions_all, reply_to, link, request_id, bot, color } = event;
-  const rest = service ? { service, user, subject, title } : { text, tree, mentions, mentions_all, reply_to, link, request_id, bot, color };
+  const { index, from, timestamp, service, user, subject, title, text, tree, files, mentions, mentions_all, reply_to, link, request_id, bot, color } = event;
+  const rest = service ? { service, user, subject, title } : { text, tree, ...(files && { files }), mentions, mentions_all, reply_to, link, request_id, bot, color };
   return { index, from, timestamp, own: from === reader, asOf: index, ...rest };
 }
 
@@ -63,7 +67,7 @@ export function afterEvent(entry, event) {
 }
 
 /** @param {Entry} entry @param {ChatEvent} event @returns {Partial<Entry> | undefined} */
-function changesOf({ index, service, replies = 0, reactions }, event) {
+function changesOf({ index, service, replies = 0, reactions, files }, event) {
   if (service) return service === 'subject' && event.service === 'subject' ? { subject: undefined } : undefined;
   if (event.reply_to === index) return { replies: replies + 1 };
   if (event.service === 'delete' && event.thread === index) return { replies: replies - 1 };
@@ -79,6 +83,7 @@ function changesOf({ index, service, replies = 0, reactions }, event) {
     case 'delete':
       return {
         deleted: true, text: null, tree: undefined, mentions: undefined, mentions_all: undefined, edited: undefined, pinned: false, reactions: {},
+        ...(files && { files: undefined }),
       };
   }
 }

@@ -1,4 +1,5 @@
 import { placeOfAddress, routeTo } from '../route.js';
+import { summaryOf } from './files/display.js';
 import { labelOf } from './store.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
@@ -133,8 +134,8 @@ export class Notifier {
 }
 
 /** A message without its formatting, and shortened. @param {ChatEvent} message @returns {string} */
-function bodyOf({ tree, text }) {
-  const letters = [...(plain(tree ?? []).trim() || text).replace(/\n+/g, '\n')];
+function bodyOf({ tree, text, files }) {
+  const letters = [...summaryOf(plain(tree ?? []).trim() || text, files).replace(/\n+/g, '\n')];
   return letters.length > LONGEST ? `${letters.slice(0, LONGEST - 1).join('')}…` : letters.join('');
 }
 

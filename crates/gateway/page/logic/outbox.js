@@ -2,9 +2,9 @@
 /** @typedef {{reason?: string, description?: string}} Failure */
 /**
  * A write that the chat has not confirmed yet. `sent` is the time of the first attempt, after which it may have taken effect. It has an
- * `index` once it is stored.
+ * `index` once it is stored. A message with files has the keys of its `uploads`, and `isHeld` until they are complete; then it has `files`.
  * @typedef {{request: {service: string, request_id: string, [key: string]: any}, written: number, sent?: number, failure?: Failure,
- *   index?: number}} Write
+ *   index?: number, uploads?: string[], isHeld?: boolean, files?: import('./files/display.js').FileInfo[]}} Write
  */
 
 /** Returns a new request id. Does not use `randomUUID`, which browsers provide only over TLS. */
@@ -55,14 +55,17 @@ export class Outbox {
 
   /** How long this tab leaves a write to the tab that made it, in milliseconds. It never delays its own. @param {Write} write @returns {number} */
   delayOf(write) {
-    const hasOwn = this.writes.some((other) => !other.failure && !this.#seen.has(other));
+    const hasOwn = this.writes.some((other) => !other.failure && !other.isHeld && !this.#seen.has(other));
     return hasOwn ? 0 : Math.max(0, (this.#seen.get(write) ?? 0) + TAKEOVER - Date.now());
   }
 
-  /** @param {string} service @param {object} keys @returns {Write} */
-  add(service, keys) {
+  /** @param {string} service @param {object} keys @param {string[]} [uploads] @returns {Write} */
+  add(service, keys, uploads = []) {
     const last = this.writes.at(-1)?.written ?? 0;
+    /** @type {Write} */
     const write = { request: { service, request_id: newId(), ...keys }, written: Math.max(Date.now(), last + 1) };
+    // A page of an earlier release would send the write at once. The keys are no ids, so the chat refuses it, and no file is left out.
+    if (uploads.length) Object.assign(write, { uploads, isHeld: true, request: { ...write.request, files: uploads } });
     this.writes.push(write);
     this.#store(write);
     return write;
@@ -73,7 +76,13 @@ export class Outbox {
     for (const write of this.writes) {
       if (write.sent && !write.failure && Date.now() - write.sent > REMEMBERED) this.fail(write, { reason: 'expired' });
     }
-    return this.writes.find((write) => !write.failure);
+    return this.writes.find((write) => !write.failure && !write.isHeld);
+  }
+
+  /** Lets a message go whose files are complete. @param {Write} write @param {import('./files/display.js').FileInfo[]} files */
+  release(write, files) {
+    Object.assign(write, { isHeld: false, files, request: { ...write.request, files: files.map(({ id }) => id) } });
+    this.#store(write);
   }
 
   /** @param {Write} write */
@@ -100,7 +109,7 @@ export class Outbox {
   retry(write) {
     const { service, request_id: _, ...keys } = write.request;
     this.remove(write);
-    this.add(service, keys);
+    this.add(service, keys, write.uploads);
   }
 
   /** @param {Write} write */

@@ -38,20 +38,22 @@ function afterWrite(entry, write, user) {
 export function awaitedIn({ entries, thread, through }, writes, user, bot) {
   const messages = writes.filter((write) => isMessage(write) && (write.request.reply_to === thread || (write.failure && !thread)));
   return messages.flatMap((write) => {
-    const { request: { request_id, message: text }, written, index = Infinity } = write;
+    const { request: { request_id, message: text }, written, index = Infinity, files } = write;
     if (index <= through || entries.some((entry) => entry.own && entry.request_id === request_id)) return [];
-    return { index, asOf: 0, from: user, own: true, bot, text, timestamp: new Date(written).toISOString(), request_id, write };
+    return { index, asOf: 0, from: user, own: true, bot, text, files, timestamp: new Date(written).toISOString(), request_id, write };
   });
 }
 
 /**
- * The user's texts that are not stored and not on the screen, failed ones first. `thread` is where a reply that waits is shown.
- * @param {import('./store.js').Store} store @param {Write[]} writes
- * @returns {{write: Write, conversation: import('./store.js').Conversation, thread?: number}[]}
+ * The user's texts and files that are not stored and not on the screen, failed ones first. `thread` is where a reply that waits is shown.
+ * @param {import('./store.js').Store} store @param {Write[]} writes @param {(write: Write) => boolean} [isStuck] whether one of its files has failed
+ * @returns {{write: Write, conversation: import('./store.js').Conversation, thread?: number, hasFailed: boolean}[]}
  */
-export function unsentElsewhere(store, writes) {
-  const unsent = writes.filter(({ request }) => request.message).map((write) =>
-    ({ write, conversation: store.get(store.idOf(write.request) ?? ''), thread: write.failure ? undefined : write.request.reply_to }));
+export function unsentElsewhere(store, writes, isStuck = () => false) {
+  const unsent = writes.filter(({ request }) => request.message || request.files).map((write) => ({
+    write, conversation: store.get(store.idOf(write.request) ?? ''), thread: write.failure ? undefined : write.request.reply_to,
+    hasFailed: !!write.failure || isStuck(write),
+  }));
   return unsent.filter(({ conversation, thread }) => conversation.id !== store.shown || (thread && thread !== store.panel?.thread))
-    .sort((a, b) => +!a.write.failure - +!b.write.failure);
+    .sort((a, b) => +!a.hasFailed - +!b.hasFailed);
 }

@@ -5,7 +5,7 @@ import { throttle } from './throttle.js';
 /**
  * An account, as the service `people` reports it.
  * @typedef {{user: string, display_name?: string, admin?: boolean, by_operator?: boolean, removed?: boolean, sso?: boolean, sso_only?: boolean,
- *   bot?: boolean, owner?: string}} Person
+ *   bot?: boolean, owner?: string, avatar?: string}} Person
  */
 /** Who wrote a message. @typedef {{from: string, bot?: boolean}} Author */
 /**
@@ -74,6 +74,11 @@ export class People {
   /** The same where only text can mark a bot, as in a push. No person's name has a colon. @param {Author} message @returns {string} */
   markedAuthor(message) {
     return (message.bot ? 'bot: ' : '') + this.author(message);
+  }
+
+  /** The id of somebody's picture. @param {string} user @returns {string | undefined} */
+  pictureOf(user) {
+    return this.get(user)?.avatar ?? undefined;
   }
 
   /** The label for use within a sentence. @param {string} user @returns {string} */

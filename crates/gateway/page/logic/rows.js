@@ -1,3 +1,5 @@
+import { hasContent } from './entry.js';
+
 /** @typedef {import('./entry.js').Entry} Entry */
 /**
  * A row of the timeline. Rows with the same key share an element, even if their content has changed.
@@ -43,9 +45,9 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
   };
 
   for (const entry of entries) {
-    const { index, service, from, own, text, replies = 0 } = entry;
+    const { index, service, from, own, replies = 0 } = entry;
     // The edit or deletion that erased this text is on its way.
-    if (!service && !text && !replies) continue;
+    if (!service && !hasContent(entry) && !replies) continue;
     const date = new Date(entry.timestamp);
     if (day !== date.toDateString()) {
       day = date.toDateString();
@@ -59,7 +61,7 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
     if (service === 'join' && previous?.type === 'joins') previous.users = [...new Set([...previous.users, from])];
     else if (service === 'join') separate({ key: String(index), type: 'joins', users: [from] });
     else if (service) separate({ key: String(index), type: 'event', entry });
-    else if (index === editing && text) separate({ key: `editor ${index}`, type: 'editor' });
+    else if (index === editing && hasContent(entry)) separate({ key: `editor ${index}`, type: 'editor' });
     else {
       const first = group?.from !== from || !group.bot !== !entry.bot || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
       if (first && !isApart) group = entry;

@@ -254,7 +254,7 @@ export class Store {
     change(conversation, event);
     const isNews = !event.service && (event.reply_to ? this.#hearReply(conversation, event) : this.#hearMessage(conversation, event));
     if (needsRecount(conversation, event, this.user)) this.#recount();
-    return isNews && event.text ? event : undefined;
+    return isNews && (event.text || event.files?.length) ? event : undefined;
   }
 
   /** @param {Conversation} conversation @param {ChatEvent} message @returns {boolean} whether it is unread */

@@ -1,3 +1,4 @@
+import files from './files/en.js';
 import notifications from './notifications/en.js';
 import sso from './sso/en.js';
 import team from './team/en.js';
@@ -52,6 +53,7 @@ export default {
   locale: 'en',
   team,
   tokens,
+  files,
   notifications,
   sso,
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
@@ -237,7 +239,6 @@ export default {
     control: (code, line) => `Line ${line} has an invisible control character (${code}), which cannot be sent.`,
     removeControls: 'Remove such characters',
     inBlock: (keys) => `In a block of code, Enter adds a line. Close it with \`\`\`, or send with ${keys}.`,
-    noFiles: 'Papo cannot send files or pictures yet. Share a link instead.',
     everybody: { all: 'everybody in this conversation', here: 'the members who are online' },
     notHere: 'not in this conversation',
     callTitle: 'Notify the whole channel?',
@@ -348,6 +349,7 @@ export default {
       ['Alt Shift ↑ / ↓', 'Previous or next one with something new'],
       ['Enter', 'Send'],
       ['Shift Enter', 'New line'],
+      ['mod V', 'Attach a copied picture or file'],
       ['↑', 'In the empty field: edit your last message'],
       ['Shift ↑', 'From the empty field to the messages'],
       ['↑ / ↓', 'From message to message'],

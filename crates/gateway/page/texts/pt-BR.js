@@ -1,3 +1,4 @@
+import files from './files/pt-BR.js';
 import notifications from './notifications/pt-BR.js';
 import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
@@ -50,6 +51,7 @@ export default {
   locale: 'pt-BR',
   team,
   tokens,
+  files,
   notifications,
   sso,
   /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number}} error */
@@ -264,7 +266,6 @@ export default {
     removeControls: 'Tirar esses caracteres',
     /** @param {string} keys */
     inBlock: (keys) => `Num bloco de código, Enter abre outra linha. Feche-o com \`\`\`, ou envie com ${keys}.`,
-    noFiles: 'O Papo ainda não envia arquivos nem imagens. Compartilhe um link.',
     /** @type {Record<string, string>} */
     everybody: { todos: 'todos desta conversa', aqui: 'quem está on-line' },
     notHere: 'não está nesta conversa',
@@ -406,6 +407,7 @@ export default {
       ['Alt Shift ↑ / ↓', 'Conversa anterior ou seguinte com novidades'],
       ['Enter', 'Enviar'],
       ['Shift Enter', 'Nova linha'],
+      ['mod V', 'Anexar uma imagem ou um arquivo copiado'],
       ['↑', 'No campo vazio: editar sua última mensagem'],
       ['Shift ↑', 'Do campo vazio para as mensagens'],
       ['↑ / ↓', 'De mensagem em mensagem'],

@@ -1,0 +1,35 @@
+import { addressOfFile } from '../files.js';
+import { INLINE_PIXELS } from '../logic/files/display.js';
+
+/** The pictures that were loaded, and are small enough. They need not wait for the check again. @type {Set<string>} */
+const checked = new Set();
+
+/**
+ * A picture of the chat. It stays invisible until its size is known, since a few kilobytes can unpack to gigabytes, and browsers decode
+ * only what they paint. Its `data-state` is `loading`, `shown`, `huge` or `failed`.
+ * @param {string} id @param {string} alt @param {number} [mostPixels] @returns {HTMLImageElement}
+ */
+export function picture(id, alt, mostPixels = INLINE_PIXELS) {
+  const image = Object.assign(new Image(), { alt, loading: 'lazy', decoding: 'async', draggable: false, className: 'picture' });
+  const { dataset } = image;
+  Object.assign(dataset, { identity: id, state: checked.has(id) ? 'shown' : 'loading' });
+  image.addEventListener('load', () => {
+    const pixels = image.naturalWidth * image.naturalHeight;
+    if (pixels <= INLINE_PIXELS) checked.add(id);
+    dataset.state = pixels <= mostPixels ? 'shown' : 'huge';
+  });
+  image.addEventListener('error', () => (dataset.state = 'failed'));
+  image.src = addressOfFile(id);
+  return image;
+}
+
+/** Loads again what has failed. Call this when a connection is back. */
+export function reloadFailedMedia() {
+  for (const image of document.querySelectorAll('img')) if (image.dataset.state === 'failed') image.setAttribute('src', image.getAttribute('src') ?? '');
+  for (const player of /** @type {NodeListOf<HTMLMediaElement>} */ (document.querySelectorAll('audio, video'))) {
+    const { error, currentTime } = player;
+    if (!error) continue;
+    player.load();
+    player.currentTime = currentTime;
+  }
+}

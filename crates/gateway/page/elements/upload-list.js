@@ -1,0 +1,150 @@
+import { button, h, icon, iconButton, isTouch } from '../dom.js';
+import { chooseFiles } from '../input.js';
+import { inlineId } from '../logic/files/display.js';
+import { t } from '../settings.js';
+import { setText } from './page.js';
+import { picture } from './picture.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../logic/files/uploads.js').Upload} Upload */
+
+/** One upload: its preview, how far it is, and what the user can do about it. */
+class Tile {
+  #symbol = h('span', { class: 'kind' }, icon('file'));
+  #name = h('span', { class: 'name', dir: 'auto' });
+  #state = h('span', { class: 'hint' });
+  #progress = h('progress', { max: 1 });
+  #fix = button('', () => this.#repair(), 'link');
+  #remove;
+  /** What the preview shows: bytes of this tab, or a file's id. @type {Blob | string | undefined} */
+  #shown;
+  #client;
+
+  /** @param {Client} client @param {Upload} upload @param {(upload: Upload) => void} remove */
+  constructor(client, upload, remove) {
+    this.#client = client;
+    this.upload = upload;
+    this.#remove = iconButton('close', '', () => remove(this.upload));
+    this.element = h('li', { class: 'upload' }, this.#symbol, h('span', { class: 'lines' }, this.#name, this.#state, this.#fix, this.#progress), this.#remove);
+  }
+
+  /** @param {Upload} upload */
+  update(upload) {
+    this.upload = upload;
+    const { uploads } = this.#client;
+    const { name, size, info } = upload;
+    const [job, failure] = [uploads.jobOf(upload), uploads.failureOf(upload)];
+    this.element.dataset.state = failure ? 'failed' : info ? 'complete' : 'running';
+    setText(this.#name, name);
+    setText(this.#state, failure ? t.files.why(failure) ?? t.errorText(failure) : this.#describe());
+    this.#name.title = this.#progress.ariaLabel = name;
+    this.#remove.title = this.#remove.ariaLabel = t.files.remove(name);
+    this.#progress.hidden = !!failure || !!info;
+    this.#progress.value = (job?.transfer.sent ?? 0) / (size || 1);
+    this.#fix.hidden = !failure || failure.reason === 'file_too_large';
+    setText(this.#fix, this.#needsFile ? t.files.chooseAgain : failure?.reason === 'location' ? t.files.anyway : t.retry);
+    this.#preview(job?.prepared?.preview ?? (info && inlineId(info)));
+  }
+
+  get #needsFile() {
+    return !this.#client.uploads.jobOf(this.upload) || this.upload.failure?.reason === 'unreadable';
+  }
+
+  /** @returns {string} */
+  #describe() {
+    const { size, info, location = 'none' } = this.upload;
+    if (info) return location === 'none' ? t.files.size(size) : `${t.files.size(size)} · ${t.files.location[location]}`;
+    const job = this.#client.uploads.jobOf(this.upload);
+    if (!job) return t.files.elsewhere;
+    const { stage, transfer: { sent, isStalled } } = job;
+    if (isStalled || (!sent && this.#client.connection.state !== 'online')) return t.files.stalled;
+    return stage === 'preparing' || stage === 'queued' ? t.files[stage] : t.files.progress(sent, size);
+  }
+
+  /** @param {Blob | string | undefined} source */
+  #preview(source) {
+    if (source === this.#shown) return;
+    this.#shown = source;
+    const release = () => URL.revokeObjectURL(image?.src ?? '');
+    /** @type {HTMLImageElement | undefined} */
+    const image = source instanceof Blob ? h('img', { alt: '', draggable: false, onload: release, onerror: release, src: URL.createObjectURL(source) })
+      : source ? picture(source, '') : undefined;
+    this.#symbol.replaceChildren(icon(image ? 'picture' : 'file'), image ?? '');
+  }
+
+  /** @returns {Promise<void>} */
+  async #repair() {
+    const { uploads } = this.#client;
+    // The pressed button is about to go.
+    this.#remove.focus();
+    if (!this.#needsFile) return uploads.retry(this.upload);
+    const [file] = await chooseFiles();
+    if (file && uploads.get(this.upload.key)) uploads.replace(this.upload, file);
+  }
+}
+
+/** The files of a draft, or of a message that waits for them. */
+export class UploadList extends View {
+  /** @type {Map<string, Tile>} */
+  #tiles = new Map();
+  #list = h('ul', { 'aria-label': t.files.attached, 'aria-live': 'off' });
+  #progressed = () => this.update();
+  #listed;
+  #remove;
+
+  /** @param {Client} client @param {() => Upload[]} listed @param {(upload: Upload) => void} remove */
+  constructor(client, listed, remove) {
+    super();
+    this.client = client;
+    this.#listed = listed;
+    this.#remove = (/** @type {Upload} */ upload) => {
+      const field = this.closest('.pane')?.querySelector('papo-composer textarea');
+      remove(upload);
+      if (field instanceof HTMLElement && !isTouch()) field.focus();
+    };
+  }
+
+  build() {
+    this.replaceChildren(this.#list);
+    this.client.uploads.addEventListener('progress', this.#progressed);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.client.uploads.removeEventListener('progress', this.#progressed);
+  }
+
+  update() {
+    const uploads = this.#listed();
+    this.hidden = !uploads.length;
+    for (const [key, { element }] of this.#tiles) {
+      if (uploads.some((upload) => upload.key === key)) continue;
+      element.remove();
+      this.#tiles.delete(key);
+    }
+    uploads.forEach((upload, n) => {
+      const tile = this.#tiles.get(upload.key) ?? new Tile(this.client, upload, this.#remove);
+      this.#tiles.set(upload.key, tile);
+      tile.update(upload);
+      if (this.#list.children[n] !== tile.element) this.#list.insertBefore(tile.element, this.#list.children[n] ?? null);
+    });
+  }
+}
+
+customElements.define('papo-uploads', UploadList);
+
+/**
+ * The files of a message that waits for them. Removing one returns the rest to the draft, since the text may speak of it.
+ * @param {Client} client @param {import('../logic/outbox.js').Write} write @returns {HTMLElement}
+ */
+export function drawHeldFiles(client, write) {
+  const list = new UploadList(client, () => client.uploads.inWrite(write), (upload) => {
+    const hasMore = !!write.request.message || client.uploads.inWrite(write).length > 1;
+    client.held.takeBack(write);
+    client.uploads.remove(upload);
+    if (hasMore) client.notice((t) => t.files.takenBack);
+  });
+  list.dataset.identity = write.request.request_id;
+  return list;
+}

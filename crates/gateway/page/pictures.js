@@ -1,0 +1,88 @@
+/** What the sender's browser does to pictures. Servers never decode one. */
+import { extensionOf, INLINE_PIXELS, MOST_PIXELS } from './logic/files/display.js';
+import { formatOf, HEAD } from './logic/files/format.js';
+import { withoutLocation } from './logic/files/location.js';
+
+/** @typedef {import('./logic/files/format.js').Format} Format */
+
+/** The formats that all browsers show. */
+const COMMON = ['jpeg', 'png', 'gif', 'webp', 'avif'];
+/** Enough for a message on a screen of double density. */
+const THUMBNAIL_PIXELS = 600_000;
+/** A picture with more pixels or bytes than this gets a thumbnail. A GIF would lose its motion, so it may be larger. */
+const [SMALL_PIXELS, SMALL_BYTES, SMALL_GIF] = [2_100_000, 1 << 20, 8 << 20];
+/** The largest canvas of an iPhone. */
+const CANVAS_PIXELS = 4096 * 4096;
+/** The side of a profile picture. */
+const PORTRAIT = 256;
+
+/**
+ * Passes a picture to `use`. Browsers decode it only when it is drawn, so its size can be checked first.
+ * @template T @param {Blob} blob @param {(image: HTMLImageElement, pixels: number) => Promise<T>} use
+ * @returns {Promise<T | undefined>} nothing if this browser cannot read it, or it is too large
+ */
+async function withImage(blob, use) {
+  const image = new Image();
+  try {
+    await new Promise((onload, onerror) => Object.assign(image, { onload, onerror, src: URL.createObjectURL(blob) }));
+    const pixels = image.naturalWidth * image.naturalHeight;
+    if (!pixels || pixels > MOST_PIXELS) return undefined;
+    // Otherwise drawing would decode it, and the page would stand still meanwhile. Chromium refuses this for the largest pictures.
+    await image.decode().catch(() => {});
+    return await use(image, pixels);
+  } catch {
+    return undefined;
+  } finally {
+    URL.revokeObjectURL(image.src);
+  }
+}
+
+/**
+ * Encodes the middle of a picture, upright and without metadata. A browser that cannot write the type writes PNG.
+ * @param {HTMLImageElement} image @param {number} scale @param {string} type @param {number} [side] makes it a square @returns {Promise<Blob | undefined>}
+ */
+function redraw(image, scale, type, side) {
+  const [width, height] = [image.naturalWidth, image.naturalHeight].map((length) => Math.max(1, Math.round(length * scale)));
+  const canvas = Object.assign(document.createElement('canvas'), { width: side ?? width, height: side ?? height });
+  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
+  context.imageSmoothingQuality = 'high';
+  context.drawImage(image, (canvas.width - width) / 2, (canvas.height - height) / 2, width, height);
+  return new Promise((resolve) => canvas.toBlob((blob) => resolve(blob ?? undefined), type, 0.88));
+}
+
+/** @param {number} pixels @param {number} most @returns {number} */
+const scaleFor = (pixels, most) => Math.min(1, Math.sqrt(most / pixels));
+
+/** JPEG has no transparency. @param {Format | undefined} format @returns {string} */
+const typeFor = (format) => (format === 'jpeg' || format === 'heic' ? 'image/jpeg' : 'image/webp');
+
+/** Removes a picture's location, and makes its thumbnail. Other files stay as they are. @param {File} file @returns {Promise<import('./logic/files/uploads.js').Prepared>} */
+export async function prepare(file) {
+  const { blob, location, format } = await withoutLocation(file);
+  const { name } = file;
+  if (!format) return { name, blob, location };
+  // With the type that a name suggests, a preview could be opened as a page.
+  const picture = blob.slice(0, blob.size, `image/${format}`);
+  // HEIC has to change anyway, and few can open it.
+  if (location === 'possible' || (location === 'removed' && format === 'heic')) {
+    const jpeg = await withImage(picture, (image, pixels) => redraw(image, scaleFor(pixels, CANVAS_PIXELS), 'image/jpeg'));
+    const renamed = `${name.slice(0, name.length - extensionOf(name).length)}.jpg`;
+    if (jpeg) return { ...await prepare(new File([jpeg], renamed)), location: 'removed' };
+  }
+  const pictures = await withImage(picture, async (image, pixels) => {
+    const isCommon = COMMON.includes(format);
+    if (isCommon && pixels <= SMALL_PIXELS && blob.size <= (format === 'gif' ? SMALL_GIF : SMALL_BYTES)) return { preview: picture };
+    const small = await redraw(image, scaleFor(pixels, THUMBNAIL_PIXELS), typeFor(format));
+    // A screenshot is often smaller than its thumbnail, and sharper.
+    const isNeeded = !isCommon || pixels > INLINE_PIXELS / 4 || (small && small.size < blob.size / 2);
+    return { preview: small, thumbnail: isNeeded ? small : undefined };
+  });
+  return { name, blob, location, ...pictures };
+}
+
+/** Makes a profile picture: the largest square in the middle. @param {File} file @returns {Promise<Blob | undefined>} nothing if it is no picture that this browser reads */
+export async function portraitOf(file) {
+  const format = formatOf(new Uint8Array(await file.slice(0, HEAD).arrayBuffer()));
+  const crop = (/** @type {HTMLImageElement} */ image) => redraw(image, PORTRAIT / Math.min(image.naturalWidth, image.naturalHeight), typeFor(format), PORTRAIT);
+  return format && withImage(file.slice(0, file.size, `image/${format}`), crop);
+}

@@ -1,0 +1,70 @@
+import { sizeText } from '../../logic/files/display.js';
+import { isolate } from '../../logic/names.js';
+
+const size = (bytes = 0) => sizeText(bytes, 'en');
+
+/** Why an upload has ended. @type {Record<string, (failure: import('../../logic/files/transfer.js').UploadFailure) => string>} */
+const reasons = {
+  file_too_large: ({ limit }) => (limit ? `Too large: a file can have at most ${size(limit)}.` : 'This chat takes no files.'),
+  account_quota: ({ limit, free }) => `Your files may take ${size(limit)}, and ${size(free)} is left. Delete messages with files to make room.`,
+  chat_quota: ({ limit, free }) => `The chat’s files may take ${size(limit)}, and ${size(free)} is left. Ask an administrator of the chat.`,
+  no_room: () => 'The chat’s disks have no more room for files. Ask an administrator of the chat.',
+  too_many_uploads: () => 'You have 100 files that are not sent yet. Send or remove some first.',
+  no_such_file: () => 'The chat no longer has this file: what is not sent expires after some hours.',
+  interrupted: () => 'The page was closed before the upload ended.',
+  unreadable: () => 'I could not read the file. It has changed or moved, or it is a folder.',
+  location: () => 'This picture may reveal where it was taken, and I cannot remove that.',
+  proxy_limit: () => 'A proxy refuses requests of 512 KiB. The chat’s operator can fix that (docs/proxies.md).',
+};
+
+/** @type {typeof import('./pt-BR.js').default} */
+export default {
+  size,
+  why: (failure) => reasons[failure.reason ?? '']?.(failure),
+  failed: (name, why) => `${isolate(name)}: ${why}`,
+  attach: 'Attach files',
+  attached: 'Attached files',
+  drop: 'Drop to attach',
+  off: 'This chat takes no files or pictures. Share a link instead.',
+  upgrading: 'Files and pictures work only once the upgrade of the chat is finished. Share a link instead.',
+  nowhere: 'To send a file, open a conversation in which you can write.',
+  behindDialog: 'To attach a file, close this dialog first.',
+  folder: (name) => `${isolate(name)} is a folder. Compress it, or choose the files in it.`,
+  tooMany: (most) => `A message can have at most ${most} files. Send the others in the next one.`,
+  unsendable: 'A file cannot be sent as it is. Fix that, or remove it.',
+
+  preparing: 'Preparing…',
+  queued: 'Waiting…',
+  stalled: 'No connection. It will go on by itself.',
+  elsewhere: 'Uploading in another tab…',
+  progress: (sent, all) => `${size(sent)} of ${size(all)}`,
+  location: { removed: 'location removed', possible: 'may reveal its location' },
+  remove: (name) => `Remove ${isolate(name)}`,
+  chooseAgain: 'Choose it again',
+  anyway: 'Attach it anyway',
+  held: 'Will be sent when its files are uploaded.',
+  stuck: 'Not sent: a file was not uploaded.',
+  takeBack: 'Cancel sending',
+  takenBack: 'The message was not sent. It is back in your draft.',
+
+  open: (name) => `Enlarge ${isolate(name)}`,
+  download: 'Download',
+  downloadNamed: (name) => `Download ${isolate(name)}`,
+  notShown: 'This picture cannot be shown here.',
+  notPlayed: 'This browser could not play the file. Download it.',
+  previous: 'Previous picture',
+  next: 'Next picture',
+  zoom: 'Actual size',
+  position: (n, all) => `${n} of ${all}`,
+
+  portrait: {
+    choose: 'Choose a picture',
+    replace: 'Change the picture',
+    remove: 'Remove the picture',
+    hint: 'Everybody in the chat sees your picture.',
+    saving: 'Saving the picture…',
+    saved: 'The picture is saved.',
+    removed: 'The picture is removed.',
+    unreadable: 'This browser cannot read that file as a picture. Choose a JPEG, PNG or WebP.',
+  },
+};

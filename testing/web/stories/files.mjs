@@ -1,0 +1,190 @@
+/** Pictures and other files: sending them, looking at them, and what may go wrong on the way. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { download, give, noise, photo, pick } from '../attaching.mjs';
+import { faults } from '../chat.mjs';
+import { inspect } from '../inspect.mjs';
+import { go, join, PHONE, say, settled } from '../people.mjs';
+import { bytes, exifSegment, png, SECONDS, segment, wav } from '../photos.mjs';
+import { act, arrive, gone, MAIN, meet, PANEL } from '../stage.mjs';
+
+const EN = { locale: 'en' };
+const FIELD = 'papo-composer textarea';
+const PARTS = /\/api\/v1\/files\/\w+\?offset=/;
+const SENT = 'article:not(.pending)';
+
+/** Adds segments to a JPEG. */
+const withSegments = (jpeg, ...segments) => bytes(jpeg.subarray(0, 2), ...segments, jpeg.subarray(2));
+
+test('files: a photo arrives upright and without its location, sound plays, and the rest downloads as it was', async (context) => {
+  const [ada, ben] = [await arrive(context, 'Ada', EN), await arrive(context, 'Ben', PHONE)];
+  await meet('album', ada, ben);
+  const original = await photo(ada, 3200, 2400);
+  const [name, page] = ['<img src=x> relatório.html', bytes('<script>alert(1)</script>')];
+  assert.ok(await give(ada, FIELD, 'paste', { 'cells.png': png(9, 9) }, { 'text/plain': '1\t2', 'text/html': '<td>1<td>2' }), 'cells of a spreadsheet are text');
+  await give(ada, FIELD, 'paste', { 'beach.jpg': withSegments(original, exifSegment({ gps: 'place', orientation: 6 })) });
+  assert.ok(!(await give(ada, 'papo-sidebar', 'drop', { 'shot.png': png(600, 400) })), 'the browser would open the file');
+  await pick(ada, { [name]: page, 'bell.wav': wav(), 'broken.mp4': bytes('\0\0\0\x18ftypmp42\0\0\0\0mp42isom', noise(500)), empty: bytes('') });
+  await ada.waitForSelector('.upload:has-text("beach.jpg"):has-text("location removed")');
+  await go(ada, '#/');
+  await ada.click('papo-sidebar a[title=album]:has([data-icon=pencil])');
+  await ada.waitForFunction(() => document.querySelectorAll('.upload[data-state=complete]').length === 6);
+  await inspect(ada, 'files-draft');
+  await ada.press(FIELD, 'Enter');
+
+  const shown = await ben.waitForSelector('[title="beach.jpg"] [data-state=shown]');
+  const [width, height] = await shown.evaluate((image) => [image.naturalWidth, image.naturalHeight]);
+  assert.ok(width < height && height < 1000, `the thumbnail has ${width} by ${height} pixels`);
+  await ben.waitForSelector('.player.video.failed');
+  await inspect(ben, 'files-message');
+  const saved = await download(ben, '.file:has-text("relatório")');
+  assert.ok(saved.name.endsWith(' relatório.html') && saved.bytes.equals(page), saved.name);
+  assert.equal(await ben.textContent('.file:has-text("relatório") .name'), name);
+
+  // The row is drawn again when its text changes.
+  await ben.$eval('audio', (audio) => Object.assign(audio, { loop: true }).play());
+  await ada.waitForSelector(`${SENT} papo-attachments`);
+  await ada.press(FIELD, 'ArrowUp');
+  await ada.fill('.editor textarea', 'From the weekend');
+  await ada.keyboard.press('Enter');
+  await settled(ben, 'From the weekend');
+  assert.ok(await ben.$eval('audio', ({ paused }) => !paused));
+
+  await ada.press(`${SENT} [title="beach.jpg"]`, 'Enter');
+  await ada.waitForFunction(() => document.querySelector('.viewer [data-state=shown]')?.naturalHeight === 3200);
+  await inspect(ada, 'files-viewer');
+  const { bytes: sent } = await download(ada, '.viewer .download');
+  assert.ok(!sent.includes(SECONDS) && sent.subarray(2 - original.length).equals(original.subarray(2)));
+  await ada.keyboard.press('ArrowRight');
+  await ada.waitForSelector('.viewer h2:text-is("shot.png")');
+  await ada.keyboard.press('Escape');
+
+  await ben.tap('[title="shot.png"]');
+  await act(ada, SENT, 'delete');
+  await ada.click('dialog:has-text("beach.jpg") .danger');
+  await gone(ben, '.viewer');
+});
+
+test('files: pictures move nothing when they arrive, and huge ones are not decoded', async (context) => {
+  const page = await arrive(context, 'Cleo', EN);
+  await meet('sizes', page);
+  // The servidor looks for a picture's size only at its beginning.
+  const sizeless = withSegments(await photo(page, 300, 500), ...Array(6).fill(segment(0xfe, Buffer.alloc(60_000))));
+  for (const files of [{ 'sizeless.jpg': sizeless }, { 'bomb.png': png(12_000, 12_000) }]) {
+    await pick(page, files);
+    await page.click('.send');
+  }
+  await page.waitForSelector(`${SENT} .file:has-text("bomb.png")`);
+  await page.waitForSelector(`${SENT} .frame`);
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route('**/api/v1/files/*', (route) => released.then(() => route.continue()));
+  await page.reload({ waitUntil: 'commit' });
+  const places = () => page.$$eval('article, article img', (all) => all.map((one) => [one.tagName, one.offsetWidth, one.offsetHeight]));
+  await page.waitForSelector('.frame');
+  const before = await places();
+  release();
+  await page.waitForSelector('.frame [data-state=shown]');
+  assert.deepEqual([await places(), before.length], [before, 3]);
+});
+
+test('files: an upload outlasts a broken connection and its gateways, and its message waits for it', async (context) => {
+  const [dan, eva] = [await arrive(context, 'Dan', EN), await arrive(context, 'Eva', EN)];
+  await meet('cargo', dan, eva);
+  let isBroken = true;
+  await dan.route(PARTS, (route) => (isBroken && !route.request().url().endsWith('=0') ? route.abort() : route.continue()));
+  const large = noise(3_000_001);
+  await pick(dan, { 'large.bin': large });
+  await say(dan, 'The export');
+  await dan.waitForSelector('article:has(.held) .upload:has-text("No connection")');
+  await say(dan, 'It takes a while');
+  await settled(eva, 'It takes a while');
+  await inspect(dan, 'files-held');
+  faults['a gateway']();
+  isBroken = false;
+  await dan.waitForResponse(PARTS);
+  faults['the other gateway']();
+  await settled(eva, 'The export');
+  await eva.reload();
+  assert.ok((await download(eva, '.file')).bytes.equals(large));
+});
+
+test('files: in a thread, one is cancelled, and a reload says what it has interrupted', async (context) => {
+  const page = await arrive(context, 'Finn', EN);
+  await go(page, '#/p/Finn');
+  await say(page, 'Notes');
+  await act(page, SENT, 'reply');
+  await page.waitForSelector(`${PANEL} textarea`);
+  await give(page, `${PANEL} .log`, 'drop', { 'done.txt': bytes('done') });
+  await page.waitForSelector(`${PANEL} .upload[data-state=complete]`);
+  await page.route(PARTS, () => {});
+  await pick(page, { 'slow.txt': bytes('slow'), 'wrong.txt': bytes('wrong') }, `${PANEL} [name=attach]`);
+  await page.fill(`${PANEL} textarea`, 'All of them');
+  await page.keyboard.press('Enter');
+  await page.press('article .upload:has-text("wrong.txt") .icon-button', 'Enter');
+  await page.waitForSelector('.notice:has-text("back in your draft")');
+  await page.keyboard.press('Enter');
+  await page.waitForSelector('.held');
+
+  const warned = page.waitForEvent('dialog').then((dialog) => dialog.accept());
+  await Promise.all([warned, page.reload()]);
+  await page.unroute(PARTS);
+  await page.waitForSelector('article:has(.failure) .upload:has-text("closed before")');
+  await inspect(page, 'files-interrupted');
+  await pick(page, { 'slow.txt': bytes('slow') }, '.upload :text("Choose it again")');
+  await settled(page, 'All of them');
+  assert.deepEqual(await page.locator(`${PANEL} .file .name`).allTextContents(), ['done.txt', 'slow.txt']);
+  assert.equal(await page.locator(`${MAIN} .file`).count(), 0);
+});
+
+test('files: the page says why it takes none that is too large, no folder, and none during an upgrade', async (context) => {
+  const page = await arrive(context, 'Gil', PHONE);
+  await give(page, 'body', 'drop', { a: bytes('a') });
+  await page.waitForSelector('.notice:has-text("abra uma conversa")');
+  let change = (text) => text.replace(/"max_file_size":\d+/, '"max_file_size":2048');
+  await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => socket.send(change(text))));
+  await go(page, '#/p/Gil');
+  await page.reload();
+  await pick(page, { 'grande.bin': noise(2049) });
+  await page.waitForSelector('.upload:has-text("até 2 KiB")');
+  await page.tap('.send');
+  await page.waitForSelector('.error:has-text("remova-o")');
+  await inspect(page, 'files-refused');
+  await page.tap('.upload .icon-button');
+
+  const debug = await page.context().newCDPSession(page);
+  const data = { items: [], files: [new URL('.', import.meta.url).pathname], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop']) await debug.send('Input.dispatchDragEvent', { type, x: 200, y: 400, data });
+  await page.waitForSelector('.notice:has-text("stories é uma pasta")');
+
+  change = (text) => text.replace(/"cluster_version":\d+/, '"cluster_version":1').replace('"upload"', '"other"');
+  await page.reload();
+  await page.waitForSelector('[name=attach][hidden]', { state: 'attached' });
+  await give(page, FIELD, 'paste', { 'a.png': png(9, 9) });
+  await page.waitForSelector('.notice:has-text("atualização do chat")');
+  assert.equal(await page.locator('.upload').count(), 0);
+});
+
+test('files: a profile picture is set, replaced and removed for everybody', async (context) => {
+  const [hal, ivy] = [await arrive(context, 'Hal', EN), await arrive(context, 'Ivy', EN)];
+  await meet('faces', hal);
+  await join(ivy, 'faces');
+  await say(hal, 'That is me');
+  await hal.click('[title=Settings]');
+  await pick(hal, { 'me.png': bytes('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>') }, '[name=choose-picture]');
+  await hal.waitForSelector('.error:has-text("cannot read")');
+  let earlier = '';
+  for (const file of [png(900, 500), await photo(hal, 500, 900)]) {
+    await pick(hal, { me: file }, '[name=choose-picture]');
+    const shown = await ivy.waitForSelector(`article .avatar [data-state=shown]:not([data-identity="${earlier}"])`);
+    assert.deepEqual(await shown.evaluate((image) => [image.naturalWidth, image.naturalHeight]), [256, 256]);
+    earlier = await shown.getAttribute('data-identity');
+    await hal.waitForSelector(':text("The picture is saved")');
+  }
+  await hal.waitForSelector(`.self [data-identity="${earlier}"]`, { state: 'attached' });
+  await inspect(hal, 'files-profile');
+  await ivy.click('.members');
+  await ivy.waitForSelector('.person:has-text("Hal") [data-state=shown]');
+  await hal.click('[name=remove-picture]');
+  await gone(ivy, '.avatar img');
+});
