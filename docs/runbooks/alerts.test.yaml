@@ -180,3 +180,14 @@ tests:
       - {eval_time: 12m, alertname: PapoBrokerOverloaded, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-broker-a-b"}, exp_annotations: {summary: "%FULLNAME%-broker-a-b turns clients away", description: "It refuses 2.0 requests a second because there are too many.", runbook_url: "%RUNBOOKS%/PapoBrokerOverloaded.md"}}]}
       - {eval_time: 4m, alertname: PapoNoReferencia, exp_alerts: []}
       - {eval_time: 6m, alertname: PapoNoReferencia, exp_alerts: [{exp_labels: {severity: warning, namespace: "%NAMESPACE%"}, exp_annotations: {summary: "There is no referencia", description: "The chat goes on without it. A servidor that is new gets no rank until it is back.", runbook_url: "%RUNBOOKS%/PapoNoReferencia.md"}}]}
+  - interval: 1m
+    name: files fill one disk, and then go to a bucket
+    input_series:
+      - {series: 'papo_servidor_file_room_bytes{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '500x10 100x50'}
+      - {series: 'papo_servidor_file_room_bytes{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-1"}', values: '900x60'}
+      - {series: 'papo_servidor_file_bytes{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0",place="disks"}', values: '500x10 900x50'}
+      - {series: 'papo_servidor_file_bytes{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0",place="bucket"}', values: '0x40 7x20'}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: PapoFilesFillUp, exp_alerts: []}
+      - {eval_time: 30m, alertname: PapoFilesFillUp, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "There is little room for files", description: "Only 10% of the room for files is left. Without room, uploads are refused and messages go on.", runbook_url: "%RUNBOOKS%/PapoFilesFillUp.md"}}]}
+      - {eval_time: 45m, alertname: PapoFilesFillUp, exp_alerts: []}

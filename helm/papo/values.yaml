@@ -327,7 +327,7 @@ servidor:
   persistence:
     # -- Keep what is said in a volume claim each. Without it a pod that is deleted has lost its disk, and learns all from the others
     enabled: true
-    # -- Size of each claim
+    # -- Size of each claim. It holds all messages, and all files unless there is `files.bucket`
     size: 2Gi
     # -- Storage class; empty takes the cluster's default
     storageClass: ""
@@ -606,6 +606,50 @@ push:
     # -- Further NetworkPolicy egress rules for the servidores, as `[{to: [{ipBlock: {cidr: 10.0.0.5/32}}], ports: [{port: 3128}]}]`
     extra: []
 
+# Files that people send: docs/files.md. Sizes are like `100MiB`, `2Gi` or `5GB`.
+files:
+  # -- The largest file. Empty is `100MiB`; 0 turns files off
+  maxSize: ""
+  # -- What the files of one account may take. Empty is `10GiB`; 0 is no limit
+  accountQuota: ""
+  # -- What all files may take. Empty is no limit, or half of `servidor.persistence.sizeLimit` where that applies
+  chatQuota: ""
+  # -- Free space on each disk that files never take. Empty is a quarter of the volume, at most `4GiB`
+  messageReserve: ""
+  # -- When an upload that was never sent is erased. Empty is `6h`
+  uploadExpiry: ""
+  # -- The address of the page, for links to files. Empty takes `gateway.host` if it has an Ingress, an HTTPRoute or a load balancer
+  pageUrl: ""
+  # -- Keep new files in this bucket, encrypted: `s3://BUCKET/PREFIX`. Once it has files, it must stay
+  bucket: ""
+
+# The S3 server of `files.bucket` and `backup.bucket`. Pods read the Secret and the authorities when they start.
+s3:
+  # -- Its address, as `https://s3.example.org` or `http://garage.garage:3900`. Empty is Amazon's
+  endpoint: ""
+  # -- The bucket's region. Empty is `us-east-1`
+  region: ""
+  # -- `virtual` puts the bucket's name into the host name. Empty is `path`
+  addressing: ""
+  # -- A Secret of yours with an access key. Empty needs a web identity: a role in `serviceAccount.annotations`
+  existingSecret: ""
+  # -- Its key for the access key's id
+  accessKeyIdKey: AWS_ACCESS_KEY_ID
+  # -- Its key for the access key's secret
+  secretAccessKeyKey: AWS_SECRET_ACCESS_KEY
+  ca:
+    # -- A Secret with private certificate authorities (PEM) to trust for the server
+    existingSecret: ""
+    # -- Or a ConfigMap with them
+    existingConfigMap: ""
+    # -- Its key
+    key: ca.crt
+  egress:
+    # -- Where pods may reach the server, as NetworkPolicy peers. Empty is any address, also inside the cluster
+    to: []
+    # -- At which ports. Empty is the endpoint's. Inside the cluster, give the port of the pod and not that of its Service
+    ports: []
+
 # Going to a new release: docs/kubernetes.md. Helm remembers both switches, so set them back to false afterwards.
 upgrade:
   # -- Finish the upgrade, as `papo upgrade finish` does: new features start to work, and there is no rollback to the old release any more. The Job's pod takes the values of `members`
@@ -617,7 +661,7 @@ upgrade:
 
 # Backups on a schedule. Each is verified before it counts. How to fetch and restore one: docs/how-to.md
 backup:
-  # -- Make the CronJob, a volume claim that stays when the release goes, and an idle pod through which you reach the files
+  # -- Make the CronJob. Without `bucket`, also a volume claim that stays when the release goes, and an idle pod through which you reach it
   enabled: false
   # -- When, in the format of cron
   schedule: "0 3 * * *"
@@ -627,10 +671,16 @@ backup:
   keep: 7
   # -- The alert PapoBackupOld fires when the last good one is older (it needs metrics.prometheusRule and kube-state-metrics)
   maxAgeHours: 26
-  # -- Seconds that a backup may take, with its retries
+  # -- Seconds that a backup may take, with its retries. Raise it as the files grow
   timeoutSeconds: 3600
+  # -- Include the files that people sent
+  files: true
+  # -- Write to this bucket instead of a volume: `s3://BUCKET/PREFIX`. Backups are not encrypted
+  bucket: ""
+  # -- What differs from `s3` for that bucket, as `{existingSecret: backups}`
+  s3: {}
   persistence:
-    # -- Size of the claim. It must hold one backup more than `keep`
+    # -- Size of the claim. It must hold one backup more than `keep`. Each takes the messages, and 4/3 of the files
     size: 10Gi
     # -- Storage class; empty takes the cluster's default. Best one that does not fail together with the servidores' disks
     storageClass: ""

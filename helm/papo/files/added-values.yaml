@@ -61,6 +61,9 @@ backup:
   keep: 7
   maxAgeHours: 26
   timeoutSeconds: 3600
+  files: true
+  bucket: ""
+  s3: {}
   persistence:
     size: 10Gi
     storageClass: ""
@@ -96,6 +99,28 @@ push:
     public: true
     ipv6: false
     extra: []
+files:
+  maxSize: ""
+  accountQuota: ""
+  chatQuota: ""
+  messageReserve: ""
+  uploadExpiry: ""
+  pageUrl: ""
+  bucket: ""
+s3:
+  endpoint: ""
+  region: ""
+  addressing: ""
+  existingSecret: ""
+  accessKeyIdKey: AWS_ACCESS_KEY_ID
+  secretAccessKeyKey: AWS_SECRET_ACCESS_KEY
+  ca:
+    existingSecret: ""
+    existingConfigMap: ""
+    key: ca.crt
+  egress:
+    to: []
+    ports: []
 upgrade:
   finish: false
   timeoutSeconds: 240

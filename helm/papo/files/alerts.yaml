@@ -163,6 +163,20 @@ groups:
           summary: "The disk of {{ $labels.pod }} is nearly full"
           description: "Only {{ $value | humanizePercentage }} is left. The log is never shortened: it is the history."
           runbook_url: "%RUNBOOKS%/PapoDiskFillsUp.md"
+      # Files leave a quarter of a small disk to messages, so uploads are refused long before PapoDiskFillsUp fires.
+      - alert: PapoFilesFillUp
+        expr: |-
+          min(papo_servidor_file_room_bytes{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}) / (
+            min(papo_servidor_file_room_bytes{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"})
+              + max(papo_servidor_file_bytes{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+",place="disks"})
+          ) < 0.15
+            unless max(papo_servidor_file_bytes{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+",place="bucket"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: There is little room for files
+          description: "Only {{ $value | humanizePercentage }} of the room for files is left. Without room, uploads are refused and messages go on."
+          runbook_url: "%RUNBOOKS%/PapoFilesFillUp.md"
       - alert: PapoDiskStuck
         expr: sum by (pod) (increase(papo_servidor_resignations_total{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+",reason="disk"}[15m])) > 0
         labels: {severity: warning}

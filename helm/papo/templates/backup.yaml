@@ -6,12 +6,28 @@
 {{- define "papo.backup.own" -}}
 program: papo
 credential: operators
-args: [backup, /backups, --keep={{ int .Values.backup.keep }}]
+args:
+  - backup
+  - {{ .Values.backup.bucket | default "/backups" | quote }}
+  - --keep={{ int .Values.backup.keep }}
+  {{- /* With --reuse-values the key may be missing. */}}
+  {{- if eq (toString .Values.backup.files) "false" }}
+  - --no-files
+  {{- end }}
 settings: false
 restartPolicy: Never
 stopSeconds: 5
 env:
   - { name: PAPO_BROKER, value: "{{ include "papo.fullname" . }}-broker-headless:5557" }
+{{- if .Values.backup.bucket }}
+{{- $s3 := include "papo.s3.ofBackup" . | fromYaml }}
+  {{- include "papo.s3.env" $s3 | nindent 2 }}
+{{- with include "papo.s3.volume" $s3 }}
+volumeMounts: [{ name: s3, mountPath: /s3, readOnly: true }]
+volumes:
+  {{- . | nindent 2 }}
+{{- end }}
+{{- else }}
 volumeMounts: [{ name: backups, mountPath: /backups }]
 volumes: [{ name: backups, persistentVolumeClaim: { claimName: {{ include "papo.backup.claim" . | quote }} } }]
 # Most volumes can be mounted on only one node at a time.
@@ -22,6 +38,7 @@ affinity:
         labelSelector:
           matchLabels:
             {{- include "papo.selectorLabels" (dict "root" . "component" "backup-files") | nindent 12 }}
+{{- end }}
 {{- end -}}
 
 {{- if .Values.backup.enabled }}
@@ -44,6 +61,23 @@ spec:
       template:
         {{- include "papo.pod" (merge (dict "own" $own) $backup) | nindent 8 }}
 ---
+{{- if .Values.backup.bucket }}
+{{- $restore := dict "root" . "component" "backup" "values" (omit .Values.backup "extraArgs") }}
+{{- $_ := set $restore "own" (merge (dict "args" (list "import" .Values.backup.bucket)) $own) }}
+# Never runs by itself. `kubectl create job --from` restores the newest backup with it: no other pod has the way to the bucket.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  {{- include "papo.metadata" (merge (dict "name" (printf "%s-restore" (include "papo.fullname" .))) $backup) | nindent 2 }}
+spec:
+  suspend: true
+  schedule: "0 0 31 2 *"
+  jobTemplate:
+    spec:
+      backoffLimit: 0
+      template:
+        {{- include "papo.pod" $restore | nindent 8 }}
+{{- else }}
 {{- $files := dict "root" . "component" "backup-files" "values" (omit .Values.backup "extraArgs") }}
 {{- $idle := dict "program" "sleep" "args" (list "infinity") "settings" false "stopSeconds" 1 "volumes" $own.volumes "volumeMounts" $own.volumeMounts }}
 # Keeps the volume mounted, so that `kubectl exec` reaches the backups, and `helm --wait` sees the claim bound before the first night.
@@ -78,6 +112,7 @@ spec:
   resources:
     requests:
       storage: {{ .size }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

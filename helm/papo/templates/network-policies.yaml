@@ -16,6 +16,7 @@ out. Probes come from the node itself, which no policy keeps out.
   API server              drill, repair, keys
   internet    443         servidor, for Web Push
   provider    oidc.egress gateway, for single sign-on
+  S3 server   s3.egress   servidor and backup, if they have a bucket
 
 That it is so in a cluster, tests.stranger.enabled has `helm test` try, from outside and from inside.
 */ -}}
@@ -144,6 +145,14 @@ spec:
     {{- if and (eq $component "gateway") $.Values.oidc.issuer }}
     # The provider of single sign-on.
     {{- include "papo.oidc.egress" $.Values.oidc | nindent 4 }}
+    {{- end }}
+    {{- if and (eq $component "servidor") $.Values.files.bucket }}
+    # The bucket for files.
+    {{- include "papo.s3.egress" $.Values.s3 | nindent 4 }}
+    {{- end }}
+    {{- if and (eq $component "backup") $.Values.backup.enabled $.Values.backup.bucket }}
+    # The bucket for backups.
+    {{- include "papo.s3.egress" (include "papo.s3.ofBackup" $ | fromYaml) | nindent 4 }}
     {{- end }}
     {{- if $asksKubernetes }}
     # The API server, wherever it is.

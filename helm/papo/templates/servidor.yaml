@@ -36,6 +36,7 @@ env:
   - { name: PAPO_PUSH_{{ $name }}, value: {{ quote . }} }
   {{- end }}
   {{- end }}
+  {{- include "papo.files.env" . | nindent 2 }}
 ports:
   - { name: replica, containerPort: 5570 }
   - { name: replication, containerPort: 5571 }
@@ -43,11 +44,18 @@ ports:
 probes: { startupSeconds: {{ .Values.servidor.startupSeconds }} }
 {{ include "papo.lifecycle" .Values.servidor }}
 stopSeconds: {{ include "papo.stopSeconds" (dict "root" . "key" "servidor") }}
+{{- $s3 := and .Values.files.bucket (include "papo.s3.volume" .Values.s3) }}
 volumeMounts:
   - { name: data, mountPath: /data }
+  {{- if $s3 }}
+  - { name: s3, mountPath: /s3, readOnly: true }
+  {{- end }}
+volumes:
+  {{- with $s3 }}
+  {{- . | nindent 2 }}
+  {{- end }}
 {{- with .Values.servidor.persistence }}
 {{- if not .enabled }}
-volumes:
   - name: data
     emptyDir:
       {{- with .medium }}

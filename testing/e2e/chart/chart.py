@@ -27,6 +27,9 @@ EVERYTHING = [
 OIDC = {"oidc.issuer": "https://login.example/realms/acme", "oidc.clientId": "papo", "oidc.group": "chat"}
 """The least that turns single sign-on on."""
 
+BUCKET = {"files.bucket": "s3://chat/files", "s3.existingSecret": "bucket"}
+"""The least that puts files into a bucket."""
+
 
 class Refused(Exception):
     """The chart refused its values; the text is its error message."""

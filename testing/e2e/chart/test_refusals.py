@@ -2,7 +2,7 @@
 
 import unittest
 
-from chart import CHART, OIDC, Refused, render, run
+from chart import BUCKET, CHART, OIDC, Refused, render, run
 
 UNSAFE = {
     "an even number of servidores": (["servidor.replicas=4"], "an even number survives no more failures than 3 do"),
@@ -34,6 +34,9 @@ UNSAFE = {
     "a provider without a client": ([{**OIDC, "oidc.clientId": ""}], "oidc.clientId is empty"),
     "a provider without a group": ([{**OIDC, "oidc.group": ""}], "name the group that may log in"),
     "two authorities": ([OIDC, "oidc.ca.existingSecret=a", "oidc.ca.existingConfigMap=b"], "give one of them"),
+    "files in a bucket, without credentials": (["files.bucket=s3://chat"], "files.bucket needs credentials"),
+    "backups in a bucket, without credentials": (["backup.enabled=true", "backup.bucket=s3://chat"], "backup.bucket needs credentials"),
+    "two authorities for a bucket": ([BUCKET, "s3.ca.existingSecret=a", "s3.ca.existingConfigMap=b"], "give one of them"),
     "two settings files": (["broker.existingConfigMap=a", "broker.existingSecret=b"], "give one of them"),
     "settings that would be ignored": (
         ["broker.existingConfigMap=a", "broker.settings.rate-limit=1"], "broker.settings would be ignored"),
@@ -52,6 +55,9 @@ MISSPELT = {
     "a type": ["networkPolicy.enabled=maybe"],
     "a number that is none": ["broker.replicas=two"],
     "a size": ["servidor.persistence.size=big"],
+    "the size of a file": ["files.maxSize=big"],
+    "a bucket's server as its name": [{**BUCKET, "files.bucket": "https://s3.example/chat"}],
+    "a server with credentials": [{**BUCKET, "s3.endpoint": "https://key:secret@s3.example"}],
     "a duration": ["broker.settings.deadline=5"],
     "none of something": ["broker.replicas=0"],
     "too many servidores": ["servidor.replicas=9"],

@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from chart import CHART, EVERYTHING, OIDC, Refused, manifests, parse
+from chart import BUCKET, CHART, EVERYTHING, OIDC, Refused, manifests, parse
 
 PAGE = {"gateway.host": "chat.example", "gateway.tlsSecret": "page", "gateway.httpRoute.parentRefs": [{"name": "mine"}]}
 
@@ -21,6 +21,8 @@ SCENES = {
     "defaults": [],
     "single sign-on": [{**OIDC, "oidc.existingSecret": "client", "oidc.ca.existingSecret": "ca"}],
     "a public client": [OIDC],
+    "buckets": [{**BUCKET, "s3.ca.existingSecret": "ca", "backup.enabled": True, "backup.bucket": "s3://backups"}],
+    "a bucket without an authority": [BUCKET],
 }
 
 # Other values than the defaults, where no rule below would find one that is allowed.
@@ -40,6 +42,13 @@ OTHERS = {
     "oidc.egress.ports": [8443],
     "push.contact": "mailto:ana@example.org",
     "push.allow": ["push.example:8443"],
+    **{f"files.{name}": "7Gi" for name in ("maxSize", "accountQuota", "chatQuota", "messageReserve")},
+    "files.pageUrl": "https://other.example",
+    "files.bucket": "s3://other",
+    "backup.bucket": "s3://other",
+    "backup.s3": {"region": "other"},
+    "s3.endpoint": "https://other.example",
+    "s3.egress.ports": [8443],
 }
 ANYTHING = {"name": "x", "value": "y", "mountPath": "/x", "key": "x", "topologyKey": "x"}
 
@@ -62,7 +71,7 @@ class Values(unittest.TestCase):
             inner, path = self.resolve(inner), f"{at}{name}"
             if path in ("global", "enabled"):
                 continue
-            if isinstance(values[name], dict) and inner.get("properties") and name not in ("image", "settings", "resources") or path == "image":
+            if isinstance(values[name], dict) and inner.get("properties") and name not in ("image", "s3", "settings", "resources") or path in ("image", "s3"):
                 yield from self.leaves(inner, values[name], f"{path}.")
             else:
                 yield path, inner, values[name]
