@@ -48,6 +48,15 @@ x-environment: &environment
   PAPO_LOG_FORMAT: ${PAPO_LOG_FORMAT:-human}
   PAPO_LOG_LEVEL: ${PAPO_LOG_LEVEL:-info}
 
+# The S3 server of PAPO_FILES_BUCKET and PAPO_BACKUP_TO: docs/files.md. The host's own AWS_* variables stay out of the containers.
+x-s3: &s3
+  PAPO_S3_ENDPOINT: ${PAPO_S3_ENDPOINT:-}
+  PAPO_S3_REGION: ${PAPO_S3_REGION:-}
+  PAPO_S3_ADDRESSING: ${PAPO_S3_ADDRESSING:-}
+  PAPO_S3_CA_FILE: ${PAPO_S3_CA_FILE:-}
+  AWS_ACCESS_KEY_ID: ${PAPO_S3_ACCESS_KEY_ID:-}
+  AWS_SECRET_ACCESS_KEY: ${PAPO_S3_SECRET_ACCESS_KEY:-}
+
 x-small: &small
   resources:
     limits: { cpus: "1", memory: 256M, pids: 64 }
@@ -110,7 +119,7 @@ services:
       - --genesis=servidor-1,servidor-2,servidor-3
       - --peers=servidor:5570
     environment:
-      <<: *environment
+      <<: [*environment, *s3]
       # Who may enter: `open` (everybody) or `invite`.
       PAPO_REGISTRATION: &registration ${PAPO_REGISTRATION:-open}
       # Web Push: `on` or `off`. See `servidor --help` for these four; empty is the default.
@@ -118,6 +127,15 @@ services:
       PAPO_PUSH_CONTACT: ${PAPO_PUSH_CONTACT:-}
       PAPO_PUSH_DELAY: ${PAPO_PUSH_DELAY:-}
       PAPO_PUSH_ALLOW: ${PAPO_PUSH_ALLOW:-}
+      # The address at which people open the page, for links to files. Set it if you set PAPO_WEB.
+      PAPO_PAGE_URL: ${PAPO_PAGE_URL:-http://127.0.0.1:8080}
+      # Files: docs/files.md. Empty is the default.
+      PAPO_MAX_FILE_SIZE: ${PAPO_MAX_FILE_SIZE:-}
+      PAPO_ACCOUNT_FILE_QUOTA: ${PAPO_ACCOUNT_FILE_QUOTA:-}
+      PAPO_CHAT_FILE_QUOTA: ${PAPO_CHAT_FILE_QUOTA:-}
+      PAPO_MESSAGE_RESERVE: ${PAPO_MESSAGE_RESERVE:-}
+      PAPO_UPLOAD_EXPIRY: ${PAPO_UPLOAD_EXPIRY:-}
+      PAPO_FILES_BUCKET: ${PAPO_FILES_BUCKET:-}
     volumes: ["keys:/keys:ro", "servidor:/data"]
     # Longer than its own --grace, in which it answers what is in flight and transfers its leadership.
     stop_grace_period: 10s
@@ -207,15 +225,18 @@ services:
   backup:
     <<: *service
     profiles: [backup]
-    command: [papo, backup, /backups, "--keep=${PAPO_BACKUP_KEEP:-7}", "--every=${PAPO_BACKUP_EVERY:-24h}"]
+    # PAPO_BACKUP_TO may name a bucket: s3://BUCKET/PREFIX.
+    command: [papo, backup, "${PAPO_BACKUP_TO:-/backups}", "--keep=${PAPO_BACKUP_KEEP:-7}", "--every=${PAPO_BACKUP_EVERY:-24h}"]
     environment:
+      <<: *s3
+      PAPO_NO_FILES: ${PAPO_BACKUP_NO_FILES:-}
       PAPO_BROKER: broker:5557
       PAPO_KEYS: /keys/operators.yaml
       PAPO_LOG_FORMAT: ${PAPO_LOG_FORMAT:-human}
     # PAPO_BACKUP_DIR may name a folder of the host that belongs to user 10001. `down -v` leaves that alone.
     volumes: ["keys:/keys:ro", "${PAPO_BACKUP_DIR:-backups}:/backups"]
     healthcheck:
-      test: [CMD, papo, backup, /backups, "--check-age=${PAPO_BACKUP_MAX_AGE:-26h}"]
+      test: [CMD, papo, backup, "${PAPO_BACKUP_TO:-/backups}", "--check-age=${PAPO_BACKUP_MAX_AGE:-26h}"]
       interval: 1m
       timeout: 1m
       retries: 2
