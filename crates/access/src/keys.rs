@@ -2,7 +2,7 @@
 
 use papo_core::chat::operation::{DeleteMessage, EditMessage, Requester};
 use papo_core::chat::{ChatState, Operation, RestoreStep};
-use papo_core::log::{Name, NameRef};
+use papo_core::log::{Name, NameKind, NameRef};
 use papo_wire::request::{Body, Sender};
 
 use crate::Received;
@@ -17,6 +17,10 @@ impl Received {
                 let user = deletion.user.as_ref().map_or(self.author.as_ref(), NameRef::name);
                 !user.is_some_and(|user| user.display.starts_with(Name::DELETED_USER))
             }
+            Operation::SetAvatar(_) => {
+                self.author.as_ref().and_then(|it| chat.avatar(chat.id_of(NameKind::User, it)?)).is_some()
+            }
+            Operation::CancelUpload(_) => true,
             Operation::Ban(ban) => ban.channel.is_none(),
             Operation::DeleteMessage(DeleteMessage { target, .. })
             | Operation::EditMessage(EditMessage { target, .. }) => !chat.was_restored_without_text(*target),

@@ -5,10 +5,12 @@
 
 mod enter;
 mod keys;
+mod media;
 mod mentions;
 mod serve;
 mod tokens;
 
+pub use media::recognise;
 pub use mentions::{IsOnline, find_mentions};
 pub use serve::{Checked, Moment, Step};
 

@@ -5,8 +5,8 @@ use std::time::Duration;
 use papo_core::chat::operation::{OperationHandler, OperationReply, Requester};
 use papo_core::chat::query::{Audience, Query};
 use papo_core::chat::{
-    ChatState, INVITATION_LIFETIME, Invitation, Operation, Outcome, Password, Refusal, RequestKey,
-    SessionClaims,
+    CHUNK_BYTES, ChatState, INVITATION_LIFETIME, Invitation, Operation, Outcome, Password, Refusal,
+    RequestKey, SessionClaims,
 };
 use papo_core::clock::WallTime;
 use papo_core::log::{Entry, Index, Name, NameKind, RequestId, Salt};
@@ -104,6 +104,8 @@ impl Received {
 
     fn is_open(&mut self, chat: &ChatState, now: Option<WallTime>) -> bool {
         match self.body {
+            // The servidor has limits of its own for these.
+            _ if self.body.operation().is_some_and(Operation::is_upload) => false,
             // Only the log decides whether the name is free.
             Body::Write(Operation::Login(_)) => self.takes_free_name(),
             Body::Write(Operation::SetPassword(_) | Operation::SingleSignOn(_)) => false,
@@ -147,7 +149,17 @@ impl Received {
 
     /// The answer that an earlier attempt of this write got. Its target may have been deleted since, or its author removed.
     pub fn earlier_verdict(&self, chat: &ChatState, fallback: &RequestId) -> Option<Verdict> {
-        let earlier = chat.recall(&RequestKey::of_user(self.authenticated_user?, &self.id(fallback)))?;
+        self.earlier_verdict_of(chat, self.authenticated_user?, fallback)
+    }
+
+    /// The same for an author who need not be authenticated, as in a restore.
+    pub fn earlier_verdict_of(
+        &self,
+        chat: &ChatState,
+        author: Index,
+        fallback: &RequestId,
+    ) -> Option<Verdict> {
+        let earlier = chat.recall(&RequestKey::of_user(author, &self.id(fallback)))?;
         Some(Verdict::Written { outcome: earlier.outcome, index: earlier.index })
     }
 
@@ -221,6 +233,10 @@ impl Received {
                 let mut done = self.reply(chat, at);
                 if matches!(self.body, Body::Write(Operation::CreateInvitationLink(_))) {
                     done.invitation = chat.invitation_link_at(index);
+                }
+                if matches!(self.body, Body::Write(Operation::StartUpload(_))) {
+                    (done.file, done.chunk_bytes) =
+                        (Some(chat.file_started_at(index)), Some(CHUNK_BYTES as u32));
                 }
                 let is_sign_on = matches!(self.body, Body::Write(Operation::SingleSignOn(_)));
                 done.registered = is_sign_on && chat.id_of(NameKind::User, &self.author()) == Some(index);
@@ -309,7 +325,7 @@ impl Received {
             Body::Invitation { .. } => self.access.sender != Sender::Operator,
             _ if !is_trusted || self.has_hook() => true,
             Body::Read(query) => match query.handler().audience() {
-                Audience::Anybody | Audience::Tools => false,
+                Audience::Anybody | Audience::Tools | Audience::Backups => false,
                 Audience::Authenticated => true,
                 Audience::AuthenticatedOrOperator => self.access.sender != Sender::Operator,
                 Audience::ReadersOf(channel) => {

@@ -15,8 +15,10 @@ use papo_store::{DiskUsage, disk_usage};
 
 use crate::probes::STUCK_DISK;
 
-/// How often the disk is checked and measured.
-const TRY_DISK: Duration = Duration::from_secs(5);
+/// How often the disk is measured: uploads fill it quickly.
+const MEASURE: Duration = Duration::from_millis(500);
+/// After this many measurements it is checked.
+const MEASUREMENTS: usize = 10;
 /// The file that is written to check the disk.
 const PROBE: &str = "probe";
 
@@ -71,9 +73,11 @@ fn watch(data: &Path, measured: &Measured, pulse: &Pulse, shutdown: &Shutdown) {
                 }
             }
         }
-        measured.measure(data);
-        if shutdown.wait_at_most(TRY_DISK) {
-            return;
+        for _ in 0..MEASUREMENTS {
+            measured.measure(data);
+            if shutdown.wait_at_most(MEASURE) {
+                return;
+            }
         }
     }
 }

@@ -11,11 +11,13 @@
 //! | `brokers`, `requests` | connections to brokers, and the requests that they forward |
 //! | `proxies` | publishing to subscribers |
 //! | `pushes` | notifications for closed pages |
+//! | `bucket` | files in S3 |
 //! | `registration` | registering with the referencia |
 //! | `probes`, `metrics`, `notices` | health checks, metrics and log lines |
 //! | `cut` | simulated network partitions, for drills |
 
 mod brokers;
+mod bucket;
 mod codec;
 mod cut;
 mod disk;

@@ -14,8 +14,8 @@ use std::time::{Duration, Instant};
 use papo_core::replica::Message;
 use papo_service::{Failure, listen};
 use papo_transport::{
-    Admits, Change, FanOut, Frames, HostPort, Kind, LinkChanges, Net, Resolver, SocketId, SocketOptions,
-    TargetId,
+    Admits, Change, FanOut, Frames, HostPort, Kind, LinkChanges, Net, Resolver, Share, SocketId,
+    SocketOptions, TargetId,
 };
 use papo_wire::topic::REPLICATION;
 
@@ -37,6 +37,10 @@ const QUEUE: usize = 10_000;
 /// How many batches of the log are queued for a frozen peer. It misses the rest, and fetches them later. The limit is low
 /// because a batch may take half a megabyte of memory.
 const BATCHES: usize = 128;
+/// How many bytes these may take, for all peers at one address. With files, every batch is large.
+const BATCH_BYTES: usize = 16 << 20;
+/// How many batches are read ahead. The rest waits at its sender.
+const BATCHES_AHEAD: usize = 32;
 
 #[derive(Debug)]
 struct Peer {
@@ -88,7 +92,8 @@ pub(crate) fn options() -> SocketOptions {
 
 /// Options of the sockets that send and receive batches of the log.
 fn replication_options() -> SocketOptions {
-    SocketOptions { send_queue: BATCHES, receive_queue: BATCHES, ..options() }
+    let share = Share { unread_bytes: BATCH_BYTES, ..Share::ALL };
+    SocketOptions { send_queue: BATCHES, receive_queue: BATCHES_AHEAD, share, ..options() }
 }
 
 impl Links {

@@ -6,6 +6,7 @@ use std::sync::PoisonError;
 use std::sync::atomic::AtomicU64;
 use std::time::Duration;
 
+use papo_core::chat::FileUsage;
 use papo_core::replica::{Role, Status, StepDownReason};
 use papo_store::DiskUsage;
 use papo_wire::Service;
@@ -55,6 +56,10 @@ pub struct Metrics {
     disk_backlog: Gauge,
     disk_used: Gauge,
     disk_free: Gauge,
+    files: Gauge,
+    file_bytes: Family<Labels<1>, Gauge>,
+    file_room: Gauge,
+    pub(crate) damaged_chunks: Counter,
     offset: Seconds,
     bound: Seconds,
 }
@@ -118,6 +123,12 @@ impl Metrics {
                 .gauge("disk_backlog_writes", "Writes that wait for the disk, or for its fsync"),
             disk_used: metrics.gauge("disk_used_bytes", "Bytes that the data directory takes up"),
             disk_free: metrics.gauge("disk_free_bytes", "Bytes left on the disk of the data directory"),
+            files: metrics.gauge("files", "Files that the chat holds"),
+            file_bytes: Family::default(),
+            file_room: metrics
+                .gauge("file_room_bytes", "Bytes that files may still take on the fullest disk"),
+            damaged_chunks: metrics
+                .counter("damaged_chunks", "Downloads that found a damaged chunk on this disk"),
             offset: seconds(
                 "clock_offset_seconds",
                 "Offset of the agreed time from this host's clock; NaN while unknown",
@@ -141,6 +152,11 @@ impl Metrics {
             "resignations",
             "Times that it stopped being the coordinator, by reason",
             this.resignations.clone(),
+        );
+        metrics.register(
+            "file_bytes",
+            "Bytes that files take, on each disk or in the bucket",
+            this.file_bytes.clone(),
         );
         metrics.register("role", "1 for what it does now", this.role.clone());
         metrics.register("peer_alive", "1 while that servidor is heard", this.peers.alive.clone());
@@ -188,6 +204,15 @@ impl Metrics {
     pub(crate) fn disk_usage(&self, usage: DiskUsage) {
         self.disk_used.set(int(usage.used));
         self.disk_free.set(int(usage.free));
+    }
+
+    /// `room` is the total size of the files for which every disk has room.
+    pub(crate) fn show_files(&self, usage: FileUsage, room: u64) {
+        let signed = |number| i64::try_from(number).unwrap_or(i64::MAX);
+        self.files.set(signed(usage.files));
+        self.file_bytes.get_or_create(&[("place", "disks")]).set(signed(usage.on_disks));
+        self.file_bytes.get_or_create(&[("place", "bucket")]).set(signed(usage.in_bucket));
+        self.file_room.set(signed(room.saturating_sub(usage.on_disks)));
     }
 
     /// Updates the metrics from a status.

@@ -6,7 +6,7 @@ use papo_core::clock::Now;
 use papo_core::replica::{HardState, Recovery, Replica, RequestLimits, Settings, Status, Timing};
 use papo_core::voters::ServerId;
 use papo_service::Failure;
-use papo_store::{OpenError, Store, StoreEvent, StoreThreads};
+use papo_store::{OpenError, ReadError, Store, StoreEvent, StoreThreads};
 use papo_transport::Waker;
 
 /// The number of records sent to the views before waiting for them. This bounds the memory that a long replay takes.
@@ -70,6 +70,8 @@ pub(crate) fn recover(
     })
     .map_err(Failure::disk)?;
     store.secure_log(&erased).map_err(disk_failure)?;
+    let whole = |index| Ok::<_, ReadError>(log.read(index, 1, 0)?.pop().expect("it was just replayed"));
+    recovery.load_bytes(whole).map_err(Failure::disk)?;
     let replica = recovery.finish(now());
     refuse_disk_of_another(&replica.status(now()))?;
     store.views.index(updates, replica.chat().last_applied());

@@ -9,6 +9,7 @@
 mod answers;
 mod audit;
 mod direct;
+mod files;
 mod lookup;
 mod members;
 mod passwords;
@@ -33,6 +34,7 @@ use papo_wire::reply::{Answer, Failure, Reason, Reply};
 use papo_wire::request::{Access, Registration, Request, Sender};
 
 use crate::metrics::Metrics;
+pub(crate) use files::{BucketAction, BucketJob, FileSettings, Purpose};
 pub use lookup::{Lookup, ReadDone, Views};
 pub use passwords::{Cost, Hashed, Hashing};
 pub use reads::{Job, JobDone};
@@ -129,6 +131,7 @@ pub struct ClientRequests<B> {
     accounts: Buckets<String>,
     live: Live,
     upkeep: upkeep::Upkeep,
+    files: files::Files,
     /// `None` if push is off.
     push_guard: Option<papo_push::Guard>,
     /// The private VAPID key that was last asked for, and its public key.
@@ -137,6 +140,7 @@ pub struct ClientRequests<B> {
     /// Malformed and refused requests have separate limits, so that a flood of one kind does not hide the other.
     nonsense: LogLimiter,
     refusals: LogLimiter,
+    bucket_failures: LogLimiter,
 }
 
 impl<B> ClientRequests<B> {
@@ -160,11 +164,13 @@ impl<B> ClientRequests<B> {
             accounts: Buckets::new(ACCOUNT_RATE),
             live: Live::default(),
             upkeep: upkeep::Upkeep::default(),
+            files: files::Files::default(),
             push_guard: None,
             push_keys: None,
             metrics,
             nonsense,
             refusals,
+            bucket_failures: LogLimiter::new(log_bucket_failures),
         }
     }
 
@@ -204,8 +210,13 @@ impl<B> ClientRequests<B> {
         let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
         let client_request =
             request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online);
+        // A transfer takes thousands of requests, and must not use up the limit of its account's messages.
+        let is_transfer = request.body.file().is_some();
+        if matches!(client_request, replica::ClientRequest::Write(_)) {
+            self.files.note_write(now.instant);
+        }
         let is_granted = match &request.author {
-            Some(author) if request.authenticated_user.is_some() => {
+            Some(author) if request.authenticated_user.is_some() && !is_transfer => {
                 self.accounts.take(now.instant, &author.key)
             }
             _ => true,
@@ -317,11 +328,14 @@ impl<B> ClientRequests<B> {
         now: Now,
         replica: &Replica,
         origin: Origin<B>,
-        answer: Result<Answer, Failure>,
+        mut answer: Result<Answer, Failure>,
         index: Option<u64>,
     ) -> Outgoing<B> {
-        match &answer {
-            Ok(answer) => self.metrics.answered(answer.service(), "ok"),
+        match &mut answer {
+            Ok(answer) => {
+                self.add_file_settings(answer);
+                self.metrics.answered(answer.service(), "ok");
+            }
             Err(Failure { service: Some(service), reason, .. }) => {
                 self.metrics.answered(*service, reason.as_str());
                 // Malformed requests are already logged.
@@ -366,6 +380,10 @@ impl<B> ClientRequests<B> {
 
 fn log_nonsense(LogLine { kind, count, what }: LogLine) {
     tracing::warn!(count, reason = kind, error = what, "bad requests");
+}
+
+fn log_bucket_failures(LogLine { count, what, .. }: LogLine) {
+    tracing::error!(count, error = what, "the bucket for files has failed");
 }
 
 fn log_refusals(LogLine { kind, count, what }: LogLine) {

@@ -18,11 +18,12 @@ use papo_core::replica::{Availability, Input, Message, Replica};
 use papo_core::voters::DiskId;
 use papo_push::Outcomes;
 use papo_service::{Boot, Clock, Failure, LogLimiter, Shutdown};
-use papo_store::{DiskErrorKind, ReaderThread, StoreEvent, StoreThreads, Writer};
+use papo_store::{DiskErrorKind, DiskUsage, ReaderThread, StoreEvent, StoreThreads, Writer};
 use papo_transport::{HostPort, Net, Resolver, SocketId};
 
 use self::hasher::Hasher;
 use crate::brokers::Brokers;
+use crate::bucket::Bucket;
 use crate::codec::Sender;
 use crate::cut::Cut;
 use crate::disk::{Measured, watch_disk};
@@ -56,6 +57,7 @@ pub(crate) struct Server<N> {
     brokers: Brokers,
     proxies: Proxies,
     pushes: Option<Pushes>,
+    bucket: Option<Bucket>,
     registration: Registration,
     resolver: Resolver,
     requests: ClientRequests<SocketId>,
@@ -110,6 +112,7 @@ impl<N: Net> Server<N> {
         let settings = &boot.settings;
         let clocks = Clock::start();
         let waker = net.waker();
+        let bucket = Bucket::start(&settings.bucket, waker.clone())?;
         let (events, store_events) = mpsc::channel();
         let Recovered { replica, store, peers } =
             recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone())?;
@@ -139,7 +142,8 @@ impl<N: Net> Server<N> {
         let about =
             About { own, disk: disk.clone(), addresses: Default::default(), started: clocks.now().instant };
         let requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone())
-            .with_push(settings.push.guard());
+            .with_push(settings.push.guard())
+            .with_files(settings.files.clone(), bucket.is_some());
         let (time, outcomes) = (replica.agreed_time(clocks.now()), Outcomes::new(&boot.metrics));
         let pushes = Pushes::new(&settings.push, time, outcomes, net.waker());
         let header = Header { of: None, sender: Sender::new(replica.me(), None, None), bytes: Vec::new() };
@@ -154,6 +158,7 @@ impl<N: Net> Server<N> {
             brokers,
             proxies,
             pushes,
+            bucket,
             registration,
             resolver,
             requests,
@@ -255,7 +260,8 @@ impl<N: Net> Server<N> {
     /// Returns how long to sleep if nothing happens.
     fn patience(&self) -> Duration {
         let now = self.clocks.now().instant;
-        let core = self.replica.deadline().duration_since(now);
+        let core = self.replica.deadline();
+        let core = self.requests.next_chunk_at().map_or(core, |chunk| chunk.min(core)).duration_since(now);
         let others = self.brokers.deadline().min(self.registration.deadline()).min(self.next_review);
         let some = [self.indexing.deadline(), self.links.newcomers_deadline(), self.proxies.deadline()];
         let others = some.into_iter().flatten().fold(others, Instant::min);
@@ -337,7 +343,9 @@ impl<N: Net> Server<N> {
         self.metrics.disk_owes(self.probes.backlog());
         self.metrics.brokers.set(i64::try_from(self.brokers.alive()).unwrap_or(i64::MAX));
         if let Some(usage) = self.disk.last() {
-            self.metrics.disk_usage(usage);
+            let (chat, files) = (self.replica.chat(), self.replica.chat().file_usage());
+            self.metrics.disk_usage(DiskUsage { used: usage.used + files.written, ..usage });
+            self.metrics.show_files(files, self.requests.own_room(chat).unwrap_or(0).min(chat.room()));
         }
     }
 

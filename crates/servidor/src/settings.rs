@@ -83,6 +83,12 @@ pub(crate) struct Servidor {
     pub(crate) registration: Registration,
     #[command(flatten)]
     pub(crate) push: papo_push::PushSettings,
+    #[command(flatten)]
+    pub(crate) files: crate::requests::FileSettings,
+
+    #[command(flatten)]
+    pub(crate) bucket: papo_bucket::BucketSettings,
+
     /// For drills: while this file exists, drop all messages from and to the servidores that it names, one per line
     #[arg(long, value_name = "FILE")]
     pub(crate) drill_cut: Option<PathBuf>,
@@ -97,7 +103,7 @@ fn registration() -> impl TypedValueParser<Value = Registration> {
 
 impl Settings for Servidor {
     fn mistakes(&self) -> Vec<Mistake> {
-        let mut mistakes = Vec::new();
+        let mut mistakes = self.bucket.mistakes();
         match (&self.slots, &self.name, &self.data) {
             (None, name, data) => {
                 if name.is_none() {

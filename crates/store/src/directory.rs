@@ -8,11 +8,13 @@ use std::sync::Arc;
 use rustix::fs::{FlockOperation, flock, statvfs};
 
 use crate::error::{OpenError, SetAsideError};
+use crate::log::Chunks;
 
 const LOCK: &str = "lock";
 const LOG: &str = "log.db";
 const VIEWS: &str = "views.db";
 const MARK: &str = "log.mark";
+const FILES: &str = "files";
 
 /// A data directory that this process has locked, until this is dropped.
 #[derive(Debug)]
@@ -51,6 +53,10 @@ impl DataDir {
         self.path.join(MARK)
     }
 
+    pub(crate) fn chunks(&self) -> Chunks {
+        Chunks(self.path.join(FILES))
+    }
+
     /// Makes creations, renames and deletions in the directory survive a crash.
     pub(crate) fn sync(&self) -> io::Result<()> {
         File::open(&self.path)?.sync_all()
@@ -83,10 +89,12 @@ pub(crate) fn with_companions(path: &Path) -> [PathBuf; 3] {
 /// The used and free space on a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DiskUsage {
-    /// Bytes that the files in the data directory occupy.
+    /// Bytes that the databases in the data directory occupy.
     pub used: u64,
     /// Bytes that this user can still write.
     pub free: u64,
+    /// Bytes that the whole disk has.
+    pub size: u64,
 }
 
 /// Returns how much space the data directory uses, and how much is free on its disk.
@@ -110,10 +118,10 @@ pub fn disk_usage(dir: impl AsRef<Path>) -> io::Result<DiskUsage> {
         }
     }
     let disk = statvfs(dir)?;
-    Ok(DiskUsage { used, free: disk.f_bavail * disk.f_frsize })
+    Ok(DiskUsage { used, free: disk.f_bavail * disk.f_frsize, size: disk.f_blocks * disk.f_frsize })
 }
 
-/// Moves the databases of a data directory into a new subdirectory, named by the time, and returns its path. A servidor that starts on the
+/// Moves the databases and files of a data directory into a new subdirectory, named by the time, and returns its path. A servidor that starts on the
 /// directory afterwards has a new disk. The files keep their names, so that SQLite can still open them.
 ///
 /// # Errors
@@ -126,7 +134,7 @@ pub fn set_aside(dir: impl AsRef<Path>) -> Result<PathBuf, SetAsideError> {
     let data = DataDir::claim(dir)?;
     let mut files = Vec::new();
     files.extend(with_companions(&data.log()));
-    files.push(data.mark());
+    files.extend([data.mark(), data.chunks().0]);
     files.extend(with_companions(&data.views()));
     files.retain(|file| file.symlink_metadata().is_ok());
     if files.is_empty() {

@@ -6,7 +6,9 @@
 //!   with one fsync each. Readers ([`LogReader`], [`ReaderThread`]) see only what is durable.
 //! * `views.db` holds indices derived from the log, so that it can be read in pages ([`Views`]). It may be deleted at any time.
 //!
-//! They are separate because an acknowledgement must wait for as little as possible. The log grows at its end, so a batch of messages is a
+//! The folder `files` holds the bytes that people have uploaded, which belong to the log.
+//!
+//! The databases are separate because an acknowledgement must wait for as little as possible. The log grows at its end, so a batch of messages is a
 //! few consecutive pages, while an index of conversations touches pages all over the file. In one transaction with the log, that index made
 //! each message three times as expensive.
 //!

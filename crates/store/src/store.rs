@@ -13,7 +13,7 @@ use crate::log::{self, LogReader, OpenLog, words};
 use crate::reader_thread::ReaderThread;
 use crate::sqlite::{self, Durability};
 use crate::views::{self, OpenedViews, Views, ViewsThread};
-use crate::writer::{Writer, WriterThread};
+use crate::writer::{Remover, Writer, WriterThread};
 
 /// A data directory that is open, locked and checked. No threads are running yet.
 #[derive(Debug)]
@@ -32,6 +32,8 @@ pub struct StoreThreads {
     pub reader: ReaderThread,
     /// Writes the log. Dropped last, so that it is the last to close `log.db`, and leaves no WAL behind.
     pub writer: Writer,
+    /// The committed index that was stored with the last write.
+    committed: Index,
     dir: Arc<DataDir>,
 }
 
@@ -49,9 +51,15 @@ impl StoreThreads {
         let path = self.dir.log();
         let secured = sqlite::open_writable(&path, Durability::Synced).and_then(|mut connection| {
             let transaction = connection.transaction()?;
-            erased.iter().try_for_each(|what| words::erase(&transaction, *what))?;
+            let mut chunks = Vec::new();
+            for what in erased {
+                chunks.extend(words::erase(&transaction, *what)?);
+            }
             transaction.commit()?;
-            sqlite::secure(&connection, &path)
+            sqlite::secure(&connection, &path)?;
+            // Only now is it certain which rows a crash of the machine would leave.
+            LogReader::open(&self.dir)?.remove_leftovers(self.committed)?;
+            Ok(self.dir.chunks().remove(chunks)?)
         });
         secured.map_err(|error| OpenError::new(&path, &error))
     }
@@ -134,7 +142,9 @@ impl Store {
     fn start_threads(self, reporter: Reporter) -> Result<StoreThreads, DiskError> {
         let Self { log, views, dir } = self;
         let checkpoints = Checkpoints::start(&dir.log(), Durability::Synced, reporter.clone())?;
-        let writer = WriterThread::new(log, Arc::clone(&dir), checkpoints, reporter.clone());
+        let (remover, committed) =
+            (Remover::start(dir.chunks(), reporter.clone())?, log.found.stamp.committed);
+        let writer = WriterThread::new(log, Arc::clone(&dir), checkpoints, remover, reporter.clone());
         let writer = Writer::start(writer)?;
 
         let checkpoints = Checkpoints::start(&dir.views(), Durability::Ordered, reporter.clone())?;
@@ -143,6 +153,6 @@ impl Store {
         let views = Views::start(views)?;
 
         let reader = ReaderThread::start(LogReader::open(&dir)?, reporter)?;
-        Ok(StoreThreads { views, reader, writer, dir })
+        Ok(StoreThreads { views, reader, writer, committed, dir })
     }
 }

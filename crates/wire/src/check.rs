@@ -1,14 +1,15 @@
 //! Checks the names and texts in every incoming message, from any sender.
 
 use papo_core::chat::operation::{
-    CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, SingleSignOn, SubscribeFields,
+    CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, SingleSignOn, StartUpload,
+    SubscribeFields, UploadChunk,
 };
 use papo_core::chat::query::Query;
-use papo_core::chat::{Operation, PasswordHash, Subscription};
-use papo_core::log::{Name, NameKind, NameRef, Text};
+use papo_core::chat::{Attachment, CHUNK_BYTES, MAX_FILES, Operation, PasswordHash, Subscription};
+use papo_core::log::{Blob, Name, NameKind, NameRef, Text};
 use thiserror::Error;
 
-use crate::limits::{EMOJI_BYTES, HASH_BYTES, NAME_LETTERS, SUBSCRIPTION_BYTES};
+use crate::limits::{EMOJI_BYTES, FILE_NAME_CHARS, HASH_BYTES, NAME_LETTERS, SUBSCRIPTION_BYTES};
 use crate::names::{self, NameError};
 use crate::text::{self, TextError};
 
@@ -32,6 +33,12 @@ pub enum BadPart {
     /// A reaction is not one emoji.
     #[error("a reaction is one emoji, or its :shortcode:")]
     Emoji,
+    /// The name of a file is empty or too long.
+    #[error("the name of a file has 1 to {FILE_NAME_CHARS} characters")]
+    FileName,
+    /// A message has too many files.
+    #[error("a message can have {MAX_FILES} files")]
+    TooManyFiles,
     /// A key is missing, or has a value that cannot be used.
     #[error("{0} is missing or not valid")]
     Key(&'static str),
@@ -45,6 +52,8 @@ impl BadPart {
             Self::Text(error) => error.reason(),
             Self::Hash => "hash",
             Self::Emoji => "emoji",
+            Self::FileName => "file_name",
+            Self::TooManyFiles => "too_many_files",
             Self::Key(_) => "key",
         }
     }
@@ -56,6 +65,8 @@ impl BadPart {
             Self::Text(error) => error.description(),
             Self::Hash => "A senha importada não é um hash de argon2id.".to_owned(),
             Self::Emoji => "Uma reação é um emoji, ou o seu :código:.".to_owned(),
+            Self::FileName => format!("O nome de um arquivo tem de 1 a {FILE_NAME_CHARS} caracteres."),
+            Self::TooManyFiles => format!("Uma mensagem pode ter {MAX_FILES} arquivos."),
             Self::Key(key) => format!("O campo {key} falta ou não é válido."),
         }
     }
@@ -85,7 +96,18 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     if let Some(extensions) = operation.extensions_mut().filter(|_| origin != Origin::Backup) {
         extensions.bot = false;
     }
+    let has_files = operation.extensions_mut().map_or(Ok(false), |it| attachments(&mut it.files, origin))?;
+    // Only the message that it edits shows whether there are files.
+    let may_be_empty =
+        has_files || matches!(operation, Operation::EditMessage(edit) if edit.message.as_str().is_some());
     match operation {
+        Operation::StartUpload(start) => return upload(start, origin),
+        Operation::UploadChunk(chunk) => {
+            let data = chunk.data.take().filter(|data| data.0.len() <= CHUNK_BYTES);
+            let Blob(bytes) = data.ok_or(BadPart::Key("data"))?;
+            *chunk = UploadChunk::new(chunk.file, chunk.offset, bytes, chunk.last);
+            return Ok(());
+        }
         // A backup may have an emoji that this release does not know.
         Operation::React(react)
             if origin == Origin::Backup && (1..=EMOJI_BYTES).contains(&react.emoji.len()) => {}
@@ -131,6 +153,7 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
             Field::Text(_, text) => {
                 let said = text.as_str().unwrap_or_default();
                 *text = match origin {
+                    Origin::Here if may_be_empty && said.is_empty() => Text::from(said),
                     Origin::Here => Text::from(text::check_message(said)?),
                     Origin::Elsewhere | Origin::Backup => Text::from(text::check_imported(said)?),
                 };
@@ -149,6 +172,33 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     if let Operation::Login(Login { hash: hash @ None, grant: Some(_) }) = operation {
         *hash = Some(PasswordHash::ERASED);
     }
+    Ok(())
+}
+
+/// Keeps each id once, and nothing else. Returns whether any is left.
+fn attachments(files: &mut Vec<Attachment>, origin: Origin) -> Result<bool, BadPart> {
+    if files.len() > MAX_FILES {
+        return Err(BadPart::TooManyFiles);
+    }
+    // Another system's ids mean nothing here.
+    for file in std::mem::take(files).into_iter().filter(|_| origin != Origin::Elsewhere) {
+        if files.iter().all(|kept| kept.id != file.id) {
+            files.push(file.id.into());
+        }
+    }
+    Ok(!files.is_empty())
+}
+
+/// Replaces the characters of the name that would break a line, or disguise its ending by turning it around.
+fn upload(upload: &mut StartUpload, origin: Origin) -> Result<(), BadPart> {
+    let name = upload.name.as_str().unwrap_or_default();
+    if name.trim().is_empty() || name.chars().count() > FILE_NAME_CHARS {
+        return Err(BadPart::FileName);
+    }
+    let is_harmful =
+        |c: char| c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let (thumbnail, id) = (upload.thumbnail, upload.id.filter(|_| origin == Origin::Backup));
+    *upload = StartUpload { thumbnail, id, ..StartUpload::new(&name.replace(is_harmful, "_"), upload.size) };
     Ok(())
 }
 

@@ -7,6 +7,10 @@ use crate::msgpack::{Malformed, Reader, Token};
 
 /// Longest request of a client, in bytes.
 pub const REQUEST_BYTES: usize = 64 * 1024;
+/// Longest request that carries a chunk of a file, in bytes.
+pub const CHUNK_REQUEST_BYTES: usize = papo_core::chat::CHUNK_BYTES + 4096;
+/// Longest name of a file, in characters.
+pub const FILE_NAME_CHARS: usize = 255;
 /// Longest frame that services read, in bytes, if only to answer that it is too long. The socket disconnects a peer
 /// that sends a longer one, without an answer. This limits how much memory a stranger can use up.
 pub const REFUSED_BYTES: usize = 4 * 1024 * 1024;
@@ -47,6 +51,8 @@ pub struct Limits {
 impl Limits {
     /// For requests of clients.
     pub const REQUEST: Self = Self { bytes: REQUEST_BYTES, items: 1024, depth: DEPTH };
+    /// For requests that carry a chunk of a file.
+    pub const CHUNK: Self = Self { bytes: CHUNK_REQUEST_BYTES, ..Self::REQUEST };
     /// For publications, and the small maps between servidores and the referencia.
     pub const SMALL: Self = Self { bytes: REQUEST_BYTES, items: 16 * 1024, depth: DEPTH };
     /// For replies to clients. Lists of all users may be long.

@@ -4,7 +4,9 @@
 //! under `user`. In private messages the author is under `src`, as existing clients expect, and under `by` if `user` is
 //! someone else.
 
-use papo_core::chat::operation::Fields;
+use std::borrow::Cow;
+
+use papo_core::chat::operation::Field;
 use papo_core::chat::{Operation, Record};
 use papo_core::log::Index;
 use serde::{Deserialize, Serialize};
@@ -57,8 +59,11 @@ pub(crate) struct Flat<'a> {
     service: &'static str,
     #[serde(flatten)]
     author: Option<Author<'a>>,
-    #[serde(flatten)]
-    fields: Fields<'a>,
+    #[serde(flatten, serialize_with = "fields")]
+    operation: Cow<'a, Operation>,
+    /// The text alone, if `message` also has links for the clients that know no files.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    caption: Option<&'a str>,
     #[serde(flatten)]
     stamps: Stamps,
     index: Index,
@@ -72,16 +77,30 @@ impl<'a> Flat<'a> {
     /// `previous` is the index of the record before it in the same conversation, if known.
     pub(crate) fn new(record: &'a Record, previous: Option<Index>) -> Self {
         let author = Some(record.from.as_str()).filter(|author| !author.is_empty());
+        let caption = record.text().filter(|_| record.files().any(|file| file.url.is_some()));
+        let mut operation = Cow::Borrowed(&record.operation);
+        if let Some(with_links) = caption.and_then(|_| record.text_with_links()) {
+            for field in operation.to_mut().fields_mut() {
+                if let Field::Text(_, text) = field {
+                    *text = with_links.as_str().into();
+                }
+            }
+        }
         Self {
             service: record.operation.wire_name(),
             author: author.map(|author| Author::of(&record.operation, author)),
-            fields: record.operation.fields(),
+            operation,
+            caption,
             stamps: Stamps::new(record.time, record.clock),
             index: record.index,
             previous,
             request_id: record.request_id.as_deref(),
         }
     }
+}
+
+fn fields<S: serde::Serializer>(operation: &Operation, serializer: S) -> Result<S::Ok, S::Error> {
+    operation.fields().serialize(serializer)
 }
 
 /// The fields of a record besides its operation.

@@ -1,8 +1,8 @@
 //! JSON schemas of the `data` of requests and replies. Those of operations and queries come from their types.
 
-use papo_core::chat::Operation;
 use papo_core::chat::operation::{Login, OperationReply, SetPassword};
 use papo_core::chat::query::{Query, QueryReply};
+use papo_core::chat::{FileInfo, Operation};
 use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, SchemaGenerator};
 use serde_json::{Value, json};
@@ -106,6 +106,8 @@ pub fn failure() -> Value {
 pub fn record() -> Value {
     let keys = json!({
         "service": text("The operation, such as `publish`, `message` or `react`. The record also has that request's keys."),
+        "files": { "type": "array", "items": FileInfo::json_schema(&mut generator(SchemaSettings::for_serialize)) },
+        "caption": text("With files: the text alone. `message` then ends with a line for each, with its name and link."),
         "index": number("Its place in the log. `reply_to` and `target` refer to this."),
         "timestamp": text("When it happened (RFC 3339)."),
         "user": text("Its author, unless it has `src` or `by`."),

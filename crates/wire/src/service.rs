@@ -1,8 +1,8 @@
 use std::fmt;
 
 use papo_core::chat::Operation;
-use papo_core::chat::operation::SaveMarkers;
-use papo_core::chat::query::{Query, QueryReply};
+use papo_core::chat::operation::{SaveMarkers, UploadChunk};
+use papo_core::chat::query::{Download, Query, QueryReply};
 
 /// A service that clients can request, by its name on the wire: an [operation](Operation) of the chat, a read, or an import.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -32,6 +32,10 @@ impl Service {
     /// Creates an invitation.
     pub const INVITATION: Self = Self("invitation");
 
+    /// Adds bytes to an upload.
+    pub const CHUNK: Self = Self(UploadChunk::WIRE_NAME);
+    /// Reads bytes of a file.
+    pub const DOWNLOAD: Self = Self(Download::WIRE_NAME);
     /// The services that concern the cluster or an operator, and write nothing.
     const OTHER_READS: [Self; 4] = [Self::STATUS, Self::EXPORT, Self::INVITATION, Self::FEATURES];
 
@@ -71,9 +75,11 @@ impl Service {
         !Self::OTHER_READS.contains(&self) && !Query::WIRE_NAMES.contains(&self.0)
     }
 
-    /// Whether a person may request it through a gateway: not the services of operators, servidores and gateways themselves.
+    /// Whether a person may request it through a gateway: not the services of operators, servidores and gateways themselves,
+    /// and not those that carry bytes, for which it has routes of their own.
     pub fn is_for_people(self) -> bool {
-        ![Self::STATUS, Self::EXPORT, Self::IMPORT, Self::RESTORE].contains(&self)
+        ![Self::STATUS, Self::EXPORT, Self::IMPORT, Self::RESTORE, Self::CHUNK, Self::DOWNLOAD]
+            .contains(&self)
             && Operation::requester_of(self.0).is_none()
             && !Query::is_for_tools(self.0)
     }

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::{ConversationRef, Field, Login, Requester};
-use papo_core::chat::query::{Asker, Plan, Query, QueryReply};
+use papo_core::chat::operation::{ConversationRef, Field, Login, Requester, StartUpload, UploadChunk};
+use papo_core::chat::query::{Asker, FilePart, Plan, Query, QueryReply};
 use papo_core::chat::views::{List, Rows, Tables, was_accepted};
 use papo_core::chat::{
-    CLUSTER_VERSION, ChatState, Invitation, Live, NameResolver, Operation, Outcome, PasswordHash, Record,
-    Refusal, Timeline, TokenDigest, ViewUpdate,
+    CHUNK_BYTES, CLUSTER_VERSION, ChatState, FileId, Invitation, Live, Media, NameResolver, Operation,
+    Outcome, PasswordHash, Record, Refusal, Timeline, TokenDigest, ViewUpdate,
 };
 use papo_core::clock::{Instant, Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
@@ -176,6 +176,11 @@ impl MemoryChat {
         })? {
             Plan::Reply(reply) | Plan::AfterMarkers(reply) => reply,
             Plan::Read(read) => read.run(&self.tables).run(&self.state, &|_| {})?,
+            Plan::Chunk(at) => {
+                let entry = self.tables.entry(at.entry).expect("it is applied");
+                let data = entry.bytes().expect("it is not erased")[at.skip..].to_vec();
+                QueryReply::Download(Box::new(FilePart { data }))
+            }
             plan => panic!("{plan:?} is answered with records"),
         };
         Ok(json!(reply))
@@ -279,7 +284,52 @@ impl MemoryChat {
         {
             author = USERS.into_iter().find(|user| self.state.is_admin(&name(user))).unwrap_or(author);
         }
+        let has_file = ["chunk", "cancel_upload", "avatar"].contains(&service);
+        if has_file || matches!(service, "publish" | "message") && random.u8(..8) == 0 {
+            let bytes = if service == "chunk" { &[][..] } else { text.as_bytes() };
+            if let Ok(file) = self.upload(author, "foto.gif", bytes, service != "chunk") {
+                let of_file = [
+                    ("file", json!(file)),
+                    ("files", json!([file])),
+                    ("offset", json!(0)),
+                    ("data", json!([])),
+                    ("last", json!(true)),
+                ];
+                keys.extend(of_file.map(|(key, value)| (key.to_owned(), value)));
+            }
+        }
+        if service == "upload" {
+            keys.remove("id");
+        }
         self.attempt(author, service, json!(keys), random);
+    }
+
+    /// Uploads a file, which counts as a picture. Without `is_complete`, its size is not known and more may follow.
+    ///
+    /// # Errors
+    /// The first refusal.
+    pub fn upload(
+        &mut self,
+        author: &str,
+        name: &str,
+        bytes: &[u8],
+        is_complete: bool,
+    ) -> Result<FileId, Refusal> {
+        let start = self.write(
+            author,
+            true,
+            StartUpload::new(name, is_complete.then_some(bytes.len() as u64)).into(),
+        )?;
+        let file = self.state.file_started_at(start);
+        for (offset, bytes) in (0..).step_by(CHUNK_BYTES).zip(bytes.chunks(CHUNK_BYTES)) {
+            let media = Some(Media { media_type: "image/gif".to_owned(), pixels: None });
+            self.write(
+                author,
+                true,
+                UploadChunk { media, ..UploadChunk::new(file, offset, bytes, false) }.into(),
+            )?;
+        }
+        Ok(file)
     }
 
     /// The id of an invitation link, a token or a subscription, whichever the service needs.

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::operation::Field;
+use papo_core::chat::operation::{Extensions, Field, SendToChannel, StartUpload, UploadChunk};
 use papo_core::chat::query::{Query, QueryReply};
 use papo_core::chat::{
-    CLUSTER_VERSION, ChatState, NameResolver, Operation, Reservation, RestoreStep, Signal,
+    CLUSTER_VERSION, ChatState, FileId, FileLimits, FileUpkeep, Media, NameResolver, Operation, Reservation,
+    RestoreStep, Signal,
 };
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameRef, Payload, RequestId, Salt};
@@ -15,6 +16,9 @@ use serde_json::{Value, json};
 
 /// The time of all samples.
 pub const TIME: WallTime = WallTime::from_nanos(1_762_204_447_123_456_789);
+
+/// The file of all samples.
+const FILE: FileId = FileId(0xf11e);
 
 /// Returns the identity of a servidor with this disk.
 pub fn id(name: &str, disk: u64) -> ServerId {
@@ -56,11 +60,11 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "emoji": "👍", "title": "Sala", "name": if service == "rename" { "Sala" } else { service }, "users": [user, "dora", "eva"],
             "channel": if service == "group" { "grupo-1" } else { channel },
             "markers": [{"channel": channel, "upto": 2, "users": [user]}], "mentions_all": true,
-            "display_name": "Ana Lima", "display_key": "ana lima", "admin": true, "uses": 5, "expires_in": 3600, "id": 7, "secret": text,
+            "display_name": "Ana Lima", "display_key": "ana lima", "admin": true, "uses": 5, "expires_in": 3600, "id": if service == "upload" { json!(null) } else { json!(7) }, "secret": text,
             "level": "mentions", "seconds": 1800, "endpoint": "https://push.example/1", "p256dh": "BAc", "auth": "c2Fs",
             "language": "pt-BR", "page": "https://papo.example/", "signing_key": "07".repeat(32),
             "color": "#a30200", "digest": if service == "hook" { "07" } else { "08" }.repeat(32), "identity": "07".repeat(32), "issuer": "https://sso.example",
-            "session_seconds": 3600,
+            "session_seconds": 3600, "file": FILE, "size": 3, "offset": 0, "data": b"GIF", "len": 3, "last": true,
         }),
     ];
     let fields: Value =
@@ -85,6 +89,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
         "channel": channel, "with": channel.is_none().then_some(user), "users": [user], "since": index,
         "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
+        "file": FILE, "offset": index,
     });
     let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut query = read.unwrap_or_else(|| panic!("there is no query {service}"));
@@ -100,10 +105,14 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
 /// If one of its keys is missing in this file. Add it then.
 pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: Index) -> Option<QueryReply> {
     let time = "2025-11-03T21:14:07.123456Z";
+    let file = json!({
+        "id": FILE, "name": text, "size": 3, "type": "image/gif", "width": 2, "height": 1, "thumbnail": FileId(7),
+        "url": "/api/v1/files/000000000000f11e", "received": 3, "complete": true,
+    });
     let message = json!({
         "index": index, "user": user, "message": text, "timestamp": time, "link": "29-642b73c0a8a00",
         "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user], "mentions_all": true, "bot": true, "color": "#a30200",
-        "reactions": {"👍": [user]}, "replies": 3, "pinned": true,
+        "reactions": {"👍": [user]}, "replies": 3, "pinned": true, "files": [file],
     });
     let deleted = json!({
         "index": 2, "user": user, "message": null, "timestamp": time, "link": "2-1", "reactions": {}, "replies": 1,
@@ -118,13 +127,19 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
     };
     let keys = match service {
         "about" => entry,
+        "file" => file,
+        "download" => json!({"data": b"GIF"}),
+        "storage" => json!({
+            "max_file_size": 100, "account_quota": 1000, "chat_quota": 10_000, "account_used": 3, "chat_used": index,
+            "chunk_bytes": 64, "max_files": 20,
+        }),
         "directory" => json!({"channels": [entry]}),
         "preferences" => json!({
             "conversations": [{"channel": channel, "level": "all"}, {"with": user, "level": "none"}], "paused": true,
             "paused_until": time,
         }),
         _ => json!({
-            "people": [{"user": user, "display_name": text, "admin": true, "by_operator": true, "removed": true, "bot": true, "owner": user, "sso": true, "sso_only": true}],
+            "people": [{"user": user, "display_name": text, "avatar": FILE, "admin": true, "by_operator": true, "removed": true, "bot": true, "owner": user, "sso": true, "sso_only": true}],
             "tokens": [{"id": 7, "name": text, "user": user, "channel": channel, "created": time, "bot": true}], "bots": [user],
             "may_create_bot": true,
             "invitations": [{
@@ -199,6 +214,32 @@ pub fn restore_steps(time: WallTime) -> Vec<RestoreStep> {
     reservations.into_iter().map(RestoreStep::Reserve).chain([record]).collect()
 }
 
+/// Returns an upload that is cancelled, one whose bytes are in a bucket and that is sent, and a profile picture. Only a
+/// backup can choose their ids.
+fn uploads() -> Vec<Operation> {
+    let limits = FileLimits { file: Some(100), account: None, chat: Some(1000) };
+    let upload = |id, in_bucket| StartUpload {
+        id: Some(id),
+        in_bucket,
+        limits,
+        ..StartUpload::new("ação.gif", Some(3))
+    };
+    let media = Some(Media { media_type: "image/gif".to_owned(), pixels: Some((2, 1)) });
+    let chunk = |id| UploadChunk { media: media.clone(), ..UploadChunk::new(id, 0, *b"GIF", false) };
+    let sent = FileId(7);
+    let extensions = Extensions { files: vec![sent.into()], ..Extensions::default() };
+    vec![
+        upload(FILE, false).into(),
+        operation("cancel_upload", "", "", ""),
+        upload(sent, true).into(),
+        UploadChunk { data: None, in_bucket: true, seal: "07".repeat(32).into(), ..chunk(sent) }.into(),
+        SendToChannel { extensions, ..SendToChannel::new(name("Geral").into(), "".into()) }.into(),
+        upload(FILE, false).into(),
+        chunk(FILE).into(),
+        operation("avatar", "", "", ""),
+    ]
+}
+
 /// Returns every possible request: from operators, from users, and for users imported from another system.
 pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let operator = |payload| (None, RequestId::Operator("pedido-1".to_owned()), payload);
@@ -238,13 +279,30 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
             RestoreStep::Record { operation, time: TIME, clock, is_authenticated: true, is_tracked: false };
         (Some(name("caio")), RequestId::Client(service.to_owned()), Payload::Restore(step))
     }));
-    let purge = (version >= 2).then(|| operator(Payload::Purge { channel: 1, entries: vec![2, 3] }));
+    let restored =
+        restored.chain((1..).zip(uploads()).filter(|_| version >= 2).map(|(number, operation)| {
+            let step = RestoreStep::Record {
+                operation,
+                time: TIME,
+                clock: Lamport::new(5),
+                is_authenticated: true,
+                is_tracked: true,
+            };
+            (Some(name("caio")), RequestId::Client(format!("arquivo-{number}")), Payload::Restore(step))
+        }));
+    let upkeep = [
+        Payload::Purge { channel: 1, entries: vec![2, 3] },
+        Payload::Files(FileUpkeep::Room { name: "servidor-1".to_owned(), bytes: 1 << 33 }),
+        Payload::Files(FileUpkeep::Expire(TIME)),
+        Payload::Files(FileUpkeep::Swept(FILE, 9)),
+    ];
+    let upkeep = upkeep.into_iter().filter(|_| version >= 2).map(operator);
     let all = operators.into_iter().chain(logins).chain(people).chain(imported).chain(about_others);
     // These delete the channel and then Ana's account, so they must come last.
     let is_last = |(_, _, payload): &(_, _, Payload)| {
         matches!(payload, Payload::Chat(Operation::DeleteAccount(_) | Operation::DeleteChannel(_)))
     };
-    let (mut last, all): (Vec<_>, Vec<_>) = all.chain(restored).chain(purge).partition(is_last);
+    let (mut last, all): (Vec<_>, Vec<_>) = all.chain(restored).chain(upkeep).partition(is_last);
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {
         authenticated_user: author.is_some().then_some(7),

@@ -18,14 +18,17 @@ impl Dispatcher {
         if !self.connections.admit(now, path.connection(), bytes, rate) {
             return Err(Refusal::TooFast);
         }
-        if payload.len() > self.policy.most_payload {
+        let is_large = payload.len() > self.policy.most_payload;
+        if is_large && !super::refusal::is_chunk(payload) {
             return Err(Refusal::TooLarge);
         }
         if self.stopping {
             return Err(Refusal::Stopping);
         }
+        // Chunks of files leave most of the memory to messages.
+        let most_bytes = if is_large { self.policy.most_bytes / 4 } else { self.policy.most_bytes };
         let full = self.waiting.len() + self.pausing.len() >= self.policy.most_waiting
-            || self.requests.bytes() + payload.len() > self.policy.most_bytes
+            || self.requests.bytes() + payload.len() > most_bytes
             || self.requests.len() >= MOST_REQUESTS;
         if full { Err(Refusal::Overloaded) } else { Ok(()) }
     }

@@ -62,9 +62,16 @@ pub(crate) fn may_write(payload: &[u8]) -> bool {
     }
 }
 
-/// Returns whether a request with this payload is about read markers or presence.
+/// Returns whether a request with this payload is about read markers or presence, or about the state of files: a browser that
+/// asks for a picture cannot say what it has seen.
 pub(crate) fn is_live(payload: &[u8]) -> bool {
-    service_of(payload).is_ok_and(Service::is_live)
+    service_of(payload)
+        .is_ok_and(|service| service.is_live() || matches!(service.as_str(), "file" | "storage"))
+}
+
+/// Returns whether this payload may be longer than others, because it carries a chunk of a file.
+pub(crate) fn is_chunk(payload: &[u8]) -> bool {
+    matches!(service_of(payload), Ok(Service::CHUNK | Service::RESTORE))
 }
 
 /// Returns whether the answer may take long because of a password.

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use papo_broker::dispatcher::{Dropped, Policy, Refusal, Retry, Unsent};
-use papo_core::chat::Operation;
-use papo_core::chat::operation::Login;
+use papo_core::chat::operation::{Login, UploadChunk};
 use papo_core::chat::query::Query;
+use papo_core::chat::{CHUNK_BYTES, FileId, Operation};
 use papo_core::clock::{Lamport, WallTime};
 use papo_service::RateLimit;
 use papo_wire::Service;
@@ -445,6 +445,17 @@ fn requests_beyond_the_memory_limit_are_refused_at_once() {
     assert_eq!(harness.only_got().client, "bia");
     harness.pass(5000);
     assert_eq!(harness.dispatcher.gauges().bytes, 0, "what is answered is not held any more");
+}
+
+#[test]
+fn chunks_of_files_may_be_long_and_leave_memory_to_messages() {
+    let mut harness = Harness::new(Policy { most_bytes: 6 * CHUNK_BYTES, ..Policy::default() });
+    let chunk = UploadChunk::new(FileId(1), 0, vec![0; CHUNK_BYTES], false);
+    for client in ["ana", "bia"] {
+        harness.ask(client, &Request::new(Body::Write(chunk.clone().into())).encode());
+    }
+    harness.ask("caio", &publish("oi"));
+    assert_eq!(harness.only_got().client, "bia");
 }
 
 #[test]

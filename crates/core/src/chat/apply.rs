@@ -82,7 +82,9 @@ impl ChatState {
         };
         if let Some(known) = key.and_then(|key| self.dedup_table.recall(key)) {
             let RecordedOutcome { index, outcome, content_hash } = known;
-            return ApplyResult { outcome, retry_of: Some(index), content_hash, ..result };
+            // No file has these bytes or this name, so nothing else would erase them.
+            let is_discarded = entry.payload.operation().is_some_and(Operation::is_upload);
+            return ApplyResult { outcome, retry_of: Some(index), content_hash, is_discarded, ..result };
         }
         let context = self.context_of(entry);
         let operation = entry.payload.operation();
@@ -160,8 +162,10 @@ impl ChatState {
                     self.purging.remove(channel);
                 }
                 self.erasures.extend(entries.iter().copied().map(ErasableData::Text));
+                entries.iter().for_each(|entry| self.end_files_of(*entry));
                 self.note(Change::Purged { channel: *channel, entries: entries.clone() });
             }
+            Payload::Files(upkeep) => self.keep_up_files(upkeep),
             // The voters belong to the log, not to this state.
             Payload::Noop | Payload::AddVoter(_) | Payload::RemoveVoter { .. } => {}
         }

@@ -24,6 +24,7 @@ mod dedup_table;
 mod desired_members;
 mod digest;
 mod erasable_text;
+mod files;
 mod fingerprint;
 mod invitation_links;
 mod invitations;
@@ -58,6 +59,10 @@ pub use apply::ApplyResult;
 pub use dedup_table::RecordedOutcome;
 pub use desired_members::DesiredMembers;
 pub use digest::HistoryDigest;
+pub use files::{
+    AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
+    FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,
+};
 pub use fingerprint::{ContentHash, RequestKey};
 pub use invitations::{INVITATION_LIFETIME, Invitation, InvitationGrant};
 pub use live::{Live, Signal};

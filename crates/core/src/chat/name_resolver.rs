@@ -1,6 +1,6 @@
 use super::accounts::PasswordHash;
 use super::names::Names;
-use super::operation::{Field, Operation};
+use super::operation::{Field, Operation, UploadChunk};
 use super::state::ChatState;
 use crate::log::{Entry, Index, Name, NameKind, NameRef, Payload, Salt};
 
@@ -40,6 +40,9 @@ impl NameResolver {
     }
 
     fn resolve_operation(&mut self, chat: &ChatState, index: Index, operation: &mut Operation, salt: Salt) {
+        if let Operation::UploadChunk(UploadChunk { data: Some(data), seal, .. }) = operation {
+            *seal = data.digest().into();
+        }
         for (field, number) in operation.fields_mut().into_iter().zip((1..=u8::MAX).cycle()) {
             match field {
                 Field::Text(_, text) => *text = text.salted(salt.derive(number)),

@@ -114,6 +114,36 @@ refusals! {
     /// There is no such token or hook.
     NoSuchToken = 24, "no_such_token", "Token não existe.",
         "There is no such token.";
+    /// There is no such file, or the author may not use it.
+    NoSuchFile = 25, "no_such_file", "Arquivo não existe.",
+        "There is no such file.";
+    /// The file is larger than allowed.
+    FileTooLarge = 26, "file_too_large", "O arquivo é maior do que este chat permite.",
+        "The file is larger than this chat allows.";
+    /// The author's files would exceed their quota.
+    AccountQuota = 27, "account_quota", "Seus arquivos passariam da cota da sua conta. Apague alguns antes.",
+        "Your files would exceed the quota of your account. Delete some first.";
+    /// All files together would exceed their quota.
+    ChatQuota = 28, "chat_quota", "Os arquivos deste chat passariam da cota dele. Apague alguns, ou fale com quem o opera.",
+        "The files of this chat would exceed its quota. Delete some, or ask its operator.";
+    /// The file would take room that a disk keeps for messages.
+    NoRoom = 29, "no_room", "Os discos do chat não têm espaço para este arquivo: o que resta é das mensagens. Fale com quem o opera.",
+        "The disks of the chat have no room for this file: what is left is kept for messages. Ask its operator.";
+    /// The chunk is not the next one of its file.
+    WrongOffset = 30, "wrong_offset", "Este não é o próximo pedaço do arquivo, ou não tem o tamanho certo.",
+        "This is not the next part of the file, or it has the wrong size.";
+    /// Bytes of the file are missing.
+    IncompleteFile = 31, "incomplete_file", "O arquivo ainda não chegou inteiro.",
+        "The file has not arrived in full yet.";
+    /// The author has as many unsent files as allowed.
+    TooManyUploads = 32, "too_many_uploads", "Você tem 100 arquivos que não estão em nenhuma mensagem. Envie ou cancele algum antes.",
+        "You have 100 files that are in no message. Send or cancel one first.";
+    /// The file cannot be a profile picture or a thumbnail.
+    NotAPicture = 33, "not_a_picture", "Isso pede uma imagem PNG, JPEG, GIF, WebP ou AVIF. Uma foto de perfil pode ter até 1 MiB.",
+        "This needs a PNG, JPEG, GIF, WebP or AVIF picture. A profile picture can have up to 1 MiB.";
+    /// An edit would leave a message with neither text nor files.
+    EmptyMessage = 34, "empty_message", "A mensagem está vazia.",
+        "The message is empty.";
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";

@@ -1,5 +1,6 @@
 use serde::{Deserialize, Serialize};
 
+use super::files::{FileInfo, with_links};
 use super::operation::{ConversationRef, Operation};
 use super::tips::ConversationId;
 use super::topic::ConversationTopic;
@@ -28,6 +29,23 @@ impl Record {
     /// The text of the message; `None` if this is not a message or the text was erased.
     pub fn text(&self) -> Option<&str> {
         self.operation.text()?.as_str()
+    }
+
+    /// The files of the message.
+    pub fn files(&self) -> impl Iterator<Item = &FileInfo> {
+        let files = self.operation.extensions().into_iter().flat_map(|extensions| &extensions.files);
+        files.filter_map(|file| file.info.as_deref())
+    }
+
+    /// The same, to change them.
+    pub fn files_mut(&mut self) -> impl Iterator<Item = &mut FileInfo> {
+        let files = self.operation.extensions_mut().into_iter().flat_map(|extensions| &mut extensions.files);
+        files.filter_map(|file| file.info.as_deref_mut())
+    }
+
+    /// The text for clients that know no files: a line with its name and link follows for each.
+    pub fn text_with_links(&self) -> Option<String> {
+        Some(with_links(self.text()?, self.files()))
     }
 
     /// The root of the thread, if this is a reply.

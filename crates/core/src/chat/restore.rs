@@ -62,7 +62,8 @@ pub struct Provenance {
 }
 
 impl ChatState {
-    /// Returns an accepted operation as it is exported; `None` for those of deleted channels.
+    /// Returns an accepted operation as it is exported; `None` for those of deleted channels, and for uploads. A backup
+    /// takes a file with its message.
     ///
     /// The deletion itself is exported, because earlier pages of the same export may hold the channel. So is a batch whose
     /// markers are all gone: an import must see that the chat has had it.
@@ -72,6 +73,7 @@ impl ChatState {
         let is_gone = |channel: &NameRef| self.channels.is_deleted(channel.id(index));
         match entry.payload.operation_mut()? {
             Operation::DeleteChannel(_) => {}
+            operation if operation.is_upload() => return None,
             Operation::SaveMarkers(batch) => {
                 batch.markers.retain(|marker| !marker.channel.as_ref().is_some_and(is_gone));
             }
@@ -83,6 +85,7 @@ impl ChatState {
             }
         }
         let mut record = self.record(entry)?;
+        record.files_mut().for_each(|file| file.url = None);
         // A login that is repeated under its id is answered with the session, so the id is as secret as a password.
         if entry.payload.gives_a_session() {
             record.request_id = None;

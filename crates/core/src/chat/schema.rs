@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
-use super::ConversationTopic;
 use super::operation::Color;
 use super::query::Limit;
-use crate::log::{NameRef, Text};
+use super::{ConversationTopic, FileId};
+use crate::log::{Blob, NameRef, Text};
 
 macro_rules! schemas {
     ($($Type:ident: $schema:tt,)*) => {
@@ -32,5 +32,7 @@ schemas! {
     Text: {"type": "string"},
     ConversationTopic: {"type": "string"},
     Color: {"type": "string", "pattern": "^#[0-9a-fA-F]{6}$"},
+    FileId: {"type": "string", "pattern": "^[0-9a-fA-F]{16}$"},
+    Blob: {"type": "string", "format": "binary"},
     Limit: {"type": ["integer", "null"], "minimum": 0},
 }

@@ -7,6 +7,7 @@ use super::dedup_table::{DedupTable, RecordedOutcome};
 use super::desired_members::DesiredMembers;
 use super::digest::HistoryDigest;
 use super::erasable_text::ErasableText;
+use super::files::Files;
 use super::fingerprint::RequestKey;
 use super::invitation_links::InvitationLinks;
 use super::invitations::UsedInvitations;
@@ -77,6 +78,7 @@ pub struct ChatState {
     pub(super) changes: Vec<Change>,
     /// What it has removed from the state, and erases besides what its operation names. Empty between entries.
     pub(super) erasures: Vec<ErasableData>,
+    pub(super) files: Files,
     pub(super) private_topics: PrivateTopics,
     pub(super) invitations: UsedInvitations,
     pub(super) invitation_links: InvitationLinks,
@@ -136,6 +138,7 @@ impl ChatState {
             tracked_since: None,
             changes: Vec::new(),
             erasures: Vec::new(),
+            files: Files::default(),
             private_topics: PrivateTopics::default(),
             invitations: UsedInvitations::default(),
             invitation_links: InvitationLinks::new(),
@@ -253,7 +256,10 @@ impl ChatState {
             _ => None,
         };
         let from = self.users.display(entry.author.id(entry.index)).to_owned();
-        let operation = self.with_names(&entry.payload, entry.index).operation()?.clone();
+        let mut operation = self.with_names(&entry.payload, entry.index).operation()?.clone();
+        if let Some(extensions) = operation.extensions_mut() {
+            self.describe_files(entry.index, &mut extensions.files);
+        }
         Some(Record { index: entry.index, time, clock, from, operation, request_id })
     }
 

@@ -1,8 +1,8 @@
 use serde::{Deserialize, Serialize};
 
-use super::{EntryPlaintexts, NameRef, Payload, Text};
-use crate::chat::RestoreStep;
-use crate::chat::operation::Field;
+use super::{Blob, EntryPlaintexts, NameRef, Payload, Text};
+use crate::chat::operation::{Field, UploadChunk};
+use crate::chat::{Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 
 /// The index of an entry in the log. The first is 1; 0 means "before the first entry".
@@ -47,7 +47,7 @@ pub struct Entry {
 /// Personal data that is erased from every disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ErasableData {
-    /// The text of this entry: a message, a subject or a password hash.
+    /// The text of this entry: a message, a subject, a password hash, or the name or a chunk of a file.
     Text(Index),
     /// The name that this entry introduces for its author.
     Name(Index),
@@ -78,9 +78,32 @@ impl Entry {
         }
     }
 
-    /// Removes the plaintexts of all texts and returns them. Digests and checksums cover the rest, which
-    /// never changes.
+    /// The chunk of a file, if it holds one.
+    pub fn chunk(&self) -> Option<&UploadChunk> {
+        if let Operation::UploadChunk(chunk) = self.payload.operation()? { Some(chunk) } else { None }
+    }
+
+    /// The bytes of its chunk.
+    pub fn bytes(&self) -> Option<&[u8]> {
+        Some(&self.chunk()?.data.as_ref()?.0)
+    }
+
+    /// Whether it holds a chunk whose bytes were left on the disk. No other servidor may get it like that.
+    pub fn lacks_bytes(&self) -> bool {
+        self.chunk().is_some_and(|chunk| chunk.digest().is_some() && chunk.data.is_none())
+    }
+
+    /// Gives its chunk these bytes, or none.
+    pub fn set_bytes(&mut self, bytes: Option<Blob>) {
+        if let Some(Operation::UploadChunk(chunk)) = self.payload.operation_mut() {
+            chunk.data = bytes;
+        }
+    }
+
+    /// Removes the plaintexts of all texts and returns them, and drops the bytes of a chunk. Digests and
+    /// checksums cover the rest, which never changes.
     pub fn take_plaintexts(&mut self) -> EntryPlaintexts {
+        self.set_bytes(None);
         self.texts().into_iter().map(Text::erase).collect()
     }
 
@@ -123,8 +146,9 @@ impl Entry {
         erased != *self
     }
 
-    /// Erases the texts that users wrote in this entry, and any password hash. Names stay.
+    /// Erases the texts that users wrote in this entry, any password hash, and the bytes of a chunk. Names stay.
     pub fn erase_text(&mut self) {
+        self.set_bytes(None);
         let Some(operation) = self.payload.operation_mut() else { return };
         for field in operation.fields_mut() {
             match field {

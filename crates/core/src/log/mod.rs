@@ -15,6 +15,7 @@
 //! The log is never compacted, because it is the history that users read. Entries that have left the window
 //! are read back from the disk.
 
+mod blob;
 mod entry;
 mod name;
 mod payload;
@@ -22,6 +23,7 @@ mod persist;
 mod text;
 mod window;
 
+pub use blob::Blob;
 pub use entry::{Entry, Epoch, ErasableData, Index, Position, RequestId};
 pub use name::{Name, NameKind, NameRef};
 pub use payload::{Bootstrap, ClusterId, EntryPlaintexts, Payload};

@@ -1,7 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Index, SaltedPlaintext, Text};
-use crate::chat::{Operation, RestoreStep};
+use crate::chat::{FileUpkeep, Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 use crate::voters::{DiskId, ServerId, ServerName, Voter};
 
@@ -62,6 +62,8 @@ pub enum Payload {
         /// The entries; none when all are erased.
         entries: Vec<Index>,
     },
+    /// What a servidor has found about files.
+    Files(FileUpkeep),
 }
 
 impl Payload {
@@ -100,13 +102,14 @@ impl Payload {
                 | Self::Imported { .. }
                 | Self::Restore(_)
                 | Self::Purge { .. }
+                | Self::Files(_)
         )
     }
 
     /// The cluster version that it needs. It is not appended until all voters support that version, because
     /// an older build could not even read it.
     pub fn required_version(&self) -> u32 {
-        let own = if matches!(self, Self::Restore(_) | Self::Purge { .. }) { 2 } else { 0 };
+        let own = if matches!(self, Self::Restore(_) | Self::Purge { .. } | Self::Files(_)) { 2 } else { 0 };
         self.operation().map_or(0, |operation| operation.handler().since_version()).max(own)
     }
 
@@ -123,6 +126,7 @@ impl Payload {
     pub(crate) fn approximate_size(&self) -> usize {
         256 + match self.operation() {
             Some(Operation::EditMessage(edit)) => edit.message.len(),
+            Some(Operation::UploadChunk(chunk)) => chunk.digest().map_or(0, |_| chunk.len as usize),
             operation => operation.and_then(Operation::text).map_or(0, Text::len),
         }
     }

@@ -171,6 +171,16 @@ impl LogWindow {
         }
     }
 
+    /// Replaces the entries in memory that [lack their bytes](Entry::lacks_bytes) by what `read` returns for them.
+    pub(crate) fn load_bytes<E>(&mut self, mut read: impl FnMut(Index) -> Result<Entry, E>) -> Result<(), E> {
+        for entry in self.tail.iter_mut().filter(|entry| entry.lacks_bytes()) {
+            let whole = read(entry.index)?;
+            self.tail_bytes = self.tail_bytes - approximate_size(entry) + approximate_size(&whole);
+            *entry = Arc::new(whole);
+        }
+        Ok(())
+    }
+
     /// The approximate size of the entries in memory, in bytes.
     pub fn bytes_in_memory(&self) -> usize {
         self.tail_bytes

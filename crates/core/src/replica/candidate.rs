@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow::{Break, Continue};
 use std::sync::Arc;
 
-use super::coordinator::MAX_UNAPPLIED;
+use super::coordinator::{MAX_LOG_BYTES, MAX_UNAPPLIED};
 use super::coordinator_state::Coordinator;
 use super::follower::Follower;
 use super::{Message, Notice, Replica, RoleChange, RoleState, SharedState, VoteGranted};
@@ -28,7 +28,7 @@ pub(super) struct Candidate {
     own_vote_is_durable: bool,
     /// The voter with the most up-to-date log, while that log is being copied.
     log_source: Option<LogSource>,
-    /// Whether this servidor has already deferred once. It then copies a log of any length.
+    /// Whether this servidor has already deferred once. It then copies as much as its memory holds.
     has_deferred: bool,
     until: Instant,
     ask_again: Instant,
@@ -166,7 +166,10 @@ impl Candidate {
         if let Some((id, vote)) = most_up_to_date
             && vote.last > shared.log.last()
         {
-            if vote.last.index > shared.log.last().index + MAX_UNAPPLIED && !self.has_deferred {
+            // Only copying shows how large the entries are.
+            let copied = shared.log.bytes_in_memory();
+            let is_long = vote.last.index > shared.log.last().index + MAX_UNAPPLIED || copied > MAX_LOG_BYTES;
+            if is_long && !self.has_deferred || copied > 3 * MAX_LOG_BYTES {
                 return defer_to_longer_log(shared, now);
             }
             let id = id.clone();
@@ -244,8 +247,8 @@ impl Replica {
     }
 }
 
-/// Defers once to a voter that is more than [`MAX_UNAPPLIED`] entries ahead. It can start at once, while
-/// copying its log takes long and fills memory.
+/// Defers to a voter that is far ahead. It can start at once, while copying its log takes long and fills
+/// memory.
 fn defer_to_longer_log(shared: &mut SharedState, now: Now) -> RoleChange {
     let election_due_at = now.instant + shared.settings.timing.election_timeout * 2 + shared.random_backoff();
     become_follower(shared, now, election_due_at, true)

@@ -23,6 +23,8 @@ use crate::voters::ServerId;
 
 /// How many batches that arrived after a gap are kept while the gap is fetched.
 const MAX_BATCHES_AFTER_GAP: usize = 64;
+/// How many bytes they may take.
+const MAX_BYTES_AFTER_GAP: usize = MAX_LOG_BYTES / 2;
 
 /// The state of a servidor that follows a coordinator, or looks for one.
 #[derive(Debug)]
@@ -220,7 +222,10 @@ impl Follower {
         let batches = &mut self.batches_after_gap;
         let after = batch.previous.index;
         let is_longer = batches.get(&after).is_none_or(|kept| kept.entries.len() < batch.entries.len());
-        if is_longer && (batches.len() < MAX_BATCHES_AFTER_GAP || batches.contains_key(&after)) {
+        let kept = batches.values().flat_map(|batch| &batch.entries);
+        let has_room = batches.len() < MAX_BATCHES_AFTER_GAP
+            && kept.map(|entry| entry.payload.approximate_size()).sum::<usize>() < MAX_BYTES_AFTER_GAP;
+        if is_longer && (has_room || batches.contains_key(&after)) {
             batches.insert(after, batch);
         }
     }

@@ -111,6 +111,15 @@ impl Recovery {
         applied
     }
 
+    /// Completes the entries that stay in memory, if they were replayed without the bytes of their chunks. `read` returns
+    /// the whole entry at an index.
+    ///
+    /// # Errors
+    /// The first one of `read`.
+    pub fn load_bytes<E>(&mut self, read: impl FnMut(Index) -> Result<Entry, E>) -> Result<(), E> {
+        self.log.load_bytes(read)
+    }
+
     /// Returns the replica as a follower, with the recovered log and chat state.
     pub fn finish(self, now: Now) -> Replica {
         let Self { settings, hard_state, log, voter_history, chat, supported_version } = self;

@@ -74,8 +74,18 @@ fn follow(previous: Position, entries: &[Arc<Entry>]) -> bool {
             let follows = next.index == end.index + 1 && next.epoch >= end.epoch;
             let founds = matches!(entry.payload, Payload::Bootstrap(_));
             end = next;
-            follows && is_a_position(next) && founds == (next.index == 1) && is_numbered(entry)
+            follows
+                && is_a_position(next)
+                && founds == (next.index == 1)
+                && is_numbered(entry)
+                && has_its_bytes(entry)
         })
+}
+
+/// Returns whether a chunk that belongs on the disks comes with its bytes, and no other does.
+fn has_its_bytes(entry: &Entry) -> bool {
+    let expected = entry.chunk().and_then(|chunk| chunk.digest().and(Some(chunk.len as usize)));
+    entry.bytes().map(<[u8]>::len) == expected
 }
 
 /// Returns whether an entry holds numbers instead of names, as the coordinator stores them.

@@ -116,7 +116,7 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About) -> Status {
         digest: status.digest.to_string(),
         clock_offset_ns: offset,
         clock_bound_ns: u64::try_from(bound.as_nanos()).unwrap_or(u64::MAX),
-        disk_bytes: used,
+        disk_bytes: used + replica.chat().file_usage().written,
         disk_free_bytes: free,
         uptime_ms: u64::try_from(now.instant.duration_since(about.started).as_millis()).unwrap_or(u64::MAX),
         version: env!("CARGO_PKG_VERSION").to_owned(),

@@ -2,10 +2,12 @@
 
 use papo_core::chat::query::{Finish, PageRange, SyncTopics, TableRead};
 use papo_core::chat::views::{ALL, List, Order, Tables, was_accepted};
-use papo_core::chat::{Operation, Refusal, Timeline};
+use papo_core::chat::{ChunkAddress, Operation, Refusal, Timeline};
 use papo_core::log::{Entry, Index};
 use papo_core::replica::RequestToken;
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
+
+use super::files::{Chunk, read_chunk};
 
 /// How many texts of a deleted channel one entry erases. Messages wait for the disk meanwhile.
 const PURGE_BATCH: usize = 256;
@@ -68,6 +70,7 @@ pub(super) enum Read {
     },
     Records(RecordsQuery),
     Tables(TableRead),
+    Chunk(ChunkAddress),
     /// The entry that a write refers to.
     Target {
         index: Index,
@@ -91,6 +94,7 @@ pub(super) enum Found {
     /// The entry that a write refers to, and whether the write is within its limits.
     Target(Option<Box<Entry>>, Result<(), Refusal>),
     Purge(Index, Vec<Index>),
+    Chunk(ChunkAddress, Chunk),
 }
 
 /// What an answer is made of.
@@ -132,6 +136,9 @@ impl Lookup {
                 move |tables| Found::Answer(Material::Tables(read.run(tables), tables.applied())),
                 reply,
             ),
+            Read::Chunk(at) => {
+                views.tables(move |tables| Found::Chunk(at, read_chunk(tables, at.entry)), reply)
+            }
             Read::Target { index, operation, author } => views.tables(
                 move |tables| {
                     let entry = tables.entry(index).filter(|entry| was_accepted(tables, entry));

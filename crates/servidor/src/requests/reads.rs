@@ -66,7 +66,7 @@ impl<B> ClientRequests<B> {
         }
         let exchanged = papo_legacy::sessions::exchange(replica.chat(), request);
         let answer = match request.step(replica.chat(), &moment) {
-            Ok(Step::Order) => return self.order(now, replica, token),
+            Ok(Step::Order) => return self.admit(now, replica, token),
             Ok(Step::LookUp(index)) => {
                 let Body::Write(operation) = request.body.clone() else {
                     unreachable!("only writes have a target")
@@ -125,6 +125,7 @@ impl<B> ClientRequests<B> {
                 return None;
             }
             Plan::Read(read) => Read::Tables(read),
+            Plan::Chunk(address) => Read::Chunk(address),
             Plan::Page { timeline, page: asked, limit } => {
                 let (after, before) = asked.bounds();
                 Read::Page { query: PageQuery { timeline, before, after, limit }, asked }
@@ -138,7 +139,12 @@ impl<B> ClientRequests<B> {
     }
 
     /// Has the core order a write that has passed all checks.
-    fn order(&mut self, now: Now, replica: &mut Replica, token: RequestToken) -> Option<Outgoing<B>> {
+    pub(super) fn order(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        token: RequestToken,
+    ) -> Option<Outgoing<B>> {
         let Pending { request, fallback, deadline, .. } = self.pending.get_mut(&token)?;
         let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
         let write = request
@@ -240,7 +246,7 @@ impl<B> ClientRequests<B> {
 
     /// Returns whether no request waits for a job.
     pub fn is_idle(&self) -> bool {
-        self.reads.is_empty() && self.passwords.is_empty()
+        self.reads.is_empty() && self.passwords.is_empty() && self.files.is_idle()
     }
 
     fn read_done(&mut self, now: Now, replica: &mut Replica, done: ReadDone) -> Option<Outgoing<B>> {
@@ -253,6 +259,7 @@ impl<B> ClientRequests<B> {
                 self.purge(now, replica, channel, entries);
                 return None;
             }
+            Ok(Found::Chunk(at, chunk)) => return self.chunk_is_read(now, replica, done.token, (at, chunk)),
             Ok(Found::Answer(found)) => Ok(found),
             Err(error) => Err(error),
         };
@@ -339,6 +346,7 @@ impl<B> ClientRequests<B> {
     pub(crate) fn log_overdue(&mut self) {
         self.nonsense.log_overdue();
         self.refusals.log_overdue();
+        self.bucket_failures.log_overdue();
     }
 
     /// Counts, logs and answers a malformed request.

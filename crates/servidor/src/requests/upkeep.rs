@@ -25,6 +25,9 @@ const MANY_MARKERS: usize = 20_000;
 /// The pause after a failure, and the time for which another servidor than the coordinator keeps markers.
 const SOON: Duration = Duration::from_secs(1);
 
+/// About how many chunks of a deleted channel's files one entry erases.
+const PURGE_CHUNKS: usize = 1024;
+
 /// The progress of both kinds of write.
 #[derive(Debug, Default)]
 pub(super) struct Upkeep {
@@ -50,6 +53,7 @@ impl Upkeep {
 impl<B> ClientRequests<B> {
     /// Starts the writes that are due, and answers the requests that waited for them. Call it at least once a second.
     pub fn keep_up(&mut self, now: Now, replica: &mut Replica) -> Vec<Outgoing<B>> {
+        self.keep_up_files(now, replica);
         let mut answers = self.finish_markers(now, replica);
         if now.instant < self.upkeep.paused_until {
             return answers;
@@ -104,15 +108,22 @@ impl<B> ClientRequests<B> {
     }
 
     /// Erases the oldest entries that the views still have of a deleted channel.
-    pub(super) fn purge(&mut self, now: Now, replica: &mut Replica, channel: Index, entries: Vec<Index>) {
+    pub(super) fn purge(&mut self, now: Now, replica: &mut Replica, channel: Index, mut entries: Vec<Index>) {
+        let mut chunks = 0;
+        entries.retain(|entry| {
+            let fits = chunks < PURGE_CHUNKS;
+            chunks += replica.chat().chunks_in(*entry);
+            fits
+        });
         let token = self.submit(now, replica, None, Payload::Purge { channel, entries });
         self.upkeep.purge = Some((token, now.instant + PATIENCE));
     }
 
     /// Handles the core's answer to one of these writes. Other tokens are ignored.
     pub(super) fn upkeep_decided(&mut self, now: Now, token: RequestToken, verdict: Verdict) {
-        let upkeep = &mut self.upkeep;
         let is_done = matches!(verdict, Verdict::Written { outcome: Outcome::Done, .. });
+        self.file_write_decided(now, token, is_done);
+        let upkeep = &mut self.upkeep;
         if upkeep.purge.take_if(|(purge, _)| *purge == token).is_none() {
             let Some(at) = upkeep.batches.iter().position(|batch| *batch == token) else { return };
             upkeep.batches.swap_remove(at);

@@ -6,6 +6,7 @@ use papo_transport::{Change, Frames, HostPort, Net, SocketId};
 use papo_wire::envelope::ToServidor;
 
 use super::Server;
+use crate::bucket::Bucket;
 use crate::codec;
 use crate::registration::RegistrationReply;
 use crate::requests::{Job, JobDone};
@@ -132,6 +133,10 @@ impl<N: Net> Server<N> {
             let answer = self.requests.job_done(self.clocks.now(), &mut self.replica, done);
             self.send_answer(answer);
         }
+        while let Some((purpose, result)) = self.bucket.as_ref().and_then(Bucket::finished) {
+            let answer = self.requests.bucket_done(self.clocks.now(), &mut self.replica, purpose, result);
+            self.send_answer(answer);
+        }
         while let Ok(input) = self.log_reads.try_recv() {
             self.replica.handle(self.clocks.now(), input);
         }
@@ -139,6 +144,9 @@ impl<N: Net> Server<N> {
 
     /// Gives waiting jobs to other threads, as many as these may have at a time.
     pub(super) fn start_jobs(&mut self) {
+        if let Some(bucket) = &self.bucket {
+            self.requests.take_bucket_jobs().into_iter().for_each(|job| bucket.run(job));
+        }
         let now = self.clocks.now();
         let (indexing, hasher, done, net) = (&mut self.indexing, &self.hasher, &self.done_from, &self.net);
         let start = |job| match job {

@@ -56,7 +56,8 @@ impl<N: Net> Server<N> {
                 self.requests.announce(&self.replica, &updates);
                 self.indexing.add(updates, applied);
             }
-            Output::Publish(delivery) => {
+            Output::Publish(mut delivery) => {
+                self.requests.link(&mut delivery.record);
                 self.metrics.published.inc();
                 self.proxies.publish(&mut self.net, *delivery);
             }

@@ -1,5 +1,6 @@
 //! `log.db`: the log, and the other data that must survive, such as the identity of the disk and its last vote.
 
+pub(crate) mod chunks;
 mod open;
 mod reader;
 mod row;
@@ -8,6 +9,8 @@ pub(crate) mod values;
 pub(crate) mod version;
 pub(crate) mod words;
 
+pub(crate) use chunks::Chunks;
 pub(crate) use open::{OpenLog, open};
 pub use reader::LogReader;
+pub(crate) use reader::chunks_after;
 pub(crate) use row::{Encoded, Encoder, Stamp};

@@ -1,9 +1,10 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use papo_core::log::{Entry, Epoch, Index, Position};
+use papo_core::log::{Blob, Entry, Epoch, Index, Position};
 use rusqlite::{Connection, OptionalExtension};
 
+use super::chunks::{Chunks, has_file};
 use super::row::{self, COLUMNS, Decoded};
 use crate::directory::DataDir;
 use crate::disk_error::DiskError;
@@ -17,6 +18,7 @@ use crate::sqlite::{open_read_only, signed};
 pub struct LogReader {
     connection: Connection,
     path: PathBuf,
+    chunks: Chunks,
     /// Keeps the directory locked while the reader exists.
     _dir: Arc<DataDir>,
 }
@@ -25,7 +27,7 @@ impl LogReader {
     pub(crate) fn open(dir: &Arc<DataDir>) -> Result<Self, DiskError> {
         let path = dir.log();
         let connection = open_read_only(&path)?;
-        Ok(Self { connection, path, _dir: Arc::clone(dir) })
+        Ok(Self { connection, path, chunks: dir.chunks(), _dir: Arc::clone(dir) })
     }
 
     /// The last position; the default for an empty log.
@@ -49,7 +51,7 @@ impl LogReader {
         self.explain(self.entry(index).map(|entry| entry.map(|entry| entry.epoch)))
     }
 
-    /// Returns consecutive entries from `from` on: at most `max_entries`, and no more than fit in `max_bytes`, but at least one if there is
+    /// Returns consecutive entries from `from` on, with their bytes: at most `max_entries`, and no more than fit in `max_bytes`, but at least one if there is
     /// one.
     ///
     /// # Errors
@@ -58,7 +60,7 @@ impl LogReader {
         let mut entries = Vec::new();
         let mut bytes = 0;
         let walked = self.walk(from.max(1), |entry, size| {
-            bytes += size;
+            bytes += size + entry.chunk().filter(|_| has_file(&entry)).map_or(0, |chunk| chunk.len as usize);
             let fits = entries.len() < max_entries && (bytes <= max_bytes || entries.is_empty());
             if fits {
                 entries.push(entry);
@@ -66,22 +68,35 @@ impl LogReader {
             fits
         });
         self.explain(walked)?;
+        for at in 0..entries.len() {
+            if !has_file(&entries[at]) {
+                continue;
+            }
+            match self.explain(self.bytes(&entries[at]))? {
+                Some(bytes) => entries[at].set_bytes(Some(bytes)),
+                None if at == 0 => return self.read(from, max_entries, max_bytes),
+                None => {
+                    entries.truncate(at);
+                    break;
+                }
+            }
+        }
         Ok(entries)
     }
 
     /// Passes every entry from `from` on to `each`, in order, and returns the position of the last; the default if there is none. A scan
-    /// from 1 checks the whole log.
+    /// from 1 checks the whole log. Of a chunk it checks that the file is there, and leaves the bytes out.
     ///
     /// # Errors
     /// If the file is damaged or cannot be read. Entries passed on before that are sound.
     pub fn scan(&self, from: Index, mut each: impl FnMut(Entry)) -> Result<Position, ReadError> {
-        let mut last = Position::default();
+        let (mut last, mut checked) = (Position::default(), Ok(()));
         let walked = self.walk(from.max(1), |entry, _| {
             last = entry.position();
-            each(entry);
-            true
+            checked = self.chunks.check(&entry);
+            checked.is_ok().then(|| each(entry)).is_some()
         });
-        self.explain(walked)?;
+        self.explain(walked.and(checked))?;
         Ok(last)
     }
 
@@ -91,6 +106,29 @@ impl LogReader {
             self.connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx = ?1"))?;
         let mut rows = statement.query([signed(index)])?;
         Ok(rows.next()?.map(row::decode).transpose()?.map(|row| row.entry))
+    }
+
+    /// The bytes of an entry that has a file; `None` if it was erased or dropped after it was read.
+    pub(crate) fn bytes(&self, entry: &Entry) -> Result<Option<Blob>, DiskError> {
+        match self.chunks.read(entry) {
+            Err(_) if self.entry(entry.index)?.as_ref() != Some(entry) => Ok(None),
+            read => read.map(Some),
+        }
+    }
+
+    /// Removes the files that no entry has. Up to `committed`, only those that were dropped can be such.
+    pub(crate) fn remove_leftovers(&self, committed: Index) -> Result<(), DiskError> {
+        let dropped = crate::meta::get(&self.connection, &super::values::DROPPED)?.unwrap_or_default();
+        let mut leftovers = Vec::new();
+        for position in self.chunks.after(committed)?.into_iter().chain(dropped) {
+            if !self
+                .entry(position.index)?
+                .is_some_and(|entry| entry.position() == position && has_file(&entry))
+            {
+                leftovers.push(position);
+            }
+        }
+        Ok(self.chunks.remove(leftovers)?)
     }
 
     /// The checksum of the entry at `index`, if there is one. It distinguishes this log from others.
@@ -133,6 +171,17 @@ impl LogReader {
     fn explain<T>(&self, result: Result<T, DiskError>) -> Result<T, ReadError> {
         result.map_err(|error| ReadError::new(&self.path, &error))
     }
+}
+
+/// The positions of the entries after `after` that have a file.
+pub(crate) fn chunks_after(connection: &Connection, after: Index) -> Result<Vec<Position>, DiskError> {
+    let mut statement = connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx > ?1"))?;
+    let (mut rows, mut found) = (statement.query([signed(after)])?, Vec::new());
+    while let Some(row) = rows.next()? {
+        let entry = row::decode(row)?.entry;
+        found.extend(has_file(&entry).then(|| entry.position()));
+    }
+    Ok(found)
 }
 
 /// The last row.

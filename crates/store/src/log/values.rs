@@ -1,6 +1,6 @@
 //! The values in `log.db` besides the log.
 
-use papo_core::log::{Epoch, Index, Vote};
+use papo_core::log::{Epoch, Index, Position, Vote};
 use papo_core::voters::{DiskId, ServerName};
 use rusqlite::Connection;
 
@@ -22,6 +22,9 @@ pub(crate) const VOTE: Key<(Epoch, ServerName)> = Key::new("vote");
 pub(crate) const STAMP: Key<Stamp> = Key::new("stamp");
 /// The last known names and addresses of the other servidores.
 pub(crate) const PEERS: Key<Vec<(String, String)>> = Key::new("peers");
+
+/// The chunks that were last dropped from the end of the log. A crash may have left their files.
+pub(crate) const DROPPED: Key<Vec<Position>> = Key::new("dropped");
 
 /// Reads the stored vote.
 pub(crate) fn vote(connection: &Connection) -> Result<Vote, DiskError> {

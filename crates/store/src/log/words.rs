@@ -5,7 +5,7 @@
 //! those copies: a neighbour that is erased later would still be found there. Appending moves nothing. So a log whose rows keep their size
 //! holds every text once, and only [`truncate`] has to take care.
 
-use papo_core::log::{EntryPlaintexts, ErasableData, Index, Salt, SaltedPlaintext};
+use papo_core::log::{EntryPlaintexts, ErasableData, Index, Position, Salt, SaltedPlaintext};
 use rusqlite::{Connection, params};
 
 use super::row::{self, COLUMNS};
@@ -36,17 +36,19 @@ pub(super) fn decode(stored: &[u8]) -> Result<EntryPlaintexts, rmp_serde::decode
     Ok(pairs.into_iter().map(words).collect())
 }
 
-/// Erases `what`, if its entry is there.
-pub(crate) fn erase(connection: &Connection, what: ErasableData) -> Result<(), DiskError> {
+/// Erases `what`, if its entry is there. Returns the position of a chunk, whose file must go once this is committed.
+pub(crate) fn erase(connection: &Connection, what: ErasableData) -> Result<Option<Position>, DiskError> {
     let index = what.index();
     let mut select = connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx = ?1"))?;
     let mut rows = select.query([signed(index)])?;
-    let Some(row) = rows.next()? else { return Ok(()) };
+    let Some(row) = rows.next()? else { return Ok(None) };
     let mut entry = row::decode(row)?.entry;
     let stored: Vec<u8> = row.get("words")?;
     drop(rows);
     entry.erase(what);
-    put(connection, index, &overwrite(&stored, &entry.take_plaintexts()))
+    let chunk = entry.chunk().filter(|chunk| chunk.digest().is_none()).map(|_| entry.position());
+    put(connection, index, &overwrite(&stored, &entry.take_plaintexts()))?;
+    Ok(chunk)
 }
 
 /// Returns the stored words, and overwrites erased ones, which `left` lacks, with zeros.

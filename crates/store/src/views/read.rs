@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use papo_core::chat::Timeline;
 use papo_core::chat::views::{List, Order, Row, Rows, Tables, present};
-use papo_core::log::{Entry, ErasableData, Index};
+use papo_core::log::{Blob, Entry, ErasableData, Index};
 use rusqlite::{Connection, params};
 
 use super::index::{self, Lists};
@@ -214,6 +214,16 @@ impl Tables for OpenTables<'_> {
             return None;
         }
         self.context.entry(index).map_err(|error| self.log_error.set(error)).ok()
+    }
+
+    /// A damaged chunk does not end the process: the disk still has everything else.
+    fn bytes(&self, entry: &Entry) -> Option<Blob> {
+        let bytes = self.context.log.bytes(entry);
+        bytes
+            .inspect_err(
+                |error| tracing::error!(%error, "a chunk of a file cannot be read: replace this disk"),
+            )
+            .ok()?
     }
 }
 

@@ -1,10 +1,13 @@
 //! Storing all queued writes in one transaction.
 
-use papo_core::log::{DiskWrite, Entry, Index};
+use std::collections::BTreeSet;
+
+use papo_core::log::{DiskWrite, Entry, Index, Position};
 use rusqlite::{Connection, Transaction, TransactionBehavior, params};
 
 use crate::disk_error::DiskError;
-use crate::log::{Encoded, Encoder, Stamp, values, version, words};
+use crate::log::chunks::has_file;
+use crate::log::{Chunks, Encoded, Encoder, Stamp, chunks_after, values, version, words};
 use crate::meta;
 
 /// The end of the log, as of the last durable transaction.
@@ -16,18 +19,33 @@ pub(super) struct Tail {
     pub(super) stamp: Stamp,
 }
 
-/// Stores `writes` and `peers` in one durable transaction. If it fails, nothing of it remains.
+/// The result of a transaction, with the chunks whose files must go now.
+pub(super) struct Committed {
+    pub(super) tail: Tail,
+    pub(super) dropped: BTreeSet<Position>,
+    pub(super) erased: Vec<Position>,
+}
+
+/// Stores `writes` and `peers` in one durable transaction. If it fails, nothing of it remains in the log.
 pub(super) fn commit(
     connection: &mut Connection,
     encoder: &mut Encoder,
+    chunks: &Chunks,
     tail: Tail,
     writes: &[DiskWrite],
     peers: Option<&[(String, String)]>,
-) -> Result<Tail, DiskError> {
+) -> Result<Committed, DiskError> {
+    let appended = writes.iter().flat_map(|write| match write {
+        DiskWrite::Append { entries, .. } => &entries[..],
+        _ => &[],
+    });
+    chunks.write(appended.map(|entry| &**entry))?;
     // An immediate transaction has the write lock from the start, so that only the disk can make it fail later.
     let transaction = connection.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let stamp = Stamp { batch: tail.stamp.batch + 1, ..tail.stamp };
-    let mut batch = Batch { transaction, encoder, last: tail.last, stamp, ends_with_own_entry: false };
+    let (dropped, erased) = Default::default();
+    let mut batch =
+        Batch { transaction, encoder, last: tail.last, stamp, ends_with_own_entry: false, dropped, erased };
     for write in writes {
         batch.write(write)?;
     }
@@ -43,6 +61,8 @@ struct Batch<'a> {
     last: Index,
     stamp: Stamp,
     ends_with_own_entry: bool,
+    dropped: BTreeSet<Position>,
+    erased: Vec<Position>,
 }
 
 impl Batch<'_> {
@@ -55,7 +75,9 @@ impl Batch<'_> {
             }
             DiskWrite::Vote(vote) => values::put_vote(&self.transaction, vote),
             DiskWrite::ReplaceDiskId(disk) => meta::put(&self.transaction, &values::DISK, disk),
-            DiskWrite::Erase(what) => words::erase(&self.transaction, *what),
+            DiskWrite::Erase(what) => {
+                words::erase(&self.transaction, *what).map(|chunk| self.erased.extend(chunk))
+            }
         }
     }
 
@@ -66,6 +88,7 @@ impl Batch<'_> {
             self.last
         );
         if after < self.last {
+            self.dropped.extend(chunks_after(&self.transaction, after)?);
             words::truncate(&self.transaction, after)?;
             version::truncate(&self.transaction, after)?;
             self.last = after;
@@ -94,17 +117,27 @@ impl Batch<'_> {
                 crc,
                 words
             ])?;
+        if has_file(entry) {
+            self.dropped.remove(&entry.position());
+        }
         self.last = entry.index;
         self.ends_with_own_entry = true;
         Ok(())
     }
 
-    fn commit(self) -> Result<Tail, DiskError> {
+    fn commit(self) -> Result<Committed, DiskError> {
+        if !self.dropped.is_empty() {
+            meta::put(&self.transaction, &values::DROPPED, &self.dropped.iter().copied().collect())?;
+        }
         if !self.ends_with_own_entry {
             meta::put(&self.transaction, &values::STAMP, &self.stamp)?;
         }
         self.transaction.commit()?;
-        Ok(Tail { last: self.last, stamp: self.stamp })
+        Ok(Committed {
+            tail: Tail { last: self.last, stamp: self.stamp },
+            dropped: self.dropped,
+            erased: self.erased,
+        })
     }
 }
 

@@ -16,6 +16,7 @@
 
 mod batch;
 mod inbox;
+mod remover;
 mod thread;
 
 use std::sync::mpsc::{Sender, channel};
@@ -24,6 +25,7 @@ use std::thread::JoinHandle;
 use papo_core::log::DiskWrite;
 
 use inbox::{Inbox, Job};
+pub(crate) use remover::Remover;
 pub(crate) use thread::WriterThread;
 
 /// Sends writes to the thread that stores them. Dropping it stores the pending writes, unless the disk is full, and ends the thread.

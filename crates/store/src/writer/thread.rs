@@ -4,13 +4,14 @@ use std::time::{Duration, Instant};
 
 use rusqlite::Connection;
 
-use super::batch::{self, Tail};
+use super::batch::{self, Committed, Tail};
 use super::inbox::{Inbox, QueuedWrites};
+use super::remover::Remover;
 use crate::checkpoint::Checkpoints;
 use crate::directory::DataDir;
 use crate::disk_error::DiskError;
 use crate::event::{Reporter, StoreEvent};
-use crate::log::{Encoder, OpenLog};
+use crate::log::{Chunks, Encoder, OpenLog};
 use crate::mark::Mark;
 use crate::sqlite;
 
@@ -23,6 +24,8 @@ pub(crate) struct WriterThread {
     checkpoints: Checkpoints,
     connection: Connection,
     encoder: Encoder,
+    chunks: Chunks,
+    remover: Remover,
     tail: Tail,
     peers: Vec<(String, String)>,
     mark: Mark,
@@ -41,12 +44,15 @@ impl WriterThread {
         opened: OpenLog,
         dir: Arc<DataDir>,
         checkpoints: Checkpoints,
+        remover: Remover,
         reporter: Reporter,
     ) -> Self {
         Self {
             connection: opened.connection,
             checkpoints,
             encoder: Encoder::default(),
+            chunks: dir.chunks(),
+            remover,
             tail: Tail { last: opened.found.last.index, stamp: opened.found.stamp },
             peers: opened.found.peers,
             mark: opened.mark,
@@ -77,14 +83,15 @@ impl WriterThread {
         let mut stalled = false;
         while !self.reporter.has_failed() {
             let began = Instant::now();
-            let tail = match batch::commit(
+            let Committed { tail, dropped, erased } = match batch::commit(
                 &mut self.connection,
                 &mut self.encoder,
+                &self.chunks,
                 self.tail,
                 &taken.writes,
                 taken.peers.as_deref(),
             ) {
-                Ok(tail) => tail,
+                Ok(committed) => committed,
                 Err(error) if error.is_full() && taken.writes.is_empty() => {
                     tracing::warn!("the disk is full: addresses of other servidores are not remembered");
                     return Ok(());
@@ -105,6 +112,11 @@ impl WriterThread {
                 self.reporter.tell(StoreEvent::Recovered);
             }
             self.tail = tail;
+            self.remover.remove(erased);
+            // At once, because a later write may bring the same entries back.
+            if let Err(error) = self.chunks.remove(dropped) {
+                self.reporter.fail(&self.chunks.0, &error.into());
+            }
             return self.stored(taken, began.elapsed());
         }
         Err(End)

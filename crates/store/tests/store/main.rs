@@ -1,5 +1,6 @@
 //! Tests the disk of a servidor: what it keeps, whatever happens to the process or to the files.
 
+mod chunks;
 mod crash;
 mod damage;
 mod disk;

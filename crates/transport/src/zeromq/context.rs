@@ -32,6 +32,12 @@ impl ZmqContext {
         Ok(Self { context: zmq::Context::new(), keys: Some(Arc::new(keys)) })
     }
 
+    /// Returns a context with the same keys and an I/O thread of its own.
+    #[must_use]
+    pub fn sibling(&self) -> Self {
+        Self { context: zmq::Context::new(), keys: self.keys.clone() }
+    }
+
     /// Returns the previous key of the services, if this is one: a secret that they share, and that the next rotation discards.
     #[must_use]
     pub fn previous_secret(&self) -> Option<String> {

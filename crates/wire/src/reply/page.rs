@@ -73,7 +73,10 @@ pub fn size_bound(record: &Record) -> usize {
     let is_plain = record.operation.extensions().is_some_and(|extensions| extensions.mentions.is_empty());
     let said = record.operation.text().filter(|_| is_plain).map(Text::len);
     // Other records than plain messages are rare, so encoding them only to measure them is acceptable.
-    OVERHEAD + said.unwrap_or_else(|| codec::to_vec(&record.operation.fields()).len())
+    let said = said.unwrap_or_else(|| codec::to_vec(&record.operation.fields()).len());
+    // With files, the text and each name and link come twice.
+    let files: usize = record.files().map(|file| 2 * (OVERHEAD + file.name.len())).sum();
+    OVERHEAD + said + files + if files > 0 { said } else { 0 }
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
-use papo_core::chat::query::{History, Limit, PageRange, Query, Sync};
-use papo_core::chat::{Operation, RestoreStep};
+use papo_core::chat::query::{Audience, History, Limit, PageRange, Query, Sync};
+use papo_core::chat::{FileId, Operation, RestoreStep};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Index, Name, Payload};
 
@@ -89,6 +89,37 @@ impl Body {
     /// Whether this may need an operator's key. An export contains everything, and an import speaks in the name of others.
     pub fn needs_trust(&self) -> bool {
         matches!(self, Self::Import { .. } | Self::Restore(_) | Self::Export { .. })
+            || matches!(self, Self::Read(query) if query.handler().audience() == Audience::Backups)
+    }
+
+    /// The operation that it writes, imports or restores.
+    pub const fn operation(&self) -> Option<&Operation> {
+        match self {
+            Self::Write(operation)
+            | Self::Import { operation, .. }
+            | Self::Restore(RestoreStep::Record { operation, .. }) => Some(operation),
+            _ => None,
+        }
+    }
+
+    /// The same, to change it.
+    pub const fn operation_mut(&mut self) -> Option<&mut Operation> {
+        match self {
+            Self::Write(operation)
+            | Self::Import { operation, .. }
+            | Self::Restore(RestoreStep::Record { operation, .. }) => Some(operation),
+            _ => None,
+        }
+    }
+
+    /// The file that it reads, or to which it adds a chunk.
+    pub const fn file(&self) -> Option<FileId> {
+        match (self, self.operation()) {
+            (Self::Read(Query::Download(download)), _) => Some(download.file),
+            (Self::Read(Query::DescribeFile(query)), _) => Some(query.file),
+            (_, Some(Operation::UploadChunk(chunk))) => Some(chunk.file),
+            _ => None,
+        }
     }
 
     /// Returns the requested service.

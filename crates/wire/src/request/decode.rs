@@ -34,6 +34,12 @@ pub fn service_of(payload: &[u8]) -> Result<Service, BadRequest> {
 
 fn open(payload: &[u8]) -> Result<(Service, Opened<'_>), BadRequest> {
     let nameless = |error: BadMessage| BadRequest { service: None, flaw: error.into() };
+    if payload.len() > Limits::REQUEST.bytes
+        && let Ok(opened) = Opened::open(payload, &Limits::CHUNK)
+        && let Some(service @ (Service::CHUNK | Service::RESTORE)) = Service::parse(opened.service)
+    {
+        return Ok((service, opened));
+    }
     let opened = Opened::open(payload, &Limits::REQUEST).map_err(nameless)?;
     match Service::parse(opened.service) {
         Some(service) => Ok((service, opened)),
@@ -222,7 +228,8 @@ fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operatio
     let fields = &record.map().map_err(|_| FieldError::Type("record".to_owned()))?;
     let service = crate::legacy::service_of(fields)?;
     let mut operation = read_operation(service, fields, origin)?;
-    if origin == Origin::Elsewhere && !operation.handler_mut().references_mut().is_empty() {
+    let is_of_files = operation.is_upload() || matches!(operation, Operation::SetAvatar(_));
+    if origin == Origin::Elsewhere && (is_of_files || !operation.handler_mut().references_mut().is_empty()) {
         // It refers to an entry of another log.
         return Err(FieldError::Range("service".to_owned()).into());
     }

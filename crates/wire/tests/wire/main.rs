@@ -3,6 +3,7 @@
 mod anything_goes;
 mod bad_requests;
 mod between_services;
+mod files;
 mod fuzz;
 mod golden;
 mod old_clients_ask;

@@ -112,6 +112,8 @@ pub(super) fn notifications(
                 Route::Channel(name.to_owned())
             }
         };
+        let files = chat.file_names(index).join(", ");
+        let text = if files.is_empty() { text } else { format!("{text} 📎 {files}").trim_start().into() };
         let receiver = chat.users.display(user).to_owned();
         Some(Notification { user, receiver, subscriptions, route, thread, index, title, text })
     };

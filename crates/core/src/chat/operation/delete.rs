@@ -7,8 +7,8 @@ use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef};
 
-/// Deletes a message: the author's own, or any in a channel that the author moderates. Its text is erased
-/// from every disk. Users still see that there was a message.
+/// Deletes a message: the author's own, or any in a channel that the author moderates. Its text and files
+/// are erased from every disk. Users still see that there was a message.
 ///
 /// Deleting it twice is allowed, except for a reply: clients count the deletions in a thread.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -94,6 +94,7 @@ impl OperationHandler for DeleteMessage {
         if self.thread.is_some() {
             target::require_present(chat, self.target)?;
         }
+        chat.end_files_of(self.target);
         chat.revisions.insert(self.target, None);
         chat.note(Change::Deleted { message: self.target, thread: self.thread });
         Ok(())

@@ -11,7 +11,7 @@ use crate::log::{ErasableData, Index, Name, NameRef, Text};
 pub struct EditMessage {
     /// The index of the message.
     pub target: Index,
-    /// The new text.
+    /// The new text. It may be empty if the message has files, which stay.
     pub message: Text,
     /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
@@ -75,7 +75,11 @@ impl OperationHandler for EditMessage {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         (self.channel, self.dst) = target::locate(chat, author, entry)?;
         self.thread = entry.thread();
-        if chat.user(author) == Some(&entry.from) { Ok(()) } else { Err(Refusal::Denied) }
+        if chat.user(author) != Some(&entry.from) {
+            return Err(Refusal::Denied);
+        }
+        let is_empty = self.message.is_empty() && entry.files().next().is_none();
+        if is_empty && !chat.is_deleted_message(entry.index) { Err(Refusal::EmptyMessage) } else { Ok(()) }
     }
 
     fn erases(&self, chat: &ChatState, _: ApplyContext) -> Vec<ErasableData> {

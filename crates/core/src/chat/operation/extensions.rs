@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize, Serializer};
 
 use super::{ApplyContext, Color, ConversationRef, Field, Requester, target};
 use crate::chat::views::{Change, EVERYBODY};
-use crate::chat::{ChatState, Record, Refusal};
+use crate::chat::{Attachment, ChatState, FileId, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef};
 
 /// The users whom a text mentions. The servidor finds them when the request arrives, because replicas may lack the text.
@@ -73,6 +73,9 @@ pub struct Extensions {
     /// Whether its author is a bot. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub bot: bool,
+    /// The ids of up to 20 files that the author has uploaded. With files, the text may be empty.
+    #[schemars(with = "Vec<FileId>")]
+    pub files: Vec<Attachment>,
 }
 
 impl Serialize for Extensions {
@@ -93,6 +96,9 @@ impl Serialize for Extensions {
         if self.bot {
             map.serialize_entry("bot", &true)?;
         }
+        if !self.files.is_empty() {
+            map.serialize_entry("files", &self.files)?;
+        }
         map.end()
     }
 }
@@ -110,6 +116,7 @@ impl Extensions {
             self.mentions_all.0,
             self.color.is_some(),
             self.bot,
+            !self.files.is_empty(),
         ];
         keys.into_iter().map(usize::from).sum()
     }
@@ -119,7 +126,11 @@ impl Extensions {
     }
 
     pub(super) fn requester(&self) -> Requester {
-        if self.reply_to.is_some() { Requester::Authenticated } else { Requester::Named }
+        if self.reply_to.is_some() || !self.files.is_empty() {
+            Requester::Authenticated
+        } else {
+            Requester::Named
+        }
     }
 
     /// Checks that the message which is answered is in the same conversation, and replaces it by the root of its thread.
@@ -144,10 +155,16 @@ impl Extensions {
         Ok(())
     }
 
-    pub(super) fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+    pub(super) fn apply(
+        &self,
+        chat: &mut ChatState,
+        context: ApplyContext,
+        conversation: ConversationRef<'_>,
+    ) -> Result<(), Refusal> {
         if let Some(root) = self.reply_to {
             target::require_present(chat, root)?;
         }
+        chat.attach(context, conversation.id(context.index), &self.files)?;
         let ApplyContext { author, is_tracked, .. } = context;
         chat.note(Change::Posted {
             author,
@@ -195,7 +212,12 @@ macro_rules! message_encoding {
                 #[derive(serde::Deserialize)]
                 struct Flat {
                     $to: NameRef,
-                    message: Text,
+                    message: Option<Text>,
+                    /// The text alone, where `message` also has the links of its files.
+                    #[serde(default, deserialize_with = "super::color::if_valid")]
+                    caption: Option<String>,
+                    #[serde(default)]
+                    files: Vec<crate::chat::Attachment>,
                     reply_to: Option<Index>,
                     #[serde(default)]
                     mentions: Mentions,
@@ -209,10 +231,14 @@ macro_rules! message_encoding {
                 #[derive(serde::Deserialize)]
                 struct Stored(NameRef, Text, #[serde(default)] Extensions);
                 if deserializer.is_human_readable() {
-                    let Flat { $to, message, reply_to, mentions, mentions_all, color, bot } =
+                    let Flat { $to, message, caption, files, reply_to, mentions, mentions_all, color, bot } =
                         Flat::deserialize(deserializer)?;
+                    let message = caption.filter(|_| !files.is_empty()).map(Text::from).or(message);
+                    // A record of a deleted message has no text either.
+                    let absent = || if files.is_empty() { Text::Erased([0; 16]) } else { "".into() };
+                    let message = message.unwrap_or_else(absent);
                     let extensions =
-                        Extensions { reply_to, mentions, mentions_all, color, bot: bot == Some(true) };
+                        Extensions { reply_to, mentions, mentions_all, color, bot: bot == Some(true), files };
                     return Ok(Self { $to, message, extensions });
                 }
                 let Stored($to, message, extensions) = Stored::deserialize(deserializer)?;

@@ -67,6 +67,7 @@ impl OperationHandler for DeleteAccount {
         let owned = chat.channel_access.values_mut().filter(|access| access.owner == user);
         owned.for_each(|access| access.owner = 0);
         chat.remove_display_name(user);
+        chat.end_personal_files(user);
         chat.end_subscriptions(user, None);
         chat.revoke_invitation_links(|_, link| link.author == user);
         chat.revoke_tokens(|token| token.gives_access_to(user));

@@ -63,7 +63,7 @@ impl OperationHandler for SendMessage {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.users.require(&self.dst, Refusal::NoSuchRecipient)?;
-        self.extensions.apply(chat, context)
+        self.extensions.apply(chat, context, ConversationRef::User(&self.dst))
     }
 
     fn answer(&self, _: &ChatState, _: &Name) -> OperationReply {

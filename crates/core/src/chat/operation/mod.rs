@@ -66,6 +66,10 @@ operations! {
     "hook" hook::CreateHook,
     "revoke_token" revoke_token::RevokeToken,
     "sso_login" sso_login::SingleSignOn,
+    "upload" upload::StartUpload,
+    "chunk" chunk::UploadChunk,
+    "cancel_upload" cancel_upload::CancelUpload,
+    "avatar" avatar::SetAvatar,
 }
 pub use color::Color;
 pub use extensions::{Extensions, Mentions, MentionsAll};
@@ -287,6 +291,11 @@ impl Operation {
     /// The text of the message, if this is one.
     pub fn text(&self) -> Option<&Text> {
         self.handler().text()
+    }
+
+    /// Whether it starts, continues or cancels an upload.
+    pub const fn is_upload(&self) -> bool {
+        matches!(self, Self::StartUpload(_) | Self::UploadChunk(_) | Self::CancelUpload(_))
     }
 
     /// Whether it is a message or an edit whose text has an at sign. Most have none, and cost nothing more.

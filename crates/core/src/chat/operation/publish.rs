@@ -60,7 +60,7 @@ impl OperationHandler for SendToChannel {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.require_writer(context, &self.channel)?;
-        self.extensions.apply(chat, context)
+        self.extensions.apply(chat, context, ConversationRef::Channel(&self.channel))
     }
 
     fn answer(&self, _: &ChatState, _: &Name) -> OperationReply {

@@ -3,7 +3,7 @@ use std::borrow::Cow;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::{ChatState, ConversationId, ConversationTopic};
+use crate::chat::{ChatState, ConversationId, ConversationTopic, FileId};
 use crate::log::{Index, Name, NameRef};
 
 /// The reply to the author of an operation that has taken effect: the keys of the reply's `data`.
@@ -59,6 +59,12 @@ pub struct OperationReply {
     /// Whether single sign-on has created the account.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub registered: bool,
+    /// The id of the file whose upload has started.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub file: Option<FileId>,
+    /// The size of its chunks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub chunk_bytes: Option<u32>,
     /// The mentions in the author's text that called nobody.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncalled: Vec<Uncalled>,
@@ -96,6 +102,8 @@ impl Default for OperationReply {
             token: None,
             id: None,
             registered: false,
+            file: None,
+            chunk_bytes: None,
             uncalled: Vec::new(),
         }
     }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply, conversation_names, require_conversation};
 use crate::chat::operation::Color;
-use crate::chat::{Refusal, Rights};
+use crate::chat::{FileInfo, Refusal, Rights};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Reads a page of messages as they are now: the newest ones, unless a key says otherwise.
@@ -109,6 +109,9 @@ pub struct PresentMessage {
     /// The colour of a bar beside it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub color: Option<Color>,
+    /// Its files.
+    #[serde(default)]
+    pub files: Vec<FileInfo>,
     /// The users who reacted with each emoji, in the order in which they did.
     pub reactions: BTreeMap<String, Vec<String>>,
     /// The number of its replies.

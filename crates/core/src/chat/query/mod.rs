@@ -10,6 +10,8 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub use self::directory::{ChannelDirectory, ChannelEntry};
+pub use self::download::FilePart;
+pub use self::file::FileState;
 pub use self::invitations::{OpenInvitation, OpenInvitations};
 pub use self::messages::{ChannelEvent, MessagePage, PresentMessage};
 pub use self::page::{Limit, PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS, PageRange};
@@ -18,6 +20,7 @@ pub use self::plan::{Asker, Finish, Plan, SyncTopics, TableRead};
 pub use self::preferences::{ChosenLevel, ChosenPreferences};
 pub use self::presence::Online;
 pub use self::push::PushInfo;
+pub use self::storage::StorageInfo;
 pub use self::tokens::{TokenInfo, TokenList};
 pub use self::unread::{UnreadConversation, UnreadCounts, UnreadThread};
 pub use self::{channels::ChannelNames, users::UserNames};
@@ -43,6 +46,9 @@ queries! {
     "preferences" 2 preferences::Preferences => ChosenPreferences,
     "push" 2 push::PushStatus => PushInfo,
     "tokens" 2 tokens::Tokens => TokenList,
+    "file" 2 file::DescribeFile => FileState,
+    "download" 2 download::Download => FilePart,
+    "storage" 2 storage::Storage => StorageInfo,
 }
 
 /// Handles one kind of query.
@@ -83,6 +89,8 @@ pub enum Audience<'a> {
     AuthenticatedOrOperator,
     /// Operators' tools, but no client of a chat in mode `strict`.
     Tools,
+    /// Whoever may export the chat.
+    Backups,
 }
 
 /// A key of a query that cannot be used.

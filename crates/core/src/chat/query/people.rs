@@ -4,9 +4,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
-use crate::chat::Refusal;
 use crate::chat::accounts::Role;
 use crate::chat::bots::Bot;
+use crate::chat::{FileId, Refusal};
 use crate::log::Index;
 
 /// The most people in one reply.
@@ -38,6 +38,9 @@ pub struct Person {
     /// The name that they have chosen to be shown by.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub display_name: Option<String>,
+    /// Their profile picture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub avatar: Option<FileId>,
     /// Whether they are an administrator.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub admin: bool,
@@ -74,6 +77,7 @@ impl QueryHandler for People {
         let person = |&user: &Index| Person {
             user: chat.users.display(user).to_owned(),
             display_name: chat.display_name(user).map(str::to_owned),
+            avatar: chat.avatar(user),
             admin: chat.accounts.is_admin(user),
             by_operator: chat.accounts.role(user) == Role::AdminByOperator,
             removed: chat.is_removed(user),

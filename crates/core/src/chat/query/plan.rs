@@ -4,7 +4,9 @@ use std::fmt;
 
 use super::{PageRange, QueryReply};
 use crate::chat::views::Tables;
-use crate::chat::{ChatState, ConversationId, ConversationTopic, Live, Record, Refusal, Timeline};
+use crate::chat::{
+    ChatState, ChunkAddress, ConversationId, ConversationTopic, Live, Record, Refusal, Timeline,
+};
 use crate::clock::{Instant, WallTime};
 use crate::log::{Index, Name, NameKind, NameRef};
 
@@ -84,6 +86,8 @@ pub enum Plan {
     Read(TableRead),
     /// Send this reply once the read markers that are known now are in the log.
     AfterMarkers(QueryReply),
+    /// Read a chunk of a file, and send a [`FilePart`](super::FilePart).
+    Chunk(ChunkAddress),
     /// Read a page of records.
     Page {
         /// The timeline to read.

@@ -13,7 +13,7 @@ pub use present::{present, was_accepted};
 pub use update::{Change, index};
 
 use super::{ConversationId, Timeline};
-use crate::log::{Entry, Index};
+use crate::log::{Blob, Entry, Index};
 
 /// Every index that a row can have.
 pub const ALL: RangeInclusive<Index> = 0..=i64::MAX as Index;
@@ -201,4 +201,9 @@ pub trait Tables: Rows {
 
     /// An applied entry, without what was erased since.
     fn entry(&self, index: Index) -> Option<Entry>;
+
+    /// The bytes of the chunk in such an entry; `None` if they are gone or damaged.
+    fn bytes(&self, entry: &Entry) -> Option<Blob> {
+        entry.chunk()?.data.clone()
+    }
 }

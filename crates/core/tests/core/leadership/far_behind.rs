@@ -158,6 +158,26 @@ fn a_candidate_copies_at_most_the_allowed_number_of_entries_at_first() {
 }
 
 #[test]
+fn a_candidate_defers_when_few_entries_fill_its_memory() {
+    let mut harness = Harness::started();
+    harness.voted = Position { epoch: 1, index: MESSAGE.index + 100 };
+    harness.until("it copies the log", |harness| harness.outputs.iter().any(fetches));
+    let Some(Output::Send { to, message: Message::Fetch { epoch, .. } }) =
+        harness.outputs.iter().find(|it| fetches(it)).cloned()
+    else {
+        unreachable!("it was found")
+    };
+    let megabyte = Payload::from(Operation::from(said(&"x".repeat(1 << 20))));
+    let copied = (MESSAGE.index..).take(100).position(|index| {
+        let (previous, entries) =
+            (Position { epoch: 1, index }, vec![entry_of(1, index + 1, megabyte.clone())]);
+        harness.take(received(&to, Message::Fetched { epoch, previous, entries }));
+        harness.status().role != Role::Candidate
+    });
+    assert_eq!(copied, Some(15), "it stops at 16 MiB");
+}
+
+#[test]
 fn a_coordinator_limits_its_unapplied_entries() {
     let mut harness = Harness::started();
     harness.take_over();

@@ -79,6 +79,7 @@ fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record
         mentions_all,
         bot: record.operation.extensions()?.bot,
         color: record.operation.extensions()?.color,
+        files: record.files().cloned().collect(),
         reactions,
         replies: stored.replies,
         pinned: stored.is_pinned,
@@ -90,7 +91,8 @@ fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record
 fn size(message: &PresentMessage) -> usize {
     let reactions = message.reactions.iter().flat_map(|(emoji, users)| users.iter().chain([emoji]));
     let texts = reactions.chain(&message.mentions).chain(&message.message).chain([&message.user]);
-    OVERHEAD + texts.map(|text| text.len() + 3).sum::<usize>()
+    let files = message.files.iter().map(|file| OVERHEAD + file.name.len());
+    OVERHEAD + files.sum::<usize>() + texts.map(|text| text.len() + 3).sum::<usize>()
 }
 
 fn event(chat: &ChatState, entry: &Entry) -> Option<ChannelEvent> {

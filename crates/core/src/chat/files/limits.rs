@@ -1,0 +1,100 @@
+//! Quotas, and the room that the disks have for files.
+
+use serde::{Deserialize, Serialize};
+
+use super::{File, Files};
+use crate::chat::{ChatState, Refusal};
+use crate::log::Index;
+
+/// Limits in bytes; `None` is no limit. They are settings of a servidor, so each upload's entry holds them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FileLimits {
+    /// For one file.
+    pub file: Option<u64>,
+    /// For the files of one account.
+    pub account: Option<u64>,
+    /// For all files.
+    pub chat: Option<u64>,
+}
+
+/// What all files take. An upload counts with its announced size.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FileUsage {
+    /// Their number.
+    pub files: u64,
+    /// The bytes of those on the servidores' disks.
+    pub on_disks: u64,
+    /// How many of these bytes have arrived.
+    pub written: u64,
+    /// The bytes of those in the bucket.
+    pub in_bucket: u64,
+}
+
+impl Files {
+    pub(super) fn reserve(&mut self, owner: Index, in_bucket: bool, bytes: u64) {
+        *self.used.entry(owner).or_default() += bytes;
+        *(if in_bucket { &mut self.usage.in_bucket } else { &mut self.usage.on_disks }) += bytes;
+    }
+
+    pub(super) fn release(&mut self, file: &File, received: u64) {
+        *self.used.entry(file.owner).or_default() -= file.size;
+        self.usage.files -= 1;
+        if file.in_bucket {
+            self.usage.in_bucket -= file.size;
+        } else {
+            self.usage.on_disks -= file.size;
+            self.usage.written -= received;
+        }
+    }
+}
+
+/// Larger than any store, and small enough that sizes can be added.
+const MOST_BYTES: u64 = 1 << 60;
+
+impl ChatState {
+    /// What all files take.
+    pub const fn file_usage(&self) -> FileUsage {
+        self.files.usage
+    }
+
+    /// The sizes of an account's files, added up.
+    pub fn file_bytes_of(&self, user: Index) -> u64 {
+        self.files.used.get(&user).copied().unwrap_or(0)
+    }
+
+    /// The room that a servidor has last [told](super::FileUpkeep::Room).
+    pub fn room_of(&self, servidor: &str) -> Option<u64> {
+        self.files.rooms.get(servidor).copied()
+    }
+
+    /// The total size of the files for which every member has room, as far as they have told.
+    pub fn room(&self) -> u64 {
+        let rooms = self.files.rooms.iter().filter(|(name, _)| self.desired_members.contains(name));
+        rooms.map(|(_, bytes)| *bytes).min().unwrap_or(u64::MAX)
+    }
+
+    /// Checks that a file of `owner` may grow by `more` bytes, to `size`. `room` is `None` for a file in the bucket.
+    pub(super) fn check_growth(
+        &self,
+        owner: Index,
+        (size, more): (u64, u64),
+        limits: FileLimits,
+        room: Option<u64>,
+    ) -> Result<(), Refusal> {
+        let FileUsage { on_disks, in_bucket, .. } = self.files.usage;
+        let exceeds = |used: u64, limit: Option<u64>| {
+            more > 0 && used.saturating_add(more) > limit.unwrap_or(MOST_BYTES).min(MOST_BYTES)
+        };
+        if size > limits.file.unwrap_or(MOST_BYTES) || limits.file == Some(0) {
+            Err(Refusal::FileTooLarge)
+        } else if exceeds(self.file_bytes_of(owner), limits.account) {
+            Err(Refusal::AccountQuota)
+        } else if exceeds(on_disks + in_bucket, limits.chat) {
+            Err(Refusal::ChatQuota)
+        } else if room.is_some() && exceeds(on_disks, room) {
+            Err(Refusal::NoRoom)
+        } else {
+            Ok(())
+        }
+    }
+}

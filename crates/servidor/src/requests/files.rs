@@ -1,0 +1,143 @@
+//! The parts of files that depend on this servidor: its limits, its disk and its bucket.
+
+mod downloads;
+mod gate;
+mod settings;
+mod upkeep;
+mod uploads;
+
+use std::sync::Arc;
+
+use papo_core::chat::query::QueryReply;
+use papo_core::chat::{FileId, FileInfo, Record};
+use papo_core::clock::{Instant, Now};
+use papo_core::log::Index;
+use papo_core::replica::{Replica, RequestToken};
+use papo_wire::reply::Answer;
+
+pub(super) use self::downloads::{Chunk, read_chunk};
+use self::gate::Gate;
+pub(crate) use self::settings::FileSettings;
+use super::{ClientRequests, Outgoing};
+
+/// The state of all that.
+#[derive(Debug, Default)]
+pub(super) struct Files {
+    settings: FileSettings,
+    has_bucket: bool,
+    gate: Gate,
+    bucket_jobs: Vec<BucketJob>,
+    /// How many chunks are being read from the bucket.
+    bucket_reads: usize,
+    upkeep: upkeep::FileDuties,
+}
+
+/// What the bucket is to do in a folder.
+#[derive(Debug)]
+pub(crate) struct BucketJob {
+    pub(crate) folder: String,
+    pub(crate) action: BucketAction,
+    pub(crate) purpose: Purpose,
+}
+
+pub(crate) enum BucketAction {
+    Put { key: [u8; 32], bytes: Arc<[u8]> },
+    Get { key: [u8; 32] },
+    Remove,
+}
+
+/// Omits keys and bytes.
+impl std::fmt::Debug for BucketAction {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("BucketAction(..)")
+    }
+}
+
+/// What waits for a [`BucketJob`].
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Purpose {
+    Upload(RequestToken),
+    Download { token: RequestToken, skip: usize },
+    Sweep(FileId, Index),
+}
+
+impl<B> ClientRequests<B> {
+    pub(crate) fn with_files(self, settings: FileSettings, has_bucket: bool) -> Self {
+        Self { files: Files { settings, has_bucket, ..Files::default() }, ..self }
+    }
+
+    /// Returns the jobs to start. The result of each goes to [`ClientRequests::bucket_done`].
+    pub(crate) fn take_bucket_jobs(&mut self) -> Vec<BucketJob> {
+        std::mem::take(&mut self.files.bucket_jobs)
+    }
+
+    /// Continues what has waited for the bucket. `result` has the bytes that were read, or else the cause of the failure.
+    pub(crate) fn bucket_done(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        purpose: Purpose,
+        result: Result<Vec<u8>, String>,
+    ) -> Option<Outgoing<B>> {
+        if let Err(error) = &result {
+            self.bucket_failures.happened("bucket", error);
+        }
+        match purpose {
+            Purpose::Upload(token) => self.chunk_is_put(now, replica, token, result.is_ok()),
+            Purpose::Download { token, skip } => {
+                self.files.bucket_reads -= 1;
+                self.chunk_is_got(now, replica, token, skip, result.ok())
+            }
+            Purpose::Sweep(file, entry) => {
+                self.swept(now, replica, (file, entry), result.is_ok());
+                None
+            }
+        }
+    }
+
+    /// When the next chunk may be ordered, if it only waits for that time.
+    pub(crate) fn next_chunk_at(&self) -> Option<Instant> {
+        self.files.gate.deadline()
+    }
+
+    /// Makes the links of a record's files absolute.
+    pub(crate) fn link(&self, record: &mut Record) {
+        record.files_mut().for_each(|file| self.link_file(file));
+    }
+
+    fn link_file(&self, file: &mut FileInfo) {
+        if let (Some(page), Some(url)) = (self.files.settings.page_url(), &mut file.url) {
+            url.insert_str(0, page);
+        }
+    }
+
+    /// Adds what only the settings know: links and limits.
+    pub(super) fn add_file_settings(&self, answer: &mut Answer) {
+        match answer {
+            Answer::History(page) => page.messages.iter_mut().for_each(|it| self.link(&mut it.record)),
+            Answer::Sync(page) => page.messages.iter_mut().for_each(|it| self.link(&mut it.record)),
+            Answer::Read(QueryReply::Messages(page)) => {
+                let messages = page.messages.iter_mut().chain(&mut page.root);
+                messages.flat_map(|message| &mut message.files).for_each(|file| self.link_file(file));
+            }
+            Answer::Read(QueryReply::DescribeFile(state)) => self.link_file(&mut state.info),
+            Answer::Read(QueryReply::Storage(storage)) => {
+                let limits = self.files.settings.limits();
+                storage.max_file_size = limits.file.unwrap_or_default();
+                (storage.account_quota, storage.chat_quota) = (limits.account, limits.chat);
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Files {
+    /// Notes a write that is no chunk, to which uploads yield.
+    pub(super) fn note_write(&mut self, now: Instant) {
+        self.gate.note_write(now);
+    }
+
+    pub(super) fn is_idle(&self) -> bool {
+        self.gate.is_empty() && self.bucket_reads == 0
+    }
+}

@@ -1,0 +1,123 @@
+//! What happens to an upload and its chunks between their checks and the log.
+
+use std::time::Duration;
+
+use papo_access::recognise;
+use papo_core::chat::operation::UploadChunk;
+use papo_core::chat::{ChatState, Operation, Refusal};
+use papo_core::clock::Now;
+use papo_core::log::{Blob, NameKind};
+use papo_core::replica::{Replica, RequestToken};
+use papo_wire::reply::{Failure, Reason};
+use papo_wire::request::Body;
+
+use super::{BucketAction, BucketJob, Purpose};
+use crate::requests::{ClientRequests, Outgoing, Pending};
+
+/// When a chunk that found the queue full should come again.
+pub(super) const RETRY_AFTER: Duration = Duration::from_millis(200);
+
+impl<B> ClientRequests<B> {
+    /// Orders a write that has passed the checks of all requests. Uploads have more, and their chunks queue up.
+    pub(in crate::requests) fn admit(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        token: RequestToken,
+    ) -> Option<Outgoing<B>> {
+        let (chat, room) = (replica.chat(), self.own_room(replica.chat()).unwrap_or(u64::MAX));
+        let Pending { request, fallback, .. } = self.pending.get_mut(&token)?;
+        let author = request.author.as_ref().and_then(|author| chat.id_of(NameKind::User, author));
+        let (user, is_restored) = (author.unwrap_or(0), matches!(request.body, Body::Restore(_)));
+        let (checked, chunk_of) = match request.body.operation_mut() {
+            Some(Operation::StartUpload(upload)) => {
+                upload.in_bucket = self.files.has_bucket;
+                if !is_restored {
+                    upload.limits = self.files.settings.limits();
+                }
+                (chat.check_upload(user, upload, room), None)
+            }
+            Some(Operation::UploadChunk(chunk)) => {
+                (chat.check_chunk(user, chunk, room).map(drop), Some(chunk.file))
+            }
+            _ => return self.order(now, replica, token),
+        };
+        // A retry must not be refused for what its first attempt has done.
+        let is_retry = request.earlier_verdict_of(chat, user, fallback).is_some();
+        match (checked, chunk_of) {
+            _ if is_retry || chat.cluster_version() < 2 => self.order(now, replica, token),
+            (Err(refusal), _) => self.answer(now, replica, token, Err(refusal.into())),
+            (Ok(()), None) => self.order(now, replica, token),
+            (Ok(()), Some(_)) if self.files.gate.is_full() => {
+                self.turn_away(now, replica, token, RETRY_AFTER)
+            }
+            (Ok(()), Some(file)) if chat.is_in_bucket(file) && !self.files.has_bucket => {
+                self.fail_for_bucket(now, replica, token)
+            }
+            (Ok(()), Some(_)) => {
+                self.queue_chunk(chat, token);
+                None
+            }
+        }
+    }
+
+    fn queue_chunk(&mut self, chat: &ChatState, token: RequestToken) {
+        let body = self.pending.get_mut(&token).and_then(|pending| pending.request.body.operation_mut());
+        let Some(Operation::UploadChunk(chunk)) = body else { return };
+        let UploadChunk { file, offset, data, in_bucket, seal, media, .. } = chunk;
+        *media = data.as_ref().filter(|_| *offset == 0).and_then(|Blob(bytes)| recognise(bytes));
+        *in_bucket = chat.is_in_bucket(*file);
+        if let Some(Blob(bytes)) = data.take_if(|_| *in_bucket) {
+            let mut key = [0; 32];
+            key.chunks_mut(16).for_each(|half| half.copy_from_slice(&(self.salts)().0));
+            *seal = blake3::Hash::from_bytes(key).to_hex().as_str().into();
+            let (folder, action) = (chat.folder_of(*file), BucketAction::Put { key, bytes });
+            self.files.bucket_jobs.push(BucketJob { folder, action, purpose: Purpose::Upload(token) });
+        }
+        self.files.gate.add(token, *file, !*in_bucket);
+    }
+
+    pub(super) fn chunk_is_put(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        token: RequestToken,
+        is_ok: bool,
+    ) -> Option<Outgoing<B>> {
+        if !is_ok {
+            return self.fail_for_bucket(now, replica, token);
+        }
+        self.files.gate.set_ready(token);
+        None
+    }
+
+    /// Orders the chunks whose turn it is.
+    pub(in crate::requests) fn order_chunks(&mut self, now: Now, replica: &mut Replica) {
+        self.files.gate.retain(now.instant, |token| self.pending.contains_key(&token));
+        while let Some(token) = self.files.gate.next(now.instant) {
+            self.order(now, replica, token);
+        }
+    }
+
+    /// Answers a request for which the bucket has failed, or is not set here.
+    pub(super) fn fail_for_bucket(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        token: RequestToken,
+    ) -> Option<Outgoing<B>> {
+        if !self.files.has_bucket {
+            self.bucket_failures.happened("bucket", &"a file is in a bucket, and --files-bucket is not set");
+        }
+        let Pending { origin, request, .. } = self.pending.remove(&token)?;
+        let is_ended = request.body.file().is_some_and(|file| replica.chat().file_info(file).is_none());
+        let description =
+            "O bucket dos arquivos não responde como deveria. Tente de novo, ou fale com quem opera o chat.";
+        let failure = if is_ended {
+            Failure::new(request.service(), Refusal::NoSuchFile.into())
+        } else {
+            Failure::explained(request.service(), Reason::Unavailable, description)
+        };
+        Some(self.reply(now, replica, origin, Err(failure), None))
+    }
+}
