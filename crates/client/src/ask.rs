@@ -112,7 +112,7 @@ impl Ask {
         let bad = |part: BadPart| {
             let english = match &part {
                 BadPart::Name { error, .. } => error.to_string(),
-                BadPart::Text(_) | BadPart::Hash | BadPart::Emoji | BadPart::Key(_) => part.to_string(),
+                _ => part.to_string(),
             };
             Failure::explained(service, Reason::BadRequest, part.description()).in_english(english)
         };
@@ -136,6 +136,12 @@ impl Ask {
             }
             Self::Do(mut operation) => {
                 check::operation(&mut operation, Origin::Here).map_err(bad)?;
+                // Requests name files by their ids.
+                operation
+                    .extensions_mut()
+                    .into_iter()
+                    .flat_map(|it| &mut it.files)
+                    .for_each(|file| file.info = None);
                 Body::Write(operation)
             }
             Self::Read(query) => read(query)?,

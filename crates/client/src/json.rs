@@ -53,8 +53,10 @@ pub fn ask(text: &str) -> Result<(RequestId, Ask), BadAsk> {
         Some(Service::INVITATION) => Some(Ask::Invitation { user: Invitation::deserialize(&object)?.user }),
         // The session sends this itself, and delivers its records as events.
         Some(Service::SYNC) => None,
+        Some(service) if !service.is_for_people() => None,
         _ => match Query::read(&service, &object)? {
-            Some(query) => (query.handler().audience() != Audience::Tools).then_some(Ask::Read(query)),
+            Some(query) if matches!(query.handler().audience(), Audience::Tools | Audience::Backups) => None,
+            Some(query) => Some(Ask::Read(query)),
             None => {
                 Operation::read(&service, &object)?.filter(|it| !it.handler().gives_a_session()).map(Ask::Do)
             }
@@ -217,6 +219,8 @@ pub fn answer_keys(answered: &Answered) -> Map<String, Value> {
             names.into_iter().filter_map(|(key, name)| Some((key.to_owned(), name.as_deref()?.into()))),
         );
         keys.extend(done.id.map(|id| ("id".to_owned(), id.into())));
+        keys.extend(done.file.map(|file| ("file".to_owned(), json!(file))));
+        keys.extend(done.chunk_bytes.map(|bytes| ("chunk_bytes".to_owned(), json!(bytes))));
         if !done.uncalled.is_empty() {
             keys.insert("uncalled".to_owned(), json!(done.uncalled));
         }
@@ -243,11 +247,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_query_is_accepted_except_those_of_sessions_and_tools() {
+    fn every_query_is_accepted_except_those_of_sessions_and_tools_and_with_bytes() {
         for service in Query::WIRE_NAMES {
-            let request = json!({ "service": service, "channel": "geral", "upto": 1, "since": 0 });
+            let file = "00000000000000ab";
+            let request = json!({ "service": service, "channel": "geral", "upto": 1, "since": 0, "file": file, "offset": 0 });
             let asked = ask(&request.to_string()).ok().map(|(_, ask)| ask.service().as_str());
-            assert_eq!(asked, (!["sync", "save_markers"].contains(service)).then_some(*service));
+            assert_eq!(asked, (!["sync", "save_markers", "download"].contains(service)).then_some(*service));
         }
+    }
+
+    #[test]
+    fn a_session_cannot_ask_for_a_file_as_a_backup_does() {
+        assert!(ask(r#"{"service": "file", "file": "00000000000000ab", "backup": true}"#).is_err());
     }
 }

@@ -27,6 +27,7 @@
 //! * [`session`] is one session as a state machine without sockets or clocks. It keeps the promises: a retry has the
 //!   same id, and each message is shown once, in order, with none missing.
 //! * [`json`] encodes events and requests as JSON, for programs and for the web page.
+//! * [`transfer`] uploads and downloads files.
 //! * [`Saved`] is the state from which a later process resumes a session.
 //!
 //! Not done: unfinished requests do not survive a restart. They are forgotten, though they may have taken effect.
@@ -43,6 +44,7 @@ mod saved;
 pub mod session;
 mod settings;
 mod timing;
+pub mod transfer;
 
 pub use ask::Ask;
 pub use client::{Client, Events, Handle, SessionId, StartError};

@@ -267,6 +267,7 @@ impl Item {
                 (message.message, message.edited, message.pinned) = (None, None, false);
                 (message.mentions, message.mentions_all) = Default::default();
                 message.reactions.clear();
+                message.files.clear();
             }
             Operation::DeleteMessage(_) => message.replies = message.replies.saturating_sub(1),
             _ => message.replies += u64::from(record.thread().is_some()),
@@ -289,6 +290,7 @@ pub fn posted_message(record: &Record) -> Option<PresentMessage> {
         mentions_all: extensions.mentions_all.0,
         bot: extensions.bot,
         color: extensions.color,
+        files: record.files().cloned().collect(),
         ..PresentMessage::default()
     })
 }

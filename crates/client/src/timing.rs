@@ -3,7 +3,8 @@ use std::time::Duration;
 /// The timeouts of a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timing {
-    /// An unanswered request is sent again after this time, through another broker. One with a password waits for 3 s at least.
+    /// An unanswered request is sent again after this time, through another broker. One with a password waits for 3 s at least,
+    /// one with a chunk of a file for 2 s.
     pub retry: Duration,
     /// A request fails after this time.
     pub deadline: Duration,

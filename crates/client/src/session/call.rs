@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use papo_core::chat::Operation;
+use papo_core::chat::query::Query;
 use papo_core::clock::Instant;
 use papo_core::log::{Index, Name};
 use papo_wire::Secret;
@@ -15,6 +16,9 @@ use crate::{RequestId, RequestOutcome, Saved};
 /// The least delay before a retry with a password. If many log in at once, hashing takes a while, and each copy of a request would
 /// take as long again.
 const HASHING: Duration = Duration::from_secs(3);
+
+/// The least delay before the first retry with a chunk. It doubles up to three times, since on a slow line each copy delays the next.
+const CHUNK: Duration = Duration::from_secs(2);
 
 /// Identifies a request within its session. All attempts share the id, so the first answer settles the request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -71,6 +75,8 @@ pub(super) struct Call<P = Purpose> {
     pub(super) stored_at: Option<Index>,
     /// The number of attempts. At most the last one was not sent.
     attempts: u32,
+    /// The number of attempts that were repeated for lack of an answer.
+    unanswered: u32,
     /// Whether an earlier attempt may still reach the log.
     doubtful: bool,
     /// Whether the last attempt is still unanswered.
@@ -97,6 +103,7 @@ impl<P> Call<P> {
             request,
             stored_at: None,
             attempts: 0,
+            unanswered: 0,
             doubtful: false,
             open: false,
             resend: Instant::ZERO,
@@ -122,7 +129,14 @@ impl<P> Call<P> {
     /// Notes that the request is being sent. Returns the number of the attempt, from 1.
     pub(super) fn attempt(&mut self, now: Instant, retry: Duration) -> u32 {
         let hashes = self.request.password.is_some() || self.request.new.is_some();
-        let retry = if hashes { retry.max(HASHING) } else { retry };
+        self.unanswered += u32::from(self.open);
+        let retry = match self.request.body {
+            Body::Write(Operation::UploadChunk(_)) | Body::Read(Query::Download(_)) => {
+                retry.max(CHUNK * (1 << self.unanswered.min(3)))
+            }
+            _ if hashes => retry.max(HASHING),
+            _ => retry,
+        };
         // An unanswered attempt may still arrive.
         self.doubtful |= self.open;
         self.open = true;

@@ -114,7 +114,7 @@ fn stored(service: Service) -> RequestOutcome {
 }
 
 /// How long to wait before the retry of a rejected request.
-fn pause(failure: &Failure) -> Duration {
+pub(crate) fn pause(failure: &Failure) -> Duration {
     let usual = if failure.reason == Reason::RateLimited { Duration::from_secs(1) } else { PAUSE };
     failure.retry_after.unwrap_or(usual).max(PAUSE)
 }

@@ -137,7 +137,7 @@ impl StatelessCalls {
 mod tests {
     use std::sync::mpsc::{Receiver, channel};
 
-    use papo_core::chat::operation::{Logout, OperationReply};
+    use papo_core::chat::operation::{Logout, OperationReply, UploadChunk};
     use papo_core::clock::WallTime;
     use papo_wire::Service;
     use papo_wire::reply::Answer;
@@ -187,6 +187,16 @@ mod tests {
         assert_eq!((second.payload, second.last_way), (first.payload, Some(3)));
         assert!(calls.poll(at(9001)).is_none());
         assert_eq!((reason(&replies), calls.next_deadline()), (Some(Reason::Unknown), None));
+    }
+
+    #[test]
+    fn copies_of_a_chunk_leave_a_slow_line_more_and_more_time() {
+        let mut calls = StatelessCalls::default();
+        let file = "00000000000000ab".parse().unwrap();
+        let request = Request::new(Body::Write(UploadChunk::new(file, 0, [7], true).into()));
+        calls.add(at(1), request, Duration::from_secs(20), OnReply(Box::new(drop)));
+        let sent: Vec<_> = (1..20_000).filter(|millis| calls.poll(at(*millis)).is_some()).collect();
+        assert_eq!(sent, [1, 2001, 6001, 14_001]);
     }
 
     #[test]

@@ -10,6 +10,7 @@ use papo_client::operation::{
 };
 use papo_client::query::{Limit, MessagePage, Messages, PAGE_ITEMS};
 use papo_client::{MessageList, Operation, Record};
+use papo_core::chat::FileInfo;
 use papo_core::log::Index;
 use proptest::prelude::*;
 
@@ -187,4 +188,24 @@ fn older_messages_can_be_fetched_after_sixty_deletions_in_a_row() {
     }
     world.check(&mut list, &query);
     assert_eq!(list.messages().count(), 10);
+}
+
+#[test]
+fn a_message_keeps_its_files_until_it_is_deleted() {
+    let mut world = World::new(1, false);
+    let mut list = MessageList::new("ana", world.conversation());
+    let (index, page) = world.chat.fetch(&list.first_page());
+    list.add_page(index, page);
+    world.post("ana", false, Extensions::default());
+    let (root, file) = (world.posted[0], FileInfo { name: "a.png".to_owned(), ..FileInfo::default() });
+    let posted = Arc::make_mut(&mut world.records[0]).operation.extensions_mut().expect("it is a message");
+    posted.files.push(file.clone().into());
+    // The reply keeps the deleted message in the list.
+    world.post("bia", false, Extensions::reply(root));
+    world.write("ana", EditMessage::new(root, "better".into()));
+    world.write("ana", DeleteMessage::new(root));
+    for files in [1, 1, 1, 0] {
+        list.apply(&world.records.pop_front().expect("it was published"));
+        assert_eq!(list.get(root).expect("it is listed").files, vec![file.clone(); files]);
+    }
 }
