@@ -31,11 +31,12 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
     let Boot { settings, shutdown, health, metrics, context, .. } = boot;
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let people = People::start(&context, &chat, &metrics)?;
+    let (transfers, _connections) = web::Transfers::start(&context, &settings)?;
     let listener = std::net::TcpListener::bind(listening_address(settings.listen))
         .map_err(|error| Failure::config(format!("listen: cannot listen on {}: {error}", settings.listen)))?;
     let address: SocketAddr = listener.local_addr()?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(web::serve(listener, &settings, people, &shutdown, || {
+    runtime.block_on(web::serve(listener, &settings, people, transfers, &shutdown, || {
         tracing::info!(page = %address, "listening");
         health.set_started();
         health.set_ready();

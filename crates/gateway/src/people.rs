@@ -88,8 +88,15 @@ impl People {
 
     /// Sends a request with its own credentials, without a login. It is retried through an election, and takes effect once.
     pub async fn call(&self, request: Request) -> Reply {
-        let (service, (sender, reply)) = (request.service(), oneshot::channel());
-        self.client.call(request, CALL, move |reply| drop(sender.send(reply)));
+        call(&self.client, request).await
+    }
+}
+
+/// Like [`People::call`], with any client. The request is sent at once, whether or not its reply is awaited.
+pub(crate) fn call(client: &Handle, request: Request) -> impl Future<Output = Reply> + use<> {
+    let (service, (sender, reply)) = (request.service(), oneshot::channel());
+    client.call(request, CALL, move |reply| drop(sender.send(reply)));
+    async move {
         reply.await.unwrap_or_else(|_| {
             let reason = if service.is_write() { Reason::Unknown } else { Reason::Unavailable };
             let answer = Err(Failure::new(service, reason));

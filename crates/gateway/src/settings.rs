@@ -1,5 +1,6 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use papo_service::{Mistake, Settings};
 use papo_transport::HostPort;
@@ -53,6 +54,9 @@ pub struct GatewaySettings {
     #[arg(long, value_name = "N", default_value_t = 100)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub streams_per_account: u32,
+    /// An upload ends if nothing arrives for this long, and a download if nothing is read for twice as long
+    #[arg(long, value_name = "TIME", default_value = "30s", value_parser = papo_service::duration)]
+    pub transfer_timeout: Duration,
     /// Trust the headers X-Forwarded-For, -Host and -Proto, or Forwarded. Use this behind a reverse proxy, such as an Ingress
     #[arg(long)]
     pub behind_proxy: bool,
@@ -71,6 +75,9 @@ impl Settings for GatewaySettings {
         let mut mistakes = self.oidc.mistakes();
         if self.proxy_hops > 1 && !self.behind_proxy {
             mistakes.push(Mistake::new("proxy-hops", "needs --behind-proxy"));
+        }
+        if !(1..=86_400).contains(&self.transfer_timeout.as_secs()) {
+            mistakes.push(Mistake::new("transfer-timeout", "must be between a second and a day"));
         }
         if self.https_only && !self.behind_proxy && self.certificate.is_none() {
             mistakes.push(Mistake::new("https-only", "needs --behind-proxy or --certificate"));

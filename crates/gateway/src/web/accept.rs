@@ -10,6 +10,7 @@ use axum_server::accept::Accept;
 use tokio::net::TcpStream;
 use tower::Layer;
 
+use super::buffers;
 use super::limits::{Limits, Place};
 
 /// Closes connections of addresses that have too many.
@@ -29,6 +30,7 @@ impl<S> Accept<TcpStream, S> for LimitedAcceptor {
     fn accept(&self, stream: TcpStream, service: S) -> Self::Future {
         // Otherwise an event would wait until the one before it is acknowledged.
         let _gone = stream.set_nodelay(true);
+        buffers::limit_unsent(&stream);
         ready(self.place(&stream).map(|place| (stream, Extension(place).layer(service))))
     }
 }

@@ -9,6 +9,9 @@ use tokio::time::timeout;
 /// How long, and for how many bytes, a refused body is still read.
 const DRAIN: (Duration, usize) = (Duration::from_secs(5), 256 * 1024 * 1024);
 
+/// How long a refused file is still read, and how long it may pause meanwhile.
+const DRAIN_FILE: (Duration, Duration) = (Duration::from_secs(600), Duration::from_secs(5));
+
 /// Why a body was not read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Unread {
@@ -31,4 +34,11 @@ pub(super) async fn read(mut body: Body, most: usize) -> Result<Bytes, Unread> {
         while let Some(Ok(_)) = rest.frame().await {}
     }));
     Err(Unread::TooLarge)
+}
+
+/// Discards the rest of a refused file. Browsers read the answer only after they have sent all of it.
+pub(super) fn drain_file(mut body: Body) {
+    tokio::spawn(timeout(DRAIN_FILE.0, async move {
+        while let Ok(Some(Ok(_))) = timeout(DRAIN_FILE.1, body.frame()).await {}
+    }));
 }

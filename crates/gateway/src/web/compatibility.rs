@@ -27,6 +27,10 @@ impl Understands {
         }
     }
 
+    pub(super) fn files(&self) -> bool {
+        self.operations.iter().flatten().any(|name| name == "upload")
+    }
+
     pub(super) fn event(&self, name: &str) -> bool {
         self.events.iter().any(|known| known == name)
     }

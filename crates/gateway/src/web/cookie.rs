@@ -73,6 +73,12 @@ impl Cookies {
         all.all(|proof| proof == first).then_some(first)
     }
 
+    /// Returns the tokens in the order in which to try them: an older gateway's is of a later login.
+    pub(super) fn tokens(&self) -> Vec<&str> {
+        let named = self.named.iter().map(|(_, proof)| proof);
+        self.of_older_gateway().into_iter().chain(named).map(|proof| proof.token.as_str()).collect()
+    }
+
     /// Returns the proof under this chat's name.
     pub(super) fn of(&self, chat: &str) -> Option<&Proof> {
         self.named.iter().find(|(id, _)| id == chat).map(|(_, proof)| proof)

@@ -63,7 +63,7 @@ pub(super) fn cacheable(headers: &HeaderMap, hash: &str, mime: &str, body: impl 
 }
 
 /// Compares weakly (RFC 9110, 13.1.2). Proxies that compress make a tag weak, or append the encoding to it.
-fn is_known(headers: &HeaderMap, hash: &str) -> bool {
+pub(super) fn is_known(headers: &HeaderMap, hash: &str) -> bool {
     let lists = headers.get_all(IF_NONE_MATCH).into_iter().filter_map(|list| list.to_str().ok());
     let mut tags = lists.flat_map(|list| list.split(',')).map(str::trim);
     tags.any(|tag| {

@@ -21,7 +21,7 @@ use super::{CHAT, SESSION, Web};
 
 /// The page may only load its own files, and other sites may not embed it. The hash is that of the one script in `index.html`.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'sha256-qMeDNGlhKMyT3MNNa9KJsgR2zJyIeHv19CeYIMcAvv8='; \
-                      style-src 'self'; img-src 'self' data:; \
+                      style-src 'self'; img-src 'self' data: blob:; media-src 'self' blob:; \
                       connect-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
                       form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
@@ -94,7 +94,9 @@ pub(super) async fn check(
         refusal
     } else {
         request.extensions_mut().insert(visitor);
-        timeout(PATIENCE, next.run(request)).await.unwrap_or_else(|_| {
+        // A transfer lasts as long as it moves, and has its own time limits.
+        let patience = if api::is_transfer(request.uri().path()) { Duration::MAX } else { PATIENCE };
+        timeout(patience, next.run(request)).await.unwrap_or_else(|_| {
             let refused = Refused::new(
                 Reason::Unknown,
                 "The request took too long. It may have taken effect.",

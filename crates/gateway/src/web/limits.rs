@@ -24,6 +24,9 @@ const REQUESTS: RateLimit = RateLimit::per_second(100, 200);
 /// For how many seconds' worth of requests a program may send at once. Alerts come in bursts.
 const BURST: u32 = 5;
 
+/// How many times more requests for files are allowed than others. One screen may show a hundred pictures.
+const FILES: u32 = 5;
+
 /// The limits and their state.
 #[derive(Debug)]
 pub(super) struct Limits {
@@ -34,10 +37,16 @@ pub(super) struct Limits {
     shares: Mutex<Shares>,
     clock: Clock,
     logins: Mutex<Buckets<Home>>,
-    /// The requests of programs. Tokens are kept only as hashes.
+    calls: Rates,
+    transfers: Rates,
+    hasher: RandomState,
+}
+
+/// The limits of one kind of request. Tokens are kept only as hashes.
+#[derive(Debug)]
+struct Rates {
     by_token: Option<Mutex<Buckets<u64>>>,
     by_address: Option<Mutex<Buckets<Home>>>,
-    hasher: RandomState,
 }
 
 /// A connection that counts for its address until this is dropped.
@@ -59,6 +68,10 @@ impl Limits {
     pub(super) fn new(settings: &GatewaySettings, server: Handle<SocketAddr>) -> Self {
         let per_address = settings.connections_per_address as usize;
         let limit = |rate| RateLimit::new(rate, rate * BURST);
+        let rates = |factor| Rates {
+            by_token: limit(settings.requests_per_token * factor).map(Buckets::new).map(Mutex::new),
+            by_address: limit(settings.requests_per_address * factor).map(Buckets::new).map(Mutex::new),
+        };
         Self {
             connections: settings.connections as usize,
             server,
@@ -66,8 +79,8 @@ impl Limits {
             shares: Mutex::new(Shares::new(Share::of_clients(per_address))),
             clock: Clock::start(),
             logins: Mutex::new(Buckets::new(LOGINS)),
-            by_token: limit(settings.requests_per_token).map(Buckets::new).map(Mutex::new),
-            by_address: limit(settings.requests_per_address).map(Buckets::new).map(Mutex::new),
+            calls: rates(1),
+            transfers: rates(FILES),
             hasher: RandomState::new(),
         }
     }
@@ -111,15 +124,25 @@ impl Limits {
         ))
     }
 
-    /// Counts a request of a program. The token comes first, so that one that floods does not use up the limit of its neighbours.
+    /// Counts a request of a program.
     pub(super) fn admit_call(&self, home: Home, token: &str) -> Result<(), Failure> {
+        self.admit(&self.calls, home, token)
+    }
+
+    /// Counts a request for a file's bytes, which uses up nothing that messages need.
+    pub(super) fn admit_transfer(&self, home: Home, token: &str) -> Result<(), Failure> {
+        self.admit(&self.transfers, home, token)
+    }
+
+    /// The token comes first, so that one that floods does not use up the limit of its neighbours.
+    fn admit(&self, rates: &Rates, home: Home, token: &str) -> Result<(), Failure> {
         let now = self.clock.now().instant;
-        if self.by_token.as_ref().is_some_and(|all| !lock(all).take(now, &self.hasher.hash_one(token))) {
+        if rates.by_token.as_ref().is_some_and(|all| !lock(all).take(now, &self.hasher.hash_one(token))) {
             Err(too_many(
                 "Too many requests with this token. Wait a second.",
                 "Pedidos demais com este token. Espere um segundo.",
             ))
-        } else if self.by_address.as_ref().is_some_and(|all| !lock(all).take(now, &home)) {
+        } else if rates.by_address.as_ref().is_some_and(|all| !lock(all).take(now, &home)) {
             Err(too_many(
                 "Too many requests from this address. Wait a second.",
                 "Pedidos demais deste endereço. Espere um segundo.",

@@ -3,6 +3,7 @@
 mod accept;
 mod api;
 mod body;
+mod buffers;
 mod compatibility;
 mod cookie;
 mod emoji;
@@ -13,6 +14,7 @@ mod guard;
 mod hooks;
 mod language;
 mod limits;
+mod links;
 mod oidc;
 mod presence;
 mod problems;
@@ -40,6 +42,7 @@ use tokio::sync::watch;
 
 use self::accept::LimitedAcceptor;
 use self::api::Streams;
+pub(crate) use self::api::Transfers;
 use self::limits::Limits;
 pub(crate) use self::oidc::OidcSettings;
 use self::problems::ProblemLog;
@@ -67,6 +70,7 @@ struct Web {
     problems: Arc<ProblemLog>,
     limits: Arc<Limits>,
     streams: Arc<Streams>,
+    transfers: Arc<Transfers>,
     wrong_tokens: Arc<hooks::WrongTokens>,
     rendering: Rendering,
     oidc: Option<Arc<oidc::Provider>>,
@@ -79,6 +83,7 @@ pub(crate) async fn serve(
     listener: TcpListener,
     settings: &GatewaySettings,
     people: People,
+    transfers: Transfers,
     shutdown: &Shutdown,
     listening: impl FnOnce(),
 ) -> Result<(), Failure> {
@@ -98,6 +103,7 @@ pub(crate) async fn serve(
         problems: Arc::default(),
         limits: Arc::new(Limits::new(settings, handle.clone())),
         streams: Arc::new(Streams::new(settings.streams_per_account)),
+        transfers: Arc::new(transfers),
         wrong_tokens: Arc::new(hooks::WrongTokens::new()),
         rendering: Rendering::default(),
         oidc: oidc::start(&settings.oidc)?,
@@ -106,6 +112,7 @@ pub(crate) async fn serve(
     let acceptor = LimitedAcceptor { limits: Arc::clone(&web.limits), behind_proxy: settings.behind_proxy };
     let service = router(web).into_make_service_with_connect_info::<SocketAddr>();
     let server = Timeouts::new(settings.behind_proxy).apply(axum_server::from_tcp(listener)?.handle(handle));
+    let server = buffers::limit(server);
     let certificate = tls::certificate(settings).await?;
     listening();
     match certificate {

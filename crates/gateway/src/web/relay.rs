@@ -17,12 +17,14 @@ pub(super) struct Relay {
     filter: Filter,
     rendering: Rendering,
     has_trees: bool,
+    has_files: bool,
 }
 
 impl Relay {
     pub(super) fn new(understands: Understands, rendering: Rendering) -> Self {
         Self {
             has_trees: understands.event("tree"),
+            has_files: understands.files(),
             presence: Presence::default(),
             fallback: Fallback::default(),
             filter: Filter::new(understands),
@@ -61,6 +63,6 @@ impl Relay {
     /// Returns an event as JSON text for this page.
     pub(super) fn text(&self, event: &Event) -> Utf8Bytes {
         let reader = self.fallback.reader_without_mentions();
-        self.rendering.text(event, Style { has_trees: self.has_trees, reader })
+        self.rendering.text(event, Style { has_trees: self.has_trees, has_files: self.has_files, reader })
     }
 }

@@ -7,7 +7,7 @@ use axum::extract::ws::Utf8Bytes;
 use papo_client::{Event, Record, json};
 use papo_wire::names;
 
-use super::tree;
+use super::{links, tree};
 
 /// The most records in the cache. Each page sends all that it has queued, so the latest record alone would not do.
 const CACHED: usize = 1024;
@@ -16,6 +16,7 @@ const CACHED: usize = 1024;
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Style<'a> {
     pub(super) has_trees: bool,
+    pub(super) has_files: bool,
     /// The page's user, if the gateway must find their mentions. Records of cluster version 1 have none.
     pub(super) reader: Option<&'a str>,
 }
@@ -29,8 +30,8 @@ pub(super) struct Rendering {
 #[derive(Debug, Default)]
 struct Rendered {
     record: Weak<Record>,
-    /// Without and with the tree.
-    texts: [Option<Utf8Bytes>; 2],
+    /// Without and with the tree, each without and with files.
+    texts: [[Option<Utf8Bytes>; 2]; 2],
     /// The text, folded like the key of a name.
     folded: Option<String>,
 }
@@ -38,7 +39,7 @@ struct Rendered {
 impl Rendering {
     /// Returns the event as JSON text.
     pub(super) fn text(&self, event: &Event, style: Style<'_>) -> Utf8Bytes {
-        let Event::Message(shown) = event else { return render(event, style.has_trees, None) };
+        let Event::Message(shown) = event else { return render(event, style, None) };
         let (mut cache, mut uncached) =
             (self.cache.lock().unwrap_or_else(PoisonError::into_inner), Rendered::default());
         let rendered = if shown.missed || shown.own.is_some() {
@@ -49,10 +50,10 @@ impl Rendering {
         if let Some(reader) =
             style.reader.filter(|reader| style.has_trees && rendered.mentions(&shown.record, reader))
         {
-            return render(event, true, Some(reader));
+            return render(event, style, Some(reader));
         }
-        let text = &mut rendered.texts[usize::from(style.has_trees)];
-        text.get_or_insert_with(|| render(event, style.has_trees, None)).clone()
+        let text = &mut rendered.texts[usize::from(style.has_trees)][usize::from(style.has_files)];
+        text.get_or_insert_with(|| render(event, style, None)).clone()
     }
 }
 
@@ -78,12 +79,15 @@ fn entry<'a>(cache: &'a mut BTreeMap<u64, Rendered>, record: &Arc<Record>) -> &'
     cache.entry(record.index).or_default()
 }
 
-fn render(event: &Event, has_trees: bool, mentioned: Option<&str>) -> Utf8Bytes {
+fn render(event: &Event, style: Style<'_>, mentioned: Option<&str>) -> Utf8Bytes {
     let mut object = json::event(event);
     if let Some(user) = mentioned {
         object["mentions"] = vec![user].into();
     }
-    if has_trees {
+    if !style.has_files {
+        links::replace_files(&mut object);
+    }
+    if style.has_trees {
         tree::add_trees(&mut object);
     }
     object.to_string().into()
@@ -98,7 +102,7 @@ mod tests {
 
     use super::*;
 
-    const TREES: Style<'_> = Style { has_trees: true, reader: None };
+    const TREES: Style<'_> = Style { has_trees: true, has_files: true, reader: None };
 
     fn message(index: u64, text: &str) -> Event {
         let record = Record {

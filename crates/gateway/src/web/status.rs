@@ -8,7 +8,9 @@ pub(super) fn of(reason: Reason) -> StatusCode {
     match reason {
         Reason::BadRequest
         | Reason::PasswordRequired
-        | Reason::Refused(Refusal::BadGroup | Refusal::BadEndpoint) => StatusCode::BAD_REQUEST,
+        | Reason::Refused(Refusal::BadGroup | Refusal::BadEndpoint | Refusal::NotAPicture) => {
+            StatusCode::BAD_REQUEST
+        }
         Reason::InvalidSession | Reason::WrongPassword | Reason::Refused(Refusal::NotAuthenticated) => {
             StatusCode::UNAUTHORIZED
         }
@@ -18,10 +20,12 @@ pub(super) fn of(reason: Reason) -> StatusCode {
         }
         Reason::UnknownService => StatusCode::NOT_FOUND,
         Reason::Refused(refusal) if refusal.as_str().starts_with("no_such_") => StatusCode::NOT_FOUND,
+        Reason::Refused(Refusal::FileTooLarge | Refusal::AccountQuota) => StatusCode::PAYLOAD_TOO_LARGE,
+        Reason::Refused(Refusal::ChatQuota | Refusal::NoRoom) => StatusCode::INSUFFICIENT_STORAGE,
+        Reason::RateLimited | Reason::Refused(Refusal::TooManyUploads) => StatusCode::TOO_MANY_REQUESTS,
         // `Other` is a refusal of a later release.
         Reason::Refused(_) | Reason::Ahead | Reason::Other => StatusCode::CONFLICT,
         Reason::IdReused => StatusCode::UNPROCESSABLE_ENTITY,
-        Reason::RateLimited => StatusCode::TOO_MANY_REQUESTS,
         Reason::UpgradeUnfinished
         | Reason::NotOrdered
         | Reason::Unknown

@@ -17,6 +17,8 @@ pub struct ApiAnswer {
     pub head: String,
     /// The JSON body, or null.
     pub body: Value,
+    /// The body, unless it is JSON.
+    pub bytes: Vec<u8>,
 }
 
 impl ApiAnswer {
@@ -37,11 +39,19 @@ impl ApiAnswer {
         self.body
     }
 
+    /// Reads an answer, until its connection ends.
+    pub fn read_from(stream: TcpStream) -> Self {
+        let (head, rest) = read_head(stream);
+        Self::read(head, rest)
+    }
+
     fn read(head: String, mut rest: impl Read) -> Self {
-        let mut body = Vec::new();
-        rest.read_to_end(&mut body).expect("it answers");
+        let mut bytes = Vec::new();
+        rest.read_to_end(&mut bytes).expect("it answers");
         let status = head[9..12].parse().expect("it is HTTP");
-        Self { status, head, body: serde_json::from_slice(&body).unwrap_or_default() }
+        let is_json = head.contains("content-type: application/json");
+        let json = if is_json { std::mem::take(&mut bytes) } else { Vec::new() };
+        Self { status, head, body: serde_json::from_slice(&json).unwrap_or_default(), bytes }
     }
 }
 
@@ -62,6 +72,31 @@ impl Gateway {
         let bearer = format!("authorization: Bearer {bearer}");
         let headers = [&[bearer.as_str()], headers].concat();
         self.send(&format!("POST /api/v1/{service}"), &headers, data.to_string().as_bytes())
+    }
+
+    /// Uploads a file in one request. `name` must be encoded for a URL.
+    pub fn upload(&self, bearer: &str, name: &str, bytes: &[u8]) -> ApiAnswer {
+        self.send(
+            &format!("POST /api/v1/files?name={name}"),
+            &[&format!("authorization: Bearer {bearer}")],
+            bytes,
+        )
+    }
+
+    /// Downloads a file, with further headers.
+    pub fn download(&self, bearer: &str, file: &str, headers: &[&str]) -> ApiAnswer {
+        let bearer = format!("authorization: Bearer {bearer}");
+        self.send(&format!("GET /api/v1/files/{file}"), &[&[bearer.as_str()], headers].concat(), b"")
+    }
+
+    /// Opens a connection and sends only the head of a request. `line` includes the version of HTTP.
+    pub fn send_head(&self, line: &str, headers: &[&str]) -> TcpStream {
+        let mut stream = TcpStream::connect(local(self.port())).expect("it listens");
+        stream.set_read_timeout(Some(PATIENCE)).expect("a socket has one");
+        stream.set_nodelay(true).expect("it is TCP");
+        let headers: String = headers.iter().flat_map(|header| [header, "\r\n"]).collect();
+        stream.write_all(format!("{line}\r\n{headers}\r\n").as_bytes()).expect("it reads");
+        stream
     }
 
     /// Logs in or registers with the password `um bom segredo`, and returns the session.
@@ -102,17 +137,20 @@ impl Gateway {
 
     /// Returns the head of the answer, and its body. That has no chunks in HTTP/1.0.
     fn begin(&self, request: &str, headers: &[&str], body: &[u8]) -> (String, BufReader<TcpStream>) {
-        let mut stream = TcpStream::connect(local(self.port())).expect("it listens");
-        stream.set_read_timeout(Some(PATIENCE)).expect("a socket has one");
-        let headers: String = headers.iter().flat_map(|header| [header, "\r\n"]).collect();
-        let head = format!("{request} HTTP/1.0\r\ncontent-length: {}\r\n{headers}\r\n", body.len());
-        stream.write_all(&[head.as_bytes(), body].concat()).expect("it reads");
-        let (mut head, mut lines) = (String::new(), BufReader::new(stream));
-        while !head.ends_with("\r\n\r\n") {
-            assert_ne!(lines.read_line(&mut head).expect("it answers"), 0, "the head ends early: {head}");
-        }
-        (head, lines)
+        let length = format!("content-length: {}", body.len());
+        let mut stream =
+            self.send_head(&format!("{request} HTTP/1.0"), &[&[length.as_str()], headers].concat());
+        stream.write_all(body).expect("it reads");
+        read_head(stream)
     }
+}
+
+fn read_head(stream: TcpStream) -> (String, BufReader<TcpStream>) {
+    let (mut head, mut lines) = (String::new(), BufReader::new(stream));
+    while !head.ends_with("\r\n\r\n") {
+        assert_ne!(lines.read_line(&mut head).expect("it answers"), 0, "the head ends early: {head}");
+    }
+    (head, lines)
 }
 
 /// An event of a stream.

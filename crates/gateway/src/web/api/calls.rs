@@ -13,8 +13,8 @@ use papo_wire::request::{Body, Registration, Request};
 use papo_wire::{json, text};
 use serde_json::{Map, Value};
 
-use super::Refused;
 use super::credentials::{bearer, owner, prove, succeeded};
+use super::{Refused, files};
 use crate::people::People;
 use crate::web::Web;
 use crate::web::guard::Visitor;
@@ -62,7 +62,10 @@ pub(super) async fn answer(
         if request.new.is_some() {
             web.limits.admit_login(visitor.home)?;
         }
-        call(&web.people, request, bearer).await
+        match call(&web.people, request, bearer).await {
+            Err(refused) => Err(files::name_limit(web, bearer, refused).await),
+            reply => reply,
+        }
     };
     match reply {
         Ok(reply) => Ok(Json(json::reply(&reply)).into_response()),
@@ -98,10 +101,15 @@ fn data(headers: &HeaderMap, body: &[u8]) -> Result<Map<String, Value>, Refused>
         },
     };
     data.remove("session");
-    if let Some(key) = headers.get(IDEMPOTENCY_KEY) {
-        data.insert("request_id".to_owned(), request_id(key.as_bytes())?.into());
+    if let Some(id) = idempotency_key(headers)? {
+        data.insert("request_id".to_owned(), id.into());
     }
     Ok(data)
+}
+
+/// Returns the request id that the client has chosen in the header, if any.
+pub(super) fn idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Refused> {
+    headers.get(IDEMPOTENCY_KEY).map(|key| request_id(key.as_bytes())).transpose()
 }
 
 /// The header's standard puts the key in quotes, but most clients do not. A key that cannot be an id is hashed, never cut.
@@ -166,6 +174,10 @@ async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Res
             people.call(request).await
         }
         Body::Write(_) | Body::Invitation { .. } => people.call(request).await,
+        // Without keys, servidores cannot tell a gateway from an operator's tool.
+        Body::Read(query) if query.handler().audience() == Audience::Backups => {
+            return Err(Failure::new(request.service(), Refusal::Denied.into()).into());
+        }
         Body::Read(query) if query.handler().audience() == Audience::Authenticated => {
             people.call(request).await
         }
@@ -188,9 +200,13 @@ mod tests {
 
     #[test]
     fn only_the_services_of_people_are_offered() {
-        let missing: Vec<_> =
+        let mut missing: Vec<_> =
             Service::all().map(Service::as_str).filter(|it| offered(it).is_none()).collect();
-        assert_eq!(missing, ["sso_login", "save_markers", "status", "export", "import", "restore"]);
+        missing.sort_unstable();
+        assert_eq!(
+            missing,
+            ["chunk", "download", "export", "import", "restore", "save_markers", "sso_login", "status"]
+        );
     }
 
     #[test]

@@ -1,9 +1,10 @@
-//! The HTTP API for programs: every service that a person can request (`calls`), their events (`events`), and the description of
-//! both (`openapi`). It reads no cookie.
+//! The HTTP API for programs: every service that a person can request (`calls`), their events (`events`), the bytes of files
+//! (`files`), and the description of it all (`openapi`). Only `files` reads cookies.
 
 mod calls;
 mod credentials;
 mod events;
+mod files;
 mod openapi;
 mod position;
 mod refused;
@@ -16,6 +17,7 @@ use axum::http::request::Parts;
 use axum::response::Response;
 use papo_wire::limits::REQUEST_BYTES;
 
+pub(crate) use self::files::Transfers;
 pub(super) use self::refused::Refused;
 pub(super) use self::streams::Streams;
 use super::guard::Visitor;
@@ -28,6 +30,11 @@ pub(super) const ROUTE: &str = "/api/{*rest}";
 pub(super) const LOGIN: &str = "/api/v1/login";
 const PREFIX: &str = "/api/v1/";
 
+/// Whether the path is for the bytes of a file.
+pub(super) fn is_transfer(path: &str) -> bool {
+    path.strip_prefix(files::PATH).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
 /// Answers a request for any path below `/api/`.
 pub(super) async fn serve(
     State(web): State<Web>,
@@ -35,6 +42,9 @@ pub(super) async fn serve(
     request: Request,
 ) -> Response {
     let (head, body) = request.into_parts();
+    if is_transfer(head.uri.path()) {
+        return files::serve(&web, visitor, &head, body).await;
+    }
     // Read first even if the request is refused, or its connection could not be used again.
     let answer = match body::read(body, REQUEST_BYTES).await {
         Ok(body) => route(&web, visitor, &head, &body).await,

@@ -5,29 +5,32 @@ use std::sync::LazyLock;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
 use papo_client::{Service, Signal};
+use papo_core::chat::CHUNK_BYTES;
 use papo_wire::limits::REQUEST_BYTES;
 use papo_wire::schema;
 use serde_json::{Map, Value, json};
 
 use super::PREFIX;
 use super::calls::{LOGIN, OFFERED};
+use super::files::{self, PART_BYTES};
 
 /// The statuses of failures, each with the name and the description of its response.
-const FAILURES: [(&str, &str, &str); 10] = [
+const FAILURES: [(&str, &str, &str); 11] = [
     ("400", "BadRequest", "The body is not a JSON object, or a key or a header is missing or not valid."),
     ("401", "Unauthorized", "The bearer is missing, revoked or expired, or the password is wrong."),
     ("403", "Forbidden", "The account may not do this."),
     ("404", "NotFound", "There is no such channel, user, message or token, or the account may not see it."),
     ("408", "Timeout", "The request took too long. It may have taken effect."),
     ("409", "Conflict", "The state of the chat does not allow this: a name is taken, or a limit is reached."),
-    ("413", "TooLarge", "The body is too large."),
+    ("413", "TooLarge", "The body or the file is too large, or exceeds the account's quota."),
     ("422", "KeyReused", "The Idempotency-Key was used for another request."),
-    ("429", "TooManyRequests", "Too many requests or streams. Nothing has happened."),
+    ("429", "TooManyRequests", "Too many requests, streams or uploads. Nothing has happened."),
     (
         "503",
         "Unavailable",
         "The chat cannot answer now. Nothing has happened, unless `outcome` is `unknown`.",
     ),
+    ("507", "NoRoom", "The chat has no room for the file."),
 ];
 
 static DOCUMENT: LazyLock<String> = LazyLock::new(|| without_links(&document().to_string()));
@@ -55,6 +58,8 @@ fn document() -> Value {
         .map(|(name, service)| (format!("{PREFIX}{name}"), json!({ "post": call(*service) })))
         .collect();
     paths.insert(format!("{PREFIX}events"), json!({ "get": events() }));
+    paths.insert(files::PATH.to_owned(), json!({ "post": whole_file() }));
+    paths.insert(format!("{}/{{id}}", files::PATH), file());
     paths.insert("/hooks/{token}".to_owned(), json!({ "post": hook() }));
     let responses: Map<_, _> = FAILURES
         .into_iter()
@@ -66,7 +71,7 @@ fn document() -> Value {
             "title": "Papo",
             "version": env!("CARGO_PKG_VERSION"),
             "description": format!(
-                "Everything that a person can do in the chat. A body has at most {REQUEST_BYTES} bytes, and an empty one \
+                "Everything that a person can do in the chat. A JSON body has at most {REQUEST_BYTES} bytes, and an empty one \
                  means `{{}}`. Failures are explained in English or Portuguese, as `Accept-Language` asks."
             ),
         },
@@ -146,6 +151,81 @@ fn events() -> Value {
         "parameters": [header("Last-Event-ID", "The id of the last event, from any gateway. Without it, the stream begins now.")],
         "responses": responses(json!({ "description": "The stream.", "content": stream })),
     })
+}
+
+fn whole_file() -> Value {
+    let mut reply = Service::parse("file").and_then(schema::read_reply).unwrap_or_default();
+    reply["properties"]["file"] =
+        json!({ "type": "string", "description": "The id, for `files` of a message." });
+    let mut responses = responses(
+        json!({ "description": "The file is stored on a majority.", "content": { "application/json": { "schema": reply } } }),
+    );
+    responses["415"] = failure("415", "The body is a multipart form.");
+    json!({
+        "operationId": "send_file",
+        "summary": "Uploads a file in one request",
+        "description": "The body is the file, of any length up to the limit in `storage`. A broken request cancels its upload, \
+            unless it has an Idempotency-Key: a retry then continues it.",
+        "tags": ["files"],
+        "parameters": [
+            query("name", true, "The file's name.", &json!({ "type": "string", "minLength": 1, "maxLength": 255 })),
+            query("thumbnail", false, "An earlier upload that is a small picture of this file.", &file_id()),
+            reference("parameters", "IdempotencyKey"),
+        ],
+        "requestBody": { "content": bytes("application/octet-stream") },
+        "responses": responses,
+    })
+}
+
+fn file() -> Value {
+    let keys = json!({ "received": { "type": "integer" }, "complete": { "type": "boolean" } });
+    let progress = json!({ "type": "object", "properties": keys, "required": ["received", "complete"] });
+    let offset = json!({ "type": "integer", "minimum": 0, "multipleOf": CHUNK_BYTES });
+    let mut downloads = responses(json!({ "description": "The file.", "content": bytes("*/*") }));
+    downloads["206"] = json!({ "description": "The range.", "content": bytes("*/*") });
+    downloads["304"] = json!({ "description": "The client has the file, and may still read it." });
+    downloads["416"] = failure("416", "The range lies beyond the file.");
+    json!({
+        "parameters": [{ "name": "id", "in": "path", "required": true, "schema": file_id() }],
+        "get": {
+            "operationId": "get_file",
+            "summary": "Downloads a file",
+            "description": "For everybody who may read its message. Only pictures, audio and video have their own type.",
+            "tags": ["files"],
+            "parameters": [
+                query("download", false, "If present, browsers save the file instead of showing it.", &json!({ "type": "string" })),
+                header("Range", "One range, such as `bytes=0-1023`."),
+                header("If-None-Match", "The ETag of an earlier answer."),
+            ],
+            "responses": downloads,
+        },
+        "put": {
+            "operationId": "send_part",
+            "summary": "Stores a part of a file that `upload` has started",
+            "description": format!(
+                "Each part but the last has {PART_BYTES} bytes, and may be repeated at any gateway. A part beyond `received` gets 409, \
+                 with `received`."
+            ),
+            "tags": ["files"],
+            "parameters": [query("offset", true, "Where the part begins.", &offset)],
+            "requestBody": { "content": bytes("application/octet-stream") },
+            "responses": responses(
+                json!({ "description": "The part is stored on a majority.", "content": { "application/json": { "schema": progress } } }),
+            ),
+        },
+    })
+}
+
+fn file_id() -> Value {
+    json!({ "type": "string", "pattern": "^[0-9a-f]{16}$" })
+}
+
+fn bytes(media_type: &str) -> Value {
+    json!({ media_type: { "schema": { "type": "string", "format": "binary" } } })
+}
+
+fn query(name: &str, required: bool, description: &str, schema: &Value) -> Value {
+    json!({ "name": name, "in": "query", "required": required, "description": description, "schema": schema })
 }
 
 fn hook() -> Value {

@@ -21,7 +21,7 @@ use crate::web::status;
 /// Why a request has failed.
 #[derive(Debug)]
 pub(in crate::web) struct Refused {
-    status: StatusCode,
+    pub(super) status: StatusCode,
     pub(super) failure: Failure,
     /// The method to use instead.
     allow: Option<&'static str>,
@@ -64,12 +64,21 @@ impl Refused {
     }
 
     pub(in crate::web) fn respond(self, language: Language) -> Response {
+        self.respond_with(language, &[])
+    }
+
+    /// Answers with further keys.
+    pub(super) fn respond_with(self, language: Language, keys: &[(&str, u64)]) -> Response {
         let (status, header) = (self.status, self.header());
         let failure =
             Failure { description: language.explain(&self.failure).to_owned().into(), ..self.failure };
         let time = WallTime::UNIX_EPOCH.plus(SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default());
         let reply = Reply { time, clock: Lamport::default(), index: 0, answer: Err(failure) };
-        (status, header, Json(json::reply(&reply))).into_response()
+        let mut body = json::reply(&reply);
+        for (key, value) in keys {
+            body[key] = (*value).into();
+        }
+        (status, header, Json(body)).into_response()
     }
 
     /// Answers with only the sentence.

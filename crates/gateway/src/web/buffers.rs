@@ -1,0 +1,26 @@
+//! How much a slow connection may hold. The defaults allow megabytes each, which matters once bodies are files.
+
+use std::net::SocketAddr;
+
+use axum_server::Server;
+use tokio::net::TcpStream;
+
+/// Each buffer of a connection or an HTTP/2 stream. It also limits the head of a request, to as much as nginx allows.
+const BUFFER: usize = 32 * 1024;
+/// What a client may send ahead on an HTTP/2 stream: 5 MB/s at a round trip of 50 ms.
+const WINDOW: u32 = 256 * 1024;
+
+pub(super) fn limit(mut server: Server<SocketAddr>) -> Server<SocketAddr> {
+    server.http_builder().http1().max_buf_size(BUFFER);
+    server.http_builder().http2().max_send_buf_size(BUFFER).initial_stream_window_size(WINDOW);
+    server
+}
+
+/// Limits what waits in the kernel. That counts as the container's memory, and would make a slow reader look like a stalled one.
+#[cfg(target_os = "linux")]
+pub(super) fn limit_unsent(stream: &TcpStream) {
+    let _unsupported = socket2::SockRef::from(stream).set_tcp_notsent_lowat(2 * BUFFER as u32);
+}
+
+#[cfg(not(target_os = "linux"))]
+pub(super) fn limit_unsent(_: &TcpStream) {}
