@@ -71,7 +71,8 @@ fn warm_up(bench: &Bench) -> Duration {
     WARM_UP.min(bench.settings.duration)
 }
 
-fn write(bench: &Bench, broker: SocketAddr) -> Result<Run, Failure> {
+/// Writes like a lively chat.
+pub(crate) fn write(bench: &Bench, broker: SocketAddr) -> Result<Run, Failure> {
     let payload = publish("alguém", bench.settings.bytes);
     let measurement = Measurement {
         server: Server::Broker(broker),

@@ -37,8 +37,17 @@ pub(crate) fn memory(system: &mut Cluster) -> Result<BTreeMap<String, f64>, Fail
 
 /// Returns the resident memory of a process, in MiB.
 pub(crate) fn resident(process: &Process) -> Result<f64, Failure> {
+    mebibytes(process, "VmRSS:")
+}
+
+/// Returns the most resident memory that a process has ever had, in MiB.
+pub(crate) fn peak(process: &Process) -> Result<f64, Failure> {
+    mebibytes(process, "VmHWM:")
+}
+
+fn mebibytes(process: &Process, key: &str) -> Result<f64, Failure> {
     of(process, "status", |status| {
-        let line = status.lines().find(|line| line.starts_with("VmRSS:"))?;
+        let line = status.lines().find(|line| line.starts_with(key))?;
         let kib: f64 = line.split_whitespace().nth(1)?.parse().ok()?;
         Some(kib / 1024.0)
     })
@@ -58,7 +67,7 @@ fn ticks(system: &mut Cluster) -> Result<BTreeMap<String, u64>, Failure> {
 }
 
 /// Calls `look` for each running service.
-fn of_each<T>(
+pub(crate) fn of_each<T>(
     system: &mut Cluster,
     look: impl Fn(&Process) -> Result<T, Failure>,
 ) -> Result<BTreeMap<String, T>, Failure> {

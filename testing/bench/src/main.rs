@@ -10,6 +10,7 @@
 //! | `fill` | the long history |
 //! | `echo` | the echo limit |
 //! | `start`, `throughput`, `api`, `delivery`, `flood`, `pages`, `reads`, `history`, `footprint` | one figure each |
+//! | `files` | uploads, compared with the disk; messages and memory meanwhile |
 //! | `outage` | what clients notice when a process is killed |
 //! | `report` | the table and the JSON |
 //!
@@ -21,6 +22,7 @@ mod connection;
 mod delivery;
 mod disk;
 mod echo;
+mod files;
 mod fill;
 mod flood;
 mod footprint;
@@ -80,6 +82,10 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
         eprintln!("papo bench: {warning}");
     }
     let mut report = Report { disk, ..Report::default() };
+    if bench.settings.only_files {
+        report.files = Some(files::measure(bench)?);
+        return Ok(report);
+    }
     report.start_s = start::measure(bench)?;
     report.echo = echo::limits(bench)?;
 
@@ -91,6 +97,7 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     measured?;
     drop(system);
     if !bench.settings.only_throughput {
+        report.files = Some(files::measure(bench)?);
         report.outages = outage::measure(bench)?;
     }
     Ok(report)

@@ -9,6 +9,7 @@ use crate::api::Api;
 use crate::delivery::Delivery;
 use crate::disk::Disk;
 use crate::echo::EchoLimit;
+use crate::files::Files;
 use crate::fill::CONVERSATIONS;
 use crate::flood::Flood;
 use crate::history::CatchUp;
@@ -38,6 +39,7 @@ pub(crate) struct Report {
     pub(crate) memory: Option<BTreeMap<String, f64>>,
     pub(crate) outages: Vec<Outage>,
     pub(crate) catch_up: Option<CatchUp>,
+    pub(crate) files: Option<Files>,
 }
 
 impl fmt::Display for Report {
@@ -47,8 +49,10 @@ impl fmt::Display for Report {
         if let Some(warning) = self.disk.warning() {
             writeln!(f, "WARNING: {warning}")?;
         }
-        writeln!(f, "papo local, start to first answered write: {:.2} s\n", self.start_s)?;
-        writeln!(f, "clients  echo limit/s  papo/s  ratio  p50 ms  p99 ms  slowest client  failed")?;
+        if !self.throughput.is_empty() {
+            writeln!(f, "papo local, start to first answered write: {:.2} s\n", self.start_s)?;
+            writeln!(f, "clients  echo limit/s  papo/s  ratio  p50 ms  p99 ms  slowest client  failed")?;
+        }
         for (row, echo) in self.throughput.iter().zip(&self.echo) {
             writeln!(
                 f,
@@ -124,6 +128,9 @@ impl fmt::Display for Report {
                 Some(ms) => writeln!(f, ", new coordinator after {ms:.0} ms")?,
                 None => writeln!(f)?,
             }
+        }
+        if let Some(files) = &self.files {
+            write!(f, "{files}")?;
         }
         per_service(f, "memory", "MiB", self.memory.as_ref())?;
         per_service(f, "idle", "% of a core", self.idle.as_ref())

@@ -10,7 +10,8 @@ use papo_service::{Mistake, Settings};
 /// machine, the ratio between the two is what counts. Finally a second system with two brokers and two proxies shows what clients
 /// notice when a process is killed.
 ///
-/// This takes some minutes. `--duration 1s --messages 20000` takes one minute, and --only-throughput measures only the writes.
+/// This takes some minutes. `--duration 1s --messages 20000` takes two. --only-throughput measures only the writes, and
+/// --only-files only uploads.
 ///
 /// Exit codes: 0 success, 1 the measurement failed, 64 usage, 74 disk, 78 configuration.
 #[derive(Clone, Debug, clap::Parser)]
@@ -37,6 +38,12 @@ pub(crate) struct BenchSettings {
     /// Measure only the writes per second
     #[arg(long)]
     pub(crate) only_throughput: bool,
+    /// Measure only uploads: their rate, their effect on messages, and the memory that they take
+    #[arg(long, conflicts_with = "only_throughput")]
+    pub(crate) only_files: bool,
+    /// Size of each uploaded file in MiB
+    #[arg(long, value_name = "MIB", default_value_t = 256, value_parser = clap::value_parser!(u32).range(1..=65_536))]
+    pub(crate) file_size: u32,
     /// Also write JSON to FILE. Without FILE or with `-`: to standard output, and the table to standard error
     #[arg(long, value_name = "FILE", num_args = 0..=1, default_missing_value = "-")]
     pub(crate) json: Option<PathBuf>,

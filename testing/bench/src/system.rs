@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_kit::PlainClient;
-use papo_kit::cluster::{Cluster, Shape};
+use papo_kit::cluster::{Cluster, Shape, local};
 use papo_service::Failure;
 use serde_json::json;
 
@@ -16,13 +16,29 @@ const PATIENCE: Duration = Duration::from_secs(10);
 
 /// Starts three servidores, a broker and a proxy on the measured disk, and creates the [`CHANNEL`].
 pub(crate) fn start(bench: &Bench) -> Result<Cluster, Failure> {
-    start_as(Shape { brokers: 1, proxies: 1, ..Shape::default() }, bench)
+    start_with(bench, &[])
+}
+
+/// Like [`start`], with further arguments for the servidores.
+pub(crate) fn start_with(bench: &Bench, arguments: &[String]) -> Result<Cluster, Failure> {
+    bench.go_on()?;
+    let shape = Shape { brokers: 1, proxies: 1, ..Shape::default() };
+    let mut cluster = Cluster::lay_out(shape, &bench.settings.dir, &|_, _, port| local(port));
+    for servidor in shape.servidores() {
+        cluster.process(&servidor).add_arguments(arguments);
+    }
+    cluster.start_all();
+    cluster.wait_until_whole();
+    with_channel(cluster)
 }
 
 /// Like [`start`], with other numbers of processes.
 pub(crate) fn start_as(shape: Shape, bench: &Bench) -> Result<Cluster, Failure> {
     bench.go_on()?;
-    let cluster = Cluster::start_as(shape, &bench.settings.dir);
+    with_channel(Cluster::start_as(shape, &bench.settings.dir))
+}
+
+fn with_channel(cluster: Cluster) -> Result<Cluster, Failure> {
     let mut client = PlainClient::new(cluster.port("broker-1"));
     match client.ask("channel", &json!({"channel": CHANNEL}), PATIENCE) {
         Some(answer) if answer.is_ok() => Ok(cluster),

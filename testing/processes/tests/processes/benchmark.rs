@@ -14,7 +14,9 @@ const PATIENCE: Duration = Duration::from_secs(120);
 fn bench(dir: &Path, more: &[&str]) -> Command {
     let mut command = Command::new(beside("bench"));
     command.arg(format!("--dir={}", dir.display()));
-    command.args(["--clients=1", "--duration=1s", "--messages=1000", "--pages=5"]).args(more);
+    command
+        .args(["--clients=1", "--duration=1s", "--messages=1000", "--pages=5", "--file-size=2"])
+        .args(more);
     command
 }
 
@@ -70,6 +72,10 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/catch_up/seconds",
         "/catch_up/rate",
         "/memory/servidor-1",
+        "/files/ratio",
+        "/files/p99_ratio",
+        "/files/memory/gateway/peak",
+        "/files/memory/servidor-1/limit",
         "/outages/0/coordinator_ms",
         "/outages/0/acknowledgements_ms",
         "/outages/2/acknowledgements_ms",
@@ -87,16 +93,24 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
     assert_eq!(killed.len(), 4, "{killed:?}");
     assert_eq!(killed[2..], ["a broker in use (broker-1)", "a proxy in use (proxy-1)"]);
     // No request may fail, neither in normal operation nor when one of several processes is killed.
-    for pointer in
-        ["/throughput/0/failed", "/api/failed", "/outages/1/failed", "/outages/2/failed", "/outages/3/failed"]
-    {
+    for pointer in [
+        "/throughput/0/failed",
+        "/api/failed",
+        "/files/failed",
+        "/outages/1/failed",
+        "/outages/2/failed",
+        "/outages/3/failed",
+    ] {
         assert_eq!(report.pointer(pointer), Some(&Value::from(0)), "{pointer} in {report:#}");
     }
 
     let table = String::from_utf8(output.stdout).expect("text");
-    for part in
-        ["clients  echo limit/s  papo/s", "kill -9 of the coordinator", "start to first answered write"]
-    {
+    for part in [
+        "clients  echo limit/s  papo/s",
+        "kill -9 of the coordinator",
+        "start to first answered write",
+        "three synced copies",
+    ] {
         assert!(table.contains(part), "{part} is not in:\n{table}");
     }
     assert!(entries(&dir).is_empty(), "it left {:?} behind", entries(&dir));
