@@ -11,15 +11,19 @@ use super::reply_path::ReplyPath;
 use super::requests::{Key, MOST_REQUESTS, OpenRequest};
 use super::{Action, Dispatcher, FIRST_PAUSE, MOST_DOUBLINGS};
 
+/// A chunk of a file counts for the rate limit like a request of this many bytes. The servidores pace uploads themselves.
+const CHUNK_COST: usize = 2048;
+
 impl Dispatcher {
     pub(super) fn admit(&mut self, now: Instant, path: &ReplyPath, payload: &[u8]) -> Result<(), Refusal> {
-        let bytes = payload.len().min(self.policy.most_payload);
+        let is_large = payload.len() > self.policy.most_payload;
+        let is_chunk = is_large && super::refusal::is_chunk(payload);
+        let bytes = if is_chunk { CHUNK_COST } else { payload.len().min(self.policy.most_payload) };
         let rate = self.policy.rate.filter(|_| !is_unlimited(path.connection()));
         if !self.connections.admit(now, path.connection(), bytes, rate) {
             return Err(Refusal::TooFast);
         }
-        let is_large = payload.len() > self.policy.most_payload;
-        if is_large && !super::refusal::is_chunk(payload) {
+        if is_large && !is_chunk {
             return Err(Refusal::TooLarge);
         }
         if self.stopping {

@@ -60,7 +60,7 @@ fn writes_go_to_the_coordinator_and_reads_to_all_in_turn() {
 }
 
 #[test]
-fn queries_about_markers_and_presence_go_to_the_coordinator() {
+fn queries_about_markers_presence_and_files_go_to_the_coordinator() {
     for service in Query::WIRE_NAMES {
         let mut harness = Harness::with(&["um", "dois", "tres"]);
         harness.elect("dois");
@@ -68,7 +68,8 @@ fn queries_about_markers_and_presence_go_to_the_coordinator() {
         for client in ["ana", "bia", "caio"] {
             harness.ask(client, &Request::new(Body::Read(query.clone())).encode());
         }
-        let is_live = ["unread", "read", "typing", "presence", "save_markers"].contains(service);
+        let is_live =
+            ["unread", "read", "typing", "presence", "save_markers", "file", "storage"].contains(service);
         assert_eq!(servidores(&harness.sent()) == ["dois"; 3], is_live, "{service}");
     }
 }

@@ -151,6 +151,12 @@ impl ChatState {
                 if is_deleted || !context.is_authenticated && self.needs_proof(operation, context.author) {
                     return Err(Refusal::NotAuthenticated);
                 }
+                // Files come only with a restore.
+                if context.is_imported
+                    && (operation.is_upload() || matches!(operation, Operation::SetAvatar(_)))
+                {
+                    return Err(Refusal::Denied);
+                }
                 operation.handler().apply(self, context)?;
             }
             Payload::Restore(step) => self.restore(step, context)?,

@@ -144,6 +144,9 @@ refusals! {
     /// An edit would leave a message with neither text nor files.
     EmptyMessage = 34, "empty_message", "A mensagem está vazia.",
         "The message is empty.";
+    /// The bucket has not stored or returned a chunk. Only a servidor says so, never the log.
+    BucketFailed = 35, "bucket_failed", "O bucket dos arquivos não responde como deveria. Tente de novo, ou fale com quem opera o chat.",
+        "The bucket for files does not answer as it should. Try again, or ask the operator of the chat.";
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";

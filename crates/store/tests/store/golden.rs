@@ -23,6 +23,8 @@ const COMMITTED: u64 = 12;
 /// The content of `log.mark` for the samples: batch 4, and its checksum.
 const MARK: [u8; 12] = [4, 0, 0, 0, 0, 0, 0, 0, 0x93, 0xd1, 0x68, 0xe1];
 
+const CHUNKS: &str = "files/0/";
+
 fn vote() -> Vote {
     Vote { epoch: 4, candidate: "servidor-2".to_owned() }
 }
@@ -65,6 +67,20 @@ fn dump(path: &Path) -> String {
     text
 }
 
+/// The files of chunks, as comments. Those of the samples hold text.
+fn dump_chunks(dir: &Path) -> String {
+    let files =
+        fs::read_dir(dir.join(CHUNKS)).into_iter().flatten().map(|file| file.expect("it can be listed"));
+    let line = |file: fs::DirEntry| {
+        format!(
+            "-- {CHUNKS}{} {}\n",
+            file.file_name().display(),
+            fs::read_to_string(file.path()).expect("it is text")
+        )
+    };
+    files.map(line).collect::<std::collections::BTreeSet<_>>().into_iter().collect()
+}
+
 fn dump_rows(connection: &Connection, table: &str, order: &str, text: &mut String) {
     let mut select =
         connection.prepare(&format!("SELECT * FROM {table} ORDER BY {order}")).expect("it is there");
@@ -97,7 +113,7 @@ fn the_log_is_written_as_in_earlier_releases() {
 fn compare_with_sample(version: u32) {
     let dir = tempfile::tempdir().expect("a directory");
     write(dir.path(), version);
-    let today = dump(&dir.path().join("log.db"));
+    let today = dump(&dir.path().join("log.db")) + &dump_chunks(dir.path());
     if version == CLUSTER_VERSION && std::env::var("PAPO_GOLDEN").as_deref() == Ok("write") {
         fs::write(golden(version), &today).expect("it can be written");
     }
@@ -115,9 +131,12 @@ fn logs_of_all_earlier_versions_are_read() {
         let dir = tempfile::tempdir().expect("a directory");
         let connection = Connection::open(dir.path().join("log.db")).expect("it can be made");
         connection.pragma_update_and_check(None, "journal_mode", "wal", |_| Ok(())).expect("it can");
-        connection
-            .execute_batch(&fs::read_to_string(golden(version)).expect("the sample is checked in"))
-            .expect("it is SQL");
+        let sample = fs::read_to_string(golden(version)).expect("the sample is checked in");
+        connection.execute_batch(&sample).expect("it is SQL");
+        for (path, bytes) in sample.lines().filter_map(|line| line.strip_prefix("-- ")?.split_once(' ')) {
+            fs::create_dir_all(dir.path().join(CHUNKS)).expect("it can be made");
+            fs::write(dir.path().join(path), bytes).expect("it can be written");
+        }
         drop(connection);
         fs::write(dir.path().join("log.mark"), MARK).expect("it can be written");
 
@@ -125,8 +144,8 @@ fn logs_of_all_earlier_versions_are_read() {
         assert!(!store.is_new());
         assert_eq!((store.disk(), store.vote(), store.committed()), (DISK, &vote(), COMMITTED));
         assert_eq!(store.peers(), peers());
-        let mut entries = Vec::new();
-        store.reader().expect("it can be read").scan(1, |entry| entries.push(entry)).expect("all of it can");
+        let entries =
+            store.reader().expect("it can be read").read(1, usize::MAX, usize::MAX).expect("all of it can");
         let expected: Vec<_> = samples::entries(version).into_iter().map(|entry| (*entry).clone()).collect();
         assert_eq!(entries, expected, "version {version}");
     }

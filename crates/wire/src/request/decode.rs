@@ -228,8 +228,7 @@ fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operatio
     let fields = &record.map().map_err(|_| FieldError::Type("record".to_owned()))?;
     let service = crate::legacy::service_of(fields)?;
     let mut operation = read_operation(service, fields, origin)?;
-    let is_of_files = operation.is_upload() || matches!(operation, Operation::SetAvatar(_));
-    if origin == Origin::Elsewhere && (is_of_files || !operation.handler_mut().references_mut().is_empty()) {
+    if origin == Origin::Elsewhere && !operation.handler_mut().references_mut().is_empty() {
         // It refers to an entry of another log.
         return Err(FieldError::Range("service".to_owned()).into());
     }

@@ -163,7 +163,7 @@ fn a_candidate_defers_when_few_entries_fill_its_memory() {
     harness.voted = Position { epoch: 1, index: MESSAGE.index + 100 };
     harness.until("it copies the log", |harness| harness.outputs.iter().any(fetches));
     let Some(Output::Send { to, message: Message::Fetch { epoch, .. } }) =
-        harness.outputs.iter().find(|it| fetches(it)).cloned()
+        harness.outputs.iter().rfind(|it| fetches(it)).cloned()
     else {
         unreachable!("it was found")
     };

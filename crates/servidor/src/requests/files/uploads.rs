@@ -8,7 +8,6 @@ use papo_core::chat::{ChatState, Operation, Refusal};
 use papo_core::clock::Now;
 use papo_core::log::{Blob, NameKind};
 use papo_core::replica::{Replica, RequestToken};
-use papo_wire::reply::{Failure, Reason};
 use papo_wire::request::Body;
 
 use super::{BucketAction, BucketJob, Purpose};
@@ -109,15 +108,9 @@ impl<B> ClientRequests<B> {
         if !self.files.has_bucket {
             self.bucket_failures.happened("bucket", &"a file is in a bucket, and --files-bucket is not set");
         }
-        let Pending { origin, request, .. } = self.pending.remove(&token)?;
-        let is_ended = request.body.file().is_some_and(|file| replica.chat().file_info(file).is_none());
-        let description =
-            "O bucket dos arquivos não responde como deveria. Tente de novo, ou fale com quem opera o chat.";
-        let failure = if is_ended {
-            Failure::new(request.service(), Refusal::NoSuchFile.into())
-        } else {
-            Failure::explained(request.service(), Reason::Unavailable, description)
-        };
-        Some(self.reply(now, replica, origin, Err(failure), None))
+        let file = self.pending.get(&token)?.request.body.file();
+        let is_ended = file.is_some_and(|file| replica.chat().file_info(file).is_none());
+        let refusal = if is_ended { Refusal::NoSuchFile } else { Refusal::BucketFailed };
+        self.answer(now, replica, token, Err(refusal.into()))
     }
 }
