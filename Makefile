@@ -28,6 +28,7 @@ build: setup ## Build all programs, optimised
 test: setup ## Everything that needs no container or cluster
 	testing/mutants/run --check
 	testing/web/run logic
+	scripts/garage || test $$? = 69
 	scripts/build-sabotaged
 	cargo build --workspace --bins
 	RUST_TEST_THREADS=$(THREADS) $(AS_ROOT) cargo test --workspace

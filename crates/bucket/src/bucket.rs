@@ -9,6 +9,8 @@ use object_store::path::Path;
 use object_store::{ObjectStore, ObjectStoreExt, RetryConfig};
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
+use tracing::Dispatch;
+use tracing::instrument::WithSubscriber;
 
 use crate::encryption::{decrypt, encrypt, object_name};
 use crate::settings::{Variables, environment};
@@ -46,7 +48,7 @@ impl Bucket {
     fn start_with(settings: &BucketSettings, variable: Variables) -> Result<Option<Self>, BucketError> {
         let Some(address) = settings.files_bucket.clone() else { return Ok(None) };
         let retry = RetryConfig { max_retries: 2, retry_timeout: TIMEOUT, ..Default::default() };
-        let store = settings.server.open_with(&address, variable, PATIENCE, retry)?;
+        let store = settings.server.client(&address, variable, PATIENCE, retry)?;
         let (jobs, queue) = unbounded::<BoxFuture<'static, ()>>();
         let work = queue.for_each_concurrent(None, |job| job);
         let runtime =
@@ -141,7 +143,8 @@ impl Bucket {
         let turns = Arc::clone(turns);
         let in_turn = async move {
             let _turn = turns.acquire().await;
-            work.await
+            // `object_store` would log every retry. The caller logs the result, at a limited rate.
+            work.with_subscriber(Dispatch::none()).await
         };
         let job = async move {
             let late = |_| Err(BucketError::Unreachable(format!("no answer within {TIMEOUT:?}")));
@@ -150,3 +153,6 @@ impl Bucket {
         self.jobs.unbounded_send(Box::pin(job)).expect("the bucket's thread runs as long as the bucket");
     }
 }
+
+#[cfg(test)]
+mod tests;

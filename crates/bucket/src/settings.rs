@@ -13,7 +13,7 @@ use crate::{Address, BucketError, credentials};
 pub(crate) type Variables<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 pub(crate) fn environment(name: &str) -> Option<String> {
-    std::env::var(name).ok().filter(|value| !value.is_empty())
+    std::env::var(name).ok()
 }
 
 /// The bucket for files, which `servidor` and `papo local` share.
@@ -68,18 +68,24 @@ impl S3Settings {
     /// Makes a client for the bucket of `address`, without connecting. Paths start at the bucket's root. A request may take a
     /// minute, and is repeated for a while. Show its errors as [`BucketError`]s: its own can hold a session token.
     pub fn open(&self, address: &Address) -> Result<AmazonS3, BucketError> {
-        let retry =
-            RetryConfig { max_retries: 7, retry_timeout: Duration::from_mins(2), ..Default::default() };
-        self.open_with(address, &environment, Duration::from_mins(1), retry)
+        self.open_with(address, &environment)
     }
 
-    pub(crate) fn open_with(
+    /// Like [`S3Settings::open`], with other variables than the environment's.
+    pub fn open_with(&self, address: &Address, variable: Variables) -> Result<AmazonS3, BucketError> {
+        let retry =
+            RetryConfig { max_retries: 7, retry_timeout: Duration::from_mins(2), ..Default::default() };
+        self.client(address, variable, Duration::from_mins(1), retry)
+    }
+
+    pub(crate) fn client(
         &self,
         address: &Address,
         variable: Variables,
         patience: Duration,
         retry: RetryConfig,
     ) -> Result<AmazonS3, BucketError> {
+        let variable = &|name: &str| variable(name).filter(|value| !value.is_empty());
         let first_of = |names: [&str; 2], parse: fn(&str) -> Result<String, &'static str>| {
             let parsed = |name| Some(parse(&variable(name)?).map_err(|error| format!("{name}: {error}")));
             names.into_iter().find_map(parsed).transpose().map_err(BucketError::Settings)
@@ -103,16 +109,8 @@ impl S3Settings {
             .with_retry(retry)
             .with_http_connector(Http::new(ca_file.as_deref(), patience)?);
         if let Some(endpoint) = endpoint {
-            let with_bucket = endpoint.replacen("://", &format!("://{}.", address.bucket), 1);
-            builder = builder.with_endpoint(if is_virtual {
-                self::endpoint(&with_bucket).map_err(|_| {
-                    BucketError::Settings(
-                        "--s3-addressing virtual needs an endpoint with a host name".to_owned(),
-                    )
-                })?
-            } else {
-                endpoint
-            });
+            builder =
+                builder.with_endpoint(if is_virtual { with_bucket(&endpoint, address)? } else { endpoint });
         }
         Ok(credentials::add(builder, variable)?.build()?)
     }
@@ -128,8 +126,29 @@ fn endpoint(text: &str) -> Result<String, &'static str> {
         .ok_or("it must look like https://s3.example.com or http://garage:3900, without credentials")
 }
 
+fn with_bucket(server: &str, address: &Address) -> Result<String, BucketError> {
+    endpoint(&server.replacen("://", &format!("://{}.", address.bucket), 1)).map_err(|_| {
+        BucketError::Settings("--s3-addressing virtual needs an endpoint with a host name".to_owned())
+    })
+}
+
 fn region(text: &str) -> Result<String, &'static str> {
     let is_name =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
     is_name.then(|| text.to_owned()).ok_or("a region has letters, digits and dashes, as in eu-west-1")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn virtual_addressing_needs_a_host_name() {
+        let address = "s3://papo/files".parse().expect("an address");
+        assert_eq!(
+            with_bucket("https://s3.example:9000", &address).as_deref(),
+            Ok("https://papo.s3.example:9000")
+        );
+        assert!(["http://127.0.0.1", "http://[::1]"].iter().all(|it| with_bucket(it, &address).is_err()));
+    }
 }

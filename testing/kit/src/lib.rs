@@ -4,6 +4,7 @@
 //! |---|---|
 //! | [`Examination`] | load, watch, reading back and the verdict, in order |
 //! | [`cluster`] | every program as a process on this machine that can be killed and inspected |
+//! | [`s3`] | a real S3 server |
 //! | [`zmtp`] | ZeroMQ's protocol as bytes |
 //! | [`PlainClient`], [`Listener`], [`Terminal`], [`get`] | a request, a subscription, a person at a terminal, a page, for tests |
 
@@ -11,6 +12,7 @@ pub mod cluster;
 mod examination;
 mod http;
 mod plain;
+pub mod s3;
 mod terminal;
 mod volume;
 mod wait;
