@@ -6,6 +6,7 @@
 
 mod child;
 mod client;
+mod files;
 mod home;
 mod ports;
 mod probe;
@@ -28,6 +29,7 @@ use papo_transport::ZmqContext;
 use papo_wire::request::{Body, Request};
 
 use crate::ask::Client;
+use files::FileSettings;
 use home::Home;
 use ports::Ports;
 use screen::Screen;
@@ -91,6 +93,8 @@ struct Local {
     grace: Duration,
     #[command(flatten)]
     push: papo_push::PushSettings,
+    #[command(flatten)]
+    files: FileSettings,
 }
 
 impl Settings for Local {
@@ -106,7 +110,7 @@ impl Settings for Local {
                     self.data.display()
                 ),
             )],
-            _ => Vec::new(),
+            _ => self.files.bucket.mistakes(),
         }
     }
 }
@@ -147,6 +151,8 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
         None => system::beside_this_program()?,
     };
     let home = Home::open(&settings.data)?;
+    let web = settings.web.unwrap_or_else(|| ports.web());
+    let passed_on = [&settings.push.flags()[..], &settings.files.flags(web)].concat();
     let system = System {
         home: home.path(),
         programs: &programs,
@@ -155,8 +161,8 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
         brokers: settings.brokers,
         proxies: settings.proxies,
         mode: settings.mode,
-        web: settings.web.unwrap_or_else(|| ports.web()),
-        push: &settings.push.flags(),
+        web,
+        passed_on: &passed_on,
     };
     system.check(!settings.no_client)?;
     let disks: Vec<_> = (1..=found).map(|number| home.path().join(system::servidor_name(number))).collect();

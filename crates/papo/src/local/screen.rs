@@ -156,7 +156,7 @@ mod tests {
             proxies: 2,
             mode: Mode::Open,
             web: Ports::new(15_555).web(),
-            push: &[],
+            passed_on: &[],
         };
         let status = Status { coordinator: "servidor-3".to_owned(), ..Status::default() };
         let text = welcome(&system, &status, Duration::from_millis(840));

@@ -24,8 +24,8 @@ pub(super) struct System<'a> {
     pub(super) mode: Mode,
     /// The address for browsers.
     pub(super) web: SocketAddr,
-    /// The servidores' flags for Web Push, with their values.
-    pub(super) push: &'a [(&'static str, String)],
+    /// The servidores' flags for Web Push and files, with their values.
+    pub(super) passed_on: &'a [(&'static str, String)],
 }
 
 /// A program to run.
@@ -170,7 +170,7 @@ impl System<'_> {
             ("peers", list(others.map(|other| self.ports.servidor(other)))),
             ("genesis", names.join(",")),
         ];
-        let options = [&options[..], self.push].concat();
+        let options = [&options[..], self.passed_on].concat();
         let listens = vec![("servidores", address), ("replication", replication)];
         self.program("servidor", &name, &options, listens, StopOrder::First)
     }
@@ -227,14 +227,14 @@ mod tests {
             proxies: 1,
             mode: Mode::Open,
             web: Ports::new(lowest).web(),
-            push: &[],
+            passed_on: &[],
         }
     }
 
     #[test]
     fn every_service_gets_the_addresses_of_the_others() {
         let push = [("push-delay", "1s".to_owned())];
-        let system = System { push: &push, ..system(Path::new("data"), 5555) };
+        let system = System { passed_on: &push, ..system(Path::new("data"), 5555) };
         let names: Vec<String> = system.services().into_iter().map(|program| program.name).collect();
         assert_eq!(
             names,

@@ -3,6 +3,7 @@
 //! Needs every service's binary beside this test: `cargo build --workspace --bins`.
 
 mod backups;
+mod files;
 mod legacy;
 mod terminal;
 mod tokens;

@@ -1,0 +1,50 @@
+//! The servidores' settings for files. They are passed on as text, and the servidores check them.
+
+use std::net::{Ipv4Addr, SocketAddr};
+
+use papo_bucket::BucketSettings;
+
+#[derive(Clone, Debug, Default, clap::Args)]
+pub(super) struct FileSettings {
+    /// The largest file; 0 turns files off [default: 100MiB]
+    #[arg(long, value_name = "SIZE")]
+    max_file_size: Option<String>,
+    /// What the files of one account may take; 0 is no limit [default: 10GiB]
+    #[arg(long, value_name = "SIZE")]
+    account_file_quota: Option<String>,
+    /// What all files may take [default: no limit]
+    #[arg(long, value_name = "SIZE")]
+    chat_file_quota: Option<String>,
+    /// Free space on the disk that files never take [default: a quarter of it, at most 4GiB]
+    #[arg(long, value_name = "SIZE")]
+    message_reserve: Option<String>,
+    /// When an upload that was never sent is erased [default: 6h]
+    #[arg(long, value_name = "TIME")]
+    upload_expiry: Option<String>,
+    /// The address at which people open the page, for links to files [default: that of --web]
+    #[arg(long, value_name = "URL")]
+    page_url: Option<String>,
+    #[command(flatten)]
+    pub(super) bucket: BucketSettings,
+}
+
+impl FileSettings {
+    /// The flags with their values. A setting that was not given has an empty one.
+    pub(super) fn flags(self, mut web: SocketAddr) -> Vec<(&'static str, String)> {
+        if web.ip().is_unspecified() {
+            web.set_ip(Ipv4Addr::LOCALHOST.into());
+        }
+        let own = [
+            ("max-file-size", self.max_file_size),
+            ("account-file-quota", self.account_file_quota),
+            ("chat-file-quota", self.chat_file_quota),
+            ("message-reserve", self.message_reserve),
+            ("upload-expiry", self.upload_expiry),
+            ("page-url", self.page_url.or(Some(format!("http://{web}")))),
+        ];
+        own.map(|(flag, value)| (flag, value.unwrap_or_default()))
+            .into_iter()
+            .chain(self.bucket.flags())
+            .collect()
+    }
+}
