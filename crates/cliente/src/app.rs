@@ -1,14 +1,15 @@
 //! The threads and their shared state: one reads input, one prints events, one handles signals, and at a
-//! terminal one keeps the time.
+//! terminal one keeps the time. Each transfer has its own.
 //!
 //! They share the [`Controller`] behind a lock. Output is printed under the same lock, so that it appears in the order of events.
 
 mod input;
+mod transfers;
 
 use std::fs;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -26,6 +27,7 @@ use crate::signals::{self, Signal};
 use crate::state::StateDir;
 use crate::terminal::{self, Assistant, Guard, Screen, Urgency};
 use crate::token;
+use crate::transfer::Protected;
 
 /// Practically for ever.
 const FOR_EVER: Duration = Duration::from_secs(10 * 365 * 24 * 3600);
@@ -33,6 +35,8 @@ const FOR_EVER: Duration = Duration::from_secs(10 * 365 * 24 * 3600);
 const FINAL_OUTPUT: Duration = Duration::from_secs(2);
 /// How long saving the state may take when the process is told to end.
 const PUT_AWAY: Duration = Duration::from_secs(1);
+/// How much of that time transfers get to remove what is unfinished.
+const CLEAN_UP: Duration = Duration::from_millis(700);
 /// How often the controller is told the time.
 const TICK: Duration = Duration::from_millis(250);
 /// The maximum number of events between two updates of the saved positions.
@@ -48,8 +52,8 @@ pub(crate) struct Shared {
     interrupted: Arc<AtomicBool>,
     screen: Screen,
     format: OutputFormat,
-    /// Who is typing, as it is shown behind the line.
-    typists: Mutex<Option<String>>,
+    /// What is shown behind the line.
+    status: Mutex<Option<String>>,
 }
 
 /// Runs the client until the user leaves.
@@ -65,6 +69,7 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
     let (password, token) = credentials(&settings)?;
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let (handle, events) = Client::start(&boot.context, &chat)?;
+    let (start_job, jobs) = mpsc::channel();
     let controller = Controller::new(
         handle,
         Options {
@@ -74,6 +79,8 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
             password,
             login_patience: (at_terminal || settings.stay).then_some(FOR_EVER),
             is_logged: at_terminal && is_main_of_container(settings.stay),
+            home: std::env::home_dir(),
+            jobs: Some(start_job),
         },
     );
     let format = if settings.json {
@@ -89,12 +96,19 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
         interrupted: Arc::default(),
         screen,
         format,
-        typists: Mutex::default(),
+        status: Mutex::default(),
     });
     if at_terminal {
         keep_time(&shared)?;
     }
     tell_events(&shared, events)?;
+    let own = [
+        state.as_ref().map(StateDir::root),
+        settings.password_file.as_deref(),
+        settings.token_file.as_deref(),
+    ];
+    let protected = Protected::new(own.into_iter().flatten().map(Path::to_owned));
+    transfers::run_jobs(&shared, jobs, boot.context.sibling(), &settings.broker, protected)?;
     hear_signals(&shared, guard, settings.stay)?;
 
     let stay = settings.stay;
@@ -186,6 +200,7 @@ fn hear_signals(shared: &Arc<Shared>, guard: Guard, stay: bool) -> Result<(), Fa
             exit_within(PUT_AWAY);
             guard.restore();
             shared.put_away(signal == Signal::Interrupt);
+            shared.wait_for_transfers(CLEAN_UP);
             std::process::exit(Exit::Ok as i32);
         }
     })?;
@@ -216,6 +231,11 @@ impl Shared {
         self.wait_while(limit, Controller::is_speaking)
     }
 
+    /// Waits until all transfers have ended. Returns false after `limit` or on Ctrl-C.
+    pub(crate) fn wait_for_transfers(&self, limit: Duration) -> bool {
+        self.wait_while(limit, Controller::is_transferring)
+    }
+
     /// Returns and clears whether Ctrl-C was pressed while no line was being edited.
     pub(crate) fn take_interrupt(&self) -> bool {
         self.interrupted.swap(false, Ordering::SeqCst)
@@ -231,6 +251,7 @@ impl Shared {
     fn put_away(&self, leave: bool) {
         let mut controller = self.lock();
         controller.save();
+        controller.stop_transfers();
         if leave {
             controller.log_out();
         }
@@ -292,10 +313,10 @@ impl Shared {
                 self.screen.print(urgency(&notice), &text);
             }
         }
-        let typists = controller.typists();
-        let mut shown = self.typists.lock().unwrap_or_else(PoisonError::into_inner);
-        if *shown != typists {
-            *shown = typists;
+        let status = controller.status();
+        let mut shown = self.status.lock().unwrap_or_else(PoisonError::into_inner);
+        if *shown != status {
+            *shown = status;
             self.screen.redraw();
         }
     }
@@ -320,7 +341,7 @@ impl Assistant for Shared {
     }
 
     fn status(&self) -> Option<String> {
-        self.lock().typists()
+        self.lock().status()
     }
 
     fn correction(&self) -> Option<String> {

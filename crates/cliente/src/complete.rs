@@ -3,9 +3,9 @@
 use papo_wire::names;
 
 use crate::command::{Command, LEVELS, NEVER, OLDER, Takes, command, is_blank, offered, quoted, split_word};
-use crate::emoji;
 use crate::known::KnownNames;
 use crate::language::Both;
+use crate::{emoji, paths};
 
 /// The words after an `@` that call all members of a channel, and those who are online.
 const CROWDS: [Both; 2] = [Both("todos", "all"), Both("aqui", "here")];
@@ -17,6 +17,7 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
     let fields = command(word, open).map(|command| command.fields);
     let last = line.rsplit(is_blank).next().unwrap_or(line);
     let in_last = |fits| (line.len() - last.len(), fits);
+    let channels = known.channels.iter().filter(|channel| known.titles.is_present(channel));
     let is_text = match fields {
         Some([(_, Takes::User | Takes::Channel), _]) => begun.contains(is_blank),
         Some(fields) => matches!(fields.last(), Some((_, Takes::Text))),
@@ -26,6 +27,12 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
         (_, Some(':')) if is_text => return in_last(shortcodes(last)),
         (_, Some('@')) if is_text => return in_last(mentions(last, known)),
         _ if !line.contains(is_blank) => return (0, commands(line, known, open)),
+        (Some((_, Takes::Files)), Some('@')) => return in_last(signed(last, '@', known.users.iter())),
+        (Some((_, Takes::Files)), Some('#')) => return in_last(signed(last, '#', channels)),
+        (Some((_, Takes::Files | Takes::Path)), _) => {
+            let (start, fits) = paths::complete(begun, std::env::home_dir().as_deref());
+            return (line.len() - begun.len() + start, fits);
+        }
         (Some((_, Takes::Emoji)), _) => return in_last(shortcodes(last)),
         (Some((_, Takes::Users)), _) => return in_last(signed(last, '@', known.users.iter())),
         (Some((_, Takes::Limits)), _) => return in_last(fitting(last, [NEVER.said()])),
@@ -37,7 +44,6 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
     let start = line.len() - begun.len();
     let takes = fields.and_then(<[_]>::first).map(|(_, takes)| *takes);
     let users = known.users.iter();
-    let channels = known.channels.iter().filter(|channel| known.titles.is_present(channel));
     let fits = match takes {
         Some(Takes::User) => match signed(begun, '@', users) {
             fits if fits.is_empty() => {

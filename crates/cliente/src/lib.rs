@@ -5,6 +5,7 @@
 //! * `output`: formats events for people or programs, without control characters that could harm a terminal.
 //! * `terminal`: reads lines and prints output, so that arriving messages never disturb the line being typed.
 //! * `state`: what is kept between runs. `language`: Portuguese or English. `token`: keeps tokens off the screen.
+//! * `transfer`: sends and saves files. `paths`: reads their paths from a line.
 //! * `app`: the threads.
 //!
 //! Not done: several users at a time. Unanswered requests are not retried by the next run. They may have been stored,
@@ -19,11 +20,13 @@ mod invitation;
 mod known;
 mod language;
 mod output;
+mod paths;
 mod settings;
 mod signals;
 mod state;
 mod terminal;
 mod token;
+mod transfer;
 
 use std::ffi::OsString;
 use std::io::{IsTerminal, stderr};

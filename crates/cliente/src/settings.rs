@@ -20,6 +20,9 @@ use crate::token;
 /// by its index, like ^1234. Up, right after sending a message, edits it. Only at a terminal are you online, and is what
 /// you are shown of the current channel marked as read.
 ///
+/// `/upload` sends files, and `/download` saves those of a message, while the chat goes on; `/cancel` or Ctrl-C stops them. Files
+/// are sent as they are: a photo keeps its location. The client's keys, password, token and state directory are never sent.
+///
 /// The terminal's bell rings for private messages, mentions and replies in your threads. `/notify` and `/pause` change that, for
 /// all your devices. An invitation, or a page's address with one, can be pasted in place of a name or a password.
 ///
@@ -76,6 +79,7 @@ Examples:
   cliente --broker broker:5557 --proxy proxy:5556 --stay
                                               run in a pod, for `kubectl attach -it`
   printf 'publish geral bom dia\\n' | cliente --user ana
+  echo '/upload report.pdf the numbers' | cliente --user ana --channel geral
   echo 'deployed' | cliente --token-file token --channel geral
   cliente --user ana --channel geral --json --stay </dev/null | jq -r '.text // empty'
 
@@ -88,7 +92,10 @@ JSON events (--json): each has `event`, and
   message             index, channel or to, from, text (null if it was erased),
                       timestamp, clock, missed (it is shown late), own, link, and
                       if present request_id, reply_to, mentions, mentions_all, bot
-                      (true if a program wrote it), color (#rrggbb)
+                      (true if a program wrote it), color (#rrggbb), files (each with
+                      id, name, size, url, and if known type, width, height). With
+                      files, text ends with their names and links, and caption is
+                      the text alone; so too in pending and answer
   happened            another operation in a channel or in private: like message,
                       with service and its fields instead of text
   restored            index: a backup was put back; what was shown after index may be gone
@@ -108,7 +115,7 @@ JSON events (--json): each has `event`, and
                       older, newer, events, may, root of a thread, and messages as
                       they are now: index, user, message, timestamp, link, reactions,
                       replies, and if present edited, reply_to, mentions, mentions_all,
-                      pinned, bot, color
+                      pinned, bot, color, files
   directory           channels: each with channel, title, subject, private, archived,
                       group, joined, members (a count), and if present users, default
   unread              conversations: each with channel or with, unread, mentions,
@@ -118,8 +125,8 @@ JSON events (--json): each has `event`, and
                       (`read` and `typing` with a request_id only confirm a command)
   presence            online: a list of names
   people              people: each with user, and if present display_name, admin,
-                      by_operator, removed, bot, owner (of a bot), sso, sso_only;
-                      next, if another such event follows
+                      by_operator, removed, bot, owner (of a bot), sso, sso_only,
+                      avatar (a file's id); next, if another such event follows
   invitations         invitations: each with id, invitation, by, created, used, and
                       if limited expires, uses
   tokens              of /tokens or /hooks: tokens, each with id, name, user, created,
@@ -131,11 +138,17 @@ JSON events (--json): each has `event`, and
   person              user: their display name, role, access or tokens have changed
   preferences_changed (none): /notify or /pause was used on some device
                       (these four, `read` and `typing` may be lost or repeated)
+  uploading,          transfer (its number), name, bytes (so far), size: a few times
+  downloading         a second; an upload is followed by the answer to its message
+  saved               transfer, file (as in files), path: /download has saved one
+  cancelled           transfer
   link                index, link
   emoji               emoji: each with emoji, name, shortcodes
   invitation          user (null if it is for anybody), invitation
   session_rejected    reason, description: the session is no longer valid
-  error               text: a line that could not be executed
+  error               text: a line that could not be executed; if a transfer failed,
+                      also transfer and reason (the chat's, or io, not_a_file,
+                      changed, protected)
 
 Colours are used only on a terminal, and only if NO_COLOR is not set.";
 

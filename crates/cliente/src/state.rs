@@ -55,6 +55,10 @@ impl StateDir {
         given.or_else(default).map(|root| Self { root })
     }
 
+    pub(crate) fn root(&self) -> &Path {
+        &self.root
+    }
+
     /// The file of the input history.
     pub(crate) fn history(&self) -> PathBuf {
         self.root.join("history")
@@ -302,7 +306,7 @@ mod tests {
 
             #[test]
             fn no_input_line_causes_a_panic(line in any::<String>(), word in "/?[a-zç-]{0,12}", talking in any::<bool>()) {
-                for line in [line.clone(), format!("{word} {line}"), format!("{word} \"{line}"), format!("/reply ^{line}"), format!("/group {line}")] {
+                for line in [line.clone(), format!("{word} {line}"), format!("{word} \"{line}"), format!("/reply ^{line}"), format!("/group {line}"), format!("/upload {line}")] {
                     let _ = crate::command::parse(&line, talking, &crate::command::TALK);
                     let _ = crate::complete::complete(&line, &crate::known::KnownNames::default(), talking);
                 }

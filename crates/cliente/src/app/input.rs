@@ -84,6 +84,9 @@ impl Input {
                     self.shared.with(|controller| controller.mistake(why.said()));
                     Flow::GoOn
                 }
+                LineRead::Interrupted if self.shared.with(|it| it.cancel(None)) && self.is_editing() => {
+                    Flow::GoOn
+                }
                 LineRead::Interrupted => Flow::Quit,
                 LineRead::End if self.is_editing() => Flow::Quit,
                 LineRead::End | LineRead::Gone if self.settings.stay => {
@@ -176,6 +179,8 @@ impl Input {
 
     fn leave(&mut self) {
         self.pasted.clear();
+        self.shared.with(Controller::announce_wait);
+        self.shared.wait_for_transfers(FOR_EVER);
         self.shared.with(Controller::send_markers);
         self.shared.wait_for_words(FINAL_OUTPUT);
         self.shared.with(Controller::log_out);

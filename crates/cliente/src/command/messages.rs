@@ -20,6 +20,10 @@ pub(crate) enum MessageAction {
         remove: bool,
     },
     Reply(String),
+    /// Reply with the files that the rest of the line names.
+    Upload(String),
+    /// Save its files in this folder.
+    Download(String),
     ShowThread,
     ShowLink,
     ShowContext,

@@ -5,6 +5,7 @@
 //! sentence begins with.
 
 mod conversations;
+mod files;
 mod habits;
 mod help;
 mod history;
@@ -21,6 +22,7 @@ use papo_client::{ConversationName, Features};
 use papo_wire::limits::NAME_BYTES;
 use papo_wire::names;
 
+pub(crate) use self::files::SAME_PICTURE;
 pub(crate) use self::help::help;
 pub(crate) use self::history::{HistoryArguments, MOST_HISTORY, OLDER, ReadHistory};
 pub(crate) use self::label::{Label, MessageArgument};
@@ -40,7 +42,7 @@ use crate::token;
 const UNSAID: [&str; 4] = ["msg", "publicar", "publish", "sair-do-canal"];
 
 /// All commands, under their headings in the help.
-const SECTIONS: [(Both, &[Command]); 6] = [
+const SECTIONS: [(Both, &[Command]); 7] = [
     (
         Both("Comandos (o que faltar é perguntado):", "Commands (missing arguments are asked for):"),
         table::COMMANDS,
@@ -51,6 +53,13 @@ const SECTIONS: [(Both, &[Command]); 6] = [
             "Messages (always with the /; ^ID follows the time, like ^c, and without it the channel's last is meant):",
         ),
         messages::COMMANDS,
+    ),
+    (
+        Both(
+            "Arquivos (sempre com a /; arraste um para a linha, ou complete com Tab):",
+            "Files (always with the /; drag one into the line, or complete it with Tab):",
+        ),
+        files::COMMANDS,
     ),
     (Both("Conversas (sempre com a /):", "Conversations (always with the /):"), conversations::COMMANDS),
     (Both("Pessoas (sempre com a /):", "People (always with the /):"), team::COMMANDS),
@@ -96,6 +105,10 @@ pub(crate) enum Takes {
     Message,
     Emoji,
     Text,
+    /// A conversation, which may be left out, paths, and a text.
+    Files,
+    /// A file or a folder.
+    Path,
     /// A channel or a user.
     Conversation,
     /// The arguments of `historico`.
@@ -198,12 +211,12 @@ fn is_code(word: &str) -> bool {
 pub(crate) fn pasted(text: &str, open: bool) -> Vec<&str> {
     let (word, _) = split_word(text.trim_start_matches(is_blank));
     let last_field = command(word, open).map(|command| command.fields.last());
-    let is_text = last_field.map_or(open, |field| matches!(field, Some((_, Takes::Text))));
+    let is_text = last_field.map_or(open, |field| field.is_some_and(|(_, takes)| takes.has_text()));
     // Other commands may be part of a text: `/users` and `/delete` are also paths of many programs.
     let is_meant_for_others = |line: &str| {
         let line = line.trim_start_matches(|c| is_blank(c) || is_mark(c));
         let (word, rest) = split_word(line);
-        let sends = |command: &Command| matches!(command.fields.last(), Some((_, Takes::Text)));
+        let sends = |command: &Command| command.fields.last().is_some_and(|(_, takes)| takes.has_text());
         // Lines of a program may begin with a variable called `msg`.
         let is_typed = begins_with_slash(word) || rest.starts_with(|c: char| c.is_alphanumeric() || c == '@');
         is_typed && command(word, true).is_some_and(sends) || habits::is_private(line)
@@ -326,6 +339,11 @@ impl Command {
 }
 
 impl Takes {
+    /// Whether it ends with a text, which may have several lines.
+    const fn has_text(self) -> bool {
+        matches!(self, Self::Text | Self::Files)
+    }
+
     fn read(self, text: &str) -> String {
         match self {
             Self::User | Self::Channel | Self::NewChannel | Self::Name => words::unquote(text),
@@ -348,7 +366,9 @@ impl Form {
     pub(crate) fn fill(mut self, answer: &str) -> Line {
         let answer = answer.trim_matches(is_blank);
         let Some((_, takes)) = self.missing().filter(|_| !answer.is_empty()) else { return Line::Empty };
-        if begins_with_slash(answer) {
+        let is_path =
+            matches!(takes, Takes::Files | Takes::Path) && command(split_word(answer).0, true).is_none();
+        if begins_with_slash(answer) && !is_path {
             return parse(answer, true, &TALK);
         }
         self.given.push(takes.read(answer));

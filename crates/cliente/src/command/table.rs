@@ -9,6 +9,7 @@ use papo_client::operation::{
 };
 use papo_client::query::{About, Query, Users};
 use papo_client::{ConversationName, Operation};
+use papo_core::chat::FileId;
 
 use super::history::{HistoryArguments, ReadHistory, arguments, place};
 use super::{Command, ConversationArgument, Here, MessageAction, MessageArgument, NONE, Takes};
@@ -46,6 +47,14 @@ pub(crate) enum Action {
     /// Show the message with this link among its neighbours.
     Open(String),
     On(MessageArgument, MessageAction),
+    /// Send the files that the rest of the line names, with its text.
+    Upload(ConversationArgument, String),
+    /// Save a file in this folder.
+    Download(FileId, String),
+    /// Stop the transfer with this number, or all.
+    Cancel(Option<u32>),
+    /// Make the file at this path the user's profile picture.
+    SetPicture(String),
     Pins(ConversationArgument),
     MarkRead(ConversationArgument),
     Typing(ConversationArgument),

@@ -225,6 +225,33 @@ fn a_message_is_named_before_the_other_arguments() {
 }
 
 #[test]
+fn files_go_to_the_conversation_that_is_named_before_them() {
+    for (line, action) in [
+        ("/upload a.png @bia look", r#"Upload(Here, "a.png @bia look")"#),
+        ("/enviar @\"ana maria\" a.png", r#"Upload(Exactly(User("ana maria")), "a.png")"#),
+        ("/send #obras a.png", r#"Upload(Exactly(Channel("obras")), "a.png")"#),
+        ("/upload ^b a.png", r#"On(Label(Label(1)), Upload("a.png"))"#),
+        ("/download", r#"On(Last, Download(""))"#),
+        ("/download cafe", r#"On(Last, Download("cafe"))"#),
+        ("/baixar ^12 my files", r#"On(Index(12), Download("my files"))"#),
+    ] {
+        assert_eq!(said(line), action);
+    }
+    let by_id = said("/download 00000000000000ab here");
+    assert!(by_id.starts_with("Download("), "{by_id}");
+    assert_eq!(said("/download https://papo.example/api/v1/files/00000000000000ab?download here"), by_id);
+}
+
+#[test]
+fn neither_a_path_nor_the_text_of_a_private_file_is_published() {
+    let form = ask(parse("/upload", true, &TALK));
+    assert_eq!(come_to(form.clone().fill("/home/ana/a.png"), &OPEN), r#"Upload(Here, "/home/ana/a.png")"#);
+    assert_eq!(come_to(form.fill("/quit"), &OPEN), "Quit");
+    let text = "/upload @bia a.png one\ntwo";
+    assert_eq!(pasted(text, true), [text]);
+}
+
+#[test]
 fn a_channel_is_deleted_only_if_its_name_is_repeated() {
     let run = |line: Line| match line {
         Line::Command(form) => form.run(&OPEN, &KnownNames::default()),

@@ -253,6 +253,9 @@ impl<C: Chat> Controller<C> {
                 )));
             }
             (Pending::Do(..), RequestOutcome::Unknown(_)) => drop(self.doubtful.insert(answered.request)),
+            (Pending::Do(own, _), RequestOutcome::Refused(_) | RequestOutcome::Failed(_)) => {
+                self.discard_uploads(&own.operation);
+            }
             (Pending::Create { channel, .. }, RequestOutcome::Stored(_)) => {
                 self.known.channels.insert(&channel);
                 self.request(Pending::Enter { channel, create: false, created: true });

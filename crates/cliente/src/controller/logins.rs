@@ -49,6 +49,8 @@ pub(super) struct Me {
     pub(super) catching_up: bool,
     /// Whether the name has a password.
     pub(super) has_password: bool,
+    /// The session's token and the highest index that it has seen, for transfers.
+    pub(super) session: Option<(Secret, u64)>,
     /// Where the token came from, if the user logged in with one.
     pub(super) token: Option<TokenSource>,
     /// Whether a channel is followed whose title has not been asked for.
@@ -218,6 +220,7 @@ impl<C: Chat> Controller<C> {
             me.name
         });
         self.reopen();
+        self.cancel(None);
         self.doubtful.clear();
         self.shown.clear();
         self.read_last = None;
@@ -276,6 +279,7 @@ impl<C: Chat> Controller<C> {
             unwritten: true,
             catching_up: true,
             has_password: false,
+            session: None,
             token,
             lacks_titles: true,
             knows_unread: false,

@@ -27,6 +27,15 @@ pub(crate) fn conversation(channel: Option<&String>, with: Option<&String>) -> O
     channel.cloned().map(ConversationName::Channel).or_else(|| with.cloned().map(ConversationName::User))
 }
 
+/// A message to a channel or a user.
+pub(super) fn message_to(of: &ConversationName, text: &str, extensions: Extensions) -> Operation {
+    let (to, message) = (of.name().into(), text.into());
+    match of {
+        ConversationName::Channel(_) => SendToChannel { channel: to, message, extensions }.into(),
+        ConversationName::User(_) => SendMessage { dst: to, message, extensions }.into(),
+    }
+}
+
 /// The operation that changes a message, and the text that describes its failure. The servidor knows where the message
 /// is: `of` is for what the user is shown.
 fn change(target: u64, of: Option<&ConversationName>, action: &MessageAction) -> Option<(Operation, Both)> {
@@ -112,7 +121,7 @@ impl<C: Chat> Controller<C> {
         }
     }
 
-    fn current(&self) -> Result<ConversationName, String> {
+    pub(super) fn current(&self) -> Result<ConversationName, String> {
         Ok(ConversationName::Channel(self.context().channel()?.to_owned()))
     }
 
@@ -123,19 +132,13 @@ impl<C: Chat> Controller<C> {
                 self.notices.push(Notice::Remark(say!("(o texto é o mesmo)", "(the text is the same)")));
             }
             MessageAction::Draft if message.text.is_some() => self.draft = self.edit_command(message),
-            MessageAction::Draft | MessageAction::ShowLink => {
+            MessageAction::Draft | MessageAction::ShowLink | MessageAction::Download(_) => {
                 self.read_page(PageQuery::find(of, *thread, MessageArgument::Index(*index), action));
             }
             MessageAction::Reply(text) => {
-                let (message, extensions) =
-                    (text.as_str().into(), Extensions::reply(thread.unwrap_or(*index)));
-                let to = of.name().into();
-                let reply = match of {
-                    ConversationName::Channel(_) => SendToChannel { channel: to, message, extensions }.into(),
-                    ConversationName::User(_) => SendMessage { dst: to, message, extensions }.into(),
-                };
-                self.do_it(reply, NOT_SENT);
+                self.do_it(message_to(of, &text, Extensions::reply(thread.unwrap_or(*index))), NOT_SENT);
             }
+            MessageAction::Upload(line) => self.upload((of.clone(), thread.or(Some(*index))), &line)?,
             MessageAction::ShowThread => self.read_page(PageQuery::thread(of, thread.unwrap_or(*index))),
             MessageAction::ShowContext => {
                 let purpose = Purpose::Show(PageKind::Around(Some(*index)));
@@ -162,10 +165,11 @@ impl<C: Chat> Controller<C> {
         wanted: MessageArgument,
         action: MessageAction,
     ) -> Result<(), String> {
+        let wants_files = matches!(action, MessageAction::Download(_));
         let fits = |message: &&PresentMessage| match wanted {
             MessageArgument::Index(index) => message.index == index,
             MessageArgument::LastOwn => Some(message.user.as_str()) == self.user(),
-            _ => true,
+            _ => !wants_files || !message.files.is_empty(),
         };
         let mut present = page.messages.iter().filter(|message| message.message.is_some());
         let of = conversation(page.channel.as_ref(), page.with.as_ref());
@@ -174,12 +178,18 @@ impl<C: Chat> Controller<C> {
                 MessageArgument::LastOwn => {
                     say!("Nas últimas mensagens não há nenhuma sua.", "None of the last messages is yours.")
                 }
+                MessageArgument::Last if wants_files => {
+                    say!("Nas últimas mensagens não há arquivos.", "None of the last messages has files.")
+                }
                 _ => say!("Não achei essa mensagem aqui.", "That message was not found here."),
             });
         };
         if action == MessageAction::ShowLink {
             self.notices.push(Notice::Link { index: message.index, link: message.link.clone() });
             return Ok(());
+        }
+        if let MessageAction::Download(folder) = &action {
+            return self.download(message.files.iter().map(|file| file.id).collect(), folder, message.index);
         }
         let is_shown = self.known.seen.get(message.index).is_some_and(|seen| seen.is_shown);
         let seen = SeenMessage { is_shown, ..SeenMessage::present(message, &of) };

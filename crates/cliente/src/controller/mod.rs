@@ -18,9 +18,12 @@ mod team;
 #[cfg(test)]
 mod tests;
 mod tokens;
+mod transfers;
 
 use std::collections::{HashMap, HashSet};
+use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::mpsc::Sender;
 use std::time::{Duration, Instant};
 
 use papo_client::operation::{CreateGroup, RenameChannel, SetNotifyLevel};
@@ -39,6 +42,7 @@ use self::pages::PageQuery;
 use self::pending::{HistoryQuery, Pending, is_speech};
 use self::team::PeopleQuery;
 pub(crate) use self::tokens::TokenSource;
+use self::transfers::Transfers;
 use crate::command::{
     Action, ConversationArgument, Form, Here, HistoryArguments, LOG_IN_FIRST, LOGIN, Line, NOT_CHANGED,
     ReadHistory, TALK, all, help, offered, parse, pasted,
@@ -47,6 +51,7 @@ use crate::known::KnownNames;
 use crate::language::{Both, say};
 use crate::output::clean;
 use crate::state::StateDir;
+use crate::transfer::Job;
 use crate::{emoji, token};
 
 /// The part of the client library that the controller uses. Tests replace it.
@@ -92,6 +97,10 @@ pub(crate) struct Options {
     pub(crate) login_patience: Option<Duration>,
     /// Whether the screen is copied to a log, so that it must not show a new token.
     pub(crate) is_logged: bool,
+    /// What `~` means in a path.
+    pub(crate) home: Option<PathBuf>,
+    /// Where transfers are carried out. Their reports go to [`Controller::reported`].
+    pub(crate) jobs: Option<Sender<Job>>,
 }
 
 /// The state of the client.
@@ -133,6 +142,7 @@ pub(crate) struct Controller<C: Chat> {
     now: Instant,
     /// When the person last typed anything.
     active_at: Instant,
+    transfers: Transfers,
 }
 
 /// A question whose answer must not be echoed.
@@ -181,6 +191,7 @@ impl<C: Chat> Controller<C> {
             interactive: false,
             now: Instant::now(),
             active_at: Instant::now(),
+            transfers: Transfers::default(),
         }
     }
 
@@ -245,7 +256,7 @@ impl<C: Chat> Controller<C> {
         self.me.as_ref().is_some_and(|me| me.catching_up)
             || !self.pending.values().all(Pending::is_quiet)
             || self.is_learning()
-            || self.is_marking() && !self.interactive
+            || (self.is_marking() || self.transfers.holds_script()) && !self.interactive
     }
 
     /// Called when missed messages were shown, or when the connection is lost.
@@ -255,9 +266,15 @@ impl<C: Chat> Controller<C> {
         }
     }
 
-    /// Whether a sent message or read marker is unanswered.
+    /// Whether a sent message, a request about an upload or a read marker is unanswered.
     pub(crate) fn is_speaking(&self) -> bool {
-        self.pending.values().any(Pending::is_speech) || self.is_marking()
+        self.pending.values().any(|pending| pending.is_speech() || pending.settles_upload())
+            || self.is_marking()
+    }
+
+    /// A short text to show behind the line that is being typed.
+    pub(crate) fn status(&self) -> Option<String> {
+        self.progress().or_else(|| self.typists())
     }
 
     /// Whether any command has failed.
@@ -421,6 +438,17 @@ impl<C: Chat> Controller<C> {
             Action::Messages(arguments) => self.read_messages(arguments)?,
             Action::Open(link) => self.read_page(PageQuery::link(link)),
             Action::On(message, action) => self.on_message(message, action)?,
+            Action::Upload(to, line) => self.upload((self.destination(to)?, None), &line)?,
+            Action::Download(file, folder) => self.download(vec![file], &folder, 0)?,
+            Action::SetPicture(path) => self.set_picture(&path)?,
+            Action::Cancel(number) => {
+                if !self.cancel(number) {
+                    return Err(say!(
+                        "Não há transferência para interromper.",
+                        "There is no such transfer to stop."
+                    ));
+                }
+            }
             Action::Pins(of) => {
                 let (of, or_user) = self.place(of, false)?;
                 self.read_page(PageQuery::pinned(&of, or_user));
@@ -504,6 +532,7 @@ impl<C: Chat> Controller<C> {
             }
             Event::Progress(saved) => {
                 if let Some(me) = &mut self.me {
+                    me.session = Some((saved.token.clone().into(), saved.seen));
                     match me.token {
                         Some(TokenSource::Settings) => me.state.note_positions(saved),
                         _ => me.state.note(saved),

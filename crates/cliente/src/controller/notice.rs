@@ -1,13 +1,16 @@
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use papo_client::query::{MessagePage, Person, TokenList, UnreadCounts};
 use papo_client::{Answered, ConversationName, Failure, Record, RequestId, Shown, Signal};
+use papo_core::chat::FileInfo;
 use papo_markup::Emoji;
 use papo_wire::Secret;
 
 use super::PageKind;
 use crate::command::ReadHistory;
 use crate::language::Both;
+use crate::transfer::{Problem, Progress};
 
 /// A notice to print in the chosen output format.
 #[derive(Clone, Debug, PartialEq)]
@@ -112,6 +115,27 @@ pub(crate) enum Notice {
     Invitation {
         user: Option<String>,
         invitation: Secret,
+    },
+    /// The transfer with this number takes a while.
+    Progress {
+        number: u32,
+        progress: Progress,
+        is_first: bool,
+    },
+    Saved {
+        number: u32,
+        file: FileInfo,
+        path: PathBuf,
+    },
+    Cancelled {
+        number: u32,
+        /// The text that describes what did not happen.
+        failed: Both,
+    },
+    TransferFailed {
+        number: u32,
+        failed: Both,
+        problem: Problem,
     },
     /// An invalid line.
     Mistake(String),

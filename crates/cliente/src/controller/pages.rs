@@ -79,10 +79,12 @@ impl PageQuery {
         message: MessageArgument,
         action: MessageAction,
     ) -> Self {
+        let wants_files = matches!(action, MessageAction::Download(_));
         let purpose = Purpose::Find(message, action);
         match message {
             MessageArgument::Index(index) => Self::around(of, thread, index, purpose),
             MessageArgument::LastOwn => Self::new(of, Messages::default(), PAGE_ITEMS, purpose),
+            _ if wants_files => Self::new(of, Messages::default(), PAGE_ITEMS, purpose),
             // The very last ones may be deleted, and only be there for their replies.
             _ => Self::new(of, Messages::default(), CONTEXT, purpose),
         }

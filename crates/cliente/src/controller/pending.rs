@@ -1,8 +1,9 @@
 use std::sync::Arc;
 
-use papo_client::operation::{CreateChannel, Join};
+use papo_client::operation::{CancelUpload, CreateChannel, Join};
 use papo_client::query::{Directory, PAGE_ITEMS, People, Preferences, Query, Unread};
 use papo_client::{self as client, Ask, ConversationName, HistoryPage, Operation, Record, Saved};
+use papo_core::chat::FileId;
 use papo_wire::Secret;
 
 use super::markers::{Place, marker};
@@ -56,6 +57,8 @@ pub(super) enum Pending {
     Page(Box<PageQuery>),
     History(HistoryQuery),
     SetPassword(Secret),
+    /// Free an upload that no message will use.
+    Discard(FileId),
 }
 
 /// A history that is read page by page, from the newest message backwards.
@@ -120,6 +123,7 @@ impl Pending {
             Self::Page(reading) => Ask::Read(reading.query.clone().into()),
             Self::History(reading) => reading.ask(),
             Self::SetPassword(new) => Ask::SetPassword(new.clone()),
+            Self::Discard(file) => CancelUpload { file: *file }.into(),
         })
     }
 
@@ -147,6 +151,7 @@ impl Pending {
                 | Self::Preferences
                 | Self::UnreadAtLogin
                 | Self::Marker(..)
+                | Self::Discard(_)
         )
     }
 
@@ -166,6 +171,12 @@ impl Pending {
 
     pub(super) fn is_leaving(&self) -> bool {
         matches!(self, Self::Do(own, _) if matches!(own.operation, Operation::Leave(_) | Operation::DeleteChannel(_)))
+    }
+
+    /// Whether it frees an upload, or makes one the profile picture.
+    pub(super) fn settles_upload(&self) -> bool {
+        matches!(self, Self::Discard(_))
+            || matches!(self, Self::Do(own, _) if matches!(own.operation, Operation::SetAvatar(_)))
     }
 
     pub(super) fn is_speech(&self) -> bool {

@@ -1,4 +1,5 @@
 mod conversations;
+mod files;
 mod habits;
 mod messages;
 mod person;

@@ -3,11 +3,12 @@
 use papo_client::json::{answer, answer_keys, event, message, named, record_keys, said_keys, signal};
 use papo_client::{ConversationName, Event, Record};
 use papo_markup::Emoji;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::clean;
 use crate::command::ReadHistory;
 use crate::controller::Notice;
+use crate::transfer::Progress;
 
 pub(super) fn tell(notice: &Notice) -> Option<String> {
     let object = match notice {
@@ -20,7 +21,11 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         Notice::Following(channel) => event(&Event::Following { channel: channel.clone(), after: 0 }),
         Notice::Unfollowed { channel, .. } => event(&Event::Unfollowed { channel: channel.clone(), upto: 0 }),
         Notice::CaughtUp { index, missed, .. } => event(&Event::CaughtUp { upto: *index, missed: *missed }),
-        Notice::Message { shown, .. } => message(shown),
+        Notice::Message { shown, .. } => {
+            let mut object = message(shown);
+            file_keys(&shown.record).into_iter().for_each(|(key, value)| object[key] = value);
+            object
+        }
         Notice::Signal(received) => signal(received),
         Notice::Reply(answered) => answer(answered),
         Notice::LoggedOut { user } => json!({ "event": "logout", "user": user }),
@@ -36,6 +41,7 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         | Notice::Unread(_) => return None,
         Notice::Pending { request, own, late: false } => {
             let mut keys = said_keys(own);
+            keys.extend(file_keys(own));
             keys.insert("request_id".to_owned(), request.as_str().into());
             keys.insert("service".to_owned(), own.operation.wire_name().into());
             named("pending", keys)
@@ -43,7 +49,7 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         Notice::Answered { answered, own, .. } => {
             let said = own.as_deref().filter(|own: &&Record| own.operation.text().is_some());
             let mut keys = answer_keys(answered);
-            keys.extend(said.map(said_keys).unwrap_or_default());
+            keys.extend(said.into_iter().flat_map(|own| [said_keys(own), file_keys(own)]).flatten());
             named("answer", keys)
         }
         Notice::Link { index, link } => json!({ "event": "link", "index": index, "link": link }),
@@ -57,15 +63,41 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
                 ConversationName::Channel(channel) => ("channel", channel),
                 ConversationName::User(user) => ("with", user),
             };
-            let messages: Vec<_> = messages.iter().map(|record| Value::Object(record_keys(record))).collect();
+            let keys = |record| record_keys(record).into_iter().chain(file_keys(record)).collect();
+            let messages: Vec<_> = messages.iter().map(keys).map(Value::Object).collect();
             json!({ "event": "history", key: name, "messages": messages, "more": more })
         }
         Notice::Invitation { user, invitation } => {
             json!({ "event": "invitation", "user": user, "invitation": invitation.reveal() })
         }
+        Notice::Progress { number, progress: Progress { is_upload, name, bytes, size }, .. } => {
+            let event = if *is_upload { "uploading" } else { "downloading" };
+            json!({ "event": event, "transfer": number, "name": name, "bytes": bytes, "size": size })
+        }
+        Notice::Saved { number, file, path } => {
+            json!({ "event": "saved", "transfer": number, "file": file, "path": path.to_string_lossy() })
+        }
+        Notice::Cancelled { number, .. } => json!({ "event": "cancelled", "transfer": number }),
+        Notice::TransferFailed { number, problem, .. } => {
+            json!({ "event": "error", "text": problem.text, "transfer": number, "reason": problem.reason })
+        }
         Notice::Mistake(text) => json!({ "event": "error", "text": text }),
     };
     Some(clean::json(&object.to_string()))
+}
+
+/// The keys of a message with files. Programs that read only `text` find their names and links there.
+fn file_keys(record: &Record) -> Map<String, Value> {
+    let files: Vec<_> = record.files().collect();
+    if files.is_empty() {
+        return Map::new();
+    }
+    let keys = [
+        ("text", json!(record.text_with_links())),
+        ("caption", json!(record.text())),
+        ("files", json!(files)),
+    ];
+    keys.into_iter().map(|(key, value)| (key.to_owned(), value)).collect()
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Formats notices: as sentences for people, or as JSON for programs.
 
 pub(crate) mod clean;
+mod files;
 mod json;
 mod lists;
 mod markdown;
@@ -11,6 +12,7 @@ mod records;
 mod team;
 mod text;
 
+pub(crate) use self::files::{progress_status, size};
 pub(crate) use self::paint::Paint;
 pub(crate) use self::text::{Text, account};
 use crate::controller::Notice;

@@ -123,6 +123,7 @@ impl Writer<'_> {
             to,
             answers: message.reply_to.map(|root| self.label(root)),
             text: message.message.as_deref(),
+            files: message.files.iter().collect(),
             mentions: Mentioned {
                 users: message.mentions.iter().map(String::as_str).collect(),
                 all: message.mentions_all,

@@ -6,6 +6,7 @@ use papo_client::operation::{
     RenameChannel, SetSubject, TransferChannel,
 };
 use papo_client::{ConversationName, Operation, Record};
+use papo_core::chat::FileInfo;
 use papo_core::clock::WallTime;
 use papo_core::log::{NameRef, Text};
 
@@ -30,6 +31,7 @@ pub(super) struct Message<'a> {
     /// The name of the message that it answers, if that is to be shown.
     pub(super) answers: Option<String>,
     pub(super) text: Option<&'a str>,
+    pub(super) files: Vec<&'a FileInfo>,
     pub(super) mentions: Mentioned<'a>,
 }
 
@@ -56,6 +58,7 @@ impl Writer<'_> {
                     to: &record.conversation()?,
                     answers: record.thread().and_then(label),
                     text: record.text(),
+                    files: record.files().collect(),
                     mentions: mentioned(&extensions.mentions, extensions.mentions_all),
                 }))
             }
@@ -130,7 +133,9 @@ impl Writer<'_> {
             ConversationName::User(user) => format!("{from} → {}", self.name(user)),
         };
         let text = match message.text {
-            Some(text) => self.body(text, &message.mentions, &paint.bar(message.color)),
+            Some(text) => {
+                self.body(text, &message.mentions, &paint.bar(message.color)) + &self.files(message)
+            }
             None => paint.dim(&say!("(mensagem apagada)", "(deleted message)")),
         };
         let time = message.time.map(|time| self.time(time)).unwrap_or_default();
@@ -158,7 +163,8 @@ impl Writer<'_> {
     /// The name of a message, and its first words if they are known.
     pub(super) fn quote(&self, index: u64) -> String {
         let label = self.label(index);
-        let Some(text) = self.known.seen.get(index).and_then(|seen| seen.text.as_ref()) else { return label };
+        let text = self.known.seen.get(index).and_then(|seen| seen.text.as_ref());
+        let Some(text) = text.filter(|text| !text.is_empty()) else { return label };
         let start: String = text.chars().take_while(|c| *c != '\n').take(QUOTED).collect();
         let more = if start.len() < text.len() { "…" } else { "" };
         format!("{label} “{}{more}”", clean::line(&start))

@@ -112,6 +112,10 @@ impl Writer<'_> {
                 }
                 None => say!("você não tem mais apelido", "you no longer have a display name"),
             },
+            Operation::SetAvatar(avatar) => match avatar.file {
+                Some(_) => say!("sua foto de perfil mudou", "your profile picture has changed"),
+                None => say!("você não tem mais foto de perfil", "you no longer have a profile picture"),
+            },
             Operation::SetRole(role) => {
                 let user = clean::line(role.user.display());
                 if role.admin {

@@ -162,6 +162,18 @@ impl Writer<'_> {
                 );
                 format!("{}\n{}", self.remark(&how), invitation.reveal())
             }
+            Notice::Progress { number, progress, is_first: true } if self.text.terminal => {
+                self.transfer_started(*number, progress)
+            }
+            Notice::Progress { .. } => return None,
+            Notice::Saved { file, path, .. } => self.saved(file, path),
+            Notice::Cancelled { failed, .. } => {
+                let failed = failed.said();
+                self.remark(&say!("interrompido: {failed}", "stopped: {failed}"))
+            }
+            Notice::TransferFailed { failed, problem, .. } => {
+                self.text.paint.bad(&format!("✗ {}: {}", failed.said(), clean::line(&problem.text)))
+            }
             Notice::Mistake(text) => self.text.paint.bad(&format!("✗ {}", clean::lines(text, INDENT))),
             Notice::Remark(text) => clean::lines(text, ""),
         })

@@ -30,7 +30,7 @@ pub(crate) fn bare_command(cluster: &Cluster, device: &str) -> Command {
 }
 
 /// The client of a user on one of their devices.
-fn command(cluster: &Cluster, user: &str, device: &str) -> Command {
+pub(crate) fn command(cluster: &Cluster, user: &str, device: &str) -> Command {
     let mut command = bare_command(cluster, device);
     command.args(["--user", user, "--password-file", "password", "--channel", "geral"]);
     command

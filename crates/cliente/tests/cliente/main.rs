@@ -5,6 +5,7 @@
 mod fake;
 
 mod cluster;
+mod files;
 mod harness;
 mod json;
 mod lines;
