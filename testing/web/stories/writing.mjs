@@ -135,7 +135,8 @@ test('formatting, channels and right-to-left lines are shown as people expect', 
   await page.waitForSelector('.suggestions :text("New plans")');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');
-  await page.waitForSelector('.text a[href="#/c/New%20plans"]');
+  // A text is formatted only once it is stored, but its channels are links before that.
+  await page.waitForSelector('.text:has(strong) a[href="#/c/New%20plans"]');
   assert.deepEqual(await page.locator('.text :is(strong, a)').allTextContents(), ['bold', 'www.example.org', '#New plans']);
   assert.match((await texts(page))[0], /👍/);
 
