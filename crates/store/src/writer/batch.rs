@@ -7,7 +7,7 @@ use rusqlite::{Connection, Transaction, TransactionBehavior, params};
 
 use crate::disk_error::DiskError;
 use crate::log::chunks::has_file;
-use crate::log::{Chunks, Encoded, Encoder, Stamp, chunks_after, values, version, words};
+use crate::log::{Encoded, Encoder, Stamp, chunks_after, values, version, words};
 use crate::meta;
 
 /// The end of the log, as of the last durable transaction.
@@ -20,26 +20,22 @@ pub(super) struct Tail {
 }
 
 /// The result of a transaction, with the chunks whose files must go now.
+#[derive(Debug)]
 pub(super) struct Committed {
     pub(super) tail: Tail,
     pub(super) dropped: BTreeSet<Position>,
     pub(super) erased: Vec<Position>,
 }
 
-/// Stores `writes` and `peers` in one durable transaction. If it fails, nothing of it remains in the log.
+/// Stores `writes` and `peers` in one durable transaction. If it fails, nothing of it remains. The bytes of their chunks
+/// must be durable already.
 pub(super) fn commit(
     connection: &mut Connection,
     encoder: &mut Encoder,
-    chunks: &Chunks,
     tail: Tail,
     writes: &[DiskWrite],
     peers: Option<&[(String, String)]>,
 ) -> Result<Committed, DiskError> {
-    let appended = writes.iter().flat_map(|write| match write {
-        DiskWrite::Append { entries, .. } => &entries[..],
-        _ => &[],
-    });
-    chunks.write(appended.map(|entry| &**entry))?;
     // An immediate transaction has the write lock from the start, so that only the disk can make it fail later.
     let transaction = connection.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let stamp = Stamp { batch: tail.stamp.batch + 1, ..tail.stamp };
@@ -168,7 +164,7 @@ mod tests {
         let reader = LogReader::open(&dir).expect("it opens");
         let mut encoder = Encoder::default();
         let mut write = |connection: &mut Connection, tail, writes: &[DiskWrite]| {
-            commit(connection, &mut encoder, tail, writes, None)
+            commit(connection, &mut encoder, tail, writes, None).map(|committed| committed.tail)
         };
         let start = Tail { last: 0, stamp: opened.found.stamp };
         let tail = write(&mut opened.connection, start, &[append(0, 10, 10)]).expect("there is room");
@@ -204,8 +200,9 @@ mod tests {
         let mut tail = Tail { last: 0, stamp: opened.found.stamp };
         let mut write = |after, entries| {
             let append = DiskWrite::Append { after, entries, committed: 0 };
-            tail =
-                commit(&mut opened.connection, &mut encoder, tail, &[append], None).expect("there is room");
+            tail = commit(&mut opened.connection, &mut encoder, tail, &[append], None)
+                .expect("there is room")
+                .tail;
         };
         write(0, Vec::new());
         let (mut last, mut texts) = (0, 0);

@@ -2,6 +2,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use papo_core::log::DiskWrite;
 use rusqlite::Connection;
 
 use super::batch::{self, Committed, Tail};
@@ -83,14 +84,7 @@ impl WriterThread {
         let mut stalled = false;
         while !self.reporter.has_failed() {
             let began = Instant::now();
-            let Committed { tail, dropped, erased } = match batch::commit(
-                &mut self.connection,
-                &mut self.encoder,
-                &self.chunks,
-                self.tail,
-                &taken.writes,
-                taken.peers.as_deref(),
-            ) {
+            let Committed { tail, dropped, erased } = match self.commit(&taken) {
                 Ok(committed) => committed,
                 Err(error) if error.is_full() && taken.writes.is_empty() => {
                     tracing::warn!("the disk is full: addresses of other servidores are not remembered");
@@ -120,6 +114,21 @@ impl WriterThread {
             return self.stored(taken, began.elapsed());
         }
         Err(End)
+    }
+
+    fn commit(&mut self, taken: &QueuedWrites) -> Result<Committed, DiskError> {
+        let appended = taken.writes.iter().flat_map(|write| match write {
+            DiskWrite::Append { entries, .. } => &entries[..],
+            _ => &[],
+        });
+        self.chunks.write(appended.map(|entry| &**entry))?;
+        batch::commit(
+            &mut self.connection,
+            &mut self.encoder,
+            self.tail,
+            &taken.writes,
+            taken.peers.as_deref(),
+        )
     }
 
     fn stall(&self, stalled: &mut bool, error: &DiskError) {
