@@ -32,7 +32,11 @@ values = ["geral"]
 values = ["bia", "pong"]
 [dictionaries.messages]
 values = [{index}]
+[dictionaries.files]
+values = ["{file}"]
 [parameters]
+"body.file" = {{ dictionary = "files", probability = 0.5 }}
+"path.id" = {{ dictionary = "files", probability = 0.7 }}
 "body.channel" = {{ dictionary = "channels", probability = 0.7 }}
 "body.dst" = {{ dictionary = "users", probability = 0.7 }}
 "body.with" = {{ dictionary = "users", probability = 0.7 }}
@@ -60,6 +64,16 @@ def call(service, bearer=None, **data):
     for value, part in (data, operation["requestBody"]), (reply, operation["responses"]["200"]):
         schema = {**part["content"]["application/json"]["schema"], "components": document()["components"]}
         jsonschema.Draft202012Validator(schema).validate(value)
+    return reply
+
+
+def transfer(method, path, bearer, body, **values):
+    """Sends the bytes of a file, and checks the reply against its schema. `path` is as in the document, with a query."""
+    request = urllib.request.Request(URL + path.format(**values), body, {"Authorization": f"Bearer {bearer}"}, method=method.upper())
+    with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
+        reply = json.load(answer)
+    response = document()["paths"][path.partition("?")[0]][method]["responses"]["200"]
+    jsonschema.Draft202012Validator(response["content"]["application/json"]["schema"]).validate(reply)
     return reply
 
 
@@ -130,11 +144,27 @@ def check_conversations(session, other):
         call(service, session)
 
 
-def check_schema(session):
+def check_files(session):
+    """Fills the replies with files, and returns the id of one that was sent."""
+    picture = b"GIF89a\x01\x00\x01\x00\x00\x00\x00,\x00\x00\x00\x00\x01\x00\x01\x00\x00\x02\x02D\x01\x00;"
+    small, avatar = (transfer("post", "/api/v1/files?name=a.gif", session, picture)["file"] for _ in range(2))
+    file = call("upload", session, name="b.gif", size=len(picture), thumbnail=small)["file"]
+    assert transfer("put", "/api/v1/files/{id}?offset=0", session, picture, id=file)["complete"]
+    call("publish", session, channel="geral", files=[file])
+    call("avatar", session, file=avatar)
+    call("file", session, file=file)
+    for service in "messages", "history":
+        assert call(service, session, channel="geral", limit=1)["messages"][0]["files"][0]["thumbnail"] == small
+    call("people", session)
+    call("storage", session)
+    return file
+
+
+def check_schema(session, file):
     index = call("publish", session, channel="geral", message="olá")["index"]
     hook = call("hook", session, channel="geral", name="alertas")["token"]
     with tempfile.TemporaryDirectory() as folder:
-        Path(folder, "schemathesis.toml").write_text(SETTINGS.format(index=index, hook=hook))
+        Path(folder, "schemathesis.toml").write_text(SETTINGS.format(index=index, hook=hook, file=file))
         for selection in "--exclude-path-regex", "--include-path-regex":
             # A stream of events never ends.
             options = [selection, DESTRUCTIVE, "--exclude-operation-id=events", f"--checks={CHECKS}"]
@@ -151,7 +181,7 @@ def main():
     call("channel", session, channel="geral")
     check_bot(session)
     check_conversations(session, other)
-    check_schema(session)
+    check_schema(session, check_files(session))
 
 
 main()

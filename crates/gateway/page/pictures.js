@@ -63,8 +63,8 @@ export async function prepare(file) {
   if (!format) return { name, blob, location };
   // With the type that a name suggests, a preview could be opened as a page.
   const picture = blob.slice(0, blob.size, `image/${format}`);
-  // HEIC has to change anyway, and few can open it.
-  if (location === 'possible' || (location === 'removed' && format === 'heic')) {
+  // Few can open HEIC, and this one has changed anyway. Who sends a camera's raw file wants no JPEG instead.
+  if (format === 'heic' ? location !== 'none' : location === 'possible' && format !== 'raw' && format !== 'sealed') {
     const jpeg = await withImage(picture, (image, pixels) => redraw(image, scaleFor(pixels, CANVAS_PIXELS), 'image/jpeg'));
     const renamed = `${name.slice(0, name.length - extensionOf(name).length)}.jpg`;
     if (jpeg) return { ...await prepare(new File([jpeg], renamed)), location: 'removed' };

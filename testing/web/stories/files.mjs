@@ -1,6 +1,7 @@
 /** Pictures and other files: sending them, looking at them, and what may go wrong on the way. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { PART } from '../../../crates/gateway/page/logic/files/transfer.js';
 import { download, give, noise, photo, pick } from '../attaching.mjs';
 import { faults } from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
@@ -92,7 +93,14 @@ test('files: an upload outlasts a broken connection and its gateways, and its me
   const [dan, eva] = [await arrive(context, 'Dan', EN), await arrive(context, 'Eva', EN)];
   await meet('cargo', dan, eva);
   let isBroken = true;
-  await dan.route(PARTS, (route) => (isBroken && !route.request().url().endsWith('=0') ? route.abort() : route.continue()));
+  const kills = new Map([[2, faults['a gateway']], [4, faults['the other gateway']]]);
+  await dan.route(PARTS, (route) => {
+    const part = Number(route.request().url().split('=')[1]) / PART;
+    if (isBroken && part) return route.abort();
+    kills.get(part)?.();
+    kills.delete(part);
+    return route.continue();
+  });
   const large = noise(3_000_001);
   await pick(dan, { 'large.bin': large });
   await say(dan, 'The export');
@@ -100,12 +108,9 @@ test('files: an upload outlasts a broken connection and its gateways, and its me
   await say(dan, 'It takes a while');
   await settled(eva, 'It takes a while');
   await inspect(dan, 'files-held');
-  faults['a gateway']();
   isBroken = false;
-  await dan.waitForResponse(PARTS);
-  faults['the other gateway']();
   await settled(eva, 'The export');
-  await eva.reload();
+  assert.equal(kills.size, 0);
   assert.ok((await download(eva, '.file')).bytes.equals(large));
 });
 
@@ -131,7 +136,7 @@ test('files: in a thread, one is cancelled, and a reload says what it has interr
   await page.unroute(PARTS);
   await page.waitForSelector('article:has(.failure) .upload:has-text("closed before")');
   await inspect(page, 'files-interrupted');
-  await pick(page, { 'slow.txt': bytes('slow') }, '.upload :text("Choose it again")');
+  await pick(page, { 'slow.txt': bytes('slow') }, '[data-state=failed] :text("Choose it again")');
   await settled(page, 'All of them');
   assert.deepEqual(await page.locator(`${PANEL} .file .name`).allTextContents(), ['done.txt', 'slow.txt']);
   assert.equal(await page.locator(`${MAIN} .file`).count(), 0);

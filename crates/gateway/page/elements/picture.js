@@ -1,6 +1,9 @@
 import { addressOfFile } from '../files.js';
 import { INLINE_PIXELS } from '../logic/files/display.js';
 
+/** The pauses after which a picture that has failed is loaded again, in milliseconds. The chat may have been busy. */
+const PAUSES = [1000, 4000, 15_000];
+
 /** The pictures that were loaded, and are small enough. They need not wait for the check again. @type {Set<string>} */
 const checked = new Set();
 
@@ -18,14 +21,23 @@ export function picture(id, alt, mostPixels = INLINE_PIXELS) {
     if (pixels <= INLINE_PIXELS) checked.add(id);
     dataset.state = pixels <= mostPixels ? 'shown' : 'huge';
   });
-  image.addEventListener('error', () => (dataset.state = 'failed'));
+  const pauses = [...PAUSES];
+  image.addEventListener('error', () => {
+    dataset.state = 'failed';
+    if (pauses.length) setTimeout(() => image.isConnected && reloadIfFailed(image), pauses.shift());
+  });
   image.src = addressOfFile(id);
   return image;
 }
 
+/** @param {HTMLImageElement} image */
+function reloadIfFailed(image) {
+  if (image.dataset.state === 'failed') image.setAttribute('src', image.src);
+}
+
 /** Loads again what has failed. Call this when a connection is back. */
 export function reloadFailedMedia() {
-  for (const image of document.querySelectorAll('img')) if (image.dataset.state === 'failed') image.setAttribute('src', image.getAttribute('src') ?? '');
+  for (const image of document.querySelectorAll('img')) reloadIfFailed(image);
   for (const player of /** @type {NodeListOf<HTMLMediaElement>} */ (document.querySelectorAll('audio, video'))) {
     const { error, currentTime } = player;
     if (!error) continue;

@@ -126,8 +126,12 @@ export class UploadList extends View {
     uploads.forEach((upload, n) => {
       const tile = this.#tiles.get(upload.key) ?? new Tile(this.client, upload, this.#remove);
       this.#tiles.set(upload.key, tile);
+      const { element } = tile;
+      const before = element.dataset.state;
       tile.update(upload);
-      if (this.#list.children[n] !== tile.element) this.#list.insertBefore(tile.element, this.#list.children[n] ?? null);
+      if (this.#list.children[n] !== element) this.#list.insertBefore(element, this.#list.children[n] ?? null);
+      // A draft has room for only a few files, and a failed one keeps it from being sent.
+      if (before !== 'failed' && element.dataset.state === 'failed') this.#list.scrollBy(0, element.getBoundingClientRect().top - this.#list.getBoundingClientRect().top);
     });
   }
 }

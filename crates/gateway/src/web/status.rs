@@ -23,6 +23,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
         Reason::Refused(Refusal::FileTooLarge | Refusal::AccountQuota) => StatusCode::PAYLOAD_TOO_LARGE,
         Reason::Refused(Refusal::ChatQuota | Refusal::NoRoom) => StatusCode::INSUFFICIENT_STORAGE,
         Reason::RateLimited | Reason::Refused(Refusal::TooManyUploads) => StatusCode::TOO_MANY_REQUESTS,
+        Reason::Refused(Refusal::BucketFailed) => StatusCode::SERVICE_UNAVAILABLE,
         // `Other` is a refusal of a later release.
         Reason::Refused(_) | Reason::Ahead | Reason::Other => StatusCode::CONFLICT,
         Reason::IdReused => StatusCode::UNPROCESSABLE_ENTITY,
