@@ -1,42 +1,46 @@
-//! `papo backup`: keeps a folder of verified backups.
+//! `papo backup`: keeps verified backups in a folder or a bucket.
+
+mod destination;
 
 use std::ffi::OsString;
-use std::fs::{self, File};
-use std::io::{self, BufWriter, stdout};
-use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
-use std::path::{Path, PathBuf};
+use std::io::{self, Write, stderr, stdout};
+use std::path::PathBuf;
 use std::process::ExitCode;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
-use papo_service::{Boot, Failure, Settings, print_line};
+use papo_bucket::{Address, S3Settings};
+use papo_service::{Boot, Failure, Settings, Shutdown, print_line};
 use papo_transport::HostPort;
 
-use crate::ask::Client;
-use crate::export::{on_disk, stream};
-use crate::import::{Contents, Source, inspect};
+use crate::export::downloads::write_files;
+use crate::export::{Stream, connect, write_records};
+use crate::import::{self, Contents, Inspection, Stored};
+use crate::s3::Bucket;
+use destination::{Destination, Draft};
 
 /// The name of a backup. It has no colon, which `kubectl cp` and Windows do not accept.
 const NAME: &str = "chat-%Y%m%dT%H%M%S%.3fZ.jsonl";
-const UNFINISHED: &str = "unfinished.part";
 /// With --every, the pause after a failure.
 const RETRY: Duration = Duration::from_secs(60);
 
-/// Writes a backup into a folder, verifies it, and removes the oldest ones
+/// Writes a backup into a folder or a bucket, verifies it, and removes the oldest ones
 ///
 /// A backup is called chat-TIME.jsonl once it has been read back and found whole. `papo import FILE` restores it.
 /// A chat that lacks most accounts and messages of the last backup is not backed up, so a chat that has lost its
-/// disks does not push out the backups that it needs. Deleted channels do not count. To back it up all the same, move
-/// the earlier backups into another folder.
+/// disks does not push out the backups that it needs. Nor is one whose messages lack most of their files. What was
+/// deleted does not count. To back it up all the same, move the earlier backups into another folder.
 ///
-/// Exit codes: 0 done, 1 no backup was made or none is recent, 64 usage, 74 the folder, 78 configuration.
+/// Each backup has all files, and takes 4/3 of their size. A bucket needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+///
+/// Exit codes: 0 done, 1 no backup was made or none is recent, 64 usage, 74 the folder or the bucket, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo backup", version)]
 struct Backup {
-    /// Folder of the backups; created if missing
-    #[arg(value_name = "DIR")]
+    /// Folder of the backups; created if missing. Or s3://BUCKET/PREFIX
+    #[arg(value_name = "DIR|s3://...")]
     dir: PathBuf,
     /// Number of backups to keep
     #[arg(long, value_name = "N", default_value_t = 7, value_parser = clap::value_parser!(u16).range(1..))]
@@ -50,101 +54,138 @@ struct Backup {
     /// Make no backup; verify the last one and write it to standard output
     #[arg(long)]
     latest: bool,
+    /// Leave out the files that people have sent, and profile pictures
+    #[arg(long)]
+    no_files: bool,
     /// Client addresses of the brokers
     #[arg(long, value_name = "HOST:PORT,...", default_value = "127.0.0.1:5557", value_delimiter = ',')]
     broker: Vec<HostPort>,
     /// Timeout for each answer
     #[arg(long, value_name = "TIME", default_value = "60s", value_parser = papo_service::duration)]
     timeout: Duration,
+    #[command(flatten)]
+    s3: S3Settings,
 }
 
 impl Settings for Backup {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
-    papo_service::run_tool_from(arguments, |boot: Boot<Backup>| match &boot.settings {
-        Backup { dir, check_age: Some(limit), .. } => check_age(dir, *limit),
-        Backup { dir, latest: true, .. } => print_latest(dir),
-        Backup { every: Some(period), .. } => repeat(&boot, *period),
-        _ => back_up(&boot),
+    papo_service::run_tool_from(arguments, |boot: Boot<Backup>| {
+        let to = &Destination::open(&boot.settings.dir, &boot.settings.s3)?;
+        match &boot.settings {
+            Backup { check_age: Some(limit), .. } => check_age(to, *limit),
+            Backup { latest: true, .. } => print_latest(to),
+            Backup { every: Some(period), .. } => repeat(&boot, to, *period),
+            _ => {
+                // Nothing would remove the parts of an upload later.
+                if matches!(to, Destination::Bucket(..)) {
+                    boot.stop_on_signals()?;
+                }
+                back_up(&boot, to)
+            }
+        }
     })
 }
 
-fn repeat(boot: &Boot<Backup>, period: Duration) -> Result<(), Failure> {
+fn repeat(boot: &Boot<Backup>, to: &Destination, period: Duration) -> Result<(), Failure> {
     boot.stop_on_signals()?;
     while !boot.shutdown.is_requested() {
-        let due = latest(&boot.settings.dir).map_or(Duration::ZERO, |(age, _)| period.saturating_sub(age));
+        let due = latest(to).map_or(Duration::ZERO, |(age, _)| period.saturating_sub(age));
         if !due.is_zero() {
             // Timers stand still while a machine sleeps.
             boot.shutdown.wait_at_most(due.min(RETRY));
-        } else if let Err(failure) = back_up(boot) {
+            continue;
+        }
+        let began = Instant::now();
+        if let Err(failure) = back_up(boot, to) {
             eprintln!("papo backup: {failure}");
-            boot.shutdown.wait_at_most(RETRY.min(period));
+            // One that fails after gigabytes must not keep the chat busy all day.
+            boot.shutdown.wait_at_most(RETRY.max(began.elapsed() * 2).min(period));
         }
     }
     Ok(())
 }
 
-fn back_up(boot: &Boot<Backup>) -> Result<(), Failure> {
-    let (dir, keep) = (&boot.settings.dir, usize::from(boot.settings.keep));
-    let disk = |error| on_disk(dir, &error);
-    fs::DirBuilder::new().recursive(true).mode(0o700).create(dir).map_err(disk)?;
-    let folder = File::open(dir).map_err(disk)?;
-    // Some network file systems cannot lock a folder. There, two writers spoil the file, and it fails its check.
-    if let Err(fs::TryLockError::WouldBlock) = folder.try_lock() {
-        return Err(Failure::failed(format!("another backup is being written to {}", dir.display())));
+fn back_up(boot: &Boot<Backup>, to: &Destination) -> Result<(), Failure> {
+    let Backup { keep, no_files, broker, timeout, .. } = &boot.settings;
+    let (keep, began) = (usize::from(*keep), Timestamp::now());
+    let (name, failed) = (began.strftime(NAME).to_string(), |error| to.failed("", &error));
+    let mut out = Stream(Stoppable(to.begin(&name)?, &boot.shutdown));
+    let (mut chat, mut contents) = (connect(&boot.context, broker, *timeout)?, Contents::default());
+    let end = write_records(&mut chat, &mut out, !no_files, &failed, |record, provenance| {
+        contents.add(record, provenance);
+    })?;
+    require_same_chat(contents, to)?;
+    if let Some(bytes) = end.file_bytes {
+        // Otherwise a lower --keep would not help on a full disk.
+        remove_oldest(to, began, keep)?;
+        out.0.0.expect(bytes / 3 * 4).map_err(failed)?;
     }
-    let (unfinished, path) = (dir.join(UNFINISHED), dir.join(Timestamp::now().strftime(NAME).to_string()));
-    let records = write_verified(boot, &unfinished).inspect_err(|_| drop(fs::remove_file(&unfinished)))?;
-    fs::rename(&unfinished, &path).and_then(|()| folder.sync_all()).map_err(disk)?;
-    print_line(stdout(), format_args!("{}: {records} records, verified", path.display()));
-    for (_, old) in backups(dir)?.into_iter().rev().filter(|(_, other)| *other != path).skip(keep - 1) {
-        fs::remove_file(&old).map_err(disk)?;
-    }
-    Ok(())
+    write_files(&mut chat, &mut out, &end, &failed)?;
+    let Inspection { records, files, .. } = to.finish(out.0.0, &name, |name| verify(to, name))?;
+    print_line(stdout(), format_args!("{}: {records} records{}, verified", to.show(&name), files.suffix()));
+    remove_oldest(to, began, keep - 1)
 }
 
-fn write_verified(boot: &Boot<Backup>, path: &Path) -> Result<u64, Failure> {
-    let Backup { dir, broker, timeout, .. } = &boot.settings;
-    let disk = |error| on_disk(path, &error);
-    let file =
-        File::options().write(true).create(true).truncate(true).mode(0o600).open(path).map_err(disk)?;
-    stream(&mut vec![Client::new(&boot.context, broker, *timeout)?], BufWriter::new(&file), disk)?;
-    file.sync_all().map_err(disk)?;
-    let records = verify(path)?;
-    require_same_chat(path, dir)?;
-    Ok(records)
+/// Fails once the process is asked to stop, so that the draft is removed in time.
+struct Stoppable<'a>(Draft, &'a Shutdown);
+
+impl Write for Stoppable<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        if self.1.is_requested() {
+            return Err(io::Error::other("stopped before the backup was complete"));
+        }
+        self.0.writer().write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.writer().flush()
+    }
 }
 
-/// Fails if the `new` backup lacks most of the last one in `dir`.
-fn require_same_chat(new: &Path, dir: &Path) -> Result<(), Failure> {
-    let contents = Contents::of(&Source::open(new)?)?;
-    for (_, last) in past_backups(dir)?.into_iter().rev() {
-        let (missing, total) = contents.missing_of(&Source::open(&last)?)?;
-        if missing > total / 2 {
+/// Leaves `keep` backups, and those made since `began`: a bucket has no lock, and two writers must not remove each other's.
+fn remove_oldest(to: &Destination, began: Timestamp, keep: usize) -> Result<(), Failure> {
+    let (all, recent) = (backups(to)?, began.as_millisecond()..=Timestamp::now().as_millisecond());
+    let others = all.iter().rev().filter(|(time, _)| !recent.contains(&time.as_millisecond()));
+    others.skip(keep).try_for_each(|(_, name)| to.remove(name))
+}
+
+/// Fails if the `new` backup lacks most of the last one.
+fn require_same_chat(mut new: Contents, to: &Destination) -> Result<(), Failure> {
+    for (_, name) in past_backups(to)?.into_iter().rev() {
+        let ((records, with_files), last) = (new.missing_of(&to.read(&name)?.into())?, to.show(&name));
+        if records.is_most() {
             return Err(Failure::failed(format!(
-                "no backup was made: the chat lacks {missing} of the {total} accounts and messages in {}. It has lost \
+                "no backup was made: the chat lacks {} of the {} accounts and messages in {last}. It has lost \
                  data, or is another chat. Restore that backup; or, if this is intended, move the backups into another folder",
-                last.display()
+                records.missing, records.total
+            )));
+        }
+        if with_files.is_most() {
+            return Err(Failure::failed(format!(
+                "no backup was made: the chat lacks the files of {} of the {} messages that have files in {last}. Restore \
+                 that backup into an empty chat; or, if this is intended, move the backups into another folder",
+                with_files.missing, with_files.total
             )));
         }
         // A backup that was damaged since says nothing about the chat.
-        if total > 0 || verify(&last).is_ok() {
+        if records.total > 0 || verify(to, &name).is_ok() {
             break;
         }
     }
     Ok(())
 }
 
-/// Returns the number of records of a backup that is whole.
-fn verify(path: &Path) -> Result<u64, Failure> {
-    let inspection = inspect(&Source::open(path)?)?;
-    inspection.require_whole().map_err(|damage| Failure::failed(format!("{}: {damage}", path.display())))?;
-    Ok(inspection.records)
+/// Fails unless the backup is whole.
+fn verify(to: &Destination, name: &str) -> Result<Inspection, Failure> {
+    let whole =
+        import::verify(&to.read(name)?.into()).and_then(|found| found.require_whole().map(|()| found));
+    whole.map_err(|damage| Failure::failed(format!("{}: {damage}", to.show(name))))
 }
 
-fn check_age(dir: &Path, limit: Duration) -> Result<(), Failure> {
-    let (age, path) = latest(dir)?;
-    let sentence = format!("the last backup is {} minutes old: {}", age.as_secs() / 60, path.display());
+fn check_age(to: &Destination, limit: Duration) -> Result<(), Failure> {
+    let (age, name) = latest(to)?;
+    let sentence = format!("the last backup is {} minutes old: {}", age.as_secs() / 60, to.show(&name));
     if age > limit {
         return Err(Failure::failed(sentence));
     }
@@ -152,37 +193,44 @@ fn check_age(dir: &Path, limit: Duration) -> Result<(), Failure> {
     Ok(())
 }
 
-fn print_latest(dir: &Path) -> Result<(), Failure> {
-    let (_, path) = latest(dir)?;
-    verify(&path)?;
-    let copied = File::open(&path).and_then(|mut file| io::copy(&mut file, &mut stdout().lock()));
-    copied.map(drop).map_err(|error| on_disk(&path, &error))
+fn print_latest(to: &Destination) -> Result<(), Failure> {
+    let (_, name) = latest(to)?;
+    verify(to, &name)?;
+    let copied = io::copy(&mut to.read(&name)?.bytes(), &mut stdout().lock());
+    copied.map(drop).map_err(|error| to.failed(&name, &error))
+}
+
+/// The backup that an address names, or the newest one under it.
+pub(crate) fn in_bucket(address: Address, settings: &S3Settings) -> Result<Stored, Failure> {
+    let bucket = Bucket::open(settings, &address)?;
+    if address.path.filename().is_some_and(|name| name.ends_with(".jsonl") || name.ends_with(".gz")) {
+        let object = bucket.object(&address.path);
+        return object.map(Stored::object).map_err(|error| Failure::failed(format!("{address}: {error}")));
+    }
+    let from = Destination::Bucket(bucket, address);
+    let (_, name) = latest(&from)?;
+    print_line(stderr(), format_args!("the newest backup is {}", from.show(&name)));
+    from.read(&name)
 }
 
 /// The newest backup and its age.
-fn latest(dir: &Path) -> Result<(Duration, PathBuf), Failure> {
-    let none = || Failure::failed(format!("there is no backup in {}", dir.display()));
-    let (time, path) = past_backups(dir)?.pop().ok_or_else(none)?;
-    Ok((Timestamp::now().duration_since(time).try_into().unwrap_or_default(), path))
+fn latest(to: &Destination) -> Result<(Duration, String), Failure> {
+    let none = || Failure::failed(format!("there is no backup in {}", to.show("")));
+    let (time, name) = past_backups(to)?.pop().ok_or_else(none)?;
+    Ok((Timestamp::now().duration_since(time).try_into().unwrap_or_default(), name))
 }
 
 /// A backup from the future, made under a wrong clock, must not stop all later ones.
-fn past_backups(dir: &Path) -> Result<Vec<(Timestamp, PathBuf)>, Failure> {
+fn past_backups(to: &Destination) -> Result<Vec<(Timestamp, String)>, Failure> {
     let limit = Timestamp::now() + RETRY;
-    Ok(backups(dir)?.into_iter().filter(|(time, _)| *time <= limit).collect())
+    Ok(backups(to)?.into_iter().filter(|(time, _)| *time <= limit).collect())
 }
 
-/// The backups in a folder, oldest first. Other files are left alone.
-fn backups(dir: &Path) -> Result<Vec<(Timestamp, PathBuf)>, Failure> {
-    let entries = match fs::read_dir(dir) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-        entries => entries.map_err(|error| on_disk(dir, &error))?,
-    };
-    let dated = |entry: fs::DirEntry| {
-        let time = DateTime::strptime(NAME, entry.file_name().to_str()?).ok()?;
-        Some((Offset::UTC.to_timestamp(time).ok()?, entry.path()))
-    };
-    let mut backups: Vec<_> = entries.flatten().filter_map(dated).collect();
+/// The backups, oldest first. Other files are left alone.
+fn backups(to: &Destination) -> Result<Vec<(Timestamp, String)>, Failure> {
+    let dated =
+        |name: String| Some((Offset::UTC.to_timestamp(DateTime::strptime(NAME, &name).ok()?).ok()?, name));
+    let mut backups: Vec<_> = to.names()?.into_iter().filter_map(dated).collect();
     backups.sort();
     Ok(backups)
 }

@@ -8,7 +8,11 @@
 //! incomplete stream would otherwise look complete.
 //!
 //! `rest.jsonl` has that last line, and the records that only a restore needs ([`format`](mod@format)).
+//!
+//! The chat's files follow the records in a stream, and are in `files.jsonl` in a directory ([`file_lines`]).
 
+pub(crate) mod downloads;
+pub(crate) mod file_lines;
 pub(crate) mod format;
 
 use std::ffi::OsString;
@@ -22,27 +26,32 @@ use std::time::Duration;
 use papo_core::chat::query::SaveMarkersNow;
 use papo_core::chat::{Provenance, Record};
 use papo_service::{Boot, Failure, Settings};
-use papo_transport::HostPort;
+use papo_transport::{HostPort, ZmqContext};
 use papo_wire::limits::PAGE_ITEMS;
 use papo_wire::reply::{Answer, ExportPage};
 use papo_wire::request::{Body, Request};
 use serde::Serialize;
 
 use crate::ask::{Chat, Client};
-use format::{Sink, Writer};
+use downloads::{files_in, write_files};
+use file_lines::FileCount;
+use format::{End, Sink, Writer};
 
 pub(crate) const USERS: &str = "users.json";
 pub(crate) const CHANNELS: &str = "channels.json";
 pub(crate) const MESSAGES: &str = "messages.jsonl";
 pub(crate) const OTHERS: &str = "others.jsonl";
 pub(crate) const REST: &str = "rest.jsonl";
+pub(crate) const FILES: &str = "files.jsonl";
 /// Stands for standard output or input in place of a directory.
 pub(crate) const STREAM: &str = "-";
+/// How many chunks of a file are fetched at a time.
+const CONNECTIONS: usize = 4;
 
-/// Writes users.json, channels.json, messages.jsonl, others.jsonl and rest.jsonl, or everything to standard output
+/// Writes users.json, channels.json, messages.jsonl, others.jsonl, rest.jsonl and files.jsonl, or everything to standard output
 ///
 /// The files contain everything up to one index of the log, in its order. Exports from different servidores are
-/// identical once all have applied the same entries. Deleted texts are left out. `papo import` reads the files.
+/// identical once all have applied the same entries. Deleted texts and files are left out. `papo import` reads the files.
 ///
 /// A stream needs no disk space in the pod: kubectl exec papo-servidor-0 -- papo export - > chat.jsonl
 #[derive(clap::Parser)]
@@ -51,6 +60,9 @@ struct Export {
     /// Directory for the files; created if missing. Existing files of the same names are replaced. `-` is standard output
     #[arg(value_name = "DIR|-")]
     dir: PathBuf,
+    /// Leave out the files that people have sent, and profile pictures
+    #[arg(long)]
+    no_files: bool,
     /// Client addresses of the brokers
     #[arg(long, value_name = "HOST:PORT,...", default_value = "127.0.0.1:5557", value_delimiter = ',')]
     broker: Vec<HostPort>,
@@ -69,32 +81,51 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn export(boot: Boot<Export>) -> Result<(), Failure> {
-    let Export { dir, broker, from, timeout } = boot.settings;
-    let targets = from.map_or(broker, |servidor| vec![servidor]);
-    let mut chat = vec![Client::new(&boot.context, &targets, timeout)?];
+    let Export { dir, no_files, broker, from, timeout } = boot.settings;
+    if dir.to_str().is_some_and(|dir| dir.starts_with("s3://")) {
+        return Err(Failure::usage("`papo backup` writes to a bucket; `papo export` does not"));
+    }
+    let mut chat = connect(&boot.context, &from.map_or(broker, |servidor| vec![servidor]), timeout)?;
     if dir.as_os_str() == STREAM {
         let failed = |error| Failure::failed(format!("standard output: {error}"));
-        let (records, upto) = stream(&mut chat, BufWriter::new(io::stdout().lock()), failed)?;
-        eprintln!("{records} records up to index {upto}");
+        let (end, files) = stream(&mut chat, BufWriter::new(io::stdout().lock()), !no_files, failed)?;
+        eprintln!("{} records up to index {}{}", end.records.unwrap_or(0), end.end, files.suffix());
         return Ok(());
     }
-    let ((users, channels, messages), upto) = directory(&mut chat, &dir)?;
+    let ((users, channels, messages), (end, files)) = directory(&mut chat, &dir, !no_files)?;
     println!(
-        "{users} users, {channels} channels and {messages} messages up to index {upto}, in {}",
+        "{users} users, {channels} channels and {messages} messages up to index {}{}, in {}",
+        end.end,
+        files.suffix(),
         dir.display()
     );
     Ok(())
 }
 
-/// Exports to files. Returns the numbers of users, channels and messages, and the last index.
-pub(crate) fn directory(chat: &mut impl Chat, dir: &Path) -> Result<((u64, u64, u64), u64), Failure> {
+pub(crate) fn connect(
+    context: &ZmqContext,
+    to: &[HostPort],
+    timeout: Duration,
+) -> Result<Vec<Client>, Failure> {
+    (0..CONNECTIONS).map(|_| Client::new(context, to, timeout)).collect()
+}
+
+/// The line that ends the records of an export, and how many files follow it.
+type Written = (End, FileCount);
+
+/// Exports to files. Returns the numbers of users, channels and messages too.
+pub(crate) fn directory(
+    chat: &mut impl Chat,
+    dir: &Path,
+    with_files: bool,
+) -> Result<((u64, u64, u64), Written), Failure> {
     let failed = |error| on_disk(dir, &error);
     let mut files = Files::create(dir).map_err(failed)?;
-    match write_all(chat, &mut files, failed) {
-        Ok((_, upto)) => {
+    match write_all(chat, &mut files, with_files, &failed) {
+        Ok(written) => {
             let counts = files.counts();
             files.finish().map_err(failed)?;
-            Ok((counts, upto))
+            Ok((counts, written))
         }
         Err(failure) => {
             files.discard();
@@ -103,14 +134,15 @@ pub(crate) fn directory(chat: &mut impl Chat, dir: &Path) -> Result<((u64, u64, 
     }
 }
 
-/// Exports to one stream. Returns the number of records, and the last index.
+/// Exports to one stream.
 pub(crate) fn stream(
     chat: &mut impl Chat,
     out: impl Write,
+    with_files: bool,
     failed: impl Fn(io::Error) -> Failure,
-) -> Result<(u64, u64), Failure> {
+) -> Result<Written, Failure> {
     let mut stream = Stream(out);
-    let written = write_all(chat, &mut stream, &failed)?;
+    let written = write_all(chat, &mut stream, with_files, &failed)?;
     stream.0.flush().map_err(failed)?;
     Ok(written)
 }
@@ -118,17 +150,35 @@ pub(crate) fn stream(
 fn write_all(
     chat: &mut impl Chat,
     sink: &mut impl Sink,
-    failed: impl Fn(io::Error) -> Failure,
-) -> Result<(u64, u64), Failure> {
-    // Read markers wait minutes for the log. A chat that cannot write them now is backed up without the last ones.
-    let seen = chat.reply(Request::new(Body::read(SaveMarkersNow {}))).map_or(0, |saved| saved.index);
-    let mut writer = Writer::new(sink);
-    let upto =
-        each_record(chat, seen, |record, provenance| writer.write(record, provenance).map_err(&failed))?;
-    Ok((writer.finish(upto).map_err(failed)?, upto))
+    with_files: bool,
+    failed: &impl Fn(io::Error) -> Failure,
+) -> Result<Written, Failure> {
+    let end = write_records(chat, sink, with_files, failed, |_, _| {})?;
+    write_files(chat, sink, &end, failed).map(|files| (end, files))
 }
 
-struct Stream<W>(W);
+/// Writes all records, shows each to `observe`, and returns the line that ends them. [`write_files`] must follow.
+pub(crate) fn write_records(
+    chat: &mut impl Chat,
+    sink: &mut impl Sink,
+    with_files: bool,
+    failed: &impl Fn(io::Error) -> Failure,
+    mut observe: impl FnMut(&Record, Option<&Provenance>),
+) -> Result<End, Failure> {
+    // Read markers wait minutes for the log. A chat that cannot write them now is backed up without the last ones.
+    let seen = chat.reply(Request::new(Body::read(SaveMarkersNow {}))).map_or(0, |saved| saved.index);
+    let (mut writer, mut file_bytes) = (Writer::new(sink), None);
+    let upto = each_record(chat, seen, |record, provenance| {
+        if with_files && !files_in(&record.operation).is_empty() {
+            *file_bytes.get_or_insert(0) += record.files().map(|file| file.size).sum::<u64>();
+        }
+        observe(record, provenance);
+        writer.write(record, provenance).map_err(failed)
+    })?;
+    writer.finish(upto, file_bytes).map_err(failed)
+}
+
+pub(crate) struct Stream<W>(pub(crate) W);
 
 impl<W: Write> Sink for Stream<W> {
     const IS_STREAM: bool = true;
@@ -142,31 +192,52 @@ impl<W: Write> Sink for Stream<W> {
 /// Calls `take` for each record of the log, at least up to `seen`, page by page. Returns the index up to which the records are complete.
 pub(crate) fn each_record(
     chat: &mut impl Chat,
-    mut seen: u64,
+    seen: u64,
     mut take: impl FnMut(&Record, Option<&Provenance>) -> Result<(), Failure>,
 ) -> Result<u64, Failure> {
-    let mut after = 0;
-    loop {
+    let mut pages = Pages::new(seen);
+    while let Some(ExportPage { entries, provenance, .. }) = pages.next(chat)? {
+        entries.iter().enumerate().try_for_each(|(at, record)| take(record, provenance.get(at)))?;
+    }
+    Ok(pages.after)
+}
+
+/// Reads the log from its start, at least up to `seen`.
+struct Pages {
+    /// The records up to this index have been read.
+    after: u64,
+    seen: u64,
+    has_more: bool,
+}
+
+impl Pages {
+    const fn new(seen: u64) -> Self {
+        Self { after: 0, seen, has_more: true }
+    }
+
+    fn next(&mut self, chat: &mut impl Chat) -> Result<Option<ExportPage>, Failure> {
+        let Self { after, seen, has_more } = *self;
+        if !has_more {
+            return Ok(None);
+        }
         // The next page may come from a servidor that is further behind. It must have the entries that erased what
         // earlier pages lack.
         let reply =
             chat.reply(Request { seen, ..Request::new(Body::Export { after, limit: PAGE_ITEMS }) })?;
         let answer = reply.answer.map_err(|refused| Failure::failed(refused.to_string()))?;
-        let Answer::Export(ExportPage { entries, provenance, more, upto }) = answer else {
+        let Answer::Export(page) = answer else {
             return Err(Failure::failed("unexpected answer: not a page of records"));
         };
-        entries.iter().enumerate().try_for_each(|(at, record)| take(record, provenance.get(at)))?;
-        if !more {
-            return Ok(upto.max(after));
-        }
-        if upto <= after {
+        let upto = page.upto;
+        if page.more && upto <= after {
             return Err(Failure::broken_invariant(format!("the page after {after} ends at {upto}")));
         }
-        (after, seen) = (upto, reply.index.max(upto));
+        *self = Self { after: upto.max(after), seen: reply.index.max(upto), has_more: page.more };
+        Ok(Some(page))
     }
 }
 
-pub(crate) fn on_disk(dir: &Path, error: &io::Error) -> Failure {
+fn on_disk(dir: &Path, error: &io::Error) -> Failure {
     Failure::disk(format!("{}: {error}", dir.display()))
 }
 
@@ -177,6 +248,9 @@ struct Files {
     messages: Output,
     others: Output,
     rest: Output,
+    /// Only if the chat has files.
+    files: Option<Output>,
+    dir: PathBuf,
 }
 
 impl Files {
@@ -188,6 +262,8 @@ impl Files {
             messages: Output::create(dir, MESSAGES, Shape::Lines)?,
             others: Output::create(dir, OTHERS, Shape::Lines)?,
             rest: Output::create(dir, REST, Shape::Lines)?,
+            files: None,
+            dir: dir.to_owned(),
         })
     }
 
@@ -196,6 +272,14 @@ impl Files {
     }
 
     fn finish(self) -> io::Result<()> {
+        match self.files {
+            Some(files) => files.finish()?,
+            // An earlier export may have left files that are deleted by now.
+            None => match fs::remove_file(self.dir.join(FILES)) {
+                Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+                removed => removed?,
+            },
+        }
         // The messages come last: if that file is new, all are.
         [self.rest, self.users, self.channels, self.others, self.messages]
             .into_iter()
@@ -205,6 +289,7 @@ impl Files {
     fn discard(self) {
         [self.rest, self.users, self.channels, self.others, self.messages]
             .into_iter()
+            .chain(self.files)
             .for_each(Output::discard);
     }
 }
@@ -218,6 +303,10 @@ impl Sink for Files {
             CHANNELS => self.channels.line(line),
             MESSAGES => self.messages.line(line),
             OTHERS => self.others.line(line),
+            FILES => match &mut self.files {
+                Some(files) => files.line(line),
+                None => self.files.insert(Output::create(&self.dir, FILES, Shape::Lines)?).line(line),
+            },
             _ => self.rest.line(line),
         }
     }

@@ -6,6 +6,7 @@
 //! and each record is imported once.
 
 mod archive;
+mod attachments;
 mod files;
 mod fit;
 mod id;
@@ -16,6 +17,7 @@ mod overlap;
 mod restore;
 mod shape;
 mod source;
+mod spool;
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -26,6 +28,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
+use papo_bucket::S3Settings;
 use papo_core::chat::Refusal;
 use papo_core::log::Index;
 use papo_service::{Boot, Failure, Settings, print_line};
@@ -35,8 +38,8 @@ use papo_wire::request::{Body, Request};
 
 use crate::ask::{Chat, Client};
 use crate::export::{CHANNELS, MESSAGES, OTHERS, REST, USERS};
-use archive::Inspection;
-pub(crate) use archive::inspect;
+use crate::{backup, s3};
+pub(crate) use archive::{Inspection, verify};
 use files::{Item, SourceLocation};
 use fit::{Fitting, Import};
 use id::Ids;
@@ -44,7 +47,7 @@ use known::Known;
 use order::{Groups, Waiting};
 pub(crate) use overlap::Contents;
 use restore::{Original, Restore};
-pub(crate) use source::Source;
+pub(crate) use source::{Source, Stored};
 
 /// Restores a backup, or imports users.json, channels.json and messages.jsonl of the old system
 ///
@@ -69,15 +72,14 @@ pub(crate) use source::Source;
 #[derive(clap::Parser)]
 #[command(name = "papo import", version)]
 struct ImportSettings {
-    /// Directory of the files, or the file of a backup. `-` is standard input
-    #[arg(value_name = "DIR|FILE|-")]
+    /// Directory of the files, or the file of a backup. `-` is standard input. s3://BUCKET/PREFIX is the newest backup there, and s3://BUCKET/PREFIX/NAME.jsonl that one
+    #[arg(value_name = "DIR|FILE|-|s3://...")]
     dir: PathBuf,
     /// Only check that the backup is whole; this needs no running chat
     #[arg(long)]
     check: bool,
-    /// Restore what is readable of a cut, damaged or edited backup. People whose removal is lost get their access back
-    #[arg(long)]
-    partial: bool,
+    #[command(flatten)]
+    scope: Scope,
     /// Client addresses of the brokers
     #[arg(long, value_name = "HOST:PORT,...", default_value = "127.0.0.1:5557", value_delimiter = ',')]
     broker: Vec<HostPort>,
@@ -87,6 +89,19 @@ struct ImportSettings {
     /// Timeout for each record, including retries
     #[arg(long, value_name = "TIME", default_value = "60s", value_parser = papo_service::duration)]
     timeout: Duration,
+    #[command(flatten)]
+    s3: S3Settings,
+}
+
+// How much of a backup is restored.
+#[derive(clap::Args, Clone, Copy, Default)]
+struct Scope {
+    /// Restore what is readable of a cut, damaged or edited backup. People whose removal is lost get their access back
+    #[arg(long)]
+    partial: bool,
+    /// Leave out the files that people have sent, and profile pictures. A later import does not add them
+    #[arg(long)]
+    no_files: bool,
 }
 
 impl Settings for ImportSettings {}
@@ -109,32 +124,45 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
-    let ImportSettings { dir, check, partial, broker, in_flight, timeout } = boot.settings;
-    let source = Source::open(&dir)?;
-    let inspection = inspect(&source)?;
+    let ImportSettings { dir, check, scope, broker, in_flight, timeout, s3 } = boot.settings;
+    let source = match s3::address(dir.as_os_str())? {
+        Some(address) => backup::in_bucket(address, &s3)?.into(),
+        None => Source::open(&dir)?,
+    };
     if check {
+        let inspection = verify(&source)?;
         inspection.require_whole()?;
         let verdict = if inspection.has_end() {
             "the backup is whole"
         } else {
             "completeness cannot be checked, because this format has no end line; readable"
         };
-        print_line(stdout(), format_args!("{verdict}: {} records", inspection.records));
+        print_line(
+            stdout(),
+            format_args!("{verdict}: {} records{}", inspection.records, inspection.files.suffix()),
+        );
         return Ok(());
     }
+    let inspection = inspect(&source, scope)?;
     if let (true, Err(damage)) = (inspection.is_backup(), inspection.require_whole()) {
-        if !partial {
+        if !scope.partial {
             let advice =
                 "Nothing was imported. Take another backup, or restore what is readable with --partial.";
             return Err(Failure::failed(format!("{damage}\n{advice}")));
         }
         print_line(stderr(), damage);
     }
+    if inspection.has_unchecked_files {
+        print_line(
+            stderr(),
+            "There is no room for a copy of the backup's files, so they are checked while they are restored.",
+        );
+    }
     let clients: Result<Vec<Client>, Failure> =
         (0..in_flight).map(|_| Client::new(&boot.context, &broker, timeout)).collect();
     let files = files_of(&source);
     let tallies: BTreeMap<&str, Tally> = files.iter().map(|file| (*file, Tally::default())).collect();
-    let notes = take_all(&mut clients?, &source, &inspection, &tallies);
+    let notes = take_all(&mut clients?, &source, &inspection, scope, &tallies);
     for file in files.into_iter().filter(|file| notes.is_ok() || tallies[file].total() > 0) {
         match &source {
             Source::Directory(_) if file == REST && tallies[file].total() == 0 => {}
@@ -156,6 +184,15 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
     }
 }
 
+/// Checks what is going to be restored.
+fn inspect(source: &Source, scope: Scope) -> Result<Inspection, Failure> {
+    let mut inspection = archive::inspect(source)?;
+    if !scope.no_files {
+        inspection.check_files(source, source.keep_files())?;
+    }
+    Ok(inspection)
+}
+
 fn files_of(source: &Source) -> Vec<&'static str> {
     match source {
         Source::Directory(_) => vec![USERS, CHANNELS, MESSAGES, OTHERS, REST],
@@ -168,19 +205,27 @@ fn take_all(
     chat: &mut impl Chat,
     source: &Source,
     inspection: &Inspection,
+    scope: Scope,
     tallies: &BTreeMap<&str, Tally>,
 ) -> Result<Vec<String>, Failure> {
     let known = Known::read(chat)?;
     if inspection.is_backup() {
         let mut restore = Restore::plan(source, inspection, &known)?;
         if restore.pending().is_none() || can_restore(chat)? {
-            restore.run(chat, tallies)?;
+            let pieces = if scope.no_files { None } else { inspection.pieces(source)? };
+            restore.run(chat, tallies, pieces, scope.partial)?;
             return Ok(restore.notes());
         }
         if restore.pending() == Some(true) {
             return Err(Failure::failed(
                 "the backup has accounts or private data, which this chat cannot protect before its upgrade is finished. \
                  Nothing was imported: run `papo upgrade finish` first, or import into a new install",
+            ));
+        }
+        if inspection.has_files() && !scope.no_files {
+            return Err(Failure::failed(
+                "the backup has files, which this chat cannot store before its upgrade is finished. \
+                 Nothing was imported: run `papo upgrade finish` first, or add --no-files",
             ));
         }
     }
@@ -198,6 +243,7 @@ fn take_all(
             &tallies[file],
         )?;
     }
+    source.require_read().map_err(|failure| stopped("import", &failure))?;
     Ok(fitting.names.changed().to_vec())
 }
 

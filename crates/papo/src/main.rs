@@ -15,6 +15,7 @@ mod logout;
 mod members;
 #[cfg(feature = "all")]
 mod others;
+mod s3;
 mod status;
 mod tokens;
 mod upgrade;
@@ -39,9 +40,9 @@ const PROGRAMS: [Program; 18] = [
     ("hook", "Create a webhook that posts to a channel", tokens::hook),
     ("tokens", "List tokens and webhooks", tokens::list),
     ("revoke", "End a token or a webhook", tokens::revoke),
-    ("export", "Write the users, channels and messages to files", export::run),
-    ("import", "Import such files, or those of the old system, into a cluster", import::run),
-    ("backup", "Write a verified backup into a folder, and remove the oldest", backup::run),
+    ("export", "Write the users, channels, messages and files to a folder or a stream", export::run),
+    ("import", "Import such a backup, or the files of the old system, into a cluster", import::run),
+    ("backup", "Write a verified backup into a folder or a bucket, and remove the oldest", backup::run),
     ("keys", "Create or replace the keys of services, operators and clients", keys::run),
     ("logout", "End all sessions, and replace the key that signs them", logout::run),
     ("health", "Query a service's health endpoint, for container health checks", health::run),

@@ -22,7 +22,7 @@ pub(crate) const ALSO: &str = "also";
 /// The most records that one line carries.
 const MAX_CARRIED: usize = 10_000;
 
-/// The last line of a backup. Without it, an incomplete one would look complete.
+/// The line after the last record. Without it, an incomplete one would look complete.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
 pub(crate) struct End {
     /// All records up to this index are in the backup.
@@ -30,6 +30,9 @@ pub(crate) struct End {
     pub(crate) format: Option<u32>,
     pub(crate) records: Option<u64>,
     pub(crate) checksum: Option<String>,
+    /// Present if [files](super::file_lines) follow: their size, without thumbnails and profile pictures.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) file_bytes: Option<u64>,
 }
 
 /// Covers the values of records and not their bytes, so that other line ends or another encoding do no harm.
@@ -46,8 +49,13 @@ impl Checksum {
         self.records += 1;
     }
 
-    pub(crate) fn to_hex(&self) -> String {
-        self.hasher.finalize().to_hex()[..32].to_owned()
+    /// It covers [`End::file_bytes`] too, without which nobody would miss the files.
+    pub(crate) fn to_hex(&self, file_bytes: Option<u64>) -> String {
+        let mut hasher = self.hasher.clone();
+        if let Some(bytes) = file_bytes {
+            hasher.update(&bytes.to_le_bytes());
+        }
+        hasher.finalize().to_hex()[..32].to_owned()
     }
 }
 
@@ -137,11 +145,12 @@ impl<'a, S: Sink> Writer<'a, S> {
         if S::IS_STREAM { self.carry(file, line) } else { self.sink.line(file, &line) }
     }
 
-    /// Writes the last line, and returns the number of records.
-    pub(crate) fn finish(mut self, end: Index) -> io::Result<u64> {
-        let (records, checksum) = (self.checksum.records, Some(self.checksum.to_hex()));
-        self.carry(REST, End { end, format: Some(FORMAT), records: Some(records), checksum })?;
-        Ok(records)
+    /// Writes the line that ends the records, and returns it.
+    pub(crate) fn finish(mut self, end: Index, file_bytes: Option<u64>) -> io::Result<End> {
+        let (records, checksum) = (Some(self.checksum.records), Some(self.checksum.to_hex(file_bytes)));
+        let end = End { end, format: Some(FORMAT), records, checksum, file_bytes };
+        self.carry(REST, &end)?;
+        Ok(end)
     }
 
     fn carry(&mut self, file: &'static str, line: impl Serialize) -> io::Result<()> {

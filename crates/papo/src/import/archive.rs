@@ -8,12 +8,14 @@ use papo_service::Failure;
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::attachments::Pieces;
 use super::files::{self, Item, Items, SourceLocation};
 use super::id::Id;
 use super::shape::{self, Old};
 use super::source::Source;
+use crate::export::file_lines::{FileCount, Piece};
 use crate::export::format::{ALSO, Checksum, End, FORMAT};
-use crate::export::{CHANNELS, MESSAGES, OTHERS, REST, USERS};
+use crate::export::{CHANNELS, FILES, MESSAGES, OTHERS, REST, USERS};
 
 /// How many damaged records are named.
 const MAX_NAMED: usize = 10;
@@ -38,6 +40,9 @@ pub(crate) struct Inspection {
     /// How many records have a [`Provenance`].
     with_ids: u64,
     end: Option<End>,
+    pub(crate) files: FileCount,
+    /// Whether its files come through a pipe and are too large to keep. Then they are checked while they are restored.
+    pub(super) has_unchecked_files: bool,
     /// What is wrong, one sentence each.
     pub(super) damage: Vec<String>,
 }
@@ -59,6 +64,49 @@ impl Inspection {
         self.end.is_some()
     }
 
+    /// Whether files follow its records.
+    pub(super) fn has_files(&self) -> bool {
+        self.file_bytes().is_some()
+    }
+
+    fn file_bytes(&self) -> Option<u64> {
+        self.end.as_ref()?.file_bytes
+    }
+
+    /// Its files. Damage may hide that it has any.
+    pub(super) fn pieces(&self, source: &Source) -> Result<Option<Pieces>, Failure> {
+        let checksum = self.end.as_ref().and_then(|end| end.checksum.as_deref()).unwrap_or_default();
+        (self.has_files() || !self.damage.is_empty()).then(|| Pieces::of(source, checksum)).transpose()
+    }
+
+    /// Reads its files, if they take no more than `room`.
+    pub(super) fn check_files(&mut self, source: &Source, room: u64) -> Result<(), Failure> {
+        let Some(announced) = self.file_bytes() else { return Ok(()) };
+        if matches!(source, Source::Directory(dir) if !dir.join(FILES).exists()) {
+            self.damage.push(format!("the backup is incomplete: {FILES} is missing"));
+            return Ok(());
+        }
+        let mut before = self.files;
+        for piece in self.pieces(source)?.into_iter().flatten() {
+            match piece {
+                Ok(Piece::File(header)) => {
+                    before = self.files;
+                    self.files.add(header.size);
+                }
+                Ok(Piece::Deleted(_)) => self.files = before,
+                Err(why) if self.damage.len() < MAX_NAMED => self.damage.push(why),
+                _ => {}
+            }
+            // Files without bytes take room too.
+            if announced.max(self.files.bytes).saturating_add(self.files.files << 8) > room {
+                self.has_unchecked_files = true;
+                source.keep_no_more();
+                break;
+            }
+        }
+        source.require_read()
+    }
+
     /// Fails if it is cut or damaged.
     pub(crate) fn require_whole(&self) -> Result<(), Failure> {
         if self.damage.is_empty() { Ok(()) } else { Err(Failure::failed(self.damage.join("\n"))) }
@@ -73,8 +121,16 @@ impl Inspection {
     }
 }
 
-/// Reads all of a source. Fails only if it cannot be opened, or is too new.
-pub(crate) fn inspect(source: &Source) -> Result<Inspection, Failure> {
+/// Checks all of a source that is not read again.
+pub(crate) fn verify(source: &Source) -> Result<Inspection, Failure> {
+    let mut found = inspect(source)?;
+    source.keep_no_more();
+    found.check_files(source, u64::MAX)?;
+    Ok(found)
+}
+
+/// Checks the records of a source. Fails only if it cannot be read, or is too new.
+pub(super) fn inspect(source: &Source) -> Result<Inspection, Failure> {
     let (mut found, mut checksum) = (Inspection::default(), Checksum::default());
     for Item { place, record } in values(source)? {
         if found.end.is_some() {
@@ -97,7 +153,11 @@ pub(crate) fn inspect(source: &Source) -> Result<Inspection, Failure> {
         {
             found.damage.push(format!("{place} is damaged: {why}"));
         }
+        if found.has_files() && matches!(source, Source::Stream(..)) {
+            break;
+        }
     }
+    source.require_read()?;
     let has = checksum.records;
     let damage = match &found.end {
         Some(End { format: Some(format), .. }) if *format > FORMAT => {
@@ -108,7 +168,7 @@ pub(crate) fn inspect(source: &Source) -> Result<Inspection, Failure> {
         Some(End { records: Some(had), .. }) if *had != has => Some(format!(
             "the backup is damaged or incomplete: it has {has} records, and was written with {had}"
         )),
-        Some(End { checksum: Some(written), .. }) if *written != checksum.to_hex() => {
+        Some(End { checksum: Some(written), .. }) if *written != checksum.to_hex(found.file_bytes()) => {
             Some("the backup is damaged or was edited: its checksum does not match".to_owned())
         }
         Some(_) => None,
@@ -129,6 +189,12 @@ pub(crate) fn inspect(source: &Source) -> Result<Inspection, Failure> {
 pub(super) fn records(source: &Source) -> Result<impl Iterator<Item = Saved>, Failure> {
     let values = values(source)?.filter_map(|Item { place, record }| Some((place, record.ok()?)));
     Ok(values.take_while(|(_, value)| !is_end(value)).filter_map(|(place, value)| saved(place, &value).ok()))
+}
+
+/// Whether files follow the records of a backup, by what the line that ends them says.
+pub(super) fn announces_files(source: &Source) -> Result<bool, Failure> {
+    let end = values(source)?.filter_map(|item| item.record.ok()).find(is_end);
+    Ok(end.is_some_and(|end| end["file_bytes"].is_u64()))
 }
 
 pub(super) fn is_end(value: &Value) -> bool {

@@ -85,6 +85,9 @@ pub(super) fn stream(name: &'static str, reader: impl BufRead + 'static) -> Item
         match lines.next() {
             // Records that two backups have in common would be imported twice.
             Some(item) if item.record.as_ref().is_ok_and(is_end) => {
+                if item.record.is_ok_and(|end| end["file_bytes"].is_u64()) {
+                    return None;
+                }
                 let record = Err("here another export begins: import it by itself".to_owned());
                 Some(Item { place: lines.next()?.place, record })
             }

@@ -15,6 +15,7 @@ use papo_wire::request::{Body, Request};
 use super::files::Item;
 use super::names::Names;
 use super::shape::Old;
+use crate::export::downloads::files_in;
 
 /// A record that is ready to import.
 #[derive(Clone, PartialEq, Debug)]
@@ -29,6 +30,10 @@ impl Import {
     /// Whether it is neither a message nor about one, and so may decide what records of other conversations do.
     pub(super) fn changes_state(&self) -> bool {
         self.operation.text().is_none() && self.operation.handler().target_entry().is_none()
+    }
+
+    pub(super) fn has_files(&self) -> bool {
+        !files_in(&self.operation).is_empty()
     }
 
     pub(super) fn request(self, id: String) -> Request {

@@ -3,7 +3,7 @@
 //! Records sent together may arrive in any order. So only one record is in flight for each user and channel, and later
 //! ones may overtake those that wait for it. This keeps the order of each person's records and of each conversation.
 //! Records without a common user or channel may change places, within the look-ahead. A record that changes
-//! the state of the chat is sent alone, and keeps its place.
+//! the state of the chat is sent alone, and keeps its place. So does one with files, which a backup has in that order.
 
 use std::collections::{HashSet, VecDeque};
 
@@ -48,7 +48,10 @@ impl<I: Iterator<Item = Waiting>> Iterator for Groups<I> {
         let ahead = if self.size == 1 { 1 } else { self.size * LOOK_AHEAD };
         self.waiting.extend(self.items.by_ref().take(ahead - self.waiting.len()));
         let (mut group, mut passed) = (Vec::new(), HashSet::new());
-        let barrier = self.waiting.iter().position(|waiting| waiting.import.changes_state());
+        let barrier = self
+            .waiting
+            .iter()
+            .position(|Waiting { import, .. }| import.changes_state() || import.has_files());
         if barrier == Some(0) {
             return self.waiting.pop_front().map(|waiting| vec![waiting]);
         }

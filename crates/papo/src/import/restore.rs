@@ -6,6 +6,7 @@
 mod survey;
 #[cfg(test)]
 mod tests;
+mod uploads;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
@@ -18,6 +19,7 @@ use papo_wire::reply::{Reason, Reply};
 use papo_wire::request::{Body, Request};
 
 use super::archive::{self, Inspection, Saved};
+use super::attachments::Pieces;
 use super::files::SourceLocation;
 use super::fit::{Import, introduction};
 use super::id::Id;
@@ -27,6 +29,7 @@ use super::source::Source;
 use super::{Tally, stopped};
 use crate::ask::Chat;
 use survey::{Party, PartyId, Survey};
+use uploads::Uploads;
 
 /// What backups of the first format do not say.
 const LACKING: &str = "This backup is from an earlier release, or lacks its end. It does not hold:
@@ -50,6 +53,8 @@ pub(super) struct Restore<'a> {
     known: &'a Known,
     has_ids: bool,
     survey: Survey,
+    /// What became of the files.
+    files: Option<String>,
 }
 
 impl<'a> Restore<'a> {
@@ -61,6 +66,7 @@ impl<'a> Restore<'a> {
     ) -> Result<Self, Failure> {
         let has_ids = inspection.has_ids();
         let survey = Survey::new(archive::records(source)?, has_ids, known);
+        source.require_read()?;
         let clashes = survey.clashes(known);
         if !clashes.is_empty() {
             return Err(Failure::failed(format!(
@@ -69,7 +75,7 @@ impl<'a> Restore<'a> {
                 clashes.join("\n")
             )));
         }
-        Ok(Self { source, known, has_ids, survey })
+        Ok(Self { source, known, has_ids, survey, files: None })
     }
 
     /// Whether the backup has something that the chat lacks, and whether any of that is private.
@@ -82,8 +88,12 @@ impl<'a> Restore<'a> {
         &mut self,
         chat: &mut impl Chat,
         tallies: &BTreeMap<&str, Tally>,
+        pieces: Option<Pieces>,
+        is_partial: bool,
     ) -> Result<(), Failure> {
         self.reserve_names(chat)?;
+        let source = self.source;
+        let mut uploads = Uploads::new(source, pieces, is_partial, self.known.last);
         let (known, referenced) = (self.known, std::mem::take(&mut self.survey.referenced));
         // An edit needs a key. Without one only its mark is lost, because the message has just arrived with its last text.
         let has_keys = chat.has_keys();
@@ -122,12 +132,19 @@ impl<'a> Restore<'a> {
                 }
                 is_resolved
             });
+            for Waiting { import, original, .. } in group.iter().filter(|it| it.import.has_files()) {
+                uploads.prepare(chat, original.index, import)?;
+            }
             let requests =
                 group.iter().map(|waiting| request(&waiting.import, waiting.id, &waiting.original));
             for (reply, Waiting { place, import, original, .. }) in
                 chat.replies(requests.collect()).into_iter().zip(group)
             {
                 let Reply { answer, index, .. } = reply.map_err(|failure| stopped(place, &failure))?;
+                // The files wait for the next attempt.
+                if !answer.as_ref().is_err_and(|refused| refused.reason.is_worth_a_retry()) {
+                    uploads.settle(chat, &import, answer.is_ok() && index > known.last)?;
+                }
                 match answer {
                     Ok(_) if original.index == 0 => {}
                     Ok(_) => arrived(place, original.index, index),
@@ -144,6 +161,8 @@ impl<'a> Restore<'a> {
                 }
             }
         }
+        source.require_read().map_err(|failure| stopped("import", &failure))?;
+        self.files = uploads.finish()?;
         self.delete_remaining_accounts(chat)
     }
 
@@ -231,7 +250,7 @@ impl<'a> Restore<'a> {
 
     /// What the operator should know afterwards.
     pub(super) fn notes(&self) -> Vec<String> {
-        let mut notes = self.survey.names.changed().to_vec();
+        let mut notes: Vec<String> = self.files.iter().chain(self.survey.names.changed()).cloned().collect();
         let is_locked_out = |party: &Party| {
             party.is_pending
                 && party.is_private

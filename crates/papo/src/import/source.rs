@@ -1,18 +1,21 @@
 //! The input of an import. It is read several times, because it is checked before anything is written.
 
+use std::cell::RefCell;
 use std::fs::File;
-use std::io::{self, BufRead, BufReader, Cursor, Read, Seek, Write};
+use std::io::{self, BufRead, BufReader, Cursor, Read};
+use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
-use flate2::Compression;
 use flate2::bufread::MultiGzDecoder;
-use flate2::write::GzEncoder;
 use papo_service::Failure;
 
+use super::spool::{Mode, Spool};
 use crate::export::STREAM;
+use crate::s3::Object;
 
+const BLOCK_BYTES: usize = 64 << 10;
 const GZIP: &[u8] = b"\x1f\x8b";
 /// The formats that are not unpacked here: name, and position and bytes of the signature.
 const PACKED: [(&str, usize, &[u8]); 6] = [
@@ -31,65 +34,138 @@ pub(crate) enum Source {
     Stream(&'static str, Stored),
 }
 
-/// A stream that can be read again.
-pub(crate) enum Stored {
+/// A stream that can be read again, also by several readers at a time.
+#[derive(Clone)]
+pub(crate) struct Stored(Rc<RefCell<Shared>>);
+
+struct Shared {
+    medium: Medium,
+    /// Why a read has failed. Readers of records take that for the end of a cut backup.
+    failure: Option<String>,
+}
+
+enum Medium {
     File(File),
-    Memory(Rc<[u8]>),
+    Object(Object),
+    Pipe(Spool),
 }
 
 impl Source {
     pub(crate) fn open(path: &Path) -> Result<Self, Failure> {
         let (name, stored) = if path.as_os_str() == STREAM {
-            ("standard input", Stored::spool(io::stdin()))
+            ("standard input", Ok(Stored::pipe(Spool::new(io::stdin()))))
         } else if path.is_dir() {
             return Ok(Self::Directory(path.to_owned()));
         } else if path.is_file() {
-            ("backup", File::open(path).map(Stored::File))
+            ("backup", File::open(path).map(Stored::file))
         } else {
-            ("backup", File::open(path).and_then(Stored::spool))
+            ("backup", File::open(path).map(Spool::new).map(Stored::pipe))
         };
         let stored =
             stored.map_err(|error| Failure::failed(format!("cannot read {}: {error}", path.display())))?;
         Ok(Self::Stream(name, stored))
     }
+
+    /// Fails if some of it could not be read.
+    pub(super) fn require_read(&self) -> Result<(), Failure> {
+        let Self::Stream(_, stored) = self else { return Ok(()) };
+        stored.0.borrow().failure.as_ref().map_or(Ok(()), |why| Err(unreadable(why)))
+    }
+
+    /// Call it after the records. Returns how many bytes of files can be read twice.
+    pub(super) fn keep_files(&self) -> u64 {
+        let room = self.with_spool(|spool| {
+            spool.mode = Mode::Keep;
+            spool.room_for_files()
+        });
+        room.unwrap_or(u64::MAX)
+    }
+
+    /// What has not been read yet is read only once.
+    pub(super) fn keep_no_more(&self) {
+        self.with_spool(|spool| spool.mode = Mode::Pass);
+    }
+
+    fn with_spool<T>(&self, then: impl FnOnce(&mut Spool) -> T) -> Option<T> {
+        let Self::Stream(_, stored) = self else { return None };
+        match &mut stored.0.borrow_mut().medium {
+            Medium::Pipe(spool) => Some(then(spool)),
+            _ => None,
+        }
+    }
+}
+
+impl From<Stored> for Source {
+    fn from(stored: Stored) -> Self {
+        Self::Stream("backup", stored)
+    }
 }
 
 impl Stored {
-    /// Keeps a pipe's content, compressed: in a file without a name, or in memory where no disk is writable. `/tmp` is not
-    /// tried, because a pod that fills it is evicted.
-    fn spool(input: impl Read) -> io::Result<Self> {
-        fn compress<W: Write>(mut input: impl Read, mut to: W) -> io::Result<W> {
-            let mut head = Vec::new();
-            input.by_ref().take(GZIP.len() as u64).read_to_end(&mut head)?;
-            let mut input = head.as_slice().chain(input);
-            // Kept as it is, so that a cut one is read as far as a file would be.
-            if head == GZIP {
-                return io::copy(&mut input, &mut to).map(|_| to);
-            }
-            let mut encoder = GzEncoder::new(to, Compression::fast());
-            io::copy(&mut input, &mut encoder)?;
-            encoder.finish()
-        }
-        let mut folders =
-            ["TMPDIR", "PAPO_DATA"].into_iter().filter_map(std::env::var_os).chain(["/var/tmp".into()]);
-        match folders.find_map(|folder| tempfile::tempfile_in(folder).ok()) {
-            Some(file) => compress(input, file).map(Self::File),
-            None => compress(input, Vec::new()).map(|bytes| Self::Memory(bytes.into())),
-        }
+    fn new(medium: Medium) -> Self {
+        Self(Rc::new(RefCell::new(Shared { medium, failure: None })))
     }
 
-    /// Reads it from the start. Earlier readers must not be used any more.
+    pub(crate) fn file(file: File) -> Self {
+        Self::new(Medium::File(file))
+    }
+
+    pub(crate) fn object(object: Object) -> Self {
+        Self::new(Medium::Object(object))
+    }
+
+    pub(super) fn pipe(spool: Spool) -> Self {
+        Self::new(Medium::Pipe(spool))
+    }
+
+    /// Reads its bytes as they are, from the start.
+    pub(crate) fn bytes(&self) -> impl Read + 'static {
+        Reader { stored: self.clone(), block: Cursor::default(), next: 0 }
+    }
+
+    /// Reads its text from the start.
     pub(super) fn read(&self) -> Result<Box<dyn BufRead>, Failure> {
-        let bytes = match self {
+        decompressed(self.bytes()).and_then(refuse_packed).and_then(decoded).map_err(unreadable)
+    }
+}
+
+fn unreadable(why: impl std::fmt::Display) -> Failure {
+    Failure::failed(format!("cannot read the backup: {why}"))
+}
+
+impl Medium {
+    /// The block at `position`, which is empty at the end, and the position of the next.
+    fn block(&mut self, position: u64) -> io::Result<(Vec<u8>, u64)> {
+        let block = match self {
+            Self::Pipe(spool) => return spool.block(position),
+            Self::Object(object) => object.read_at(position)?,
             Self::File(file) => {
-                file.try_clone().and_then(|mut file| file.rewind().and_then(|()| decompressed(file)))
+                let mut block = vec![0; BLOCK_BYTES];
+                let length = file.read_at(&mut block, position)?;
+                block.truncate(length);
+                block
             }
-            Self::Memory(bytes) => decompressed(Cursor::new(Rc::clone(bytes))),
         };
-        bytes
-            .and_then(refuse_packed)
-            .and_then(decoded)
-            .map_err(|error| Failure::failed(format!("cannot read the backup: {error}")))
+        let next = position + block.len() as u64;
+        Ok((block, next))
+    }
+}
+
+struct Reader {
+    stored: Stored,
+    block: Cursor<Vec<u8>>,
+    next: u64,
+}
+
+impl Read for Reader {
+    fn read(&mut self, to: &mut [u8]) -> io::Result<usize> {
+        if self.block.fill_buf()?.is_empty() {
+            let Shared { medium, failure } = &mut *self.stored.0.borrow_mut();
+            let (block, next) =
+                medium.block(self.next).inspect_err(|error| *failure = Some(error.to_string()))?;
+            (self.block, self.next) = (Cursor::new(block), next);
+        }
+        self.block.read(to)
     }
 }
 

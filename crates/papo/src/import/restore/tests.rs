@@ -1,6 +1,8 @@
 mod chat;
+mod files;
 mod meanwhile;
 
+use std::io::Write;
 use std::path::Path;
 
 use papo_core::chat::Operation;
@@ -11,25 +13,33 @@ use serde_json::{Value, json};
 
 use crate::export;
 use crate::import::source::{Source, Stored};
-use crate::import::{Tally, files_of, inspect, take_all};
+use crate::import::{Scope, Tally, files_of, inspect, take_all};
 use chat::MemoryChat;
 
 fn exported(chat: &mut MemoryChat) -> Vec<u8> {
     let mut bytes = Vec::new();
-    export::stream(chat, &mut bytes, papo_service::Failure::failed).expect("it is exported");
+    export::stream(chat, &mut bytes, true, papo_service::Failure::failed).expect("it is exported");
     bytes
 }
 
 fn stream(bytes: impl AsRef<[u8]>) -> Source {
-    Source::Stream("backup", Stored::Memory(bytes.as_ref().into()))
+    let mut file = tempfile::tempfile().expect("a file");
+    file.write_all(bytes.as_ref()).expect("there is room");
+    Stored::file(file).into()
 }
 
 /// Imports as the command does, and returns its notes or its error.
 fn import(chat: &mut MemoryChat, source: &Source) -> Result<String, String> {
+    import_with(chat, source, Scope::default())
+}
+
+fn import_with(chat: &mut MemoryChat, source: &Source, scope: Scope) -> Result<String, String> {
     let tallies = files_of(source).into_iter().map(|file| (file, Tally::default())).collect();
-    let notes = inspect(source).and_then(|inspection| {
-        inspection.require_whole()?;
-        take_all(chat, source, &inspection, &tallies)
+    let notes = inspect(source, scope).and_then(|inspection| {
+        if !scope.partial {
+            inspection.require_whole()?;
+        }
+        take_all(chat, source, &inspection, scope, &tallies)
     });
     assert!(tallies.values().all(|tally| tally.failed.get() == 0), "a record was refused");
     notes.map(|notes| notes.join("\n")).map_err(|failure| failure.to_string())
@@ -79,7 +89,7 @@ proptest! {
         (0..steps).for_each(|_| act(&mut original, &mut random));
         let dir = tempfile::tempdir().expect("a directory");
         let backup = if as_files {
-            export::directory(&mut original, dir.path()).expect("it is exported");
+            export::directory(&mut original, dir.path(), true).expect("it is exported");
             Source::Directory(dir.path().to_owned())
         } else {
             stream(exported(&mut original))
@@ -187,7 +197,7 @@ fn damage_is_named_and_the_habits_of_editors_are_none() {
         assert!(error.contains(cause), "{error}");
     }
     let dir = tempfile::tempdir().expect("a directory");
-    export::directory(&mut team(), dir.path()).expect("it is exported");
+    export::directory(&mut team(), dir.path(), true).expect("it is exported");
     std::fs::remove_file(dir.path().join(export::REST)).expect("it is there");
     let error =
         import(&mut MemoryChat::new(), &Source::Directory(dir.path().to_owned())).expect_err("it is cut");

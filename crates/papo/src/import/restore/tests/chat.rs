@@ -5,9 +5,9 @@ use std::ops::{Deref, DerefMut};
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
-use papo_core::chat::operation::{OperationReply, Requester};
-use papo_core::chat::query::{Query, QueryReply};
-use papo_core::chat::{CLUSTER_VERSION, Operation, Record, Timeline, ViewUpdate};
+use papo_core::chat::operation::{OperationReply, Requester, UploadChunk};
+use papo_core::chat::query::{Asker, Download, FilePart, Plan, Query, QueryReply};
+use papo_core::chat::{FileId, Media, Operation, Record, Refusal, Timeline, ViewUpdate};
 use papo_core::clock::Lamport;
 use papo_core::log::{Index, NameKind, RequestId};
 use papo_fuzz::chat::{CHANNELS, USERS};
@@ -28,6 +28,8 @@ pub(super) struct MemoryChat {
     pub(super) answers_left: usize,
     /// The next export has a first page of this many records, after which this happens.
     pub(super) during_export: Option<(usize, Meanwhile)>,
+    /// This happens after so many reads of files.
+    pub(super) during_downloads: Option<(usize, Meanwhile)>,
 }
 
 impl Deref for MemoryChat {
@@ -49,7 +51,12 @@ impl MemoryChat {
         // No two chats write an entry at the same time.
         static CHATS: AtomicI64 = AtomicI64::new(0);
         let time = samples::TIME.shifted(CHATS.fetch_add(1000, Ordering::Relaxed));
-        Self { chat: papo_fuzz::MemoryChat::new(time), answers_left: usize::MAX, during_export: None }
+        Self {
+            chat: papo_fuzz::MemoryChat::new(time),
+            answers_left: usize::MAX,
+            during_export: None,
+            during_downloads: None,
+        }
     }
 
     /// Lets days pass, so that no request id is remembered.
@@ -65,6 +72,50 @@ impl MemoryChat {
             self.records().filter(|record| record.operation.text().is_some()).filter(is_kept).collect();
         messages.sort_by_key(|record| record.clock);
         messages.iter().map(|record| record.index).collect()
+    }
+
+    pub(super) fn store(&mut self, user: &str, file: FileId, offset: u64, bytes: &[u8]) {
+        let mut operation = UploadChunk::new(file, offset, bytes, false).into();
+        call_it_a_picture(&mut operation);
+        self.write(user, true, operation).expect("it is stored");
+    }
+
+    fn read_file(&self, user: Option<Index>, query: &Query) -> Result<QueryReply, Refusal> {
+        let asker =
+            Asker { chat: &self.state, live: &mut self.live.clone(), now: self.now, time: self.time, user };
+        Ok(match query.handler().plan(asker)? {
+            Plan::Reply(reply) => reply,
+            Plan::Chunk(at) => {
+                let data =
+                    self.tables.log[at.entry as usize - 1].bytes().expect("it has them")[at.skip..].to_vec();
+                QueryReply::Download(Box::new(FilePart { data }))
+            }
+            plan => panic!("{plan:?} is not about a file"),
+        })
+    }
+
+    /// Each file that was sent or is a picture: its id, name and bytes, and who may read it.
+    pub(super) fn files(&self) -> Vec<String> {
+        let messages = self.messages().into_iter().filter_map(|index| self.record(index));
+        let sent = messages.flat_map(|record| record.files().cloned().collect::<Vec<_>>());
+        let pictures = USERS.into_iter().filter_map(|user| self.state.avatar(self.user(user)?));
+        let describe = |file| {
+            let read = |user, offset, backup| self.read_file(user, &Download { file, offset, backup }.into());
+            let mut bytes = Vec::new();
+            while let Ok(QueryReply::Download(part)) = read(None, bytes.len() as u64, true)
+                && !part.data.is_empty()
+            {
+                bytes.extend(part.data);
+            }
+            let readers = USERS.map(|user| read(self.user(user), u64::MAX, false).is_ok());
+            let name = self.state.file_info(file).map(|info| info.name);
+            format!("{file} {name:?} {} {readers:?}", blake3::hash(&bytes))
+        };
+        sent.flat_map(|file| [Some(file.id), file.thumbnail])
+            .flatten()
+            .chain(pictures)
+            .map(describe)
+            .collect()
     }
 
     pub(super) fn has_private_data(&self, user: &str) -> bool {
@@ -144,6 +195,7 @@ impl MemoryChat {
     pub(super) fn observe(&self) -> Vec<String> {
         let state = &self.state;
         let mut seen = vec![format!("users: {:?}", state.users().collect::<Vec<_>>())];
+        seen.extend(self.files());
         for channel in state.channels() {
             let id = state.id_of(NameKind::Channel, &papo_wire::names::refer(channel).expect("a name"));
             seen.extend(self.timeline(Timeline::Channel(id.expect("it is listed"))));
@@ -200,15 +252,24 @@ impl MemoryChat {
     }
 
     fn answer(&mut self, request: &Request) -> Reply {
-        let request = Request::decode(&request.encode()).expect("it is a request");
+        let mut request = Request::decode(&request.encode()).expect("it is a request");
+        request.body.operation_mut().into_iter().for_each(call_it_a_picture);
         let (service, mut index) = (request.service(), self.state.last_applied());
         let answer = match request.body {
-            Body::Status => {
-                Ok(Answer::Status(Box::new(Status { cluster_version: CLUSTER_VERSION, ..Status::default() })))
-            }
+            Body::Status => Ok(Answer::Status(Box::new(Status {
+                cluster_version: self.state.cluster_version(),
+                ..Status::default()
+            }))),
             Body::Read(Query::SaveMarkersNow(_)) => {
                 self.save_markers();
                 Ok(QueryReply::SaveMarkersNow(Box::default()).into())
+            }
+            Body::Read(query) => {
+                match self.during_downloads.take() {
+                    Some((0, meanwhile)) => meanwhile(self),
+                    later => self.during_downloads = later.map(|(reads, meanwhile)| (reads - 1, meanwhile)),
+                }
+                self.read_file(None, &query).map(Answer::from)
             }
             Body::Export { after, limit } => {
                 let (limit, meanwhile) = self.during_export.take().unwrap_or((limit, |_| {}));
@@ -236,6 +297,13 @@ impl MemoryChat {
         let answer = answer.map_err(|refusal| Refused::new(service, refusal.into()));
         Reply::decode(&Reply { time: self.time, clock: Lamport::new(index), index, answer }.encode())
             .expect("it is a reply")
+    }
+}
+
+/// A servidor would look at the bytes.
+fn call_it_a_picture(operation: &mut Operation) {
+    if let Operation::UploadChunk(chunk) = operation {
+        chunk.media = Some(Media { media_type: "image/gif".to_owned(), pixels: None });
     }
 }
 

@@ -1,0 +1,122 @@
+//! Keeps what has come through a pipe, so that it can be read again.
+
+use std::fs::File;
+use std::io::{self, Read, Write};
+use std::os::unix::fs::FileExt;
+
+use flate2::Compression;
+use flate2::read::{DeflateDecoder, DeflateEncoder};
+
+const BLOCK_BYTES: u64 = 256 << 10;
+/// Files of this size are kept anywhere, even in memory.
+const SMALL: u64 = 16 << 20;
+/// The most that a servidor reserves for messages by default.
+const MAX_RESERVE: u64 = 4 << 30;
+
+/// The pipe is read only as far as somebody asks. Each block is kept after its length, and whether it is compressed.
+pub(super) struct Spool {
+    input: Box<dyn Read>,
+    /// It has no name. Without it, blocks are kept in `memory`.
+    file: Option<File>,
+    memory: Vec<u8>,
+    /// The position after the last block that is kept.
+    kept: u64,
+    /// The position of the next block of the pipe.
+    next: u64,
+    /// What happens to the blocks that are still in the pipe.
+    pub(super) mode: Mode,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Mode {
+    Compress,
+    /// For files, most of which are compressed already.
+    Keep,
+    /// Only one reader gets them.
+    Pass,
+}
+
+impl Spool {
+    /// Uses the first writable folder, or else memory. `/tmp` is not tried, because a pod that fills it is evicted.
+    pub(super) fn new(input: impl Read + 'static) -> Self {
+        let mut folders =
+            ["TMPDIR", "PAPO_DATA"].into_iter().filter_map(std::env::var_os).chain(["/var/tmp".into()]);
+        Self::with(input, folders.find_map(|folder| tempfile::tempfile_in(folder).ok()))
+    }
+
+    pub(super) fn with(input: impl Read + 'static, file: Option<File>) -> Self {
+        Self { input: Box::new(input), file, memory: Vec::new(), kept: 0, next: 0, mode: Mode::Compress }
+    }
+
+    /// How many bytes of files may be kept. The disk may be a servidor's, which needs room for the same files and for messages.
+    pub(super) fn room_for_files(&self) -> u64 {
+        let disk = self.file.as_ref().and_then(|file| rustix::fs::fstatvfs(file).ok());
+        let spare = disk.map_or(0, |disk| {
+            let reserve = (disk.f_blocks * disk.f_frsize / 4).min(MAX_RESERVE);
+            (disk.f_bavail * disk.f_frsize).saturating_sub(reserve)
+        });
+        SMALL.max(spare / 3)
+    }
+
+    /// The block at `position`, which is empty at the end, and the position of the next.
+    pub(super) fn block(&mut self, position: u64) -> io::Result<(Vec<u8>, u64)> {
+        if position < self.kept {
+            return self.kept_block(position);
+        }
+        if position != self.next {
+            return Err(io::Error::other("a pipe cannot be read twice"));
+        }
+        let mut block = Vec::new();
+        self.input.by_ref().take(BLOCK_BYTES).read_to_end(&mut block)?;
+        if block.is_empty() {
+            // A terminal could be read again after its end.
+            self.input = Box::new(io::empty());
+        } else if self.mode == Mode::Pass {
+            self.next += 1;
+        } else {
+            self.keep(&block).map_err(|error| {
+                io::Error::other(format!(
+                    "cannot keep a copy of it: {error}. Set TMPDIR to a folder with room"
+                ))
+            })?;
+        }
+        Ok((block, self.next))
+    }
+
+    fn keep(&mut self, block: &[u8]) -> io::Result<()> {
+        let is_compressed = self.mode == Mode::Compress;
+        let mut frame = vec![0, 0, 0, 0, u8::from(is_compressed)];
+        if is_compressed {
+            DeflateEncoder::new(block, Compression::fast()).read_to_end(&mut frame)?;
+        } else {
+            frame.extend(block);
+        }
+        let length = frame.len() as u32 - 5;
+        frame[..4].copy_from_slice(&length.to_le_bytes());
+        match &mut self.file {
+            Some(file) => file.write_all(&frame)?,
+            None => self.memory.extend(&frame),
+        }
+        self.kept += frame.len() as u64;
+        self.next = self.kept;
+        Ok(())
+    }
+
+    fn kept_block(&self, position: u64) -> io::Result<(Vec<u8>, u64)> {
+        let read = |at: u64, to: &mut [u8]| match &self.file {
+            Some(file) => file.read_exact_at(to, at),
+            None => (&self.memory[at as usize..]).read_exact(to),
+        };
+        let mut head = [0; 5];
+        read(position, &mut head)?;
+        let [length @ .., is_compressed] = head;
+        let mut block = vec![0; u32::from_le_bytes(length) as usize];
+        read(position + 5, &mut block)?;
+        let next = position + 5 + block.len() as u64;
+        if is_compressed == 1 {
+            let packed = std::mem::take(&mut block);
+            DeflateDecoder::new(packed.as_slice()).read_to_end(&mut block)?;
+        }
+        Ok((block, next))
+    }
+}
