@@ -23,6 +23,9 @@ pub struct Options {
     /// Messages per second of the load
     #[arg(long, value_name = "NUMBER", default_value = "100", value_parser = clap::value_parser!(u32).range(5..=100_000))]
     pub rate: u32,
+    /// Files per second of the load, most of a few KiB; 0 for none
+    #[arg(long, value_name = "NUMBER", default_value = "2", value_parser = clap::value_parser!(u32).range(0..=100))]
+    pub files: u32,
     /// The longest that a client may wait [default: 1s, plus the client's own delays]
     #[arg(long, value_name = "TIME", value_parser = papo_service::duration)]
     pub pause: Option<Duration>,
@@ -51,7 +54,12 @@ pub struct Options {
 impl Options {
     /// The settings of the load.
     pub fn load(&self) -> LoadSettings {
-        LoadSettings { seed: self.seed(), rate: self.rate.into(), ..LoadSettings::default() }
+        LoadSettings {
+            seed: self.seed(),
+            rate: self.rate.into(),
+            files: self.files.into(),
+            ..LoadSettings::default()
+        }
     }
 
     /// The seed for random choices.

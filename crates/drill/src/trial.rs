@@ -123,7 +123,8 @@ impl Drill<'_> {
         let reach = &self.cluster.reach;
         let (record, read) = tokio::task::block_in_place(|| {
             let record = load.finish(PATIENCE).map_err(|error| lost(&error))?;
-            Ok::<_, Stop>((record, read_back(reach, from, PATIENCE).map_err(|error| lost(&error))?))
+            let read = read_back(reach, from, std::slice::from_ref(&record.ledger), PATIENCE);
+            Ok::<_, Stop>((record, read.map_err(|error| lost(&error))?))
         })?;
         let course = std::mem::take(&mut self.course);
         let proof = match (&doubt, course.seen_at) {

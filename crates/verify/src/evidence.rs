@@ -33,6 +33,9 @@ pub struct Evidence {
     pub rate: Vec<RateSample>,
     /// The number of messages with each verdict.
     pub messages: MessageCounts,
+    /// The number of files with each verdict.
+    #[serde(default)]
+    pub files: FileCounts,
     /// What was measured.
     pub figures: Figures,
     /// All broken promises, with at most [`Broken::NAMED`] sentences for each promise.
@@ -132,6 +135,43 @@ pub struct MessageCounts {
     pub unchecked: u64,
 }
 
+/// The number of files in the load. Every confirmed file has exactly one verdict, so `confirmed = kept + erased + lost + altered +
+/// not_erased + unchecked`. All are 0 if the cluster offers no files.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FileCounts {
+    /// Files whose last chunk was acknowledged.
+    pub confirmed: u64,
+    /// Their total size.
+    pub confirmed_bytes: u64,
+    /// On every servidor, with the hash of what was sent.
+    pub kept: u64,
+    /// Deleted or cancelled by the load, and gone.
+    pub erased: u64,
+    /// Missing from a servidor. Breaks P1.
+    pub lost: u64,
+    /// With another hash on a servidor. Breaks P1.
+    pub altered: u64,
+    /// Deleted or cancelled, and a servidor still gives it. Breaks P12.
+    pub not_erased: u64,
+    /// Not read back from every servidor. Makes the verdict of the drill unknown.
+    pub unchecked: u64,
+    /// Uploads that a limit or a lack of room refused. This is allowed, and they are not confirmed.
+    pub refused: u64,
+}
+
+impl std::fmt::Display for FileCounts {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let Self { confirmed, confirmed_bytes, kept, erased, lost, altered, not_erased, unchecked, refused } =
+            self;
+        write!(
+            f,
+            "{confirmed} confirmed ({} KiB), {kept} kept, {erased} erased, {lost} lost, {altered} altered, {not_erased} not \
+             erased, {unchecked} unchecked; {refused} refused",
+            confirmed_bytes >> 10
+        )
+    }
+}
+
 /// The measurements. A figure is absent if there is nothing to measure, for example because nothing recovered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Figures {
@@ -163,7 +203,7 @@ pub struct Figures {
 /// One violation of a promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Broken {
-    /// The promise: `P1` to `P10`.
+    /// The promise: `P1` to `P12`.
     pub promise: String,
     /// What happened, in one sentence that names the message, the client, the servidor or the figure.
     pub sentence: String,

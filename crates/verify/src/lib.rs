@@ -7,7 +7,7 @@
 //! |---|---|
 //! | [`Load`] | clients that talk and keep a ledger; [`Sessions`] is the part of them that can rest and resume |
 //! | [`Watch`], [`View`], [`check_health`] | what the servidores report about themselves |
-//! | [`read_back`] | reads the history of each servidor in the end |
+//! | [`read_back`] | reads the history and the files of each servidor in the end |
 //! | [`audit`] | checks histories against ledgers: a [`Fate`](audit::Fate) for each message, a sentence for each broken promise |
 //! | [`judge`] | adds the measurements and the proof of the fault, and reaches one [`Verdict`] |
 //!
@@ -16,10 +16,11 @@
 //! delay before it retries a lost request ([`LoadSettings::retry`]).
 //!
 //! Not done here: P9 (clocks). The load does not try bad requests, such as a second login of one name or a malformed frame. Its
-//! users and channels are not deleted afterwards.
+//! users, channels and files are not deleted afterwards.
 
 mod ask;
 pub mod audit;
+mod download;
 pub mod evidence;
 mod health;
 mod judge;

@@ -78,7 +78,7 @@ pub fn attempt(
 }
 
 /// Returns the event for the answer to such a request. `None` means that there was no answer.
-fn repeated(request_id: String, reply: Option<&Reply>) -> Event {
+pub(crate) fn repeated(request_id: String, reply: Option<&Reply>) -> Event {
     let Some(reply) = reply else {
         return Event::Unknown { request_id, reason: NO_ANSWER.to_owned() };
     };

@@ -2,14 +2,17 @@ use std::net::SocketAddr;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::audit::{ExportPage, HistoryDump, StateDigest};
+use crate::audit::{ExportPage, HistoryDump, Ledger, StateDigest};
+use papo_core::chat::FileId;
 use papo_transport::{OpenError, ZmqContext};
 use papo_wire::limits::{self, Limits, PAGE_ITEMS};
+use papo_wire::reply::{Answer, Failure, Reason, Reply};
 use papo_wire::request::{Body, Request};
 use serde::Deserialize;
 
 use crate::Reach;
 use crate::ask::Asker;
+use crate::download::download;
 use crate::status_poller::StatusPoller;
 use crate::view::View;
 
@@ -28,12 +31,18 @@ pub struct ReadBack {
     pub missing: Vec<String>,
 }
 
-/// Waits until all servidores have applied the whole log, and then reads the history of each after index `after`, all at the same
-/// time. Nothing may write any more when this is called. It takes about twice `patience` at most.
+/// Waits until all servidores have applied the whole log, and then reads from each, all at the same time, its history after index
+/// `after` and the files in `ledgers`. Nothing may write any more when this is called. It takes about twice `patience` at most,
+/// and the time that the files need.
 ///
 /// # Errors
 /// If the system has no sockets left. Problems of the cluster are reported in [`ReadBack::missing`].
-pub fn read_back(reach: &Reach, after: u64, patience: Duration) -> Result<ReadBack, OpenError> {
+pub fn read_back(
+    reach: &Reach,
+    after: u64,
+    ledgers: &[Ledger],
+    patience: Duration,
+) -> Result<ReadBack, OpenError> {
     let mut read = ReadBack::default();
     let view = wait_until_level(reach, patience)?;
     if !view.is_level() {
@@ -45,15 +54,15 @@ pub fn read_back(reach: &Reach, after: u64, patience: Duration) -> Result<ReadBa
         applied: status.applied,
         digest: status.digest.clone(),
     }));
-    let deadline = Instant::now() + patience;
+    let files: &Vec<FileId> = &ledgers.iter().flat_map(Ledger::files).collect();
     let mut readers = Vec::new();
     for (name, address) in &reach.servidores {
-        readers.push((name, Reader::new(&reach.context, name, *address, deadline)?));
+        readers.push((name, Reader::new(&reach.context, name, *address, patience)?));
     }
     let read_by_each: Vec<_> = thread::scope(|scope| {
         let reading: Vec<_> = readers
             .into_iter()
-            .map(|(name, reader)| (name, scope.spawn(move || reader.read(after))))
+            .map(|(name, reader)| (name, scope.spawn(move || reader.read(after, files))))
             .collect();
         let joined = reading.into_iter().map(|(name, thread)| (name, thread.join()));
         joined
@@ -62,7 +71,10 @@ pub fn read_back(reach: &Reach, after: u64, patience: Duration) -> Result<ReadBa
     });
     for (name, outcome) in read_by_each {
         match outcome {
-            Ok(dump) => read.histories.push(dump),
+            Ok((dump, unread)) => {
+                read.histories.push(dump);
+                read.missing.extend(unread);
+            }
             Err(why) => read.missing.push(format!("the history of {name} could not be read: {why}")),
         }
     }
@@ -81,10 +93,11 @@ fn wait_until_level(reach: &Reach, patience: Duration) -> Result<View, OpenError
     }
 }
 
-/// Reads the history of one servidor, page by page.
+/// Reads the history of one servidor, page by page, and then files.
 struct Reader {
     asker: Asker,
     dump: HistoryDump,
+    patience: Duration,
     deadline: Instant,
 }
 
@@ -107,16 +120,18 @@ impl Reader {
         context: &ZmqContext,
         servidor: &str,
         address: SocketAddr,
-        deadline: Instant,
+        patience: Duration,
     ) -> Result<Self, OpenError> {
         Ok(Self {
             asker: Asker::new(context, address.into())?,
             dump: HistoryDump::everything(servidor, 0),
-            deadline,
+            patience,
+            deadline: Instant::now() + patience,
         })
     }
 
-    fn read(mut self, after: u64) -> Result<HistoryDump, String> {
+    /// Returns the history with its files, and why not all of them could be read.
+    fn read(mut self, after: u64, files: &[FileId]) -> Result<(HistoryDump, Option<String>), String> {
         self.dump.after = after;
         self.dump.upto = after;
         let mut next = Some(after);
@@ -128,7 +143,28 @@ impl Reader {
                 return Err(format!("its page after index {from} ends where it begins"));
             }
         }
-        Ok(self.dump)
+        let unread = files.iter().try_for_each(|file| self.file(*file)).err();
+        Ok((self.dump, unread))
+    }
+
+    fn file(&mut self, file: FileId) -> Result<(), String> {
+        self.deadline = Instant::now() + self.patience;
+        let content = download(&mut |body| self.answer(&Request::new(body)), file, true)
+            .map_err(|why| format!("file {file} could not be read from {}: {why}", self.dump.servidor))?;
+        self.dump.files.insert(file, content);
+        Ok(())
+    }
+
+    fn answer(&mut self, request: &Request) -> Result<Answer, Failure> {
+        loop {
+            let reply = self.asker.ask(request, ANSWER).and_then(|bytes| Reply::decode(&bytes).ok());
+            match reply.map_or_else(|| Err(Failure::new(None, Reason::Unavailable)), |reply| reply.answer) {
+                Err(failure) if failure.reason.is_worth_a_retry() && Instant::now() < self.deadline => {
+                    thread::sleep(BETWEEN_LOOKS);
+                }
+                answer => return answer,
+            }
+        }
     }
 
     fn page(&mut self, after: u64) -> Result<ExportPage, String> {

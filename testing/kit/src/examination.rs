@@ -86,7 +86,7 @@ impl Examination {
     /// If the ledger's file is incomplete, or the system has no sockets left.
     pub fn finish(self, patience: Duration) -> Result<Observations, ExaminationError> {
         let load = self.load.finish(patience)?;
-        let read = read_back(&self.reach, self.index, patience)?;
+        let read = read_back(&self.reach, self.index, std::slice::from_ref(&load.ledger), patience)?;
         Ok(Observations { timeline: self.timeline, load, watched: self.watch.finish(), read })
     }
 }

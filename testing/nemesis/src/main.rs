@@ -89,7 +89,14 @@ fn inject_faults(arguments: &Arguments) -> Result<Verdict, Error> {
         },
         at_most: length,
         previous,
-        load: LoadSettings { clients: 6, rate: arguments.rate, plain: 2, seed, ..LoadSettings::default() },
+        load: LoadSettings {
+            clients: 6,
+            rate: arguments.rate,
+            plain: 2,
+            files: 2.0,
+            seed,
+            ..LoadSettings::default()
+        },
         folder: folder.path().to_owned(),
     };
     let outcome = folder.after(run(&settings).map(|report| report.verdict));

@@ -128,7 +128,11 @@ pub fn run(settings: &Settings) -> Result<Report, Error> {
     }
     // A run that ended early because something is broken did not have to draw every kind.
     let whole = draw.passes > 0 && broken.is_empty();
-    let doubts = coverage.doubts(whole);
+    let mut doubts = coverage.doubts(whole);
+    // With the previous release the upgrade is never finished, so the cluster offers no files.
+    if load.files > 0.0 && previous.is_none() && evidence.files.kept == 0 {
+        doubts.push("no file was kept, so none could be lost".to_owned());
+    }
     let (verdict, because) = verdict::conclude(&evidence, &exports, broken, doubts);
     let report = Report { evidence, coverage, whole, verdict, because };
     report.tell(&mut log);
@@ -218,9 +222,10 @@ impl Runner {
         self.cluster.note_deaths();
         match wanted.and(well) {
             Ok(()) => self.log.note(format!(
-                "  all is well after {:.1} s; {} messages acknowledged so far",
+                "  all is well after {:.1} s; {} messages and {} files acknowledged so far",
                 began.elapsed().as_secs_f64(),
-                self.examination.load.acknowledged()
+                self.examination.load.acknowledged(),
+                self.examination.load.confirmed_files()
             )),
             Err(flaw) => {
                 let sentence = format!("P7: not healthy {PATIENCE:?} after everything was healed: {flaw}");

@@ -38,13 +38,13 @@ pub(crate) fn conclude(
     (verdict, broken)
 }
 
-/// Returns the numbers in two lines.
+/// Returns the numbers in three lines.
 pub(crate) fn counts(evidence: &Evidence) -> String {
-    let Evidence { messages, figures, .. } = evidence;
+    let Evidence { messages, files, figures, .. } = evidence;
     format!(
         "messages: {} attempted, {} acknowledged, {} kept, {} lost, {} altered, {} duplicated, {} out of order, {} refused and \
-         present, {} unacknowledged and present, {} refused, {} unknown, {} unchecked\n{} requests failed at first; nobody was \
-         acknowledged for {} ms at the longest",
+         present, {} unacknowledged and present, {} refused, {} unknown, {} unchecked\nfiles: {files}\n{} requests failed at \
+         first; nobody was acknowledged for {} ms at the longest",
         messages.attempted,
         messages.acknowledged,
         messages.kept,

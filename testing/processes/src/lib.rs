@@ -26,9 +26,21 @@ impl Load {
     /// Starts a light load, which also suits debug builds on a busy machine.
     #[track_caller]
     pub fn start(cluster: &Cluster) -> Self {
+        Self::with_files(cluster, 0.0)
+    }
+
+    /// Like [`Load::start`], and one more client uploads this many files a second while the cluster offers files.
+    #[track_caller]
+    pub fn with_files(cluster: &Cluster, files: f64) -> Self {
         let timeline = Timeline::start();
-        let settings =
-            LoadSettings { clients: 6, rate: 150.0, plain: 2, deadline: PATIENCE, ..LoadSettings::default() };
+        let settings = LoadSettings {
+            clients: 6,
+            rate: 150.0,
+            plain: 2,
+            files,
+            deadline: PATIENCE,
+            ..LoadSettings::default()
+        };
         let load = papo_kit::Load::start(cluster.reach(), &settings, &timeline).expect("threads can be made");
         Self { load }
     }
@@ -37,6 +49,13 @@ impl Load {
     #[track_caller]
     pub fn wait_for_more(&self, count: u64) {
         self.load.wait_for_more(count, PATIENCE).unwrap_or_else(|error| panic!("{error}"));
+    }
+
+    /// Waits until `count` more files were confirmed.
+    #[track_caller]
+    pub fn wait_for_files(&self, count: u64) {
+        let wanted = self.load.confirmed_files() + count;
+        until("more files are confirmed", PATIENCE, || (self.load.confirmed_files() >= wanted).then_some(()));
     }
 
     /// Ends the load: clients settle their open requests, and are shown what they missed.

@@ -18,6 +18,7 @@ pub fn shrink(plan: &Plan, broken: &Broken, patience: Duration) -> (Plan, Broken
     loop {
         let before = best.plan.clone();
         best.drop_services();
+        best.drop_files();
         best.thin_faults();
         best.thin_clients();
         best.calm_network();
@@ -100,6 +101,12 @@ impl Shrunk {
             let mut plan = self.plan.clone();
             plan.services = None;
             self.attempt(&plan);
+        }
+    }
+
+    fn drop_files(&mut self) {
+        if self.plan.files {
+            self.attempt(&Plan { files: false, ..self.plan.clone() });
         }
     }
 

@@ -7,10 +7,21 @@ use super::{DrillResult, Report};
 impl Report {
     /// The report for a terminal: a table of all drills, and the skipped ones.
     pub fn text(&self) -> String {
-        let headings =
-            ["", "DRILL", "VERDICT", "PAUSE", "COORDINATOR", "ACKNOWLEDGED", "LOST", "DUPLICATED", "FAILED"];
+        let headings = [
+            "",
+            "DRILL",
+            "VERDICT",
+            "PAUSE",
+            "COORDINATOR",
+            "ACKNOWLEDGED",
+            "LOST",
+            "DUPLICATED",
+            "FAILED",
+            "FILES",
+            "BAD FILES",
+        ];
         let rows = self.drills.iter().map(|DrillResult { evidence, as_expected }| {
-            let (figures, messages) = (&evidence.figures, &evidence.messages);
+            let Evidence { figures, messages, files, .. } = evidence;
             [
                 if *as_expected { "" } else { "!" }.to_owned(),
                 evidence.drill.clone(),
@@ -21,6 +32,8 @@ impl Report {
                 messages.lost.to_string(),
                 messages.duplicated.to_string(),
                 figures.failed_requests.to_string(),
+                files.confirmed.to_string(),
+                (files.lost + files.altered + files.not_erased).to_string(),
             ]
         });
         let mut text = columns([headings.map(str::to_owned)].into_iter().chain(rows));

@@ -3,7 +3,9 @@
 use papo_drill::report::Report;
 use papo_drill::stop::{Ending, Stop};
 use papo_verify::Verdict;
-use papo_verify::evidence::{Evidence, Figures, MessageCounts, Moment, MomentKind, RateSample, SCHEMA};
+use papo_verify::evidence::{
+    Evidence, Figures, FileCounts, MessageCounts, Moment, MomentKind, RateSample, SCHEMA,
+};
 use serde_json::Value;
 
 const HOSTILE: &str = "</script><script>alert(1)</script>\u{1b}[2J";
@@ -20,6 +22,7 @@ fn evidence(drill: &str, verdict: Verdict, lost: u64) -> Evidence {
         timeline: vec![Moment { at_ms: 300, what: MomentKind::Fault, text: HOSTILE.to_owned() }],
         rate: vec![RateSample { at_ms: 0, acknowledged: 10, failed: 0 }],
         messages: MessageCounts { lost, ..MessageCounts::default() },
+        files: FileCounts::default(),
         figures: Figures::default(),
         broken: Vec::new(),
         not_undone: Vec::new(),
@@ -40,6 +43,15 @@ fn the_json_says_which_drills_were_skipped_and_why() {
     let json = report([Err(Stop::Needs("hooks".to_owned()))]).json();
     let json: Value = serde_json::from_str(&json).expect("JSON");
     assert_eq!(json["skipped"][0]["because"], "it needs hooks");
+}
+
+#[test]
+fn the_table_counts_files() {
+    let files =
+        FileCounts { confirmed: 40, kept: 34, lost: 1, altered: 2, not_erased: 3, ..FileCounts::default() };
+    let text = report([Ok(Evidence { files, ..evidence("freeze", Verdict::Fail, 0) })]).text();
+    let row = text.lines().find(|line| line.contains("freeze")).expect("a row");
+    assert!(row.split_whitespace().collect::<Vec<_>>().ends_with(&["40", "6"]), "{text}");
 }
 
 #[test]

@@ -65,16 +65,23 @@ impl Act {
                 *name = key(name.display()).as_str().into();
             }
         }
+        // A request names its files, and a record also describes them.
+        for file in operation.extensions_mut().into_iter().flat_map(|extensions| &mut extensions.files) {
+            file.info = None;
+        }
         let anonymous = operation.handler().requester() == Requester::Anybody;
         Self { author: if anonymous { String::new() } else { key(&self.author) }, operation }
     }
 
-    /// Returns the act with its text erased.
+    /// Returns the act with its text and its files erased.
     pub(crate) fn without_words(mut self) -> Self {
         for part in self.operation.fields_mut() {
             if let Field::Text(_, text) = part {
                 *text = Text::Erased([0; 16]);
             }
+        }
+        if let Some(extensions) = self.operation.extensions_mut() {
+            extensions.files.clear();
         }
         self
     }
@@ -96,6 +103,9 @@ impl std::fmt::Display for Act {
                 Field::InvitationGrant(_) => {}
                 Field::Hash(hash) => f.write_str(if hash.is_some() { " (with a password)" } else { "" })?,
             }
+        }
+        for file in self.operation.extensions().into_iter().flat_map(|extensions| &extensions.files) {
+            write!(f, " with file {}", file.id)?;
         }
         if self.author.is_empty() { Ok(()) } else { write!(f, " by {}", self.author) }
     }

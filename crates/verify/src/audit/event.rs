@@ -1,6 +1,8 @@
+use papo_core::chat::FileId;
 use serde::{Deserialize, Serialize};
 
 use crate::audit::act::Act;
+use crate::audit::files::FileContent;
 
 /// The id that all retries of a request share. It must be unique in an audit.
 pub type RequestId = String;
@@ -112,6 +114,37 @@ pub enum Event {
         newest: bool,
         /// The indices of its messages, in the order of the page.
         messages: Vec<u64>,
+    },
+    /// The last chunk of an upload was acknowledged.
+    FileConfirmed {
+        /// The file.
+        file: FileId,
+        /// What was sent.
+        content: FileContent,
+    },
+    /// An upload was refused because of a limit, or because the disks have no room.
+    FileRefused {
+        /// The text of the answer.
+        reason: String,
+    },
+    /// The client downloaded its file.
+    FileRead {
+        /// The file.
+        file: FileId,
+        /// What it got, or `None` if there was no such file.
+        content: Option<FileContent>,
+    },
+    /// A request that erases the file is about to be sent.
+    FileErasing {
+        /// The file.
+        file: FileId,
+    },
+    /// That request was acknowledged.
+    FileErased {
+        /// The file.
+        file: FileId,
+        /// The index that the answer reflects.
+        index: u64,
     },
 }
 

@@ -2,6 +2,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use crate::audit::act::Act;
 use crate::audit::event::Event;
+use crate::audit::files::FileAudit;
 use crate::audit::history::{HistoryDump, Record, StateDigest};
 use crate::audit::ledger::Ledger;
 
@@ -22,6 +23,7 @@ pub(crate) struct Facts<'a> {
     pub(crate) cases: BTreeMap<&'a str, Case<'a>>,
     pub(crate) histories: Vec<History<'a>>,
     pub(crate) digests: &'a [StateDigest],
+    pub(crate) files: FileAudit,
 }
 
 /// One request, from its first attempt to its last answer.
@@ -57,7 +59,8 @@ impl<'a> Facts<'a> {
             gather_cases(ledger, &mut cases);
         }
         let histories = evidence.histories.iter().map(History::index).collect();
-        Self { ledgers: evidence.ledgers, cases, histories, digests: evidence.digests }
+        let files = FileAudit::of(evidence.ledgers, evidence.histories);
+        Self { ledgers: evidence.ledgers, cases, histories, digests: evidence.digests, files }
     }
 }
 
@@ -99,7 +102,12 @@ fn gather_cases<'a>(ledger: &'a Ledger, cases: &mut BTreeMap<&'a str, Case<'a>>)
             | Event::Shown { .. }
             | Event::CaughtUp { .. }
             | Event::Read { .. }
-            | Event::Page { .. } => {}
+            | Event::Page { .. }
+            | Event::FileConfirmed { .. }
+            | Event::FileRefused { .. }
+            | Event::FileRead { .. }
+            | Event::FileErasing { .. }
+            | Event::FileErased { .. } => {}
         }
         floor = floor.max(known_by(&entry.event));
     }
@@ -111,14 +119,19 @@ pub(crate) fn known_by(event: &Event) -> u64 {
         Event::Acknowledged { index, .. }
         | Event::Shown { index, .. }
         | Event::Read { index, .. }
-        | Event::Page { index, .. } => *index,
+        | Event::Page { index, .. }
+        | Event::FileErased { index, .. } => *index,
         Event::Attempted { .. }
         | Event::Refused { .. }
         | Event::TurnedAway { .. }
         | Event::Unknown { .. }
         | Event::Follows { .. }
         | Event::Unfollows { .. }
-        | Event::CaughtUp { .. } => 0,
+        | Event::CaughtUp { .. }
+        | Event::FileConfirmed { .. }
+        | Event::FileRefused { .. }
+        | Event::FileRead { .. }
+        | Event::FileErasing { .. } => 0,
     }
 }
 

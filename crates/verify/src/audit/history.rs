@@ -1,10 +1,13 @@
-use papo_core::chat::Operation;
+use std::collections::BTreeMap;
+
+use papo_core::chat::{FileId, Operation};
 use serde::Deserialize;
 use serde::de::Error;
 use serde_json::{Map, Value};
 
 use crate::audit::act::Act;
 use crate::audit::event::{RequestId, Topic};
+use crate::audit::files::FileContent;
 
 /// The history of one servidor, or a part of it, read to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,6 +22,8 @@ pub struct HistoryDump {
     pub upto: u64,
     /// The records exactly as they were received, in the same order.
     pub records: Vec<Record>,
+    /// The files that were read from the servidor. `None` if it has no such file.
+    pub files: BTreeMap<FileId, Option<FileContent>>,
 }
 
 /// The records that a [`HistoryDump`] contains.
@@ -106,7 +111,8 @@ pub struct ExportPage {
 impl HistoryDump {
     /// Returns an empty dump of everything that `servidor` has after index `after`.
     pub fn everything(servidor: impl Into<String>, after: u64) -> Self {
-        Self { servidor: servidor.into(), scope: Scope::Everything, after, upto: after, records: Vec::new() }
+        let (records, files) = Default::default();
+        Self { servidor: servidor.into(), scope: Scope::Everything, after, upto: after, records, files }
     }
 
     /// Returns an empty dump of the messages of `topics` after index `after`.

@@ -1,6 +1,8 @@
 use std::io::{BufRead, BufReader, Read, Write};
 
-use crate::audit::event::Entry;
+use papo_core::chat::FileId;
+
+use crate::audit::event::{Entry, Event};
 
 /// Everything that one observer saw, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,6 +35,14 @@ impl Ledger {
     /// Whether it has no entries.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
+    }
+
+    /// Returns the files that were confirmed, including those that were erased later.
+    pub fn files(&self) -> impl Iterator<Item = FileId> {
+        self.entries.iter().filter_map(|entry| match entry.event {
+            Event::FileConfirmed { file, .. } => Some(file),
+            _ => None,
+        })
     }
 
     /// Appends an entry.

@@ -10,7 +10,7 @@
 //!
 //! | promise | fails if |
 //! |---|---|
-//! | [`Promise::Durable`] (P1) | a message that was acknowledged or shown is missing from a history, or differs there |
+//! | [`Promise::Durable`] (P1) | a message that was acknowledged or shown, or a confirmed file, is missing from a servidor or differs there |
 //! | [`Promise::Once`] (P2) | a request took effect twice, or got two different answers |
 //! | [`Promise::Convergence`] (P3) | two servidores have different records or states at the same index |
 //! | [`Promise::Order`] (P4) | index, Lamport clock or time does not grow; an effect precedes its cause; a page changed in its middle |
@@ -18,6 +18,7 @@
 //! | [`Promise::Names`] (P6) | two first logins, or two channel creations, won the same name |
 //! | [`Promise::Delivery`] (P8) | a follower was shown a message twice, out of order, by mistake, or not at all |
 //! | [`Promise::Refusal`] (P10) | a refused request took effect |
+//! | [`Promise::Erased`] (P12) | a servidor still gives a file that was erased |
 //!
 //! Indices are positions in the replicated log, from 1. The module does no I/O except for the recorder's file, reads no clock
 //! except for the recorder's stopwatch, and uses no randomness.
@@ -31,6 +32,7 @@ mod checks;
 mod event;
 mod evidence;
 mod fate;
+mod files;
 mod history;
 mod ledger;
 mod names;
@@ -42,6 +44,7 @@ pub use checks::{Promise, Violation, check};
 pub use event::{Entry, Event, RequestId, Topic};
 pub use evidence::Evidence;
 pub use fate::{Fate, FateCounts};
+pub use files::FileContent;
 pub use history::{ExportPage, HistoryDump, Record, Scope, StateDigest};
 pub use ledger::{Ledger, LoadError};
 pub use recorder::{JournalError, Recorder};

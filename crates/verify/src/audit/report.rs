@@ -7,6 +7,7 @@ use crate::audit::checks::{Promise, Violation, check_facts};
 use crate::audit::event::RequestId;
 use crate::audit::evidence::{Evidence, Facts};
 use crate::audit::fate::{Fate, FateCounts, fates};
+use crate::evidence::FileCounts;
 
 /// The number of violations of each promise that the printed report lists.
 const NAMED: usize = 10;
@@ -18,6 +19,8 @@ pub struct Report {
     pub verdict: Verdict,
     /// The number of messages with each fate.
     pub counts: FateCounts,
+    /// The number of files with each fate.
+    pub files: FileCounts,
     /// Every broken promise.
     pub violations: Vec<Violation>,
     /// Why the evidence is not sufficient to say that all promises were kept. Empty if it is.
@@ -38,7 +41,8 @@ pub fn audit(evidence: &Evidence<'_>) -> Report {
         *counts.entry(*fate).or_default() += 1;
     }
     let doubts = doubts(&facts, &counts);
-    Report { verdict: Verdict::of(&violations, &doubts), counts, violations, doubts, fates }
+    let files = facts.files.counts;
+    Report { verdict: Verdict::of(&violations, &doubts), counts, files, violations, doubts, fates }
 }
 
 fn doubts(facts: &Facts<'_>, counts: &FateCounts) -> Vec<String> {
@@ -62,6 +66,9 @@ fn doubts(facts: &Facts<'_>, counts: &FateCounts) -> Vec<String> {
     if let Some(count) = counts.get(&Fate::Unchecked) {
         doubts.push(format!("{count} acknowledged messages are in no history that was read"));
     }
+    if let count @ 1.. = facts.files.counts.unchecked {
+        doubts.push(format!("{count} confirmed files were not read back from every servidor"));
+    }
     doubts
 }
 
@@ -78,6 +85,9 @@ impl std::fmt::Display for Report {
         writeln!(f, "audit: {}", self.verdict)?;
         for (fate, count) in &self.counts {
             writeln!(f, "  {count:>9}  {fate}")?;
+        }
+        if self.files != FileCounts::default() {
+            writeln!(f, "files: {}", self.files)?;
         }
         for promise in Promise::ALL {
             let count = self.of(promise).count();

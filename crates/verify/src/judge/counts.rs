@@ -6,7 +6,7 @@ use crate::audit::{Fate, Report};
 
 use super::answers::Answers;
 use super::trial::{Proof, Service, Trial};
-use crate::evidence::{Figures, MessageCounts, RateSample};
+use crate::evidence::{Figures, FileCounts, MessageCounts, RateSample};
 use crate::timeline::milliseconds;
 
 pub(super) fn messages(trial: &Trial<'_>, report: &Report, answers: &Answers<'_>) -> MessageCounts {
@@ -54,6 +54,7 @@ pub(super) fn what_held(
     trial: &Trial<'_>,
     answers: &Answers<'_>,
     messages: &MessageCounts,
+    files: &FileCounts,
     figures: &Figures,
 ) -> Vec<String> {
     let servidores = trial.read.histories.len();
@@ -61,6 +62,15 @@ pub(super) fn what_held(
         "{} messages were acknowledged, and each is on all {servidores} servidores, once and in order",
         messages.acknowledged
     )];
+    let FileCounts { confirmed, kept, erased, refused, .. } = files;
+    if *confirmed > 0 {
+        held.push(format!(
+            "{confirmed} files were confirmed: {kept} have the same hash on all servidores, and {erased} were deleted and are gone"
+        ));
+    }
+    if *refused > 0 {
+        held.push(format!("{refused} uploads were refused because of a limit or a lack of room"));
+    }
     let Some(fault) = trial.fault else { return held };
     if let Proof::Seen { how, .. } = &fault.proof {
         held.push(how.clone());

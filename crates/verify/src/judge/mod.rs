@@ -55,7 +55,7 @@ pub fn judge(trial: &Trial<'_>) -> Judgement {
     let verdict = Verdict::of(&broken, &doubts);
     let messages = counts::messages(trial, &report, &answers);
     let because = match verdict {
-        Verdict::Pass => counts::what_held(trial, &answers, &messages, &figures),
+        Verdict::Pass => counts::what_held(trial, &answers, &messages, &report.files, &figures),
         Verdict::Fail | Verdict::Unknown => broken::by_promise(&broken).into_iter().chain(doubts).collect(),
     };
     let evidence = Evidence {
@@ -69,6 +69,7 @@ pub fn judge(trial: &Trial<'_>) -> Judgement {
         timeline: moments(trial, &answers),
         rate: counts::rate(trial, &answers),
         messages,
+        files: report.files,
         figures,
         broken: limited(broken),
         not_undone: trial.not_undone.to_vec(),

@@ -1,5 +1,6 @@
 mod budgets;
 mod doubts;
 mod figures;
+mod files;
 mod stories;
 mod verdicts;

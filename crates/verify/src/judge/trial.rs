@@ -50,7 +50,7 @@ pub enum Proof {
     Missing(String),
 }
 
-/// The requirements of a drill besides P1 to P6, P8 and P10, which are always checked.
+/// The requirements of a drill besides P1 to P6, P8, P10 and P12, which are always checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expectations {
     /// The effect of the fault on the service.

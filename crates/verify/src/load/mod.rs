@@ -1,7 +1,7 @@
 //! Clients that talk while things break, and record what they are answered and shown.
 //!
-//! [`Load`] has clients with sessions, and plain ones that behave like clients of the old system. [`Sessions`] has only the
-//! clients with sessions, and can pause them. `workload` decides what they do, without I/O.
+//! [`Load`] has clients with sessions, plain ones that behave like clients of the old system, and one that uploads files.
+//! [`Sessions`] has only the clients with sessions, and can pause them. `workload` decides what they do, without I/O.
 
 mod client;
 mod plain;
@@ -9,6 +9,7 @@ mod record;
 mod sessions;
 mod settings;
 mod shared;
+mod uploader;
 mod words;
 mod workload;
 
@@ -23,6 +24,7 @@ use papo_transport::OpenError;
 use crate::audit::JournalError;
 use crate::{Reach, Timeline};
 use plain::Plain;
+use uploader::Uploader;
 
 pub use record::{FailedRequest, LoadRecord};
 pub use sessions::{Rest, Sessions};
@@ -36,6 +38,7 @@ const BETWEEN_LOOKS: Duration = Duration::from_millis(20);
 #[derive(Debug)]
 pub struct Load {
     sessions: Sessions,
+    /// The clients outside of the client library.
     plain: Vec<JoinHandle<()>>,
     timeline: Timeline,
     began: Duration,
@@ -94,12 +97,22 @@ impl Load {
             let thread = thread::Builder::new().name(format!("plain-{number}"));
             plain.push(thread.spawn(move || client.talk())?);
         }
+        if settings.files > 0.0 {
+            let shared = Arc::clone(&sessions.shared);
+            let uploader = Uploader::new(&reach.context, &reach.brokers, settings, shared)?;
+            plain.push(thread::Builder::new().name("uploader".to_owned()).spawn(move || uploader.run())?);
+        }
         Ok(Self { sessions, plain, timeline: timeline.clone(), began, settings: settings.clone() })
     }
 
     /// Returns the number of messages that were acknowledged so far.
     pub fn acknowledged(&self) -> u64 {
         self.sessions.counters().acknowledged.get()
+    }
+
+    /// Returns the number of files that were confirmed so far.
+    pub fn confirmed_files(&self) -> u64 {
+        self.sessions.counters().files.get()
     }
 
     /// Waits until `count` more messages were acknowledged.
@@ -141,7 +154,7 @@ impl Load {
             period: self.settings.period(),
             speakers: rest.names.into_iter().collect(),
             failures: shared.take_failures(),
-            troubles: rest.troubles,
+            troubles: [rest.troubles, shared.take_troubles()].concat(),
             ledger,
         })
     }

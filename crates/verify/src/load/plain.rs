@@ -18,9 +18,9 @@ use crate::audit::{Act, Event as Note};
 use crate::notes;
 
 /// A broker answers everything within 5 s, if only with an error.
-const ANSWER: Duration = Duration::from_secs(6);
+pub(super) const ANSWER: Duration = Duration::from_secs(6);
 /// The pause before a retry after an error, as a person would make it.
-const BREATH: Duration = Duration::from_millis(200);
+pub(super) const BREATH: Duration = Duration::from_millis(200);
 /// The prefix of plain clients' names.
 const PREFIX: &str = "antigo";
 /// The name in the ledger of the client that repeats requests. The author's session does not see the answers to these.

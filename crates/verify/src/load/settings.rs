@@ -15,6 +15,8 @@ pub struct LoadSettings {
     /// The number of plain clients that behave like those of the old system. They send one request at a time, and retry it under
     /// the same id after an error or a timeout. They see every error that the other clients hide with their retries.
     pub plain: usize,
+    /// Files per second that one more client of a [`crate::Load`] uploads, while the cluster offers files. 0 for none.
+    pub files: f64,
     /// The channels that clients talk in. Missing ones are created. At least one.
     pub channels: Vec<String>,
     /// The share of messages that are private, from 0 to 1.
@@ -34,14 +36,15 @@ pub struct LoadSettings {
 }
 
 impl Default for LoadSettings {
-    /// 8 clients in 2 channels, of which 2 follow both, with 200 messages per second; one plain client; retries after 0.5 s, and
-    /// failure after 15 s.
+    /// 8 clients in 2 channels, of which 2 follow both, with 200 messages per second; one plain client; no files; retries after
+    /// 0.5 s, and failure after 15 s.
     fn default() -> Self {
         Self {
             clients: 8,
             followers: 2,
             rate: 200.0,
             plain: 1,
+            files: 0.0,
             channels: vec!["ensaio-1".to_owned(), "ensaio-2".to_owned()],
             private_share: 0.25,
             duplicate_share: 0.05,

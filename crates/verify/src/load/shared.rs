@@ -34,6 +34,8 @@ pub struct Counters {
     pub late: Counter,
     /// The number of times that a session got no answers for a while.
     pub lost: Counter,
+    /// Files that were confirmed.
+    pub files: Counter,
     /// The microseconds from each message's first attempt to its acknowledgement.
     latency: std::sync::Arc<Mutex<Histogram<u64>>>,
 }
@@ -51,6 +53,7 @@ impl Default for Counters {
             shown: Counter::default(),
             late: Counter::default(),
             lost: Counter::default(),
+            files: Counter::default(),
             latency: std::sync::Arc::new(Mutex::new(latency)),
         }
     }

@@ -287,8 +287,8 @@ impl Cluster {
         panic!("not everything works after {PATIENCE:?}: {flaw}");
     }
 
-    /// Waits until all servidores have applied the whole log, reads every history, and checks every promise. Nothing may write
-    /// any more when this is called.
+    /// Waits until all servidores have applied the whole log, reads every history and file, and checks every promise. Nothing
+    /// may write any more when this is called.
     ///
     /// # Panics
     /// If a servidor does not catch up, or a history cannot be read to its end. The message includes the report on what could be
@@ -296,7 +296,7 @@ impl Cluster {
     #[track_caller]
     pub fn audit(&mut self, ledgers: &[Ledger]) -> Report {
         self.wait_until_whole();
-        let ReadBack { histories, digests, missing } = self.read_back();
+        let ReadBack { histories, digests, missing } = self.read_back_with(ledgers);
         let report = audit(&Evidence { ledgers, histories: &histories, digests: &digests });
         assert!(missing.is_empty(), "{}; {report}", missing.join("; "));
         report
@@ -320,7 +320,12 @@ impl Cluster {
     /// Reads every servidor's history directly from it, after all have applied the same log or the time is up.
     #[track_caller]
     pub fn read_back(&self) -> ReadBack {
-        crate::read_back(&self.reach, 0, PATIENCE).expect("there are sockets left")
+        self.read_back_with(&[])
+    }
+
+    #[track_caller]
+    fn read_back_with(&self, ledgers: &[Ledger]) -> ReadBack {
+        crate::read_back(&self.reach, 0, ledgers, PATIENCE).expect("there are sockets left")
     }
 
     /// Keeps the directory when the cluster is dropped.

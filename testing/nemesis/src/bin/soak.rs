@@ -41,7 +41,13 @@ fn soak(arguments: &Arguments) -> Result<Verdict, Error> {
     let soak = Soak {
         length: Duration::from_secs_f64(arguments.minutes * 60.0),
         shape: Shape::default(),
-        load: LoadSettings { clients: 6, rate: arguments.rate, plain: 1, ..LoadSettings::default() },
+        load: LoadSettings {
+            clients: 6,
+            rate: arguments.rate,
+            plain: 1,
+            files: 1.0,
+            ..LoadSettings::default()
+        },
         folder: folder.path().to_owned(),
     };
     folder.after(soak.run())

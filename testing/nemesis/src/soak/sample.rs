@@ -10,7 +10,7 @@ use papo_kit::Metrics;
 
 /// Gauges that are no queues: their value may grow, is also reported by the system, or is only a state. All others are treated as
 /// queues, so a new gauge is checked automatically.
-const NO_QUEUES: [&str; 24] = [
+const NO_QUEUES: [&str; 27] = [
     "process_max_fds",
     "process_open_fds",
     "process_resident_memory_bytes",
@@ -26,6 +26,9 @@ const NO_QUEUES: [&str; 24] = [
     "papo_servidor_disk_full",
     "papo_servidor_disk_used_bytes",
     "papo_servidor_epoch",
+    "papo_servidor_file_bytes",
+    "papo_servidor_file_room_bytes",
+    "papo_servidor_files",
     "papo_servidor_member",
     "papo_servidor_members",
     "papo_servidor_members_desired",

@@ -34,7 +34,7 @@ fn every_kind_of_fault_in_real_processes_breaks_no_promise() {
             at_most: Duration::ZERO,
             folder: folder.path().to_owned(),
             previous: None,
-            load: LoadSettings { clients: 4, rate: 40.0, seed, ..LoadSettings::default() },
+            load: LoadSettings { clients: 4, rate: 40.0, files: 2.0, seed, ..LoadSettings::default() },
         };
         let report = run(&settings).expect("a run is possible here");
         assert!(report.flaws().is_empty(), "{:#?}", report.flaws());

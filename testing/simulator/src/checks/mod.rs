@@ -5,6 +5,7 @@
 //! answer to a client. Each is tested with hand-made bad histories, and some also with random ones (`properties`).
 
 pub mod agreement;
+pub mod files;
 pub mod p10_refusal;
 pub mod p11_growth;
 pub mod p12_erased;

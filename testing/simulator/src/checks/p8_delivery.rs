@@ -57,7 +57,9 @@ impl Deliveries {
     /// # Errors
     /// If it is not what the log says.
     pub fn published(&self, delivery: &Delivery) -> Check {
-        match self.said.get(&delivery.record.index) {
+        let said =
+            self.said.get(&delivery.record.index).map(|said| without_erased_file_names(said, delivery));
+        match said.as_ref() {
             Some(said) if said == delivery || without_text(said) == *delivery => Ok(()),
             // A new coordinator may publish a message after somebody whom it names has deleted their account.
             Some(said) if names_deleted_user(delivery) && nameless(said) == nameless(delivery) => Ok(()),
@@ -137,6 +139,14 @@ fn without_text(delivery: &Delivery) -> Delivery {
         }
     }
     delivery
+}
+
+/// Returns `said` without the names of files that `published` lacks. A servidor that learned of a file after its end never had them.
+fn without_erased_file_names(said: &Delivery, published: &Delivery) -> Delivery {
+    let mut said = said.clone();
+    let files = said.record.files_mut().zip(published.record.files());
+    files.filter(|(_, published)| published.name.is_empty()).for_each(|(said, _)| said.name.clear());
+    said
 }
 
 /// Whether the author, the recipient or anybody whom the message names has deleted their account.

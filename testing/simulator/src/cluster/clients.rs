@@ -61,6 +61,8 @@ pub struct Client {
     pub request: Option<PendingRequest>,
     /// The number of extra letters in its messages.
     pub wordy: usize,
+    /// Whether it uploads files.
+    pub has_files: bool,
     /// The share of its requests that it gives up after a few attempts.
     pub fickle: f64,
     /// The probes that it sends before anything else.
@@ -82,6 +84,7 @@ impl Client {
             patience: 20 * MS..2 * S,
             request: None,
             wordy: 0,
+            has_files: false,
             fickle: 0.1,
             probes: VecDeque::new(),
             commands: VecDeque::new(),
@@ -125,7 +128,8 @@ impl Client {
 
     fn write(&self, rng: &mut fastrand::Rng, log: &ReferenceLog) -> Box<WriteRequest> {
         let message = format!("message {} {}", self.counter, "o".repeat(self.wordy));
-        let author = Author { name: &self.name, users: &USERS, channels: &CHANNELS };
+        let author =
+            Author { name: &self.name, users: &USERS, channels: &CHANNELS, has_files: self.has_files };
         let mut write =
             write_request(&self.name, &format!("r{}", self.counter), author.draw(rng, log, &message));
         if !authorize(&mut write, log, salt(self.counter)) {
@@ -151,12 +155,15 @@ fn authorize(write: &mut WriteRequest, log: &ReferenceLog, salt: Salt) -> bool {
     record.is_some_and(|record| handler.authorize(&log.chat, author, &record).is_ok())
 }
 
-/// Returns a write under this id, for `author` or, if `author` is empty, for an operator. Names have their keys, as after a
-/// servidor has read them.
+/// Returns a write under this id, for `author` or, if `author` is empty, for an operator. Names have their keys and chunks
+/// their digests, as after a servidor has read them.
 pub fn write_request(author: &str, id: &str, payload: impl Into<Payload>) -> Box<WriteRequest> {
     let name = |display: &str| names::refer(display).expect("it can be a name");
     let mut payload = payload.into();
     if let Payload::Chat(operation) = &mut payload {
+        if let Operation::UploadChunk(chunk) = operation {
+            chunk.seal = chunk.data.clone().unwrap_or_default().digest().into();
+        }
         for part in operation.fields_mut() {
             if let Field::ExistingName(_, _, asked) | Field::NewName(_, _, asked) = part {
                 *asked = name(asked.display()).into();

@@ -8,6 +8,7 @@ use papo_core::replica::{HardState, WriteId};
 use papo_core::voters::DiskId;
 
 use super::time::Time;
+use crate::checks::files::content;
 use crate::checks::p3_convergence::at;
 
 /// What survives a power failure.
@@ -68,9 +69,16 @@ impl Content {
         self.log.get(at(what.index())).is_some_and(|entry| entry.holds(what))
     }
 
-    /// Whether this entry is stored.
+    /// Whether this entry is stored, with the bytes of its chunk unless a later entry may have erased them.
     pub fn holds(&self, entry: &Entry) -> bool {
-        self.log.get(at(entry.index)).is_some_and(|stored| stored.position() == entry.position())
+        let has_bytes = |stored: &Entry| match entry.chunk() {
+            Some(chunk) if self.committed <= entry.index || stored.bytes().is_some() => {
+                stored.bytes() == Some(&content(chunk.file, chunk.offset, chunk.len as usize))
+            }
+            _ => true,
+        };
+        let stored = self.log.get(at(entry.index));
+        stored.is_some_and(|stored| stored.position() == entry.position() && has_bytes(stored))
     }
 }
 

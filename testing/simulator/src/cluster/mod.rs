@@ -17,6 +17,7 @@ pub mod reference_log;
 mod services;
 pub mod time;
 mod turn;
+mod uploads;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, HashMap, VecDeque};

@@ -5,22 +5,32 @@ use papo_wire::names;
 use serde_json::json;
 
 use super::reference_log::ReferenceLog;
+use super::uploads;
 
 /// Who draws an operation, and from which names.
 pub(super) struct Author<'a> {
     pub(super) name: &'a str,
     pub(super) users: &'a [&'a str],
     pub(super) channels: &'a [&'a str],
+    /// Whether half of its operations are about files.
+    pub(super) has_files: bool,
 }
 
 impl Author<'_> {
     /// Returns a random operation with this text. Most often it is a message, or about a recent one.
     pub(super) fn draw(&self, rng: &mut fastrand::Rng, log: &ReferenceLog, text: &str) -> Operation {
+        if self.has_files && rng.bool() {
+            return self.draw_for_file(rng, log, text);
+        }
         let service = match rng.u8(..10) {
             0..3 => *rng.choice(&["publish", "publish", "message"]).expect("there are some"),
             3 => *rng.choice(&["edit", "edit", "delete", "react"]).expect("there are some"),
             4 => *rng.choice(&["channel", "join", "login"]).expect("there are some"),
-            _ => Operation::WIRE_NAMES[rng.usize(..Operation::WIRE_NAMES.len())],
+            _ => {
+                let others = Operation::WIRE_NAMES.iter().filter(|name| !uploads::OPERATIONS.contains(name));
+                let others: Vec<&str> = others.copied().collect();
+                others[rng.usize(..others.len())]
+            }
         };
         if Operation::requester_of(service).is_some() {
             return self.draw(rng, log, text);

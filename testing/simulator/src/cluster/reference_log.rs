@@ -12,6 +12,7 @@ use papo_core::log::{Entry, Epoch, ErasableData, Index, Name, NameRef, Payload, 
 use papo_core::voters::{ServerId, VoterHistory, VoterSet};
 
 use crate::checks::agreement::Agreement;
+use crate::checks::files::Files;
 use crate::checks::p1_durable::Durable;
 use crate::checks::p2_once::Once;
 use crate::checks::p3_convergence::{Convergence, at};
@@ -35,6 +36,8 @@ pub struct ReferenceLog {
     refusals: Refusals,
     agreement: Agreement,
     erased: Erased,
+    /// The files, and what became of them.
+    pub files: Files,
     /// The order of what pages have shown.
     pub causal: Causal,
     /// What was said, published and shown.
@@ -76,6 +79,7 @@ impl ReferenceLog {
         if applied.retry_of.is_none() {
             self.erased.applied(entry, applied.outcome);
         }
+        self.note_files(entry, applied.retry_of.is_none() && applied.outcome == Outcome::Done);
         if applied.view_update.is_some()
             && let Some(record) = self.chat.record(entry)
             && !keeps_its_name(entry, &record)
@@ -99,6 +103,16 @@ impl ReferenceLog {
             require(self.deliveries.applied(*delivery));
         }
         applied.outcome
+    }
+
+    /// Records what an entry does to files. One that took no effect must not keep a name or bytes.
+    fn note_files(&mut self, entry: &Entry, took_effect: bool) {
+        let erased = match entry.payload.operation() {
+            _ if took_effect => self.files.accepted(entry, self.chat.file_started_at(entry.index)),
+            Some(Operation::StartUpload(_) | Operation::UploadChunk(_)) => vec![entry.index],
+            _ => Vec::new(),
+        };
+        erased.into_iter().for_each(|erased| self.erased.erase(ErasableData::Text(erased), entry.index));
     }
 
     fn append_voters(&mut self, entry: &Arc<Entry>) {

@@ -16,6 +16,8 @@ use super::node::{Incoming, Node};
 use super::time::{MS, Time, US, span};
 use super::{Change, Cluster, Event, Packet};
 use crate::checks::agreement::{Agreement, Stored};
+use crate::checks::files::Place;
+use crate::checks::p3_convergence::at;
 use crate::checks::{p7_availability, p10_refusal, p11_growth, require};
 use crate::coverage::Happening;
 use crate::plan::Point;
@@ -373,6 +375,12 @@ impl Cluster {
         }
     }
 
+    /// Checks that the disk of a servidor that has applied the whole log holds every file as it was sent.
+    pub fn check_files(&self, node: usize) {
+        let Node { name, disk, .. } = &self.nodes[node];
+        require(self.reference_log.files.are_stored(name, |index| disk.content.log.get(at(index))?.bytes()));
+    }
+
     /// Compares what a servidor has applied with what the others have.
     fn check_node(&mut self, node: usize) {
         let Some(replica) = &self.nodes[node].replica else { return };
@@ -398,8 +406,14 @@ impl Cluster {
     }
 
     fn count_operation(&mut self, entry: &Entry, outcome: Outcome) {
+        let erased = self.reference_log.files.all().filter(|(_, file)| file.ended == Some(entry.index));
+        for (_, file) in erased {
+            let is_unsent = file.place.0 == Place::Unsent;
+            self.coverage.count(if is_unsent { Happening::UploadErased } else { Happening::FileErased });
+        }
         let happening = match (entry.payload.operation(), outcome) {
             (Some(Operation::EditMessage(_)), Outcome::Refused(_)) => Happening::EditRefused,
+            (Some(Operation::UploadChunk(_)), Outcome::Refused(_)) => Happening::ChunkRefused,
             (None, Outcome::Done) if matches!(entry.payload, Payload::Purge { .. }) => Happening::Purged,
             (Some(operation), Outcome::Done) => match operation {
                 Operation::EditMessage(_) => Happening::Edited,
@@ -413,6 +427,8 @@ impl Cluster {
                 Operation::DeleteChannel(_) => Happening::ChannelDeleted,
                 Operation::CreateGroup(_) => Happening::Grouped,
                 Operation::SaveMarkers(_) => Happening::MarkersSaved,
+                Operation::UploadChunk(chunk) if chunk.offset > 0 => Happening::LaterChunk,
+                _ if operation.extensions().is_some_and(|it| !it.files.is_empty()) => Happening::FileSent,
                 _ if operation.extensions().is_some_and(|it| it.reply_to.is_some()) => Happening::Replied,
                 _ => return,
             },

@@ -8,6 +8,8 @@ const S: u64 = 1_000_000;
 const FLOODS: u64 = 0xF100_D000;
 /// Mixed into the seed for cuts around brokers and proxies, for the same reason.
 const CUTS: u64 = 0xC075_0000;
+/// Mixed into the seed for files, for the same reason. One plan in three has them.
+const FILES: u64 = 0xF11E_5000;
 /// Errors of a wrong clock, in milliseconds: about 76 years ahead, and about 32 years behind.
 const LIES: [i64; 2] = [2_400_000_000_000, -1_000_000_000_000];
 
@@ -30,6 +32,7 @@ pub(super) fn plan(seed: u64) -> Plan {
         clients: clients(rng),
         services: None,
         limit: None,
+        files: fastrand::Rng::with_seed(seed ^ FILES).u8(..3) == 0,
         chaos,
         faults: faults(rng, count, chaos, grows),
         healing,

@@ -31,6 +31,10 @@ pub struct Plan {
     /// How many writes may wait at a servidor, and how many reads. `None` means the default.
     #[serde(default)]
     pub limit: Option<usize>,
+    /// Whether clients and people upload files. Without them, a run draws the same random numbers as before files existed, so
+    /// kept plans still lead to what they once found.
+    #[serde(default)]
+    pub files: bool,
     /// When the chaos ends.
     pub chaos: u64,
     /// The faults, ordered by time.

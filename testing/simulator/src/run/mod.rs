@@ -66,10 +66,11 @@ impl Run {
         for client in &plan.clients {
             let think = us(client.think);
             cluster.add_clients(1, client.requests, think / 2..think * 2);
-            cluster.clients.last_mut().expect("it was added").wordy = client.wordy;
+            let added = cluster.clients.last_mut().expect("it was added");
+            (added.wordy, added.has_files) = (client.wordy, plan.files);
         }
         if let Some(services) = &plan.services {
-            cluster.surround(services, plan.seed);
+            cluster.surround(services, plan.files, plan.seed);
         }
         Self { cluster, plan: plan.clone(), last_loss: None }
     }
@@ -101,6 +102,9 @@ impl Run {
             self.cluster.until(what, RECOVERY, |cluster| {
                 cluster.reference_log.chat.channel_to_purge().is_none() && cluster.is_settled()
             });
+        }
+        for node in (0..self.cluster.nodes.len()).filter(|node| self.cluster.nodes[*node].runs()) {
+            self.cluster.check_files(node);
         }
         self.everything_is_shown();
         (0..self.cluster.nodes.len()).for_each(|node| self.cluster.check_erased(node));

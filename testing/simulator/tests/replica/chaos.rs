@@ -47,11 +47,23 @@ fn all_promises_hold_under_random_faults() {
 /// In most plans people say too little to meet each other's edits, new names and deleted channels.
 #[test]
 fn all_promises_hold_among_busy_people() {
+    let wanted = [Happening::Edited, Happening::Renamed, Happening::Purged, Happening::MarkersSaved];
+    holds_among_busy_people(false, &wanted);
+}
+
+#[test]
+fn all_promises_hold_among_people_who_share_files() {
+    let wanted =
+        [Happening::FileErased, Happening::UploadErased, Happening::Downloaded, Happening::FileDenied];
+    holds_among_busy_people(true, &wanted);
+}
+
+fn holds_among_busy_people(files: bool, wanted: &[Happening]) {
     let (seeds, mut coverage) = (seeds(6), Coverage::default());
     for seed in 0..seeds {
         let services =
             ServicesPlan { people: 3, requests: 250, think: 5_000, wordy: 0, strict: seed % 2 == 0 };
-        let plan = Plan { clients: Vec::new(), services: Some(services), ..Plan::drawn(seed) };
+        let plan = Plan { clients: Vec::new(), services: Some(services), files, ..Plan::drawn(seed) };
         match verdict(&plan, false) {
             Ok(happened) => coverage.merge(&happened),
             Err(broken) => panic!(
@@ -62,8 +74,8 @@ fn all_promises_hold_among_busy_people() {
             ),
         }
     }
-    for happening in [Happening::Edited, Happening::Renamed, Happening::Purged, Happening::MarkersSaved] {
-        assert!(seeds < 6 || coverage.of(happening) >= 5, "too rare: {}", happening.text());
+    for happening in wanted {
+        assert!(seeds < 6 || coverage.of(*happening) >= 5, "too rare: {}", happening.text());
     }
 }
 

@@ -8,6 +8,7 @@ mod clocks;
 mod commits;
 mod disks;
 mod elections;
+mod files;
 mod founding;
 mod growth;
 mod names;

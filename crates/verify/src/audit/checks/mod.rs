@@ -18,7 +18,7 @@ use crate::audit::fate::Fate;
 /// A promise that this module checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Promise {
-    /// P1: an acknowledged message is stored, unchanged.
+    /// P1: an acknowledged message or file is stored, unchanged.
     #[serde(rename = "P1")]
     Durable,
     /// P2: a request takes effect once and gets one answer.
@@ -42,11 +42,14 @@ pub enum Promise {
     /// P10: a refused request takes no effect.
     #[serde(rename = "P10")]
     Refusal,
+    /// P12: an erased file is gone from every servidor.
+    #[serde(rename = "P12")]
+    Erased,
 }
 
 impl Promise {
     /// All promises, in order.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Durable,
         Self::Once,
         Self::Convergence,
@@ -55,6 +58,7 @@ impl Promise {
         Self::Names,
         Self::Delivery,
         Self::Refusal,
+        Self::Erased,
     ];
 }
 
@@ -69,6 +73,7 @@ impl std::fmt::Display for Promise {
             Self::Names => "P6 unique names",
             Self::Delivery => "P8 delivery",
             Self::Refusal => "P10 refusal",
+            Self::Erased => "P12 erased",
         })
     }
 }
@@ -89,7 +94,7 @@ pub struct Violation {
 }
 
 impl Violation {
-    fn new(promise: Promise, sentence: String) -> Self {
+    pub(crate) fn new(promise: Promise, sentence: String) -> Self {
         Self { promise, sentence, request_id: None, fate: None }
     }
 
@@ -113,7 +118,7 @@ pub fn check(promise: Promise, evidence: &Evidence<'_>) -> Vec<Violation> {
 }
 
 pub(crate) fn check_facts(promise: Promise, facts: &Facts<'_>) -> Vec<Violation> {
-    match promise {
+    let mut found = match promise {
         Promise::Durable => durable::check(facts),
         Promise::Once => once::check(facts),
         Promise::Convergence => convergence::check(facts),
@@ -122,5 +127,8 @@ pub(crate) fn check_facts(promise: Promise, facts: &Facts<'_>) -> Vec<Violation>
         Promise::Names => names::check(facts),
         Promise::Delivery => delivery::check(facts),
         Promise::Refusal => refusal::check(facts),
-    }
+        Promise::Erased => Vec::new(),
+    };
+    found.extend(facts.files.violations.iter().filter(|violation| violation.promise == promise).cloned());
+    found
 }

@@ -1,9 +1,11 @@
 //! Hand-made evidence: the load of a drill, and the histories of the servidores.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::audit::{Act, Entry, Event, HistoryDump, Record, StateDigest};
+use crate::audit::{Act, Entry, Event, FileContent, HistoryDump, Record, StateDigest};
 use papo_client::operation::SendToChannel;
+use papo_core::chat::FileId;
 
 use crate::Verdict;
 use crate::evidence::Evidence;
@@ -34,6 +36,8 @@ pub(super) struct Story {
     pub(super) end: u64,
     /// Changes the history of the third servidor.
     pub(super) corrupt: Corruption,
+    /// What each servidor gives for files.
+    pub(super) files: [BTreeMap<FileId, Option<FileContent>>; 3],
 }
 
 /// The outcome of a message.
@@ -67,6 +71,7 @@ impl Story {
             missing: Vec::new(),
             end: END,
             corrupt: Box::new(|_| {}),
+            files: Default::default(),
         }
     }
 
@@ -117,7 +122,7 @@ impl Story {
         self.happens("eva", ms, Event::CaughtUp { index: END });
     }
 
-    fn happens(&mut self, client: &str, ms: u64, event: Event) {
+    pub(super) fn happens(&mut self, client: &str, ms: u64, event: Event) {
         self.entries.push(Entry { at: ms * 1000, client: client.to_owned(), event });
     }
 
@@ -136,6 +141,7 @@ impl Story {
             let mut dump = HistoryDump::everything(servidor, 0);
             dump.upto = self.end;
             dump.records = self.records.clone();
+            dump.files = self.files[number].clone();
             if number == 2 {
                 (self.corrupt)(&mut dump.records);
             }

@@ -48,6 +48,7 @@ fn an_upgrade_a_rollback_and_a_finished_upgrade_lose_nothing() {
 
     println!("finishing");
     story.finish();
+    story.load.wait_for_files(8);
     story.delete(written_after_rollback);
     story.assert_disk_is_refused_by(previous);
 
@@ -97,7 +98,7 @@ impl Story {
             &json!({ "session": session, "channel": CHANNEL, "request_id": "channel" }),
         );
         let people = People::enter(&cluster, &gateway, previous);
-        Self { people, load: Load::start(&cluster), gateway, cluster, session }
+        Self { people, load: Load::with_files(&cluster, 4.0), gateway, cluster, session }
     }
 
     fn process(&mut self, name: &str) -> &mut Process {

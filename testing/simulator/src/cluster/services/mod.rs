@@ -127,11 +127,11 @@ pub(super) enum Side {
 impl Cluster {
     /// Adds the services: two brokers, two proxies, a referencia, and the planned clients. `seed` decides what their connections
     /// lose.
-    pub fn surround(&mut self, plan: &ServicesPlan, seed: u64) {
+    pub fn surround(&mut self, plan: &ServicesPlan, has_files: bool, seed: u64) {
         let services = Services {
             brokers: (0..2).map(Broker::new).collect(),
             proxies: (0..2).map(|_| RealProxy::default()).collect(),
-            people: (0..plan.people).map(|number| Person::new(number, plan)).collect(),
+            people: (0..plan.people).map(|number| Person::new(number, plan, has_files)).collect(),
             requests: AllRequests::default(),
             ranks: Ranks::new(),
             wires: Wires::new(seed),

@@ -9,14 +9,14 @@ use papo_client::{
     Answer, Answered, Ask, Event, PageRange, Reason, RequestId, RequestOutcome, Saved, SessionOptions, Timing,
 };
 use papo_core::chat::query::{Query, QueryReply};
-use papo_core::chat::{ConversationName, ConversationTopic, Operation, Record, RequestKey};
-use papo_core::log::{self, ErasableData};
+use papo_core::chat::{ConversationName, ConversationTopic, Operation, Record, Refusal, RequestKey};
+use papo_core::log::{self, ErasableData, NameKind};
 use papo_proxy::subscriptions::judge;
 use papo_transport::Frames;
-use papo_wire::Secret;
 use papo_wire::publication::Publication;
 use papo_wire::reply::Reply;
 use papo_wire::topic::Topic;
+use papo_wire::{Secret, names};
 use serde_json::json;
 
 use super::{ServiceEvent, Side};
@@ -26,6 +26,7 @@ use crate::cluster::clients::Probe;
 use crate::cluster::operations::Author;
 use crate::cluster::reference_log::ReferenceLog;
 use crate::cluster::time::{MS, Time};
+use crate::cluster::uploads;
 use crate::coverage::Happening;
 use crate::plan::{ServicesPlan, us};
 
@@ -44,6 +45,9 @@ pub(super) struct Person {
     think: Time,
     /// The number of extra letters in its messages.
     wordy: usize,
+    has_files: bool,
+    /// The read that it waits for.
+    query: Option<Query>,
     /// Its subscriptions at its proxy: the topic as the session spells it, by the topic's key.
     pub(super) subscriptions: BTreeMap<Vec<u8>, Vec<u8>>,
     /// Whether it waits for an answer.
@@ -62,7 +66,7 @@ pub(super) struct Person {
 }
 
 impl Person {
-    pub(super) fn new(number: usize, plan: &ServicesPlan) -> Self {
+    pub(super) fn new(number: usize, plan: &ServicesPlan, has_files: bool) -> Self {
         // Quicker than a person at a terminal, because runs are short.
         let timing = Timing { retry: std::time::Duration::from_millis(500), ..Timing::default() };
         Self {
@@ -73,6 +77,8 @@ impl Person {
             requests: plan.requests,
             think: us(plan.think),
             wordy: plan.wordy,
+            has_files,
+            query: None,
             subscriptions: BTreeMap::new(),
             busy: false,
             writes: false,
@@ -149,7 +155,11 @@ impl Person {
     /// Chooses a request.
     fn next_request(&self, rng: &mut fastrand::Rng, log: &ReferenceLog) -> Ask {
         let channel = CHANNELS[rng.usize(..CHANNELS.len())];
-        let author = Author { name: &self.name, users: &PEOPLE, channels: &CHANNELS };
+        let author =
+            Author { name: &self.name, users: &PEOPLE, channels: &CHANNELS, has_files: self.has_files };
+        if let Some(query) = uploads::draw_read(rng, log).filter(|_| rng.u8(..5) == 0) {
+            return Ask::Read(query);
+        }
         match rng.u8(..24) {
             0 | 1 => {
                 let of = ConversationName::Channel(channel.to_owned());
@@ -203,6 +213,7 @@ impl Cluster {
         }
         let it = &mut self.services_mut().people[person];
         it.busy = true;
+        it.query = if let Ask::Read(query) = &ask { Some(query.clone()) } else { None };
         // A login with a proven name creates a session without writing to the log.
         let may_write_nothing = match &ask {
             Ask::Login { password, .. } => password.is_some(),
@@ -346,6 +357,26 @@ impl Cluster {
         require(p5_session::answered(name, mentioned.into_iter().max().unwrap_or(0), index));
     }
 
+    /// Checks the answer to a person's read of a file, which reflects `index`.
+    fn check_file_reply(&mut self, person: usize, index: log::Index, reply: &QueryReply) {
+        let it = &self.services.as_ref().expect("people are among them").people[person];
+        let ReferenceLog { chat, files, .. } = &self.reference_log;
+        let file = match (&it.query, reply) {
+            (Some(Query::DescribeFile(asked)), _) => asked.file,
+            (Some(Query::Download(asked)), QueryReply::Download(part)) => {
+                require(files.downloaded(asked.file, asked.offset, index, &part.data));
+                self.coverage.add(Happening::Downloaded, u64::from(!part.data.is_empty()));
+                asked.file
+            }
+            _ => return,
+        };
+        let reader = names::refer(&it.name).ok().and_then(|name| chat.id_of(NameKind::User, &name));
+        // Somebody else may have deleted the account since. Earlier members of a channel are not known either.
+        let Some(reader) = reader else { return };
+        let is_member = |channel| index < chat.last_applied() || chat.may_read(Some(reader), channel);
+        require(files.may_get(file, reader, index, is_member));
+    }
+
     fn person_has_answer(&mut self, person: usize, name: &str, answered: Answered) {
         let Answered { request, seen, index, outcome, service } = answered;
         let id = log::RequestId::Client(request.as_str().to_owned());
@@ -369,6 +400,7 @@ impl Cluster {
                 }
                 if let Answer::Read(reply) = &answer {
                     self.check_reply(name, index, reply);
+                    self.check_file_reply(person, index, reply);
                 }
                 if self.services_mut().people[person].writes {
                     self.reference_log.acknowledged(&id, index, papo_core::chat::Outcome::Done);
@@ -378,6 +410,9 @@ impl Cluster {
             RequestOutcome::Unknown(_) => self.coverage.count(Happening::Unknown),
             RequestOutcome::Refused(failure) if failure.reason == Reason::IdReused => {
                 require(p2_once::mistaken(RequestKey::of(name, &id)));
+            }
+            RequestOutcome::Refused(failure) if failure.reason == Refusal::NoSuchFile.into() => {
+                self.coverage.add(Happening::FileDenied, u64::from(!service.is_write()));
             }
             RequestOutcome::Refused(_) | RequestOutcome::Failed(_) => {}
         }

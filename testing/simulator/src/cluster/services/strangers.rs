@@ -4,7 +4,7 @@
 use papo_client::operation::Join;
 use papo_core::chat::Record;
 use papo_core::chat::operation::Field;
-use papo_core::chat::query::{Channels, Users};
+use papo_core::chat::query::{Channels, QueryReply, Users};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{ErasableData, Name};
 use papo_transport::Frames;
@@ -16,8 +16,10 @@ use papo_wire::{admin, names, peer};
 
 use super::people::CHANNELS;
 use super::{ServiceEvent, Side};
+use crate::checks::{broken, require};
 use crate::cluster::Cluster;
 use crate::cluster::node::Incoming;
+use crate::cluster::uploads;
 use crate::coverage::Happening;
 
 /// The identity of strangers at a broker. No person has it.
@@ -91,6 +93,11 @@ impl Cluster {
     }
 
     fn readers_request(&mut self) -> Vec<u8> {
+        if let Some(query) =
+            uploads::draw_read(&mut self.rng, &self.reference_log).filter(|_| self.rng.u8(..4) == 0)
+        {
+            return Request::new(Body::Read(query)).encode();
+        }
         let channel = || names::refer(CHANNELS[0]).expect("it is a name");
         let (one, other) = (self.rng.u64(..50), self.rng.u64(..50));
         let page = match self.rng.u8(..4) {
@@ -141,6 +148,9 @@ impl Cluster {
             Ok(Answer::Export(page)) => page.entries,
             Ok(Answer::History(page)) => page.messages.into_iter().map(|message| message.record).collect(),
             Ok(Answer::Sync(page)) => page.messages.into_iter().map(|message| message.record).collect(),
+            Ok(Answer::Read(QueryReply::DescribeFile(_) | QueryReply::Download(_))) => {
+                return require(broken("P13 private", "a file was given to somebody without a session"));
+            }
             Ok(_) => return self.coverage.count(Happening::AskedItself),
             Err(_) => return self.coverage.count(Happening::ToldNothing),
         };

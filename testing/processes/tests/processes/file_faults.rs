@@ -1,0 +1,277 @@
+//! Files while servidores are killed, and their disks are replaced, small or damaged.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use papo_client::operation::{SendToChannel, StartUpload};
+use papo_client::transfer::{self, Chunks, TransferError};
+use papo_client::{Answer, Failure, Operation, Refusal, RequestId};
+use papo_core::chat::{CHUNK_BYTES, FileId};
+use papo_kit::cluster::{Cluster, PATIENCE, ProcessExit, local};
+use papo_kit::{Asker, PlainClient, Verdict, Volume, metric, until};
+use papo_processes::{Load, ask};
+use papo_wire::reply::Reply;
+use papo_wire::request::{Body, Request};
+use serde_json::{Value, json};
+
+use crate::deleting::telling;
+
+/// A broker answers everything within 5 s, if only with an error.
+const ANSWER: Duration = Duration::from_secs(8);
+const MIB: usize = 1 << 20;
+
+/// A user who owns the channels `geral` and `antigo`.
+struct Ana {
+    asker: Asker,
+    plain: PlainClient,
+    session: String,
+    seen: u64,
+}
+
+impl Ana {
+    fn enter(cluster: &Cluster) -> Self {
+        let mut plain = PlainClient::new(cluster.port("broker-1"));
+        let login = ask(&mut plain, "login", &json!({"user": "ana", "request_id": "login"}));
+        let session = login.data["session"].as_str().expect("a session").to_owned();
+        let mut ana = Self { asker: asker(cluster, "broker-1"), plain, session, seen: login.index() };
+        for channel in ["geral", "antigo"] {
+            ana.write("channel", json!({ "channel": channel }));
+        }
+        ana
+    }
+
+    /// Retries a request until its answer is final.
+    fn call(&mut self, body: Body) -> Result<Answer, Failure> {
+        let (session, request_id) = (Some(self.session.clone()), Some(RequestId::random().to_string()));
+        let request = Request { session, request_id, seen: self.seen, ..Request::new(body) };
+        let reply = until("the answer is final", PATIENCE, || {
+            let reply = Reply::decode(&self.asker.ask(&request, ANSWER)?).expect("a reply");
+            reply.answer.as_ref().err().is_none_or(|it| !it.reason.is_worth_a_retry()).then_some(reply)
+        });
+        self.seen = self.seen.max(reply.index);
+        reply.answer
+    }
+
+    fn write(&mut self, service: &str, keys: Value) {
+        let operation = Operation::read(service, keys).expect("its keys").expect("an operation");
+        self.call(Body::Write(operation)).unwrap_or_else(|failure| panic!("{service}: {failure}"));
+    }
+
+    fn upload(&mut self, name: &str, bytes: &[u8]) -> Result<FileId, TransferError> {
+        transfer::upload(&mut |body| self.call(body), name, bytes.len() as u64, bytes)
+    }
+
+    /// Sends a message with the file, and returns its index.
+    fn publish(&mut self, channel: &str, file: FileId) -> u64 {
+        let mut message = SendToChannel::new(channel.into(), "".into());
+        message.extensions.files = vec![file.into()];
+        self.call(Body::Write(message.into())).expect("the file is complete");
+        self.seen
+    }
+}
+
+fn asker(cluster: &Cluster, name: &str) -> Asker {
+    Asker::new(&cluster.reach().context, local(cluster.port(name)).into()).expect("there are sockets left")
+}
+
+/// Returns `size` bytes of numbered lines with this word.
+fn lines(word: &str, size: usize) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    for number in 0.. {
+        if bytes.len() >= size {
+            break;
+        }
+        bytes.extend_from_slice(format!("{word} {number:>100}\n").as_bytes());
+    }
+    bytes.truncate(size);
+    bytes
+}
+
+/// Downloads a file from the servidor itself, once it has applied the log up to `seen`.
+fn copy_at(
+    cluster: &Cluster,
+    servidor: &str,
+    file: FileId,
+    size: usize,
+    seen: u64,
+) -> Result<Vec<u8>, TransferError> {
+    until("it has caught up", PATIENCE, || cluster.status(servidor).filter(|status| status.applied >= seen));
+    let (mut asker, mut bytes) = (asker(cluster, servidor), Vec::new());
+    let mut call = |body| {
+        let request = Request::new(body);
+        let reply = until("it answers", PATIENCE, || asker.ask(&request, ANSWER));
+        Reply::decode(&reply).expect("a reply").answer
+    };
+    transfer::download(&mut call, file, size as u64, true, &mut bytes).map(|()| bytes)
+}
+
+/// Returns the size of everything below `directory`.
+fn size_of(directory: &Path) -> u64 {
+    let entries = fs::read_dir(directory).into_iter().flatten().flatten();
+    let size = |path: PathBuf| {
+        if path.is_dir() { size_of(&path) } else { fs::metadata(path).map_or(0, |it| it.len()) }
+    };
+    entries.map(|entry| size(entry.path())).sum()
+}
+
+#[test]
+fn files_are_equal_everywhere_after_a_killed_coordinator_and_a_replaced_disk() {
+    let mut cluster = Cluster::start();
+    let load = Load::with_files(&cluster, 20.0);
+    let mut ana = Ana::enter(&cluster);
+    let bytes = lines("o relatório", 4 * CHUNK_BYTES + 17);
+    let start = StartUpload::new("relatório.txt", Some(bytes.len() as u64));
+    let Ok(Answer::Done(_, started)) = ana.call(Body::Write(start.into())) else { panic!("it is refused") };
+    let file = started.file.expect("an id");
+    load.wait_for_files(8);
+
+    let coordinator = cluster.coordinator();
+    for (number, chunk) in Chunks::new(file, 0, bytes.len() as u64, &bytes[..]).enumerate() {
+        if number == 2 {
+            cluster.process(&coordinator).kill9();
+        }
+        ana.call(Body::Write(chunk.expect("it is in memory").into())).expect("the upload goes on");
+    }
+    ana.publish("geral", file);
+    cluster.process(&coordinator).start();
+    cluster.wait_until_whole();
+
+    let replaced = cluster.follower();
+    cluster.process(&replaced).kill9();
+    cluster.wipe_data(&replaced);
+    load.wait_for_files(4);
+    cluster.process(&replaced).start();
+    cluster.wait_until_whole();
+
+    let report = cluster.audit(&[load.finish()]);
+    assert!(report.verdict == Verdict::Pass && report.files.kept > 0 && report.files.erased > 0, "{report}");
+    for servidor in cluster.servidores() {
+        let copy = copy_at(&cluster, &servidor, file, bytes.len(), ana.seen).expect("it has the file");
+        assert!(copy == bytes, "{servidor} has other bytes");
+    }
+}
+
+#[test]
+fn erased_files_leave_neither_bytes_nor_names_on_any_disk_even_after_an_absence() {
+    const BYTES: [&str; 3] = ["bytes da mensagem", "bytes do canal", "bytes cancelados"];
+    const NAMES: [&str; 3] = ["nome-da-mensagem.txt", "nome-do-canal.txt", "nome-cancelado.txt"];
+    const KEPT: &str = "bytes que ficam";
+    let mut cluster = Cluster::start();
+    let mut ana = Ana::enter(&cluster);
+    let [in_message, in_channel, unsent] =
+        [0, 1, 2].map(|n| ana.upload(NAMES[n], &lines(BYTES[n], CHUNK_BYTES + 500)).expect("there is room"));
+    let kept = ana.upload("fica.txt", KEPT.as_bytes()).expect("there is room");
+    let message = ana.publish("geral", in_message);
+    ana.publish("antigo", in_channel);
+    ana.publish("geral", kept);
+    let words = [BYTES, NAMES].concat();
+    for (servidor, word) in
+        cluster.servidores().iter().flat_map(|it| words.iter().map(move |word| (it, word)))
+    {
+        until("the search finds what is there", PATIENCE, || telling(&cluster.data(servidor), &[word]).pop());
+    }
+
+    let away = cluster.follower();
+    until("it has everything", PATIENCE, || {
+        cluster.status(&away).filter(|status| status.applied >= ana.seen)
+    });
+    cluster.process(&away).kill9();
+    ana.write("delete", json!({ "target": message }));
+    ana.write("delete_channel", json!({"channel": "antigo"}));
+    ana.write("cancel_upload", json!({ "file": unsent }));
+    let wait_until_erased = |data: &Path| {
+        until("nothing is found", PATIENCE, || telling(data, &words).is_empty().then_some(()));
+        until("the space is free", PATIENCE, || (size_of(&data.join("files")) < 1000).then_some(()));
+        assert!(!telling(data, &[KEPT]).is_empty(), "too much is gone from {}", data.display());
+    };
+    for servidor in cluster.servidores().iter().filter(|servidor| **servidor != away) {
+        wait_until_erased(&cluster.data(servidor));
+    }
+    assert!(!telling(&cluster.data(&away), &BYTES).is_empty(), "a servidor that is offline still has them");
+
+    cluster.process(&away).start();
+    cluster.wait_until_whole();
+    wait_until_erased(&cluster.data(&away));
+    let storage = ask(&mut ana.plain, "storage", &json!({"session": ana.session, "seen": ana.seen}));
+    assert_eq!(storage.data["chat_used"], KEPT.len(), "{storage:?}");
+    cluster.assert_alike();
+}
+
+#[test]
+fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
+    const SMALLEST: usize = 12 * MIB;
+    let mut cluster = Cluster::start();
+    let smallest = cluster.follower();
+    let mut volumes = Vec::new();
+    for servidor in cluster.servidores() {
+        assert_eq!(cluster.process(&servidor).terminate(), ProcessExit::Exited(0));
+        let size = if servidor == smallest { SMALLEST } else { 4 * SMALLEST };
+        volumes.push(
+            Volume::over(&cluster.data(&servidor), size as u64)
+                .expect("run it as root: it mounts file systems"),
+        );
+    }
+    cluster.start_all();
+    cluster.wait_until_whole();
+    let coordinator = cluster.coordinator();
+    let mut ana = Ana::enter(&cluster);
+    // Servidores tell of their room once the chat has a file.
+    ana.upload("primeiro.txt", b"oi").expect("there is room");
+    until("the coordinator knows the smallest disk", PATIENCE, || {
+        metric(cluster.http_port(&coordinator), "papo_servidor_file_room_bytes")
+            .filter(|room| *room < SMALLEST as f64)
+    });
+    let is_no_room =
+        |error| matches!(error, TransferError::Chat(failure) if failure.reason == Refusal::NoRoom.into());
+    assert!(ana.upload("grande.txt", &vec![0; SMALLEST]).is_err_and(is_no_room));
+
+    let (bytes, mut messages) = (lines("enchimento", MIB), Vec::new());
+    let refusal = loop {
+        match ana.upload("enchimento.txt", &bytes) {
+            Ok(file) => messages.push(ana.publish("geral", file)),
+            Err(error) => break error,
+        }
+        assert!(messages.len() * MIB <= SMALLEST * 3 / 4, "files took the room of messages");
+    };
+    assert!(is_no_room(refusal) && messages.len() >= 2, "after {} files", messages.len());
+
+    // Without the other follower, every message needs the smallest disk.
+    let other = cluster.servidores().into_iter().find(|name| *name != smallest && *name != coordinator);
+    cluster.process(&other.expect("there are three")).kill9();
+    for number in 0..50 {
+        ana.write("publish", json!({"channel": "geral", "message": format!("ainda cabe {number}")}));
+    }
+    assert_eq!(metric(cluster.http_port(&smallest), "papo_servidor_disk_full"), Some(0.0));
+
+    for message in messages {
+        ana.write("delete", json!({ "target": message }));
+    }
+    until("there is room again", PATIENCE, || ana.upload("de novo.txt", &bytes).ok());
+}
+
+#[test]
+fn a_damaged_chunk_is_never_served() {
+    const WORD: &str = "o contrato";
+    let mut cluster = Cluster::start();
+    let mut ana = Ana::enter(&cluster);
+    let bytes = lines(WORD, 5000);
+    let file = ana.upload("contrato.txt", &bytes).expect("there is room");
+    ana.publish("geral", file);
+    let damaged = cluster.follower();
+    assert!(copy_at(&cluster, &damaged, file, bytes.len(), ana.seen).is_ok_and(|copy| copy == bytes));
+
+    let chunk = telling(&cluster.data(&damaged).join("files"), &[WORD]).pop().expect("it is on the disk");
+    let mut stored = fs::read(&chunk).expect("it is ours");
+    stored[2500] ^= 1;
+    fs::write(&chunk, stored).expect("it is ours");
+    let copy = copy_at(&cluster, &damaged, file, bytes.len(), ana.seen);
+    assert!(!copy.is_ok_and(|copy| copy != bytes), "the damaged bytes were served");
+    // Brokers send reads to each servidor in turn.
+    for _ in 0..6 {
+        let mut copy = Vec::new();
+        transfer::download(&mut |body| ana.call(body), file, bytes.len() as u64, false, &mut copy)
+            .expect("two have it");
+        assert!(copy == bytes, "the damaged bytes were served");
+    }
+}
