@@ -127,6 +127,14 @@ test('a failed file holds its message back until it is tried again, or the messa
   assert.deepEqual([client.drawer.get(`draft:${ID}`), uploads.inDraft(ID)[0].id, page.open('publish')], ['see this\ntyped since', 'f2', []]);
 });
 
+test('a bucket that fails is reported, not waited out like a lost connection', async () => {
+  const page = await open();
+  await page.begin(fileOf('a', 5), 'f1');
+  await page.part(503, { reason: 'bucket_failed' });
+  assert.deepEqual(page.failures(), ['bucket_failed']);
+  assert.match(page.notices.join(), /storage for files does not answer/);
+});
+
 test('a reload keeps complete files and their message, and names the interrupted ones', async () => {
   const shelf = new Shelf();
   const before = await open(shelf);

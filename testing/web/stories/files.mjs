@@ -13,6 +13,8 @@ const EN = { locale: 'en' };
 const FIELD = 'papo-composer textarea';
 const PARTS = /\/api\/v1\/files\/\w+\?offset=/;
 const SENT = 'article:not(.pending)';
+/** It appears once the page knows that the chat takes files. */
+const CLIP = '[name=attach]';
 
 /** Adds segments to a JPEG. */
 const withSegments = (jpeg, ...segments) => bytes(jpeg.subarray(0, 2), ...segments, jpeg.subarray(2));
@@ -22,6 +24,7 @@ test('files: a photo arrives upright and without its location, sound plays, and 
   await meet('album', ada, ben);
   const original = await photo(ada, 3200, 2400);
   const [name, page] = ['<img src=x> relatório.html', bytes('<script>alert(1)</script>')];
+  await ada.waitForSelector(CLIP);
   assert.ok(await give(ada, FIELD, 'paste', { 'cells.png': png(9, 9) }, { 'text/plain': '1\t2', 'text/html': '<td>1<td>2' }), 'cells of a spreadsheet are text');
   await give(ada, FIELD, 'paste', { 'beach.jpg': withSegments(original, exifSegment({ gps: 'place', orientation: 6 })) });
   assert.ok(!(await give(ada, 'papo-sidebar', 'drop', { 'shot.png': png(600, 400) })), 'the browser would open the file');
@@ -44,11 +47,14 @@ test('files: a photo arrives upright and without its location, sound plays, and 
 
   // The row is drawn again when its text changes.
   await ben.$eval('audio', (audio) => Object.assign(audio, { loop: true }).play());
-  await ada.waitForSelector(`${SENT} papo-attachments`);
+  // A message is confirmed before its record arrives, and can be edited only then.
+  await ada.hover(SENT, { position: { x: 6, y: 12 } });
+  await ada.waitForSelector(`${SENT} [data-action=edit]`);
   await ada.press(FIELD, 'ArrowUp');
   await ada.fill('.editor textarea', 'From the weekend');
   await ada.keyboard.press('Enter');
   await settled(ben, 'From the weekend');
+  await ada.waitForSelector(`${SENT}:has(.edited)`);
   assert.ok(await ben.$eval('audio', ({ paused }) => !paused));
 
   await ada.press(`${SENT} [title="beach.jpg"]`, 'Enter');
@@ -61,8 +67,9 @@ test('files: a photo arrives upright and without its location, sound plays, and 
   await ada.keyboard.press('Escape');
 
   await ben.tap('[title="shot.png"]');
+  await ben.waitForSelector('.viewer [data-state=shown]');
   await act(ada, SENT, 'delete');
-  await ada.click('dialog:has-text("beach.jpg") .danger');
+  await ada.click('dialog:has-text("beach.jpg"):has-text("and its files") .danger');
   await gone(ben, '.viewer');
 });
 
@@ -82,7 +89,8 @@ test('files: pictures move nothing when they arrive, and huge ones are not decod
   await page.route('**/api/v1/files/*', (route) => released.then(() => route.continue()));
   await page.reload({ waitUntil: 'commit' });
   const places = () => page.$$eval('article, article img', (all) => all.map((one) => [one.tagName, one.offsetWidth, one.offsetHeight]));
-  await page.waitForSelector('.frame');
+  await page.waitForSelector(`${SENT} .frame`);
+  await page.waitForSelector(`${SENT} .file`);
   const before = await places();
   release();
   await page.waitForSelector('.frame [data-state=shown]');
@@ -119,15 +127,16 @@ test('files: in a thread, one is cancelled, and a reload says what it has interr
   await go(page, '#/p/Finn');
   await say(page, 'Notes');
   await act(page, SENT, 'reply');
-  await page.waitForSelector(`${PANEL} textarea`);
+  await page.waitForSelector(`${PANEL} ${CLIP}`);
   await give(page, `${PANEL} .log`, 'drop', { 'done.txt': bytes('done') });
   await page.waitForSelector(`${PANEL} .upload[data-state=complete]`);
   await page.route(PARTS, () => {});
-  await pick(page, { 'slow.txt': bytes('slow'), 'wrong.txt': bytes('wrong') }, `${PANEL} [name=attach]`);
+  await pick(page, { 'slow.txt': bytes('slow'), 'wrong.txt': bytes('wrong') }, `${PANEL} ${CLIP}`);
   await page.fill(`${PANEL} textarea`, 'All of them');
   await page.keyboard.press('Enter');
   await page.press('article .upload:has-text("wrong.txt") .icon-button', 'Enter');
   await page.waitForSelector('.notice:has-text("back in your draft")');
+  await gone(page, '.held');
   await page.keyboard.press('Enter');
   await page.waitForSelector('.held');
 
@@ -164,7 +173,9 @@ test('files: the page says why it takes none that is too large, no folder, and n
 
   change = (text) => text.replace(/"cluster_version":\d+/, '"cluster_version":1').replace('"upload"', '"other"');
   await page.reload();
-  await page.waitForSelector('[name=attach][hidden]', { state: 'attached' });
+  // The clip is also hidden until the chat has answered.
+  await page.waitForFunction(() => document.querySelector('papo-composer')?.client.features.isUpgrading);
+  await page.waitForSelector(`${CLIP}[hidden]`, { state: 'attached' });
   await give(page, FIELD, 'paste', { 'a.png': png(9, 9) });
   await page.waitForSelector('.notice:has-text("atualização do chat")');
   assert.equal(await page.locator('.upload').count(), 0);

@@ -166,7 +166,7 @@ function focusControl(message, step) {
 /** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
 function askToDelete({ people }, { from, bot, text, files }) {
   const quote = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })), h('p', { dir: 'auto' }, summaryOf(text, files)));
-  return confirm({ title: t.timeline.deleteTitle, text: t.timeline.deleteText, action: t.actions.delete }, quote);
+  return confirm({ title: t.timeline.deleteTitle, text: files?.length ? t.files.deleteText : t.timeline.deleteText, action: t.actions.delete }, quote);
 }
 
 /** @param {import('../logic/client.js').Client} client @param {string} address @returns {Promise<void>} */

@@ -12,6 +12,8 @@ const SHORTEST_PAUSE = 300;
 const LONGEST_PAUSE = 5000;
 /** What a gateway answers that is busy or of an earlier release, and a proxy that has none. 401 ends when the page has its new session. */
 const PASSING_STATUS = [0, 401, 404, 405, 408, 429, 500, 502, 503, 504];
+/** Refusals that have such a status, but that waiting does not end. */
+const FINAL = ['no_such_file', 'bucket_failed'];
 
 /** The limits that a file can exceed, each with its numbers. @param {Room} room @returns {UploadFailure[]} */
 export const limitsOf = ({ max_file_size, account_quota, chat_quota, account_used, chat_used }) => [
@@ -90,7 +92,7 @@ export class Transfer {
       // A part may have been stored in half, and must begin at a multiple of its size all the same.
       const next = received >= blob.size ? blob.size : received - (received % PART);
       if (next > offset) this.#advance();
-      else if (received >= 0 || PASSING.has(reason) || (PASSING_STATUS.includes(status) && reason !== 'no_such_file')) await this.#pause();
+      else if (received >= 0 || PASSING.has(reason) || (PASSING_STATUS.includes(status) && !FINAL.includes(reason))) await this.#pause();
       else throw { reason: reason ?? (status === 413 ? 'proxy_limit' : 'intercepted'), description };
       if (received >= 0) count((offset = next));
     }
