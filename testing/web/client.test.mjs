@@ -53,3 +53,14 @@ test('a new browser looks for private conversations until it has found them', as
   await page.wait(1000);
   assert.equal((await load()).open('history').length, 0);
 });
+
+test('a shown channel that was left while the page was offline gets its details again, and so can be joined', async () => {
+  const session = await Session.open(VERSION_1);
+  const { client, gateway } = session;
+  client.show('#geral');
+  while (session.open('about').length) await session.answer('about', { channel: 'geral', users: ['ana'] });
+  gateway.tell({ event: 'login', user: 'ana' }, { event: 'caught_up', index: 101 });
+  await session.answer('about', { channel: 'geral', users: [] });
+  const { joined, about } = client.store.get('#geral');
+  assert.deepEqual([joined, about.users], [false, []]);
+});

@@ -29,11 +29,20 @@ export async function call(address, method, body) {
   throw Object.assign(new RequestError({ ...answer, reason }), { ...answer, reason, status });
 }
 
+/** The latest change of the password. @type {Promise<unknown>} */
+let changing = Promise.resolve();
+
 /**
  * Calls the gateway's session API. The session itself is in a cookie that no script can read.
  * @param {'GET'|'POST'|'PUT'|'DELETE'} method @param {object} [body] @param {string} [query] @returns {Promise<Session>}
  */
-export const session = (method, body, query = '') => call(`session${query}`, method, body);
+export async function session(method, body, query = '') {
+  // A new password ends the session before its answer brings the next one. Asking in between would log the user out.
+  if (method === 'GET') await changing;
+  const answer = call(`session${query}`, method, body);
+  if (method === 'PUT') changing = answer.catch(() => {});
+  return answer;
+}
 
 /** Logs in or registers, and checks that the browser has kept the cookie. @param {object} attempt @returns {Promise<Session>} */
 export async function logIn(attempt) {

@@ -175,9 +175,9 @@ export class Client extends EventTarget {
   }
 
   #caughtUp() {
-    // Signals of joins and leaves are not repeated.
+    // Signals of joins and leaves are not repeated. A channel that was left on another device has just lost its details.
     const shown = this.store.shown && this.store.get(this.store.shown);
-    if (shown && shown.about) this.loadAbout(shown.id);
+    if (shown && (shown.about || !shown.joined)) this.loadAbout(shown.id);
     this.#discover();
     const missed = this.#missed;
     if (missed) this.notice((t) => t.missed(missed));
