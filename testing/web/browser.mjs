@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as chat from './chat.mjs';
 import { inspect } from './inspect.mjs';
-import { enter, go, join, LANGUAGES, logIn, open, PHONE, request, say, settled, texts, WIDE } from './people.mjs';
-import { address, browser } from './stage.mjs';
+import { enter, go, join, LANGUAGES, logOutBy, open, PHONE, request, say, settled, texts, WIDE } from './people.mjs';
+import { address, arrive, browser, comeBack } from './stage.mjs';
 // This story needs a chat that nobody has used.
 import './stories/newcomers.mjs';
 import './stories/messages.mjs';
@@ -138,16 +138,15 @@ test('what people write is never markup', async () => {
   assert.ok((await texts(caio)).includes(text));
 });
 
-test('a new browser knows which channels are private', async () => {
+test('a new browser knows which channels are private', async (context) => {
   await request(ana, [{ service: 'channel', channel: 'Surpresa', private: true }]);
-  const page = await open(browser, address);
-  await logIn(page, 'Ana');
+  const page = await comeBack(context, 'Ana');
   await page.waitForSelector('papo-sidebar a:has-text("Surpresa") [data-icon=lock]');
   await page.waitForSelector(`papo-sidebar a:has-text("${CHANNEL}") [data-icon=hash]`);
 });
 
-test('two tabs of one person agree on the channels, and on the end of the session', async () => {
-  const one = await enter(browser, address, 'Davi');
+test('two tabs of one person agree on the channels, and on the end of the session', async (context) => {
+  const one = await arrive(context, 'Davi');
   const two = await one.context().newPage();
   await two.goto(address);
   await two.waitForSelector('papo-sidebar');
@@ -161,8 +160,7 @@ test('two tabs of one person agree on the channels, and on the end of the sessio
 /** Logs out, which leaves nothing of the user in the browser. */
 async function logOut(page, t = LANGUAGES['pt-BR']) {
   await page.click(`[title="${t.sidebar.settings}"]`);
-  await page.click(`dialog :text-is("${t.settings.logout}")`);
-  await page.waitForSelector('papo-login');
+  await logOutBy(page, `dialog :text-is("${t.settings.logout}")`);
   await page.waitForTimeout(1000);
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
 }
@@ -229,8 +227,9 @@ async function scrollToBeginning() {
   return { frames, jump, drawn, most, intro: intro.kind };
 }
 
-test('an administrator removes somebody from the chat', async () => {
+test('an administrator removes somebody from the chat', async (context) => {
   const admin = await enter(browser, `${address}/#convite=${chat.inviteAdmin()}`, 'Dona Rosa');
+  context.after(() => admin.context().close());
   await go(admin, '#/p/Caio');
   await admin.click('header [name=manage]');
   await admin.click('dialog [name=remove]');
@@ -283,9 +282,10 @@ test('administrators are told of an upgrade until it is finished', async () => {
 
 for (const [locale, t] of Object.entries(LANGUAGES)) {
   for (const [size, options] of Object.entries({ wide: WIDE, phone: PHONE })) {
-    test(`axe finds nothing: ${locale}, ${size}, light and dark`, async () => {
+    test(`axe finds nothing: ${locale}, ${size}, light and dark`, async (context) => {
       const invitation = `${address}/#convite=${chat.inviteAdmin()}`;
       const page = await enter(browser, invitation, `Bia ${locale} ${size}`, { ...options, locale });
+      context.after(() => page.context().close());
       const shown = (name) => inspect(page, `${name}-${locale}-${size}`);
       await shown('list');
       await join(page, CHANNEL);

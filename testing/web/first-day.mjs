@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import * as chat from './chat.mjs';
 import { launchFirefox } from './firefox.mjs';
-import { enter, launch, require, say, texts } from './people.mjs';
+import { act, enter, launch, require, say, texts } from './people.mjs';
 
 const { ENGINE = 'Chromium' } = process.env;
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
@@ -23,12 +23,6 @@ after(async () => {
 
 /** @param {string} text @param {string} [pane] @returns {string} the selector of a stored message */
 const message = (text, pane = MAIN) => `${pane} article:not(.pending):has(.text:has-text("${text}"))`;
-
-/** @param {object} page @param {string} text of a message @param {string} action a button of its toolbar */
-async function act(page, text, action) {
-  await page.hover(message(text), { position: { x: 6, y: 12 } });
-  await page.click(`${message(text)} .actions [data-action=${action}]`);
-}
 
 /** Fails if axe finds anything. Unlike `inspect`, it needs no debugger of Chromium. @param {object} page @param {string} name */
 async function audit(page, name) {
@@ -68,13 +62,13 @@ test(`the first day of a team, in ${ENGINE}`, async () => {
   await ana.keyboard.press('Enter');
   await bia.waitForSelector(`${message('você vem hoje?')} mark`);
 
-  await act(bia, 'você vem hoje?', 'reply');
+  await act(bia, message('você vem hoje?'), 'reply');
   await bia.fill(`${PANEL} textarea`, 'Vou, sim');
   await bia.keyboard.press('Enter');
   await bia.waitForSelector(message('Vou, sim', PANEL));
   await audit(bia, 'thread');
 
-  await act(ana, 'Boas-vindas!', 'react');
+  await act(ana, message('Boas-vindas!'), 'react');
   await ana.fill('dialog input', 'flamingo');
   await ana.click('dialog [role=option]:text-is("🦩")');
   await bia.waitForSelector('.reaction:has-text("🦩1")');

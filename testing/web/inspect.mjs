@@ -5,6 +5,18 @@ import { require } from './people.mjs';
 const { SCREENSHOTS } = process.env;
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
+/** Runs in the page. Axe takes many turns, and may stumble over what is redrawn meanwhile, so it then looks again. */
+async function findViolations() {
+  for (let left = 4; ; left--) {
+    let hasChanged = false;
+    const observer = new MutationObserver(() => (hasChanged = true));
+    observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+    const found = await window.axe.run().then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`), (error) => [`${error}`]);
+    observer.disconnect();
+    if (!found.length || !hasChanged || !left) return found;
+  }
+}
+
 /** Fails if axe finds anything, in light or dark, or if the page is wider than the screen. @param {object} page @param {string} name */
 export async function inspect(page, name) {
   // The debugger may run what the content security policy forbids.
@@ -13,8 +25,7 @@ export async function inspect(page, name) {
   for (const colorScheme of ['light', 'dark']) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     if (SCREENSHOTS) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${colorScheme}.png` });
-    const expression = 'axe.run().then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`))';
-    const { result } = await debug.send('Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
+    const { result } = await debug.send('Runtime.evaluate', { expression: `(${findViolations})()`, awaitPromise: true, returnByValue: true });
     assert.deepEqual(result.value, [], `${name}, ${colorScheme}`);
   }
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);

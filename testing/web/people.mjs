@@ -1,6 +1,7 @@
 /** People in browsers, for tests that look at the real page. */
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
+import { setTimeout as pause } from 'node:timers/promises';
 import en from '../../crates/gateway/page/texts/en.js';
 import pt from '../../crates/gateway/page/texts/pt-BR.js';
 
@@ -11,6 +12,17 @@ const { chromium } = require('playwright-core');
 export const WIDE = { viewport: { width: 1280, height: 800 } };
 export const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true };
 export const LANGUAGES = { 'pt-BR': pt, en };
+
+/** Repeats a check until it no longer throws. If it never holds, the test fails with its last error. @param {() => any} check */
+export async function eventually(check) {
+  for (const deadline = Date.now() + 60_000; ; await pause(50)) {
+    try {
+      return await check();
+    } catch (error) {
+      if (Date.now() > deadline) throw error;
+    }
+  }
+}
 
 export const launch = () => chromium.launch({ executablePath: CHROMIUM, args: ['--disable-background-networking'] });
 
@@ -39,14 +51,21 @@ export async function logIn(page, user) {
   await page.waitForSelector('papo-sidebar', { state: 'attached' });
 }
 
-export const go = (page, route) => page.evaluate((hash) => (location.hash = hash), route);
+/** Changes the address, and waits until the page has noticed. Before that, a selector would find what is about to go. */
+export const go = (page, route) => page.evaluate((hash) => new Promise((done) => {
+  const before = location.href;
+  location.hash = hash;
+  if (location.href === before) done();
+  else addEventListener('hashchange', () => done(), { once: true });
+}), route);
 
 /** Goes to a channel, and joins it if need be. */
 export async function join(page, channel) {
   await go(page, `#/c/${encodeURIComponent(channel)}`);
   await page.waitForSelector(`h1[title="${channel}"]`);
   await page.waitForSelector('papo-composer textarea, .outside button');
-  if (await page.isVisible('.outside button')) await page.click('.outside button');
+  // The button goes by itself when the page hears that its user has joined on another connection.
+  await (await page.$('.outside button'))?.click().catch((error) => assert.match(error.message, /not attached/));
   await page.waitForSelector('papo-composer textarea');
 }
 
@@ -55,9 +74,40 @@ export async function say(page, text) {
   await page.click('.send');
 }
 
+/** Points at a message, which shows its toolbar. @param {object} page @param {string} selector @param {boolean} [isPhone] */
+export async function point(page, selector, isPhone) {
+  // The toolbar follows only a pointer that enters a message.
+  if (!isPhone) await page.mouse.move(0, 0);
+  await page[isPhone ? 'tap' : 'hover'](selector, { position: { x: 6, y: 12 } });
+}
+
+/** Presses a button of a message's toolbar. @param {object} page @param {string} selector @param {string} action */
+export async function act(page, selector, action) {
+  const isPhone = await page.evaluate(() => {
+    window.hasActed = false;
+    window.noteAction ??= ({ target }) => (window.hasActed ||= !!target.closest('.actions button'));
+    addEventListener('click', window.noteAction, { capture: true });
+    return matchMedia('(pointer: coarse)').matches;
+  });
+  // Whatever arrives may move the message from under the pointer. A press that has timed out may still count, and is not repeated.
+  await eventually(async () => {
+    if (await page.evaluate(() => window.hasActed)) return;
+    await point(page, selector, isPhone);
+    await page[isPhone ? 'tap' : 'click'](`${selector} .actions [data-action=${action}]`, { timeout: 5000 });
+  });
+  // A tap returns before its click.
+  await page.waitForFunction(() => window.hasActed);
+}
+
+/** Presses the button that logs out. The login form may appear before the page has cleaned up and is loaded again. */
+export async function logOutBy(page, button) {
+  await Promise.all([page.waitForEvent('load'), page.click(button)]);
+  await page.waitForSelector('papo-login');
+}
+
 export const texts = (page) => page.$$eval('article .text', (all) => all.map(({ textContent }) => textContent));
 
-/** Waits until the chat has stored a message, and the page shows it. */
+/** Waits until the chat has stored a message, and the page shows it. On its author's page, its formatting and its link may come later. */
 export const settled = (page, text) => page.waitForSelector(`article:not(.pending):has-text("${text}")`);
 
 /** Sends requests in no certain order, on some connections of their own: on each, the chat takes one after another. */

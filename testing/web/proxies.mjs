@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { download, noise, pick } from './attaching.mjs';
 import { freePort, logOf, program, startGateway } from './chat.mjs';
-import { enter, go, LANGUAGES, logIn, open, require, say, settled } from './people.mjs';
+import { enter, eventually, go, LANGUAGES, logIn, open, require, say, settled } from './people.mjs';
 import { png } from './photos.mjs';
 import { caddy, CHROMIUM_OPTIONS, end, folder, listening, nginx } from './reverse-proxies.mjs';
 
@@ -134,6 +134,6 @@ for (const [mistake, recipe, shown, reason] of [
     await page.fill('[name=password]', 'uma senha comprida');
     await page.click('[type=submit]');
     await page.getByText(shown).first().waitFor({ timeout: 60_000 });
-    assert.match(readFileSync(logOf('gateway-behind-proxy'), 'utf8'), new RegExp(reason));
+    await eventually(() => assert.match(readFileSync(logOf('gateway-behind-proxy'), 'utf8'), new RegExp(reason)));
   });
 }

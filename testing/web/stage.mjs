@@ -1,7 +1,9 @@
 /** The chat and the browser that all stories share, and what people do there. */
 import { after, before } from 'node:test';
 import * as chat from './chat.mjs';
-import { enter, join, launch, logIn, open, request } from './people.mjs';
+import { act, enter, join, launch, logIn, open, request } from './people.mjs';
+
+export { act };
 
 export let browser, address;
 before(async () => {
@@ -13,18 +15,26 @@ after(async () => {
   chat.stop();
 });
 
+/** A time zone in which the run begins around noon. At midnight, a new day would split the groups of messages and of joins. */
+const timezoneId = `Etc/GMT${(new Date().getUTCHours() - 12).toLocaleString('en', { signDisplay: 'always' })}`;
+
+/** Waits until a page knows what the chat offers. A dialog that is opened earlier lacks some of its parts. @param {object} page */
+const informed = (page) => page.waitForSelector('papo-sidebar a[href="#/respostas"]', { state: 'attached' });
+
 /** Registers somebody in a browser that closes with the test. @param {object} context @param {string} user @param {object} [options] */
 export async function arrive(context, user, options) {
-  const page = await enter(browser, address, user, options);
+  const page = await enter(browser, address, user, { timezoneId, ...options });
   context.after(() => page.context().close());
+  await informed(page);
   return page;
 }
 
 /** Logs in on another device. @param {object} context @param {string} user @param {object} [options] @param {string} [at] */
 export async function comeBack(context, user, options, at = address) {
-  const page = await open(browser, at, options);
+  const page = await open(browser, at, { timezoneId, ...options });
   context.after(() => page.context().close());
   await logIn(page, user);
+  await informed(page);
   return page;
 }
 
@@ -37,15 +47,8 @@ export async function meet(channel, ...pages) {
 export const MAIN = 'papo-conversation > div';
 export const PANEL = 'papo-panel';
 
-/** The selector of a stored message. @param {string} text @param {string} [pane] @returns {string} */
+/** The selector of a stored message, which may still lack its formatting on its author's page. @param {string} text @param {string} [pane] @returns {string} */
 export const message = (text, pane = MAIN) => `${pane} article:not(.pending):has(.text:has-text("${text}"))`;
-
-/** Presses a button of a message's toolbar. @param {object} page @param {string} selector @param {string} action */
-export async function act(page, selector, action) {
-  const isPhone = await page.evaluate(() => matchMedia('(pointer: coarse)').matches);
-  await page[isPhone ? 'tap' : 'hover'](selector, { position: { x: 6, y: 12 } });
-  await page[isPhone ? 'tap' : 'click'](`${selector} .actions [data-action=${action}]`);
-}
 
 /** @param {object} page @param {string} selector @param {string} typed what finds the emoji @param {string} emoji */
 export async function react(page, selector, typed, emoji) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { go, PHONE, say } from '../people.mjs';
+import { eventually, go, PHONE, say } from '../people.mjs';
 import { arrive, gone, meet, message } from '../stage.mjs';
 
 /** @param {object} page @returns {Promise<string[]>} what the channel's details offer */
@@ -15,7 +15,9 @@ test('a channel is renamed, archived, handed over and deleted', async (context) 
     await page.click('.members');
     await page.waitForSelector('[name=leave]');
   }
-  assert.deepEqual([await offers(teo), await offers(una)], [['leave', 'rename', 'transfer', 'archive', 'delete_channel'], ['leave']]);
+  // The rights come in another answer than the channel's details.
+  const expected = [['leave', 'rename', 'transfer', 'archive', 'delete_channel'], ['leave']];
+  await eventually(async () => assert.deepEqual([await offers(teo), await offers(una)], expected));
   await una.keyboard.press('Escape');
 
   await teo.click('[name=rename]');

@@ -53,6 +53,8 @@ test('without a connection, joining says so, and a link to a message shows that 
   await go(page, '#/c/tunnel');
   await page.reload();
   await page.waitForSelector('.outside button');
+  // If the gateway answered plain requests, the page would soon blame WebSockets instead.
+  await page.route(/\/chat$/, (route) => route.abort());
   isOffline = true;
   for (const socket of sockets) await socket.close();
   await page.waitForSelector('.connection:has-text("No connection")');

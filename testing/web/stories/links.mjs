@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PHONE, request, say } from '../people.mjs';
+import { eventually, PHONE, request, say } from '../people.mjs';
 import { act, arrive, comeBack, gone, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
 
-/** Whether an element is within the window. @param {object} page @param {string} selector @returns {Promise<boolean>} */
-const isInView = (page, selector) => page.$eval(selector, (element) => {
-  const { top, bottom } = element.getBoundingClientRect();
-  return top > 0 && bottom < innerHeight;
+/** Waits until an element is within the window. @param {object} page @param {string} selector */
+const inView = (page, selector) => eventually(async () => {
+  const { y, height } = await page.locator(selector).first().boundingBox();
+  assert.ok(y > 0 && y + height < page.viewportSize().height, `${selector} is out of sight`);
 });
 
 test('a link opens an old message or reply in its context, also after a login, with a way back to the newest', async (context) => {
@@ -38,16 +38,16 @@ test('a link opens an old message or reply in its context, also after a login, w
   await phone.tap(`${PANEL} .back`);
   await gone(phone, PANEL);
   await phone.waitForSelector(`${MAIN} .found:has-text("A decisão")`);
-  assert.ok(await isInView(phone, '.found'));
+  await inView(phone, '.found');
   assert.equal(await phone.locator(message('A última')).count(), 0);
   await phone.tap('.to-newest');
   await phone.waitForSelector(message('A última'));
-  assert.ok(await isInView(phone, message('A última')));
+  await inView(phone, message('A última'));
 
   // The link in a message opens in the same tab. Scrolling down from there reaches the newest.
   await gil.click(`${message('A última')} .text a`);
   await gil.waitForSelector('.found:has-text("A decisão")');
-  assert.ok(await isInView(gil, '.found'));
+  await inView(gil, '.found');
   await gil.waitForFunction(() => {
     document.querySelector('.log').scrollTop += 1000;
     return document.querySelector('.rows').textContent.includes('A última');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { go, join, LANGUAGES, request, say } from '../people.mjs';
+import { eventually, go, join, LANGUAGES, request, say } from '../people.mjs';
 import { arrive, comeBack, gone, meet, message } from '../stage.mjs';
 
 const t = LANGUAGES['pt-BR'];
@@ -27,8 +27,11 @@ test('a channel moves on while one watches from outside, any member adds a colle
   await ian.waitForSelector('papo-composer textarea');
   await tablet.waitForSelector('papo-sidebar a[title=vitrola]');
   await gaspar.waitForSelector('header .members:text("3")');
-  const [heading, person] = [await hana.locator('[data-part=people] h3').boundingBox(), await hana.locator('.about .avatar').first().boundingBox()];
-  assert.ok(person.y - heading.y - heading.height >= 8, 'the heading touches the first member');
+  // The list is replaced when it gets the new member.
+  await eventually(async () => {
+    const [heading, person] = [await hana.locator('[data-part=people] h3').boundingBox(), await hana.locator('.about .avatar').first().boundingBox()];
+    assert.ok(person.y - heading.y - heading.height >= 8, 'the heading touches the first member');
+  });
 
   await ian.click('header .members');
   await ian.click('[name=leave]');

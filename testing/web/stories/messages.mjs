@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isDeepStrictEqual } from 'node:util';
 import * as chat from '../chat.mjs';
-import { go, PHONE, say, texts } from '../people.mjs';
+import { eventually, go, PHONE, point, say, texts } from '../people.mjs';
 import { act, arrive, gone, MAIN, meet, message, PANEL, react, reply } from '../stage.mjs';
 import { openTerminal } from '../terminal.mjs';
 
@@ -94,11 +93,7 @@ test('two browsers and a terminal agree after edits, reactions and replies while
     { text: 'Quem vem? Somos 2', edited: true, reactions: ['🎉1', '👍2', '🚀1'], replies: 9 },
     ...faults.map((_, n) => ({ text: `Versão ${n}`, edited: true, reactions: ['☕1'], replies: 0 })),
   ]);
-  const agree = async (page, pane, expected) => {
-    const deadline = Date.now() + 60_000;
-    while (Date.now() < deadline && !isDeepStrictEqual(await shownIn(page, pane), expected)) await page.evaluate(() => new Promise(requestAnimationFrame));
-    assert.deepEqual(await shownIn(page, pane), expected);
-  };
+  const agree = (page, pane, expected) => eventually(async () => assert.deepEqual(await shownIn(page, pane), expected));
   for (const page of [ari, bel]) await agree(page, MAIN, channel);
   await bel.tap('.replies');
   for (const page of [ari, bel]) await agree(page, PANEL, [{ ...channel[0], replies: 0 }, ...thread]);
@@ -124,9 +119,12 @@ test('while an upgrade is unfinished, the new controls are absent, and the brows
   await noa.addInitScript(() => sessionStorage.isOld ?? (localStorage.clear(), (sessionStorage.isOld = true)));
   await noa.reload();
   await say(noa, 'Como sempre');
-  await noa.hover(message('Como sempre'));
-  await noa.waitForSelector('.actions');
-  assert.deepEqual(await noa.$$eval('.actions button:not([hidden])', (all) => all.map(({ dataset }) => dataset.action)), ['delete']);
+  // The history may arrive later, and move the message from under the pointer.
+  await eventually(async () => {
+    await point(noa, message('Como sempre'));
+    assert.ok(await noa.isVisible('.actions'));
+    assert.deepEqual(await noa.$$eval('.actions button:not([hidden])', (all) => all.map(({ dataset }) => dataset.action)), ['delete']);
+  });
   await noa.click('.members');
   await noa.waitForSelector('[name=leave]');
   assert.equal(await noa.locator('[data-part=manage] button').count(), 1);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { go, LANGUAGES, request, say } from '../people.mjs';
+import { eventually, go, LANGUAGES, request, say } from '../people.mjs';
 import { arrive, gone, meet, message, react } from '../stage.mjs';
 
 const t = LANGUAGES['pt-BR'];
@@ -56,13 +56,15 @@ test('a display name appears everywhere, passes for nobody else, and may run fro
   await request(other, [{ service: 'subject', channel: 'crachá', subject: 'התקנתי Papo אתמול!' }]);
   await page.waitForSelector('.event:has-text("\u2068דנה כהן!\u2069"):has-text("\u2068התקנתי")');
   for (const selector of ['.author', 'header .subject', 'papo-sidebar a[href="#/p/tb"] .name']) {
-    const [first, last] = await page.$eval(selector, ({ firstChild: text }) => [0, text.length - 1].map((at) => {
-      const range = new Range();
-      range.setStart(text, at);
-      range.setEnd(text, at + 1);
-      return range.getBoundingClientRect().x;
-    }));
-    assert.ok(first > last, `${selector} runs from left to right`);
+    await eventually(async () => {
+      const [first, last] = await page.$eval(selector, ({ firstChild: text }) => [0, text.length - 1].map((at) => {
+        const range = new Range();
+        range.setStart(text, at);
+        range.setEnd(text, at + 1);
+        return range.getBoundingClientRect().x;
+      }));
+      assert.ok(first > last, `${selector} runs from left to right`);
+    });
   }
 
   await request(page, [{ service: 'notify', with: 'tb', level: 'none' }]);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { go, LANGUAGES, logIn, PHONE, request } from '../people.mjs';
+import { go, LANGUAGES, logIn, logOutBy, PHONE, request } from '../people.mjs';
 import { PushService, Tray, until } from '../pushes.mjs';
 import { address, arrive, comeBack, gone, meet } from '../stage.mjs';
 
@@ -87,9 +87,8 @@ test('the subscription follows the switch, the language and the person, and ends
   await tray.deliver(hello);
   await tray.shows('Plínio: Hello');
 
-  await page.click(`dialog button:text-is("${LANGUAGES.en.settings.logout}")`);
-  await page.waitForSelector('papo-login');
-  assert.equal(service.subscription, null);
+  await logOutBy(page, `dialog button:text-is("${LANGUAGES.en.settings.logout}")`);
+  await until('the end of the subscription', () => service.subscription === null);
   await tray.shows();
   await logIn(page, 'Plínio');
   await page.click(`papo-sidebar [aria-label="${LANGUAGES.en.sidebar.settings}"]`);

@@ -45,6 +45,7 @@ async function startGateway(name, settings) {
   const port = await chat.freePort();
   gateways.push(chat.startGateway(`sso-${name}`, port, { ...variables, NO_PROXY: 'localhost' }));
   await until(`${name} has tried the provider`, () => logOf(name).includes('single sign-on'));
+  await until(`${name} listens`, () => fetch(`http://${HOST}:${port}/version`).then((answer) => answer.text(), () => false));
   return port;
 }
 

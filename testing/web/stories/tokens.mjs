@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
-import { enter, go, PHONE, say } from '../people.mjs';
+import { enter, eventually, go, PHONE, say } from '../people.mjs';
 import { address, arrive, browser, gone, meet, message } from '../stage.mjs';
 
 /** Runs a command that the page has shown. @param {string} command @returns {Promise<string>} the answer's status */
@@ -62,6 +62,7 @@ test('an administrator makes tokens and a bot, whose commands work until they ar
 
   await go(page, '#/pessoas');
   await page.tap('[data-user=vigia]:has(.bot-tag) [name=manage]');
+  await page.waitForSelector('dialog .menu');
   assert.deepEqual(await page.$$eval('.menu button', (all) => all.map(({ name }) => name)), ['delete']);
   await go(page, '#/p/vigia');
   await page.waitForSelector(`${message('Hello!')}[aria-label="bot: vigia"] .bot-tag`);
@@ -91,7 +92,7 @@ test('a channel’s owner makes a hook, whose alerts are marked and have a title
     assert.equal(await (await fetch(secret, { method: 'POST', body })).text(), 'ok');
   }
   await owner.waitForSelector(message('Pipeline #812'));
-  assert.equal(await owner.locator('.person').count(), 2, 'a hook is no member');
+  await eventually(async () => assert.equal(await owner.locator('.person').count(), 2, 'a hook is no member'));
   await inspect(owner, 'hooks');
 
   const alert = message('DiskFillsUp');

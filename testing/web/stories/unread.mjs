@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { go, PHONE, request, say } from '../people.mjs';
+import { eventually, go, PHONE, request, say } from '../people.mjs';
 import { act, arrive, comeBack, gone, meet, message, PANEL, reply } from '../stage.mjs';
 
 test('what is unread belongs to the account: on a new device, and gone from all after reading', async (context) => {
@@ -39,7 +39,7 @@ test('what is unread belongs to the account: on a new device, and gone from all 
 
   const third = await comeBack(context, 'Lia');
   await third.waitForSelector('papo-sidebar a[title=Rui]');
-  assert.equal(await third.locator('papo-sidebar .unread').count(), 0);
+  await eventually(async () => assert.equal(await third.locator('papo-sidebar .unread').count(), 0));
 });
 
 test('people see who is online and who is typing', async (context) => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { go, join, PHONE, request, say, texts } from '../people.mjs';
+import { eventually, go, join, PHONE, request, say, texts } from '../people.mjs';
 import { arrive, gone, meet, message } from '../stage.mjs';
 
 const FIELD = 'papo-composer textarea';
@@ -162,11 +162,11 @@ test('names are offered, and the author learns of a mention that calls nobody', 
   await meet('calls', ursula, will);
   await ursula.fill(FIELD, '@');
   await ursula.waitForSelector('.suggestions :text("William Hart")');
-  assert.deepEqual(await suggested(ursula), ['William Hart', '@all', '@here']);
+  await eventually(async () => assert.deepEqual(await suggested(ursula), ['William Hart', '@all', '@here']));
   await inspect(ursula, 'suggestions');
   await ursula.fill(FIELD, '@hart');
   await ursula.tap('.suggestions [role=option]');
-  assert.equal(await ursula.inputValue(FIELD), '@Will ');
+  await eventually(async () => assert.equal(await ursula.inputValue(FIELD), '@Will '));
 
   await say(ursula, 'I will be late, Will');
   await say(ursula, '@Will, ask @Violet and @Xyz');
