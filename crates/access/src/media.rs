@@ -9,7 +9,7 @@ type Matcher = fn(&[u8]) -> bool;
 
 /// Formats that share a container with a later one come first.
 const FORMATS: [(Matcher, &str); 16] = [
-    (image::is_png, "image/png"),
+    (image::is_png, PNG),
     (image::is_jpeg, JPEG),
     (is_gif, "image/gif"),
     (is_webp, "image/webp"),
@@ -19,13 +19,14 @@ const FORMATS: [(Matcher, &str); 16] = [
     (video::is_m4v, "video/mp4"),
     (is_quicktime, "video/quicktime"),
     (is_webm, "video/webm"),
-    (audio::is_mp3, "audio/mpeg"),
+    (is_mp3, "audio/mpeg"),
     (is_mpeg_frame, "audio/mpeg"),
     (audio::is_aac, "audio/aac"),
     (audio::is_ogg, "audio/ogg"),
     (audio::is_flac, "audio/flac"),
     (audio::is_wav, "audio/wav"),
 ];
+const PNG: &str = "image/png";
 const JPEG: &str = "image/jpeg";
 
 /// Returns what a file is that begins with these bytes, if it is a picture, a sound or a video.
@@ -33,17 +34,22 @@ pub fn recognise(bytes: &[u8]) -> Option<Media> {
     let (_, media_type) = FORMATS.into_iter().find(|(matches, _)| matches(bytes))?;
     let size = media_type.starts_with("image/").then(|| imagesize::blob_size(bytes).ok()).flatten();
     let pixels = size.and_then(|size| u32::try_from(size.width).ok().zip(u32::try_from(size.height).ok()));
-    let is_turned = media_type == JPEG && orientation(bytes).is_some_and(|it| (5..=8).contains(&it));
+    let is_turned =
+        matches!(media_type, JPEG | PNG) && orientation(bytes).is_some_and(|it| (5..=8).contains(&it));
     let pixels = pixels.map(|(width, height)| if is_turned { (height, width) } else { (width, height) });
     Some(Media { media_type: media_type.to_owned(), pixels })
 }
 
-fn orientation(jpeg: &[u8]) -> Option<u32> {
-    let exif = exif::Reader::new().read_from_container(&mut Cursor::new(jpeg)).ok()?;
+fn orientation(picture: &[u8]) -> Option<u32> {
+    let exif = exif::Reader::new().read_from_container(&mut Cursor::new(picture)).ok()?;
     exif.get_field(exif::Tag::Orientation, exif::In::PRIMARY)?.value.get_uint(0)
 }
 
-// `infer` takes any text that begins with "GIF" for one, and some other texts for WebP or QuickTime.
+// `infer` takes any text that begins with "GIF" for one, and some other texts for WebP, QuickTime or MP3.
+
+fn is_mp3(bytes: &[u8]) -> bool {
+    matches!(bytes, [b'I', b'D', b'3', 2..=4, ..] | [0xff, 0xfb, ..])
+}
 
 fn is_gif(bytes: &[u8]) -> bool {
     bytes.starts_with(b"GIF87a") || bytes.starts_with(b"GIF89a")

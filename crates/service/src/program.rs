@@ -66,6 +66,9 @@ struct Pages {
     /// Address for health checks and metrics (/livez /readyz /startupz /metrics), such as 0.0.0.0:9100; off by default
     #[arg(long, value_name = "IP:PORT", help_heading = "Settings of every program")]
     http: Option<SocketAddr>,
+    /// The memory that it plans for [default: the container's limit, or a quarter of the machine's memory]
+    #[arg(long, value_name = "SIZE", value_parser = crate::size, help_heading = "Settings of every program")]
+    memory_limit: Option<u64>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -157,7 +160,7 @@ fn read<S: Settings>(life: Life, arguments: Vec<OsString>) -> Result<(S, Common,
         let common = Common::from_arg_matches(matches)?;
         let pages = match life {
             Life::Service => Pages::from_arg_matches(matches)?,
-            Life::Tool => Pages { http: None },
+            Life::Tool => Pages { http: None, memory_limit: None },
         };
         let mistakes = settings.mistakes();
         Ok(((settings, common, pages), mistakes))
@@ -180,6 +183,7 @@ fn start<S: Settings>(
     pages: &Pages,
     context: ZmqContext,
 ) -> Result<Boot<S>, Failure> {
+    crate::memory::configure(pages.memory_limit);
     let listener = pages.http.map(listen).transpose()?;
     let boot = Boot {
         settings,

@@ -95,6 +95,8 @@ pub struct DiskUsage {
     pub free: u64,
     /// Bytes that the whole disk has.
     pub size: u64,
+    /// How many more files the disk can hold, besides some that are kept for everything but uploads.
+    pub spare_files: u64,
 }
 
 /// Returns how much space the data directory uses, and how much is free on its disk.
@@ -118,7 +120,15 @@ pub fn disk_usage(dir: impl AsRef<Path>) -> io::Result<DiskUsage> {
         }
     }
     let disk = statvfs(dir)?;
-    Ok(DiskUsage { used, free: disk.f_bavail * disk.f_frsize, size: disk.f_blocks * disk.f_frsize })
+    // Some file systems have no such limit, and report 0.
+    let kept = (disk.f_files / 8).min(1 << 16);
+    let spare_files = if disk.f_files == 0 { u64::MAX } else { disk.f_favail.saturating_sub(kept) };
+    Ok(DiskUsage {
+        used,
+        free: disk.f_bavail * disk.f_frsize,
+        size: disk.f_blocks * disk.f_frsize,
+        spare_files,
+    })
 }
 
 /// Moves the databases and files of a data directory into a new subdirectory, named by the time, and returns its path. A servidor that starts on the

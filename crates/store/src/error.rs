@@ -111,6 +111,9 @@ pub enum ReadError {
         /// What was found.
         detail: String,
     },
+    /// The bytes of one chunk are lost or damaged. Everything else can still be read.
+    #[error("{0}")]
+    Chunk(String),
     /// The disk is full, and data that the answer needs could not be indexed. Ask another servidor, or try again later.
     #[error("the disk is full")]
     Full,

@@ -51,8 +51,9 @@ impl MemoryChat {
     pub fn of_version(cluster_version: u32, time: WallTime) -> Self {
         let (state, tables, accepted, live) = Default::default();
         let mut chat = Self { state, tables, accepted, live, time, now: Instant::ZERO };
-        let bootstrap =
-            Bootstrap { cluster: ClusterId(1), voters: Vec::new(), session_key: vec![1], cluster_version };
+        // The ids of files depend on it, and a restored chat must not give those of its original.
+        let cluster = ClusterId(time.as_nanos().cast_unsigned());
+        let bootstrap = Bootstrap { cluster, voters: Vec::new(), session_key: vec![1], cluster_version };
         chat.append(None, false, None, Payload::Bootstrap(bootstrap)).expect("it is founded");
         chat
     }

@@ -288,7 +288,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
                 is_authenticated: true,
                 is_tracked: true,
             };
-            (Some(name("caio")), RequestId::Client(format!("arquivo-{number}")), Payload::Restore(step))
+            (Some(name("dora")), RequestId::Client(format!("arquivo-{number}")), Payload::Restore(step))
         }));
     let upkeep = [
         Payload::Purge { channel: 1, entries: vec![2, 3] },

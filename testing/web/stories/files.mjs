@@ -19,8 +19,11 @@ const CLIP = '[name=attach]';
 /** Adds segments to a JPEG. */
 const withSegments = (jpeg, ...segments) => bytes(jpeg.subarray(0, 2), ...segments, jpeg.subarray(2));
 
+/** A picture that the page has seen before counts as shown before it is loaded. */
+const pixelsOf = (image) => image.decode().then(() => [image.naturalWidth, image.naturalHeight]);
+
 test('files: a photo arrives upright and without its location, sound plays, and the rest downloads as it was', async (context) => {
-  const [ada, ben] = [await arrive(context, 'Ada', EN), await arrive(context, 'Ben', PHONE)];
+  const [ada, ben] = [await arrive(context, 'Adela', EN), await arrive(context, 'Benno', PHONE)];
   await meet('album', ada, ben);
   const original = await photo(ada, 3200, 2400);
   const [name, page] = ['<img src=x> relatório.html', bytes('<script>alert(1)</script>')];
@@ -37,7 +40,7 @@ test('files: a photo arrives upright and without its location, sound plays, and 
   await ada.press(FIELD, 'Enter');
 
   const shown = await ben.waitForSelector('[title="beach.jpg"] [data-state=shown]');
-  const [width, height] = await shown.evaluate((image) => [image.naturalWidth, image.naturalHeight]);
+  const [width, height] = await shown.evaluate(pixelsOf);
   assert.ok(width < height && height < 1000, `the thumbnail has ${width} by ${height} pixels`);
   await ben.waitForSelector('.player.video.failed');
   await inspect(ben, 'files-message');
@@ -98,7 +101,7 @@ test('files: pictures move nothing when they arrive, and huge ones are not decod
 });
 
 test('files: an upload outlasts a broken connection and its gateways, and its message waits for it', async (context) => {
-  const [dan, eva] = [await arrive(context, 'Dan', EN), await arrive(context, 'Eva', EN)];
+  const [dan, eva] = [await arrive(context, 'Dan', EN), await arrive(context, 'Evita', EN)];
   await meet('cargo', dan, eva);
   let isBroken = true;
   const kills = new Map([[2, faults['a gateway']], [4, faults['the other gateway']]]);
@@ -152,12 +155,12 @@ test('files: in a thread, one is cancelled, and a reload says what it has interr
 });
 
 test('files: the page says why it takes none that is too large, no folder, and none during an upgrade', async (context) => {
-  const page = await arrive(context, 'Gil', PHONE);
+  const page = await arrive(context, 'Gilda', PHONE);
   await give(page, 'body', 'drop', { a: bytes('a') });
   await page.waitForSelector('.notice:has-text("abra uma conversa")');
   let change = (text) => text.replace(/"max_file_size":\d+/, '"max_file_size":2048');
   await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => socket.send(change(text))));
-  await go(page, '#/p/Gil');
+  await go(page, '#/p/Gilda');
   await page.reload();
   await pick(page, { 'grande.bin': noise(2049) });
   await page.waitForSelector('.upload:has-text("até 2 KiB")');
@@ -182,7 +185,7 @@ test('files: the page says why it takes none that is too large, no folder, and n
 });
 
 test('files: a profile picture is set, replaced and removed for everybody', async (context) => {
-  const [hal, ivy] = [await arrive(context, 'Hal', EN), await arrive(context, 'Ivy', EN)];
+  const [hal, ivy] = [await arrive(context, 'Halina', EN), await arrive(context, 'Ivy', EN)];
   await meet('faces', hal);
   await join(ivy, 'faces');
   await say(hal, 'That is me');
@@ -193,14 +196,14 @@ test('files: a profile picture is set, replaced and removed for everybody', asyn
   for (const file of [png(900, 500), await photo(hal, 500, 900)]) {
     await pick(hal, { me: file }, '[name=choose-picture]');
     const shown = await ivy.waitForSelector(`article .avatar [data-state=shown]:not([data-identity="${earlier}"])`);
-    assert.deepEqual(await shown.evaluate((image) => [image.naturalWidth, image.naturalHeight]), [256, 256]);
+    assert.deepEqual(await shown.evaluate(pixelsOf), [256, 256]);
     earlier = await shown.getAttribute('data-identity');
     await hal.waitForSelector(':text("The picture is saved")');
   }
   await hal.waitForSelector(`.self [data-identity="${earlier}"]`, { state: 'attached' });
   await inspect(hal, 'files-profile');
   await ivy.click('.members');
-  await ivy.waitForSelector('.person:has-text("Hal") [data-state=shown]');
+  await ivy.waitForSelector('.person:has-text("Halina") [data-state=shown]');
   await hal.click('[name=remove-picture]');
   await gone(ivy, '.avatar img');
 });

@@ -37,6 +37,7 @@ fn documents_are_not_recognised() {
         "<!doctype html>",
         "%PDF-1.7",
         "GIFs that we like",
+        "ID3,name,price",
         "the free list",
         "we like WEBP",
     ] {

@@ -13,6 +13,8 @@ use super::{Action, Dispatcher, FIRST_PAUSE, MOST_DOUBLINGS};
 
 /// A chunk of a file counts for the rate limit like a request of this many bytes. The servidores pace uploads themselves.
 const CHUNK_COST: usize = 2048;
+/// How many chunks may be asked for at a time. Their answers are large, and wait in the memory of a servidor.
+const MOST_DOWNLOADS: usize = 96;
 
 impl Dispatcher {
     pub(super) fn admit(&mut self, now: Instant, path: &ReplyPath, payload: &[u8]) -> Result<(), Refusal> {
@@ -22,6 +24,9 @@ impl Dispatcher {
         let rate = self.policy.rate.filter(|_| !is_unlimited(path.connection()));
         if !self.connections.admit(now, path.connection(), bytes, rate) {
             return Err(Refusal::TooFast);
+        }
+        if self.requests.downloads() >= MOST_DOWNLOADS && super::refusal::is_download(payload) {
+            return Err(Refusal::Overloaded);
         }
         if is_large && !is_chunk {
             return Err(Refusal::TooLarge);

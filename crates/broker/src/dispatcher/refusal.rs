@@ -74,6 +74,11 @@ pub(crate) fn is_chunk(payload: &[u8]) -> bool {
     matches!(service_of(payload), Ok(Service::CHUNK | Service::RESTORE))
 }
 
+/// Returns whether the answer carries a chunk of a file.
+pub(crate) fn is_download(payload: &[u8]) -> bool {
+    service_of(payload).is_ok_and(|service| service.as_str() == "download")
+}
+
 /// Returns whether the answer may take long because of a password.
 pub(crate) fn may_hash(payload: &[u8]) -> bool {
     service_of(payload).is_ok_and(Service::may_hash)

@@ -52,6 +52,7 @@ pub(crate) struct OpenRequest {
     pub(crate) writes: bool,
     /// Whether it reads or changes what only the coordinator knows outside the log.
     pub(crate) is_live: bool,
+    is_download: bool,
     pub(crate) arrived: Instant,
     /// The lowest index that its answer must reflect.
     pub(crate) seen: Index,
@@ -144,11 +145,12 @@ pub(crate) struct Requests {
     /// Counts tries. It starts at a random number, so that answers for a predecessor of this broker match nothing.
     serial: u64,
     bytes: usize,
+    downloads: usize,
 }
 
 impl Requests {
     pub(crate) fn new(first_serial: u64) -> Self {
-        Self { slots: Vec::new(), free: Vec::new(), counter: 0, serial: first_serial, bytes: 0 }
+        Self { slots: Vec::new(), free: Vec::new(), counter: 0, serial: first_serial, bytes: 0, downloads: 0 }
     }
 
     /// Returns the number of open requests.
@@ -161,14 +163,22 @@ impl Requests {
         self.bytes
     }
 
+    /// Returns how many open requests ask for a chunk of a file.
+    pub(crate) fn downloads(&self) -> usize {
+        self.downloads
+    }
+
     /// Adds a request. The caller keeps the number of requests below [`MOST_REQUESTS`].
     pub(crate) fn open(&mut self, now: Instant, path: ReplyPath, payload: Vec<u8>) -> Key {
         self.counter += 1;
         self.bytes += cost(&path, &payload);
         let writes = refusal::may_write(&payload);
         let is_live = !writes && refusal::is_live(&payload);
+        let is_download = !writes && !is_live && refusal::is_download(&payload);
+        self.downloads += usize::from(is_download);
         let request = OpenRequest {
             path,
+            is_download,
             writes,
             is_live,
             payload,
@@ -218,6 +228,7 @@ impl Requests {
         self.free.push(key.slot);
         let request = self.slots[key.slot as usize].take()?;
         self.bytes -= request.cost();
+        self.downloads -= usize::from(request.is_download);
         Some(request)
     }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_broker::dispatcher::{Dropped, Policy, Refusal, Retry, Unsent};
 use papo_core::chat::operation::{Login, UploadChunk};
-use papo_core::chat::query::Query;
+use papo_core::chat::query::{Download, Query};
 use papo_core::chat::{CHUNK_BYTES, FileId, Operation};
 use papo_core::clock::{Lamport, WallTime};
 use papo_service::RateLimit;
@@ -470,6 +470,19 @@ fn requests_wait_while_a_servidor_has_no_room() {
     assert_eq!(sent.len(), 2);
     harness.answer(&sent[1], 1, b"ok");
     assert_eq!(harness.only_sent().payload, publish("caio"));
+}
+
+#[test]
+fn only_some_downloads_are_open_at_a_time_and_other_requests_pass() {
+    let mut harness = Harness::with(&["um"]);
+    let download = Request::new(Body::read(Download { file: FileId(1), offset: 0, backup: false })).encode();
+    (0..97).for_each(|_| harness.ask("ana", &download));
+    let sent = harness.sent();
+    assert_eq!((sent.len(), harness.only_got().failure().reason), (96, Reason::Unavailable));
+    harness.ask("ana", &users());
+    harness.answer(&sent[0], 1, b"ok");
+    harness.ask("ana", &download);
+    assert_eq!(harness.sent().len(), 2);
 }
 
 #[test]

@@ -147,6 +147,9 @@ refusals! {
     /// The bucket has not stored or returned a chunk. Only a servidor says so, never the log.
     BucketFailed = 35, "bucket_failed", "O bucket dos arquivos não responde como deveria. Tente de novo, ou fale com quem opera o chat.",
         "The bucket for files does not answer as it should. Try again, or ask the operator of the chat.";
+    /// The servidores have no memory for more files. Only a servidor says so, never the log.
+    TooManyFiles = 36, "too_many_files", "O chat tem tantos arquivos quantos cabem na memória dos servidores. Apague alguns, ou fale com quem o opera.",
+        "The chat has as many files as the memory of its servidores holds. Delete some, or ask its operator.";
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";

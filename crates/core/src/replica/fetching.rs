@@ -6,6 +6,7 @@
 
 use std::ops::ControlFlow::Continue;
 use std::sync::Arc;
+use std::time::Duration;
 
 use super::follower::Follower;
 use super::{LogRead, Message, Output, Replica, RoleChange, RoleState, SharedState};
@@ -17,6 +18,8 @@ use crate::voters::ServerId;
 pub const FETCH_ENTRIES: usize = 2048;
 /// The approximate maximum size of one reply to a fetch, in bytes.
 pub const FETCH_BYTES: usize = 512 << 10;
+/// How long a servidor that could not read an entry leaves the leadership to others.
+const AFTER_DAMAGE: Duration = Duration::from_mins(1);
 
 impl Follower {
     /// Fetches the entries after `match_index` from the coordinator, unless a recent request may still be
@@ -75,6 +78,20 @@ impl Replica {
         }
     }
 
+    /// Sends what the disk has returned. If that is nothing, this copy is damaged, and another servidor should send its own.
+    pub(super) fn on_log_read(&mut self, now: Now, read: u64, entries: Vec<Arc<Entry>>) {
+        let shared = &mut self.shared;
+        if let RoleState::Coordinator(coordinator) = &mut self.role
+            && entries.is_empty()
+            // All copies may be damaged, and each transfer makes writes wait.
+            && now.instant >= shared.may_request_leadership_at
+        {
+            shared.may_request_leadership_at = now.instant + AFTER_DAMAGE;
+            coordinator.transfer_to_best(shared, now);
+        }
+        shared.send_log_read(read, entries);
+    }
+
     pub(super) fn on_fetched(
         &mut self,
         now: Now,
@@ -127,7 +144,7 @@ impl SharedState {
         self.outputs.push_back(Output::ReadLog { read, from: after + 1 });
     }
 
-    pub(super) fn on_log_read(&mut self, read: u64, mut entries: Vec<Arc<Entry>>) {
+    fn send_log_read(&mut self, read: u64, mut entries: Vec<Arc<Entry>>) {
         let Some(LogRead { to, epoch, previous }) = self.pending_log_reads.remove(&read) else { return };
         // Only committed entries are sent from disk; later ones may have been replaced during the read.
         entries.truncate(usize::try_from(self.commit.saturating_sub(previous.index)).unwrap_or(usize::MAX));

@@ -222,7 +222,7 @@ impl Replica {
             Input::CancelRequest(token) => self.shared.requests.cancel(token),
             Input::Durable(id) => self.on_durable(now, id),
             Input::DiskFull(is_full) => self.shared.disk.set_full(is_full),
-            Input::LogRead { read, entries } => self.shared.on_log_read(read, entries),
+            Input::LogRead { read, entries } => self.on_log_read(now, read, entries),
             Input::Rank(rank) => self.shared.on_rank(rank),
             Input::FinishUpgrade => {
                 if let RoleState::Coordinator(coordinator) = &self.role {

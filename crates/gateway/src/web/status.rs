@@ -21,7 +21,9 @@ pub(super) fn of(reason: Reason) -> StatusCode {
         Reason::UnknownService => StatusCode::NOT_FOUND,
         Reason::Refused(refusal) if refusal.as_str().starts_with("no_such_") => StatusCode::NOT_FOUND,
         Reason::Refused(Refusal::FileTooLarge | Refusal::AccountQuota) => StatusCode::PAYLOAD_TOO_LARGE,
-        Reason::Refused(Refusal::ChatQuota | Refusal::NoRoom) => StatusCode::INSUFFICIENT_STORAGE,
+        Reason::Refused(Refusal::ChatQuota | Refusal::NoRoom | Refusal::TooManyFiles) => {
+            StatusCode::INSUFFICIENT_STORAGE
+        }
         Reason::RateLimited | Reason::Refused(Refusal::TooManyUploads) => StatusCode::TOO_MANY_REQUESTS,
         Reason::Refused(Refusal::BucketFailed) => StatusCode::SERVICE_UNAVAILABLE,
         // `Other` is a refusal of a later release.

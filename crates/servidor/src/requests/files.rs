@@ -20,13 +20,20 @@ use self::gate::Gate;
 pub(crate) use self::settings::FileSettings;
 use super::{ClientRequests, Outgoing};
 
+/// Files may take this part of the servidor's memory.
+const MEMORY_SHARE: u64 = 5;
+
 /// The state of all that.
 #[derive(Debug, Default)]
 pub(super) struct Files {
     settings: FileSettings,
     has_bucket: bool,
     gate: Gate,
+    /// The bytes of memory that the state may take for files; `None` is no limit.
+    memory: Option<u64>,
     bucket_jobs: Vec<BucketJob>,
+    /// The chunks that are on their way to the bucket.
+    puts: Vec<(RequestToken, FileId)>,
     /// How many chunks are being read from the bucket.
     bucket_reads: usize,
     upkeep: upkeep::FileDuties,
@@ -63,7 +70,8 @@ pub(crate) enum Purpose {
 
 impl<B> ClientRequests<B> {
     pub(crate) fn with_files(self, settings: FileSettings, has_bucket: bool) -> Self {
-        Self { files: Files { settings, has_bucket, ..Files::default() }, ..self }
+        let memory = Some(papo_service::memory_limit() / MEMORY_SHARE);
+        Self { files: Files { settings, has_bucket, memory, ..Files::default() }, ..self }
     }
 
     /// Returns the jobs to start. The result of each goes to [`ClientRequests::bucket_done`].

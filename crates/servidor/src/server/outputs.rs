@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use papo_core::replica::{FETCH_BYTES, FETCH_ENTRIES, Input, Message, Notice, Output, StepDownReason};
+use papo_store::ReadError;
 use papo_transport::{Net, SocketId};
 use papo_wire::envelope::ToBroker;
 
@@ -84,7 +85,15 @@ impl<N: Net> Server<N> {
 
     fn read_log(&self, read: u64, from: u64) {
         let (done, waker) = (self.log_reads_from.clone(), self.net.waker());
+        let damaged_chunks = self.metrics.damaged_chunks.clone();
         self.reader.read(from, FETCH_ENTRIES, FETCH_BYTES, move |entries| {
+            if let Err(ReadError::Chunk(error)) = &entries {
+                damaged_chunks.inc();
+                tracing::error!(
+                    error,
+                    "another servidor must send this chunk: replace this disk once all others are whole"
+                );
+            }
             // After an error the result is empty: the entries are requested again, and the store reports the fault.
             let entries = entries.unwrap_or_default().into_iter().map(Arc::new).collect();
             if done.send(Input::LogRead { read, entries }).is_ok() {

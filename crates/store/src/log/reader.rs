@@ -72,10 +72,11 @@ impl LogReader {
             if !has_file(&entries[at]) {
                 continue;
             }
-            match self.explain(self.bytes(&entries[at]))? {
-                Some(bytes) => entries[at].set_bytes(Some(bytes)),
-                None if at == 0 => return self.read(from, max_entries, max_bytes),
-                None => {
+            match self.bytes(&entries[at]) {
+                Ok(Some(bytes)) => entries[at].set_bytes(Some(bytes)),
+                Ok(None) if at == 0 => return self.read(from, max_entries, max_bytes),
+                Err(error) if at == 0 => return Err(ReadError::Chunk(error.to_string())),
+                Ok(None) | Err(_) => {
                     entries.truncate(at);
                     break;
                 }

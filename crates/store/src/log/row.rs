@@ -164,7 +164,9 @@ mod tests {
         fn rows_survive_encoding_and_decoding((_, entries) in papo_fuzz::values::run()) {
             for entry in entries {
                 let (body, words) = encoded(&entry);
-                prop_assert_eq!(read(&entry, &body, &words).unwrap(), Entry::clone(&entry));
+                let mut stored = Entry::clone(&entry);
+                stored.set_bytes(None);
+                prop_assert_eq!(read(&entry, &body, &words).unwrap(), stored);
             }
         }
 

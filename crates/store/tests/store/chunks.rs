@@ -89,7 +89,9 @@ fn damaged_bytes_are_never_returned() {
     let mut bytes = fs::read(path(dir.path(), "2-1")).unwrap();
     bytes[1000] ^= 1;
     fs::write(path(dir.path(), "2-1"), bytes).unwrap();
-    let error = open_again(dir.path()).unwrap().reader().unwrap().read(1, 10, usize::MAX).unwrap_err();
+    let read = |from| open_again(dir.path()).unwrap().reader().unwrap().read(from, 10, usize::MAX);
+    assert_eq!(read(1).unwrap().len(), 1);
+    let error = read(2).unwrap_err();
     assert!(error.to_string().contains("2-1, is not what was written"), "{error}");
     fs::remove_file(path(dir.path(), "1-1")).unwrap();
     assert!(scan(dir.path()).unwrap_err().is_corrupt());

@@ -251,6 +251,27 @@ fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
 }
 
 #[test]
+fn an_emptied_servidor_gets_a_file_that_is_damaged_at_the_coordinator() {
+    const WORD: &str = "a escritura";
+    let mut cluster = Cluster::start();
+    let mut ana = Ana::enter(&cluster);
+    let bytes = lines(WORD, 5000);
+    let file = ana.upload("escritura.txt", &bytes).expect("there is room");
+    ana.publish("geral", file);
+    // The newest entries are sent from memory.
+    ana.upload("depois.bin", &vec![0; 5 * MIB]).expect("there is room");
+    let (coordinator, emptied) = (cluster.coordinator(), cluster.follower());
+    let chunk = telling(&cluster.data(&coordinator).join("files"), &[WORD]).pop().expect("it is on the disk");
+    fs::write(chunk, vec![0; bytes.len()]).expect("it is ours");
+
+    cluster.process(&emptied).kill9();
+    cluster.wipe_data(&emptied);
+    cluster.process(&emptied).start();
+    until("it has the file", PATIENCE, || telling(&cluster.data(&emptied), &[WORD]).pop());
+    cluster.wait_until_whole();
+}
+
+#[test]
 fn a_damaged_chunk_is_never_served() {
     const WORD: &str = "o contrato";
     let mut cluster = Cluster::start();

@@ -246,6 +246,17 @@ fn a_refusal_comes_as_soon_as_the_size_is_known_and_names_the_limit() {
 }
 
 #[test]
+fn even_empty_files_are_refused_before_they_fill_the_memory() {
+    let cluster = cluster_with(&["--memory-limit=4500"]);
+    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let ana = gateway.session("ana");
+    let files = [(); 3].map(|()| id(gateway.upload(&ana, "f", b"")));
+    assert_refused(&gateway.upload(&ana, "f", b""), (507, "too_many_files"), "memory");
+    gateway.call(&ana, "cancel_upload", &json!({ "file": files[0] })).ok();
+    gateway.upload(&ana, "f", b"").ok();
+}
+
+#[test]
 fn an_upload_goes_on_at_another_gateway() {
     let cluster = small_cluster();
     let (one, other) = (Gateway::start(&cluster, "one", &[]), Gateway::start(&cluster, "other", &[]));

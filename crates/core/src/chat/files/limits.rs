@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{File, Files};
+use super::{CHUNK_BYTES, File, Files};
 use crate::chat::{ChatState, Refusal};
 use crate::log::Index;
 
@@ -30,6 +30,21 @@ pub struct FileUsage {
     pub in_bucket: u64,
 }
 
+/// The lengths of all names, added up. It is not compared: a replica that learned the log later lacks erased names.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct NameBytes(pub(super) u64);
+
+impl PartialEq for NameBytes {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for NameBytes {}
+
+/// About what the state holds for a file, besides its name and its chunks.
+const FILE_MEMORY: u64 = 300;
+
 impl Files {
     pub(super) fn reserve(&mut self, owner: Index, in_bucket: bool, bytes: u64) {
         *self.used.entry(owner).or_default() += bytes;
@@ -39,6 +54,7 @@ impl Files {
     pub(super) fn release(&mut self, file: &File, received: u64) {
         *self.used.entry(file.owner).or_default() -= file.size;
         self.usage.files -= 1;
+        self.name_bytes.0 -= file.name.text.len() as u64;
         if file.in_bucket {
             self.usage.in_bucket -= file.size;
         } else {
@@ -55,6 +71,13 @@ impl ChatState {
     /// What all files take.
     pub const fn file_usage(&self) -> FileUsage {
         self.files.usage
+    }
+
+    /// About how many bytes of memory the state takes for all files.
+    pub fn file_memory(&self) -> u64 {
+        let FileUsage { files, on_disks, in_bucket, .. } = self.files.usage;
+        let chunks = (on_disks + in_bucket) / CHUNK_BYTES as u64;
+        files * FILE_MEMORY + self.files.name_bytes.0 + chunks * size_of::<Index>() as u64
     }
 
     /// The sizes of an account's files, added up.

@@ -55,6 +55,7 @@ pub(super) struct Files {
     /// The sizes of each account's files, added up.
     used: BTreeMap<Index, u64>,
     usage: FileUsage,
+    name_bytes: limits::NameBytes,
     rooms: BTreeMap<ServerName, u64>,
     /// Ended files whose objects may still be in the bucket.
     unswept: BTreeSet<(FileId, Index)>,
@@ -122,14 +123,14 @@ impl ChatState {
     }
 
     /// How many bytes of a file have arrived, and whether that is all.
-    pub(super) fn progress(&self, id: FileId) -> Option<(u64, bool)> {
+    pub fn file_progress(&self, id: FileId) -> Option<(u64, bool)> {
         let unsent = self.files.unsent.get(&id).map(|unsent| (unsent.received, unsent.is_complete));
         unsent.or_else(|| Some((self.files.by_id.get(&id)?.size, true)))
     }
 
     /// Finds the chunk that holds an offset; `None` past the end.
     pub(super) fn chunk_at(&self, file: FileId, offset: u64) -> Option<ChunkAddress> {
-        self.progress(file).filter(|(received, _)| offset < *received)?;
+        self.file_progress(file).filter(|(received, _)| offset < *received)?;
         let (number, skip) = (offset / CHUNK_BYTES as u64, offset % CHUNK_BYTES as u64);
         let entry = *self.files.by_id.get(&file)?.chunks.get(usize::try_from(number).ok()?)?;
         Some(ChunkAddress { file, entry, skip: usize::try_from(skip).ok()? })
@@ -300,7 +301,7 @@ impl ChatState {
 
     /// Erases a file's name, bytes and thumbnail, and frees its share of the quotas.
     fn end_file(&mut self, id: FileId) {
-        let Some((received, _)) = self.progress(id) else { return };
+        let Some((received, _)) = self.file_progress(id) else { return };
         let file = self.files.by_id.remove(&id).expect("it has a progress");
         self.files.unsent.remove(&id);
         self.files.release(&file, received);

@@ -51,6 +51,7 @@ impl ChatState {
         thumbnail.into_iter().for_each(|thumbnail| self.put(thumbnail, Place::ThumbnailOf(id)));
         let (size, in_bucket) = (upload.size.unwrap_or(0), upload.in_bucket);
         let name = ErasableText::new(context.index, &upload.name);
+        self.files.name_bytes.0 += name.text.len() as u64;
         let file = File {
             name,
             owner,

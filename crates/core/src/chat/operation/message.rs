@@ -10,7 +10,8 @@ use crate::log::{Index, Name, NameKind, NameRef, Text};
 pub struct SendMessage {
     /// The recipient.
     pub dst: NameRef,
-    /// The text.
+    /// The text. With `files` it may be left out.
+    #[schemars(with = "Option<Text>")]
     pub message: Text,
     /// The optional keys.
     #[schemars(flatten)]

@@ -32,7 +32,7 @@ impl DescribeFile {
     pub(super) fn state(&self, asker: &Asker<'_>) -> Result<FileState, Refusal> {
         let chat = asker.chat;
         let may_read = self.backup || chat.may_read_file(asker.user()?, self.file);
-        let found = chat.file_info(self.file).zip(chat.progress(self.file)).filter(|_| may_read);
+        let found = chat.file_info(self.file).zip(chat.file_progress(self.file)).filter(|_| may_read);
         let (info, (received, complete)) = found.ok_or(Refusal::NoSuchFile)?;
         Ok(FileState { info, received, complete })
     }

@@ -18,8 +18,13 @@ fn samples() -> impl Iterator<Item = Operation> {
         "markers": [{"channel": TEXTS[1], "upto": 1, "users": [TEXTS[2]]}],
         "display_name": TEXTS[3], "display_key": TEXTS[3], "admin": true, "issuer": TEXTS[3], "id": 7, "secret": TEXTS[3], "level": "all",
         "endpoint": TEXTS[3], "p256dh": TEXTS[3], "auth": TEXTS[3], "language": TEXTS[3], "page": TEXTS[3], "signing_key": TEXTS[3],
+        "file": "000000000000f11e", "offset": 0, "data": b"GIF",
     });
     Operation::WIRE_NAMES.iter().map(move |wire_name| {
+        let mut fields = fields.clone();
+        if *wire_name == "upload" {
+            fields["id"].take();
+        }
         let sample = Operation::read(wire_name, &fields);
         let sample =
             sample.unwrap_or_else(|missing| panic!("{wire_name} needs one more field here: {missing}"));
@@ -65,6 +70,7 @@ fn an_entry_without_plaintexts_contains_no_user_text() {
             assert!(!found, "{text} is in {whole:?}");
         }
         assert!(entry.restore_plaintexts(plaintexts));
+        entry.set_bytes(whole.chunk().and_then(|chunk| chunk.data.clone()));
         assert_eq!(entry, whole);
     }
 }

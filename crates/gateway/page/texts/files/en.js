@@ -9,6 +9,7 @@ const reasons = {
   account_quota: ({ limit, free }) => `Your files may take ${size(limit)}, and ${size(free)} is left. Delete messages with files to make room.`,
   chat_quota: ({ limit, free }) => `The chat’s files may take ${size(limit)}, and ${size(free)} is left. Ask an administrator of the chat.`,
   no_room: () => 'The chat’s disks have no more room for files. Ask an administrator of the chat.',
+  too_many_files: () => 'The chat has as many files as its memory holds. Ask an administrator of the chat.',
   bucket_failed: () => 'The chat’s storage for files does not answer. Try again, or tell the chat’s operator.',
   too_many_uploads: () => 'You have 100 files that are not sent yet. Send or remove some first.',
   no_such_file: () => 'The chat no longer has this file: what is not sent expires after some hours.',

@@ -9,6 +9,7 @@ const reasons = {
   account_quota: ({ limit, free }) => `Seus arquivos podem ocupar ${size(limit)}, e o espaço livre é de ${size(free)}. Apague mensagens com arquivos para liberar espaço.`,
   chat_quota: ({ limit, free }) => `Os arquivos do chat podem ocupar ${size(limit)}, e o espaço livre é de ${size(free)}. Fale com quem administra o chat.`,
   no_room: () => 'Os discos do chat não têm mais espaço para arquivos. Fale com quem administra o chat.',
+  too_many_files: () => 'O chat tem tantos arquivos quantos cabem na memória dele. Fale com quem administra o chat.',
   bucket_failed: () => 'O armazenamento de arquivos do chat não responde. Tente de novo, ou avise quem opera o chat.',
   too_many_uploads: () => 'Você tem 100 arquivos que ainda não foram enviados. Envie ou remova alguns antes.',
   no_such_file: () => 'O chat não tem mais esse arquivo: o que não é enviado vence depois de algumas horas.',

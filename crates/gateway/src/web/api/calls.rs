@@ -129,6 +129,9 @@ fn request_id(key: &[u8]) -> Result<String, Refused> {
 fn request(service: Service, mut data: Map<String, Value>, bearer: &str) -> Result<Request, Refused> {
     data.insert("session".to_owned(), bearer.into());
     let request = json::request(service, &data)?;
+    if request.body.needs_trust() {
+        return Err(Failure::new(service, Refusal::Denied.into()).into());
+    }
     let sets_password = matches!(request.body, Body::Write(Operation::SetPassword(_)));
     let new = request.new.filter(|_| sets_password);
     Ok(Request { password: None, invitation: None, register: false, new, ..request })

@@ -25,6 +25,7 @@ const LONGEST_PAUSE: Duration = Duration::from_millis(40);
 struct Waiting {
     token: RequestToken,
     file: FileId,
+    offset: u64,
     /// False while its bytes are on their way to the bucket.
     is_ready: bool,
 }
@@ -32,7 +33,7 @@ struct Waiting {
 #[derive(Debug, Default)]
 pub(super) struct Gate {
     waiting: VecDeque<Waiting>,
-    in_flight: Vec<(RequestToken, Instant)>,
+    in_flight: Vec<(Waiting, Instant)>,
     busy_until: Instant,
     paused_until: Instant,
 }
@@ -50,8 +51,14 @@ impl Gate {
         self.waiting.is_empty()
     }
 
-    pub(super) fn add(&mut self, token: RequestToken, file: FileId, is_ready: bool) {
-        self.waiting.push_back(Waiting { token, file, is_ready });
+    pub(super) fn add(&mut self, token: RequestToken, (file, offset): (FileId, u64), is_ready: bool) {
+        self.waiting.push_back(Waiting { token, file, offset, is_ready });
+    }
+
+    /// Whether that chunk waits, or is on its way.
+    pub(super) fn has(&self, file: FileId, offset: u64) -> bool {
+        let in_flight = self.in_flight.iter().map(|(chunk, _)| chunk);
+        self.waiting.iter().chain(in_flight).any(|chunk| (chunk.file, chunk.offset) == (file, offset))
     }
 
     pub(super) fn set_ready(&mut self, token: RequestToken) {
@@ -61,7 +68,7 @@ impl Gate {
     /// Forgets the chunks whose requests are answered.
     pub(super) fn retain(&mut self, now: Instant, is_open: impl Fn(RequestToken) -> bool) {
         self.waiting.retain(|waiting| is_open(waiting.token));
-        for (_, since) in self.in_flight.extract_if(.., |(token, _)| !is_open(*token)) {
+        for (_, since) in self.in_flight.extract_if(.., |(chunk, _)| !is_open(chunk.token)) {
             if now < self.busy_until {
                 self.paused_until = now + (now.duration_since(since) * PAUSE_FACTOR).min(LONGEST_PAUSE);
             }
@@ -74,8 +81,9 @@ impl Gate {
         if self.in_flight.len() >= most || now < self.paused_until {
             return None;
         }
-        let token = self.waiting.remove(self.first_ready()?)?.token;
-        self.in_flight.push((token, now));
+        let chunk = self.waiting.remove(self.first_ready()?)?;
+        let token = chunk.token;
+        self.in_flight.push((chunk, now));
         Some(token)
     }
 
@@ -108,7 +116,7 @@ mod tests {
     #[test]
     fn uploads_yield_while_people_write() {
         let mut gate = Gate::default();
-        (1..=20).for_each(|token| gate.add(token, FileId(1), true));
+        (1..=20).for_each(|token| gate.add(token, (FileId(1), token), true));
         gate.note_write(at(0));
         assert_eq!(drain(&mut gate, at(0)), [1]);
         gate.retain(at(2), |token| token > 1);
@@ -121,10 +129,11 @@ mod tests {
     #[test]
     fn a_slow_bucket_holds_up_only_its_own_file() {
         let mut gate = Gate::default();
-        gate.add(1, FileId(1), false);
-        gate.add(2, FileId(1), true);
-        gate.add(3, FileId(2), true);
+        gate.add(1, (FileId(1), 0), false);
+        gate.add(2, (FileId(1), 1), true);
+        gate.add(3, (FileId(2), 0), true);
         assert_eq!(drain(&mut gate, at(0)), [3]);
+        assert!(gate.has(FileId(1), 1) && gate.has(FileId(2), 0) && !gate.has(FileId(2), 1));
         gate.set_ready(1);
         assert_eq!(drain(&mut gate, at(0)), [1, 2]);
     }

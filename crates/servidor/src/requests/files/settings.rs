@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use papo_core::chat::FileLimits;
+use papo_service::size;
 use papo_store::DiskUsage;
 
 /// By default, messages keep a quarter of the volume, but no more than this.
@@ -60,11 +61,6 @@ impl FileSettings {
     pub(super) fn page_url(&self) -> Option<&str> {
         self.page_url.as_deref()
     }
-}
-
-fn size(text: &str) -> Result<u64, String> {
-    let size = text.parse::<bytesize::ByteSize>();
-    size.map(|size| size.as_u64()).map_err(|_| "is not a size, such as 100MiB, 2Gi or 5GB".to_owned())
 }
 
 fn page_url(text: &str) -> Result<String, String> {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{ChatState, FileId, FileUpkeep};
+use papo_core::chat::{CHUNK_BYTES, ChatState, FileId, FileUpkeep};
 use papo_core::clock::{Instant, Now};
 use papo_core::log::{Index, Payload};
 use papo_core::replica::{Replica, RequestToken};
@@ -40,7 +40,9 @@ impl<B> ClientRequests<B> {
         let (disk, measured) = (self.about.disk.last()?, &mut self.files.upkeep.measured);
         measured.take_if(|(known, _)| *known != disk);
         let (_, written) = measured.get_or_insert((disk, chat.file_usage().written));
-        Some((*written + disk.free).saturating_sub(self.files.settings.reserve(disk)))
+        let by_bytes = (*written + disk.free).saturating_sub(self.files.settings.reserve(disk));
+        // Each chunk is a file on the disk, however small it is.
+        Some(by_bytes.min(disk.spare_files.saturating_mul(CHUNK_BYTES as u64).saturating_add(*written)))
     }
 
     pub(in crate::requests) fn keep_up_files(&mut self, now: Now, replica: &mut Replica) {
@@ -89,7 +91,9 @@ impl<B> ClientRequests<B> {
             return;
         }
         for (ended @ (file, entry), folder) in chat.unswept_files().take(SWEEPS) {
-            if duties.sweeping.iter().all(|(sweeping, _)| *sweeping != ended) {
+            // An object that arrives after the sweep would stay for ever.
+            let is_arriving = self.files.puts.iter().any(|(_, of)| *of == file);
+            if !is_arriving && duties.sweeping.iter().all(|(sweeping, _)| *sweeping != ended) {
                 duties.sweeping.push((ended, None));
                 let (action, purpose) = (BucketAction::Remove, Purpose::Sweep(file, entry));
                 self.files.bucket_jobs.push(BucketJob { folder, action, purpose });

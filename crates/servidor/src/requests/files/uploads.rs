@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_access::recognise;
 use papo_core::chat::operation::UploadChunk;
-use papo_core::chat::{ChatState, Operation, Refusal};
+use papo_core::chat::{CHUNK_BYTES, ChatState, FileId, Operation, Refusal};
 use papo_core::clock::Now;
 use papo_core::log::{Blob, NameKind};
 use papo_core::replica::{Replica, RequestToken};
@@ -34,10 +34,12 @@ impl<B> ClientRequests<B> {
                 if !is_restored {
                     upload.limits = self.files.settings.limits();
                 }
-                (chat.check_upload(user, upload, room), None)
+                let is_full = self.files.memory.is_some_and(|most| chat.file_memory() >= most);
+                let memory = if is_full { Err(Refusal::TooManyFiles) } else { Ok(()) };
+                (chat.check_upload(user, upload, room).and(memory), None)
             }
             Some(Operation::UploadChunk(chunk)) => {
-                (chat.check_chunk(user, chunk, room).map(drop), Some(chunk.file))
+                (chat.check_chunk(user, chunk, room).map(drop), Some((chunk.file, chunk.offset)))
             }
             _ => return self.order(now, replica, token),
         };
@@ -50,14 +52,30 @@ impl<B> ClientRequests<B> {
             (Ok(()), Some(_)) if self.files.gate.is_full() => {
                 self.turn_away(now, replica, token, RETRY_AFTER)
             }
-            (Ok(()), Some(file)) if chat.is_in_bucket(file) && !self.files.has_bucket => {
+            (Ok(()), Some((file, _))) if chat.is_in_bucket(file) && !self.files.has_bucket => {
                 self.fail_for_bucket(now, replica, token)
+            }
+            // No quota counts the object of a chunk that the log refuses.
+            (Ok(()), Some((file, offset)))
+                if chat.is_in_bucket(file) && self.files.gate.has(file, offset) =>
+            {
+                self.turn_away(now, replica, token, RETRY_AFTER)
+            }
+            (Ok(()), Some((file, offset)))
+                if chat.is_in_bucket(file) && !self.is_next(chat, file, offset) =>
+            {
+                self.answer(now, replica, token, Err(Refusal::WrongOffset.into()))
             }
             (Ok(()), Some(_)) => {
                 self.queue_chunk(chat, token);
                 None
             }
         }
+    }
+
+    fn is_next(&self, chat: &ChatState, file: FileId, offset: u64) -> bool {
+        chat.file_progress(file).is_some_and(|(received, _)| received == offset)
+            || offset.checked_sub(CHUNK_BYTES as u64).is_some_and(|before| self.files.gate.has(file, before))
     }
 
     fn queue_chunk(&mut self, chat: &ChatState, token: RequestToken) {
@@ -72,8 +90,9 @@ impl<B> ClientRequests<B> {
             *seal = blake3::Hash::from_bytes(key).to_hex().as_str().into();
             let (folder, action) = (chat.folder_of(*file), BucketAction::Put { key, bytes });
             self.files.bucket_jobs.push(BucketJob { folder, action, purpose: Purpose::Upload(token) });
+            self.files.puts.push((token, *file));
         }
-        self.files.gate.add(token, *file, !*in_bucket);
+        self.files.gate.add(token, (*file, *offset), !*in_bucket);
     }
 
     pub(super) fn chunk_is_put(
@@ -83,6 +102,7 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         is_ok: bool,
     ) -> Option<Outgoing<B>> {
+        self.files.puts.retain(|(put, _)| *put != token);
         if !is_ok {
             return self.fail_for_bucket(now, replica, token);
         }

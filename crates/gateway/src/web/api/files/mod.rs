@@ -17,7 +17,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::{Body, HttpBody};
-use axum::http::header::{AUTHORIZATION, CONNECTION};
+use axum::http::header::{ACCEPT, AUTHORIZATION, CONNECTION};
 use axum::http::request::Parts;
 use axum::http::{HeaderValue, Method, Version};
 use axum::response::Response;
@@ -100,7 +100,11 @@ struct Transfer<'a> {
 /// Answers a request for [`PATH`], or for a file below it.
 pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, mut body: Body) -> Response {
     let answer = route(web, visitor, head, &mut body).await;
-    let mut response = answer.unwrap_or_else(|refused| refused.respond(Language::of(&head.headers)));
+    // People follow the links that the terminal and older clients show.
+    let is_read_by_people =
+        head.headers.get(ACCEPT).is_some_and(|it| it.as_bytes().starts_with(b"text/html"));
+    let respond = if is_read_by_people { Refused::respond_in_text } else { Refused::respond };
+    let mut response = answer.unwrap_or_else(|refused| respond(refused, Language::of(&head.headers)));
     if !response.status().is_success() && !body.is_end_stream() {
         // A client that waits for `100 Continue` never sends the body, so its next request would be taken for that.
         if head.version < Version::HTTP_2 {

@@ -25,6 +25,8 @@ fn upload(chat: &mut MemoryChat, user: &str, name: &str, size: usize) -> FileId 
 /// Five files: a private one of this size with its thumbnail, two in a public message, and a profile picture.
 fn team_with_files(size: usize) -> MemoryChat {
     let mut chat = team();
+    // Backups are compared by the times of their messages.
+    chat.time = chat.time.plus(std::time::Duration::from_secs(1));
     let thumbnail = Some(upload(&mut chat, "caio", "mini", 10));
     let start = StartUpload { thumbnail, ..StartUpload::new("planta.pdf", Some(size as u64)) };
     let started = chat.write("caio", true, start.into()).expect("it is started");
@@ -108,7 +110,8 @@ fn an_import_goes_on_from_wherever_it_has_stopped() {
         import(&mut restored, &backup).expect("it continues");
         assert_shows(&restored, &seen);
         assert_eq!(restored.state.file_usage(), original.state.file_usage());
-        let is_same = restored.state.last_applied() == uninterrupted.state.last_applied();
+        let chunks = |chat: &MemoryChat| chat.tables.log.iter().filter(|it| it.chunk().is_some()).count();
+        let is_same = chunks(&restored) == chunks(&uninterrupted);
         assert!(is_same || has_expired, "something was sent twice after {answers} answers");
     }
 }
@@ -198,7 +201,7 @@ fn files_that_cannot_be_kept_are_checked_as_they_arrive() {
 
 #[test]
 fn a_file_that_is_deleted_during_the_export_is_left_out() {
-    for reads in 0..6 {
+    for reads in 0..5 {
         let (mut original, mut restored) = (team_with_files(CHUNK_BYTES + 1), MemoryChat::new());
         original.during_downloads = Some((reads, delete_private_message));
         let backup = stream(exported(&mut original));
