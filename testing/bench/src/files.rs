@@ -13,6 +13,7 @@ use serde::Serialize;
 use serde_json::json;
 
 use crate::clients::latencies;
+use crate::footprint::Memory;
 use crate::{Bench, flood, footprint, system};
 
 const MIB: usize = 1 << 20;
@@ -22,8 +23,6 @@ const COPIES: usize = 3;
 const UPLOADS: usize = 4;
 /// Each figure alternates with what it is compared with, so that other work on the machine affects both. Short runs have fewer rounds.
 const ROUNDS: u64 = 3;
-/// The memory limits are read from here.
-const CHART: &str = include_str!("../../../helm/papo/values.yaml");
 
 /// The results for files.
 #[derive(Debug, Serialize)]
@@ -47,14 +46,6 @@ pub(crate) struct Files {
     /// Messages that were answered with an error.
     failed: u64,
     memory: BTreeMap<String, Memory>,
-}
-
-/// The memory of a process, in MiB.
-#[derive(Debug, Serialize)]
-struct Memory {
-    peak: f64,
-    /// What the chart allows it.
-    limit: f64,
 }
 
 /// Uses a new system, whose peaks of memory are those of this measurement.
@@ -179,18 +170,9 @@ impl Uploader<'_> {
 }
 
 fn memory(system: &mut Cluster, gateway: &mut Gateway) -> Result<BTreeMap<String, Memory>, Failure> {
-    let chart: serde_yaml::Value = serde_yaml::from_str(CHART)?;
-    let mut peaks = footprint::of_each(system, footprint::peak)?;
-    peaks.insert("gateway".to_owned(), footprint::peak(gateway.process())?);
-    let with_limit = |(name, peak): (String, f64)| {
-        let program = name.split('-').next().unwrap_or_default();
-        let limit = chart[program]["resources"]["limits"]["memory"].as_str();
-        let limit = limit.and_then(|limit| limit.strip_suffix("Mi")?.parse().ok());
-        let limit =
-            limit.ok_or_else(|| Failure::failed(format!("the chart has no limit in Mi for {program}")))?;
-        Ok((name, Memory { peak, limit }))
-    };
-    peaks.into_iter().map(with_limit).collect()
+    let mut memory = footprint::of_each(system, Memory::of)?;
+    memory.insert("gateway".to_owned(), Memory::of(gateway.process())?);
+    Ok(memory)
 }
 
 impl fmt::Display for Files {
@@ -205,10 +187,6 @@ impl fmt::Display for Files {
             f,
             "{UPLOADS} uploads with {competing_rate:.0} MiB/s together: p99 of messages {calm_p99_ms:.2} ms before, {uploading_p99_ms:.2} ms then ({p99_ratio:.1}×; target: at most 2×), failed {failed}"
         )?;
-        let all: Vec<_> = memory
-            .iter()
-            .map(|(name, Memory { peak, limit })| format!("{name} {peak:.0} of {limit:.0}"))
-            .collect();
-        writeln!(f, "peak memory with uploads, and the chart's limit (MiB): {}", all.join(", "))
+        writeln!(f, "peak memory with uploads, and the chart's limit (MiB): {}", footprint::list(memory))
     }
 }

@@ -1,203 +1,149 @@
-//! Makes a history of any size. It is written straight to the disks of stopped servidores, which is much faster than requests.
+//! Writes a history straight to the disk of a stopped servidor, which is much faster than requests.
 
+use std::path::Path;
 use std::sync::{Arc, mpsc};
-use std::time::Duration;
 
-use papo_core::chat::operation::{React, SendToChannel};
-use papo_core::chat::{ChatState, NameResolver, Operation};
-use papo_core::log::{DiskWrite, Entry, Index, Name, RequestId, Salt};
-use papo_kit::cluster::{Cluster, PATIENCE};
-use papo_kit::{PlainClient, until};
-use papo_service::Failure;
+use papo_core::clock::WallTime;
+use papo_core::log::{DiskWrite, Entry, Index, Vote};
+use papo_service::{Failure, wall_time};
 use papo_store::{Store, StoreEvent, StoreThreads};
-use papo_wire::names;
-use serde_json::{Value, json};
+use serde::{Deserialize, Serialize};
 
 use crate::Bench;
-use crate::system::CHANNEL;
+use crate::generator::{CONVERSATIONS, Generator, PAGE, Team, disk_of};
 
-/// The channels of the reader whose unread messages are counted.
-pub(crate) const CONVERSATIONS: u64 = 200;
-/// The messages of a page.
-pub(crate) const PAGE: u64 = 50;
-/// How many pages, spread over the channel, have reactions.
+/// A day in nanoseconds.
+pub(crate) const DAY: i64 = 24 * 3600 * 1_000_000_000;
+/// The time from the first message to the last.
+pub(crate) const SPAN: i64 = 3652 * DAY;
+/// The most pages with reactions, which are spread over the history.
 const PAGES_WITH_REACTIONS: u64 = 20;
-/// Each message of such a page gets these, from one person each.
-const REACTIONS: [(&str, &str); 3] = [("ana", "👍"), ("bia", "👍"), ("caio", "🎉")];
+/// The most unread messages in each of the reader's conversations.
+const UNREAD: u64 = 100;
 /// How many entries are written at once.
 const BATCH: usize = 10_000;
-/// How long servidores may take to read and index a million entries.
-const PER_MILLION: Duration = Duration::from_secs(300);
 
-/// What the measurements need to know of the history.
+/// What the measurements need to know of a history.
+#[derive(Serialize, Deserialize)]
 pub(crate) struct History {
-    /// The session of a member of [`CONVERSATIONS`] channels.
-    pub(crate) session: String,
-    /// The unread messages in each of them.
+    pub(crate) messages: u64,
+    pub(crate) text_bytes: u64,
+    /// The index of the last entry.
+    pub(crate) last: Index,
+    /// When it begins. Its messages are spread evenly over the [`SPAN`] from there.
+    pub(crate) begin: WallTime,
+    /// The unread messages in each of the reader's conversations.
     pub(crate) unread: u64,
     /// The index after each page that has reactions.
     pub(crate) pages: Vec<Index>,
 }
 
-/// Adds the messages, the reactions and the conversations.
-pub(crate) fn fill(system: &mut Cluster, bench: &Bench) -> Result<History, Failure> {
-    let messages = bench.settings.messages.max(PAGE);
-    eprintln!("papo bench: writing {messages} messages");
-    let session = introduce(&mut PlainClient::new(system.port("broker-1")))?;
-    let servidores = system.servidores();
-    until("all servidores have applied the same log", PATIENCE, || {
-        let statuses: Option<Vec<_>> = servidores.iter().map(|name| system.status(name)).collect();
-        let statuses = statuses?;
-        statuses
-            .iter()
-            .all(|status| (status.applied, status.last) == (statuses[0].last, statuses[0].last))
-            .then_some(())
-    });
-    for name in &servidores {
-        system.process(name).kill9();
-    }
+/// Makes the disk of `servidor-1` with ten years of history. They end two days ago, so that no request id is remembered.
+pub(crate) fn create(bench: &Bench, data: &Path, messages: u64) -> Result<History, Failure> {
+    let pages = (messages / 5_000).clamp(1, PAGES_WITH_REACTIONS);
+    let unread = (messages / 10_000).clamp(1, UNREAD);
+    let messages = messages.max(pages * PAGE + unread * CONVERSATIONS);
+    let begin = wall_time().shifted(-SPAN - 2 * DAY);
+    let (team, founding) = Team::found(bench.settings.team(), begin);
+    // The last message may get a reply, which must not be in the future.
+    let step = SPAN / (messages.cast_signed() + 1);
+    let mut generator = Generator::after(founding.last().expect("it is founded"), &team, step);
 
-    let mut disks = Disks::open(system)?;
-    let (text, mut pages) = ("x".repeat(bench.settings.bytes), Vec::new());
-    let say = |channel: &str| SendToChannel::new(name(channel).into(), text.as_str().into());
-    let between_pages = (messages / PAGES_WITH_REACTIONS).max(PAGE);
-    for number in 1..=messages {
-        let last = disks.append(bench, "ana", say(CHANNEL))?;
-        if number % between_pages == 0 {
-            pages.push(last + 1);
-            for (target, (user, emoji)) in
-                (last + 1 - PAGE..=last).flat_map(|it| REACTIONS.map(|by| (it, by)))
-            {
-                let channel = Some(name(CHANNEL).into());
-                disks.append(bench, user, React { channel, ..React::new(target, emoji, false) })?;
-            }
+    let mut disk = Disk::start(Store::open(data).map_err(Failure::disk)?)?;
+    disk.submit(DiskWrite::ReplaceDiskId(disk_of(1)));
+    disk.submit(DiskWrite::Vote(Vote { epoch: 1, candidate: "servidor-1".to_owned() }));
+    disk.append(founding);
+    let mut after_pages = Vec::new();
+    for page in 1..=pages {
+        after_pages.push(generator.page_with_reactions());
+        while generator.messages < (messages - unread * CONVERSATIONS) * page / pages {
+            generator.talk();
+            disk.keep_up(bench, &mut generator)?;
         }
     }
-    let unread = (messages / 10_000).max(1);
-    for number in 0..unread * CONVERSATIONS {
-        disks.append(bench, "bia", say(&conversation(number % CONVERSATIONS)))?;
+    (0..unread).for_each(|_| generator.unread());
+    disk.finish(&mut generator)?;
+    let Generator { messages, text_bytes, last, .. } = generator;
+    Ok(History { messages, text_bytes, last, begin, unread, pages: after_pages })
+}
+
+/// Adds messages at the time of the last entry, each with its request id. Returns the last index.
+pub(crate) fn extend(bench: &Bench, data: &Path, team: &Team, messages: u64) -> Result<Index, Failure> {
+    let store = Store::open(data).map_err(Failure::disk)?;
+    let last = store.reader().and_then(|log| log.read(store.last().index, 1, 0)).map_err(Failure::disk)?;
+    let last = last.first().ok_or_else(|| Failure::failed("the log is empty"))?;
+    let (mut disk, mut generator) = (Disk::start(store)?, Generator::after(last, team, 0));
+    for _ in 0..messages {
+        generator.post();
+        disk.keep_up(bench, &mut generator)?;
     }
-    let last = disks.close()?;
+    disk.finish(&mut generator)?;
+    Ok(generator.last)
+}
 
-    for name in &servidores {
-        system.process(name).start();
+/// Copies a disk for the servidor with this number.
+pub(crate) fn copy(from: &Path, to: &Path, servidor: u64) -> Result<(), Failure> {
+    papo_kit::copy(from, to).map_err(|error| Failure::disk(format!("{}: {error}", to.display())))?;
+    let mut disk = Disk::start(Store::open(to).map_err(Failure::disk)?)?;
+    disk.submit(DiskWrite::ReplaceDiskId(disk_of(servidor)));
+    disk.wait()
+}
+
+struct Disk {
+    threads: StoreThreads,
+    events: mpsc::Receiver<StoreEvent>,
+    submitted: u64,
+    durable: u64,
+}
+
+impl Disk {
+    fn start(store: Store) -> Result<Self, Failure> {
+        let (sender, events) = mpsc::channel();
+        let threads = store.start(move |event| drop(sender.send(event))).map_err(Failure::disk)?;
+        Ok(Self { threads, events, submitted: 0, durable: 0 })
     }
-    until("the servidores have read the history", PATIENCE + PER_MILLION.mul_f64(last as f64 / 1e6), || {
-        let has_it = |name: &String| system.status(name).is_some_and(|status| status.applied >= last);
-        (bench.shutdown.is_requested() || servidores.iter().all(has_it)).then_some(())
-    });
-    bench.go_on()?;
-    system.wait_until_whole();
-    Ok(History { session, unread, pages })
-}
 
-fn name(display: &str) -> Name {
-    names::refer(display).expect("it is a name")
-}
-
-fn conversation(number: u64) -> String {
-    format!("conversa-{number}")
-}
-
-/// Creates the people and the channels, and returns the reader's session.
-fn introduce(client: &mut PlainClient) -> Result<String, Failure> {
-    let mut ask = |service: &str, data: Value| match client.ask(service, &data, PATIENCE) {
-        Some(answer) if answer.is_ok() => Ok(answer.data),
-        answer => Err(Failure::failed(format!("`{service}` failed: {answer:?}"))),
-    };
-    for (user, _) in REACTIONS {
-        ask("login", json!({ "user": user }))?;
+    fn submit(&mut self, write: DiskWrite) {
+        self.submitted += 1;
+        self.threads.writer.submit(self.submitted, write);
     }
-    let session = ask("login", json!({"user": "leitora"}))?["session"].take();
-    for channel in (0..CONVERSATIONS).map(conversation) {
-        ask("channel", json!({ "channel": channel }))?;
-        ask("join", json!({"channel": channel, "session": session}))?;
-    }
-    serde_json::from_value(session).map_err(Failure::failed)
-}
 
-/// The disks of all servidores, which hold the same log.
-struct Disks {
-    stores: Vec<(StoreThreads, mpsc::Receiver<StoreEvent>)>,
-    chat: ChatState,
-    last: Arc<Entry>,
-    unwritten: Vec<Arc<Entry>>,
-    writes: u64,
-}
-
-impl Disks {
-    fn open(system: &Cluster) -> Result<Self, Failure> {
-        let (mut stores, mut chat, mut last) = (Vec::new(), ChatState::new(), None::<Entry>);
-        for servidor in system.servidores() {
-            let store = Store::open(system.data(&servidor)).map_err(Failure::disk)?;
-            if let Some(last) = &last {
-                if store.last() != last.position() {
-                    return Err(Failure::failed("there was an election just before the servidores stopped"));
-                }
-            } else {
-                let replay = |entry: Entry| {
-                    chat.apply(&entry);
-                    last = Some(entry);
-                };
-                store.reader().and_then(|log| log.scan(1, replay)).map_err(Failure::disk)?;
-            }
-            let (events, received) = mpsc::channel();
-            stores
-                .push((store.start(move |event| drop(events.send(event))).map_err(Failure::disk)?, received));
+    fn append(&mut self, entries: Vec<Arc<Entry>>) {
+        if let (Some(first), Some(last)) = (entries.first(), entries.last()) {
+            let (after, committed) = (first.index - 1, last.index);
+            self.submit(DiskWrite::Append { after, entries, committed });
         }
-        let last = Arc::new(last.ok_or_else(|| Failure::failed("the log is empty"))?);
-        Ok(Self { stores, chat, last, unwritten: Vec::new(), writes: 0 })
     }
 
-    /// Returns the index of the entry.
-    fn append(
-        &mut self,
-        bench: &Bench,
-        author: &str,
-        operation: impl Into<Operation>,
-    ) -> Result<Index, Failure> {
-        let index = self.last.index + 1;
-        let (salt, payload) = (Salt(u128::from(index).to_le_bytes()), operation.into().into());
-        let (author, payload) =
-            NameResolver::default().resolve(&self.chat, index, Some(&name(author)), payload, salt);
-        self.last = Arc::new(Entry {
-            index,
-            epoch: self.last.epoch,
-            lamport: self.last.lamport.tick(),
-            time: self.last.time,
-            author,
-            is_authenticated: true,
-            request_id: Some(RequestId::Broker { incarnation: 0, counter: index }),
-            payload,
-        });
-        self.unwritten.push(Arc::clone(&self.last));
-        if self.unwritten.len() == BATCH {
+    fn take(&mut self, generator: &mut Generator<'_>) {
+        self.append(std::mem::take(&mut generator.entries));
+        for erasure in generator.erasures.drain(..) {
+            self.submit(DiskWrite::Erase(erasure));
+        }
+    }
+
+    /// Writes a full batch, while the next one is generated.
+    fn keep_up(&mut self, bench: &Bench, generator: &mut Generator<'_>) -> Result<(), Failure> {
+        if generator.entries.len() >= BATCH {
             bench.go_on()?;
-            self.write()?;
+            self.wait()?;
+            self.take(generator);
         }
-        Ok(index)
+        Ok(())
     }
 
-    fn write(&mut self) -> Result<(), Failure> {
-        let (entries, committed) = (std::mem::take(&mut self.unwritten), self.last.index);
-        let after = committed - entries.len() as Index;
-        self.writes += 1;
-        for (store, _) in &self.stores {
-            store
-                .writer
-                .submit(self.writes, DiskWrite::Append { after, entries: entries.clone(), committed });
-        }
-        self.stores.iter().try_for_each(|(_, events)| match events.recv() {
-            Ok(StoreEvent::Durable { .. }) => Ok(()),
-            event => Err(Failure::disk(format!("the history cannot be written: {event:?}"))),
-        })
+    fn finish(mut self, generator: &mut Generator<'_>) -> Result<(), Failure> {
+        self.take(generator);
+        self.wait()
     }
 
-    /// Returns the last index.
-    fn close(mut self) -> Result<Index, Failure> {
-        if !self.unwritten.is_empty() {
-            self.write()?;
+    fn wait(&mut self) -> Result<(), Failure> {
+        while self.durable < self.submitted {
+            match self.events.recv() {
+                Ok(StoreEvent::Durable { up_to, .. }) => self.durable = up_to,
+                event => return Err(Failure::disk(format!("the history cannot be written: {event:?}"))),
+            }
         }
-        Ok(self.last.index)
+        Ok(())
     }
 }

@@ -1,11 +1,12 @@
 //! Measures the processor time of idle services, and the memory of services with a long history.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::time::{Duration, Instant};
+use std::{fmt, fs};
 
 use papo_kit::cluster::{Cluster, Process};
 use papo_service::Failure;
+use serde::Serialize;
 
 use crate::Bench;
 
@@ -13,6 +14,54 @@ use crate::Bench;
 const WATCHED: Duration = Duration::from_secs(5);
 /// How long earlier writes are still being indexed and checkpointed.
 const CALM: Duration = Duration::from_secs(2);
+/// The memory limits are read from here.
+const CHART: &str = include_str!("../../../helm/papo/values.yaml");
+
+/// The memory of a process, in MiB.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub(crate) struct Memory {
+    peak: f64,
+    /// What the chart allows it.
+    limit: f64,
+}
+
+impl Memory {
+    pub(crate) fn of(process: &Process) -> Result<Self, Failure> {
+        let program = process.name().split('-').next().unwrap_or_default();
+        Ok(Self { peak: peak(process)?, limit: limit(program)? })
+    }
+}
+
+impl fmt::Display for Memory {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:.0} of {:.0}", self.peak, self.limit)
+    }
+}
+
+/// Returns the chart's memory limit for a program, in MiB.
+fn limit(program: &str) -> Result<f64, Failure> {
+    let chart: serde_yaml::Value = serde_yaml::from_str(CHART)?;
+    let limit = chart[program]["resources"]["limits"]["memory"].as_str();
+    let limit = limit.and_then(|limit| limit.strip_suffix("Mi")?.parse().ok());
+    limit.ok_or_else(|| Failure::failed(format!("the chart has no limit in Mi for {program}")))
+}
+
+/// Returns the argument that tells a servidor its limit, as the chart does.
+pub(crate) fn servidor_limit() -> Result<String, Failure> {
+    Ok(format!("--memory-limit={}MiB", limit("servidor")?))
+}
+
+/// Returns the memory of each servidor since its last start.
+pub(crate) fn of_servidores(system: &mut Cluster) -> Result<BTreeMap<String, Memory>, Failure> {
+    let mut memory = of_each(system, Memory::of)?;
+    memory.retain(|name, _| name.starts_with("servidor"));
+    Ok(memory)
+}
+
+/// Returns the memory of several processes in one line.
+pub(crate) fn list(memory: &BTreeMap<String, Memory>) -> String {
+    memory.iter().map(|(name, memory)| format!("{name} {memory}")).collect::<Vec<_>>().join(", ")
+}
 
 /// Returns the share of a core that each service uses while there are no requests, in per cent.
 pub(crate) fn idle(system: &mut Cluster, bench: &Bench) -> Result<BTreeMap<String, f64>, Failure> {

@@ -5,7 +5,6 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use papo_kit::cluster::{Cluster, local};
-use papo_kit::until;
 use papo_service::Failure;
 use papo_wire::reply::Role;
 use serde::Serialize;
@@ -13,12 +12,12 @@ use serde::Serialize;
 use crate::Bench;
 use crate::clients::{Measurement, Run, run};
 use crate::connection::Server;
+use crate::old_chat::patience;
+use crate::system::require_running;
 use crate::throughput::{is_ok, publish};
 
 /// The number of clients that write while an empty servidor learns.
 const OTHERS: usize = 16;
-/// How long the servidor may take.
-const PATIENCE: Duration = Duration::from_secs(300);
 
 /// An empty servidor that learned the whole history while the others served.
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -48,7 +47,7 @@ pub(crate) fn catch_up(system: &mut Cluster, bench: &Bench) -> Result<CatchUp, F
                 server: Server::Broker(broker),
                 clients: OTHERS,
                 warm_up: Duration::ZERO,
-                duration: PATIENCE,
+                duration: patience(entries),
                 pause: Duration::ZERO,
                 request: &|_, _| payload.clone(),
                 accept: &mut |answer, _| is_ok(answer),
@@ -77,11 +76,9 @@ fn learn(system: &mut Cluster, bench: &Bench, name: &str, entries: u64) -> Resul
     system.wipe_data(name);
     let start = Instant::now();
     system.process(name).start();
-    until("the empty servidor is a voter again", PATIENCE, || {
-        assert_eq!(system.process(name).ended(), None, "{name} ended:\n{}", system.log_tail(name, 20));
-        let counts = system.status(name).filter(|s| s.applied >= entries && s.role == Role::Follower);
-        (bench.shutdown.is_requested() || counts.is_some()).then_some(())
-    });
-    bench.go_on()?;
+    bench.until("the empty servidor is a voter again", patience(entries), || {
+        require_running(system, name)?;
+        Ok(system.status(name).is_some_and(|s| s.applied >= entries && s.role == Role::Follower))
+    })?;
     Ok(start.elapsed().as_secs_f64())
 }

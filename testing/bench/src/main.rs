@@ -7,9 +7,10 @@
 //! | file | what |
 //! |---|---|
 //! | `clients`, `connection` | plain clients that wait for each answer |
-//! | `fill` | the long history |
+//! | `words`, `generator`, `fill`, `old_chat` | ten years of history: its texts, its entries, its disk, and a system that has it |
 //! | `echo` | the echo limit |
 //! | `start`, `throughput`, `api`, `delivery`, `flood`, `pages`, `reads`, `history`, `footprint` | one figure each |
+//! | `restart`, `search`, `retention`, `import` | what a long history costs |
 //! | `files` | uploads, compared with the disk; messages and memory meanwhile |
 //! | `outage` | what clients notice when a process is killed |
 //! | `report` | the table and the JSON |
@@ -26,22 +27,32 @@ mod files;
 mod fill;
 mod flood;
 mod footprint;
+mod generator;
 mod history;
+mod import;
+mod old_chat;
 mod outage;
 mod pages;
 mod reads;
 mod report;
+mod restart;
+mod retention;
+mod search;
 mod settings;
 mod start;
 mod system;
 mod throughput;
+mod words;
 
 use std::fs;
 use std::process::ExitCode;
+use std::time::{Duration, Instant};
 
 use papo_service::{Boot, Failure, Shutdown};
 
+use crate::old_chat::OldChat;
 use crate::report::Report;
+use crate::restart::Starts;
 use crate::settings::BenchSettings;
 use papo_kit::cluster::Cluster;
 
@@ -59,6 +70,25 @@ impl Bench {
     /// Returns an error if an interrupt was requested, so that the measurement ends early and everything is stopped and deleted.
     fn go_on(&self) -> Result<(), Failure> {
         if self.shutdown.is_requested() { Err(Failure::failed("interrupted")) } else { Ok(()) }
+    }
+
+    /// Waits until `condition` holds. It is checked less often as time passes, so that waiting costs little and stays precise.
+    fn until(
+        &self,
+        what: &str,
+        limit: Duration,
+        mut condition: impl FnMut() -> Result<bool, Failure>,
+    ) -> Result<(), Failure> {
+        let began = Instant::now();
+        while !condition()? {
+            if began.elapsed() >= limit {
+                return Err(Failure::failed(format!("within {limit:?} it did not happen that {what}")));
+            }
+            let pause = (began.elapsed() / 50).clamp(Duration::from_millis(5), Duration::from_millis(200));
+            self.shutdown.wait_at_most(pause);
+            self.go_on()?;
+        }
+        Ok(())
     }
 }
 
@@ -82,23 +112,28 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
         eprintln!("papo bench: {warning}");
     }
     let mut report = Report { disk, ..Report::default() };
-    if bench.settings.only_files {
-        report.files = Some(files::measure(bench)?);
-        return Ok(report);
+    let (settings, only) = (&bench.settings, &bench.settings.only);
+    let all = only.is_all();
+    if all || only.only_throughput {
+        report.start_s = start::measure(bench)?;
+        report.echo = echo::limits(bench)?;
+        let mut system = system::start(bench)?;
+        let measured = measure_system(bench, &mut system, &mut report);
+        if measured.is_err() && !bench.shutdown.is_requested() {
+            eprintln!("the end of the broker's log:\n{}", system.log_tail("broker-1", 25));
+        }
+        measured?;
     }
-    report.start_s = start::measure(bench)?;
-    report.echo = echo::limits(bench)?;
-
-    let mut system = system::start(bench)?;
-    let measured = measure_system(bench, &mut system, &mut report);
-    if measured.is_err() && !bench.shutdown.is_requested() {
-        eprintln!("the end of the broker's log:\n{}", system.log_tail("broker-1", 25));
-    }
-    measured?;
-    drop(system);
-    if !bench.settings.only_throughput {
+    if all || only.only_files {
         report.files = Some(files::measure(bench)?);
+    }
+    if all {
         report.outages = outage::measure(bench)?;
+    }
+    measure_old_chat(bench, &mut report)?;
+    if all || only.only_import {
+        let messages = if all { settings.short_history() } else { settings.messages };
+        report.import = Some(import::measure(bench, messages)?);
     }
     Ok(report)
 }
@@ -106,22 +141,64 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
 fn measure_system(bench: &Bench, system: &mut Cluster, report: &mut Report) -> Result<(), Failure> {
     report.throughput = throughput::measure(system, bench, &report.echo)?;
     report.api = Some(api::measure(system, bench)?);
-    if bench.settings.only_throughput {
+    if !bench.settings.only.is_all() {
         return Ok(());
     }
     report.delivery = Some(delivery::measure(system, bench, &report.throughput)?);
     report.idle = Some(footprint::idle(system, bench)?);
-    let long = fill::fill(system, bench)?;
     if bench.settings.pages > 0 {
         report.pages = Some(pages::measure(system, bench)?);
     }
-    report.history = Some(reads::history(system, bench)?);
-    report.messages = Some(reads::messages(system, bench, &long)?);
-    report.unread = Some(reads::unread(system, bench, &long)?);
-    report.memory = Some(footprint::memory(system)?);
-    report.catch_up = Some(history::catch_up(system, bench)?);
     // Last: a slow broker is busy for some time after a flood.
     report.flood = Some(flood::measure(system, bench)?);
+    Ok(())
+}
+
+fn measure_old_chat(bench: &Bench, report: &mut Report) -> Result<(), Failure> {
+    let (settings, only) = (&bench.settings, &bench.settings.only);
+    let parts = [only.only_start, only.only_search, only.only_reads, only.only_retention, only.only_catch_up];
+    let parts @ [starts, searches, reads, retention, catch_up] = parts.map(|part| part || only.is_all());
+    let runs = parts.contains(&true);
+    if !runs && !only.only_index {
+        return Ok(());
+    }
+    let short = starts.then(|| {
+        let mut chat = OldChat::open(bench, settings.short_history())?;
+        chat.start(bench)?;
+        restart::measure(&mut chat, bench, 0)
+    });
+    let short = short.transpose()?;
+
+    let mut chat = OldChat::open(bench, settings.messages)?;
+    report.storage = Some(chat.storage.clone());
+    if !runs {
+        return Ok(());
+    }
+    chat.start(bench)?;
+    if let Some(short) = short {
+        let long = restart::measure(&mut chat, bench, 0)?;
+        chat.add_recent(bench, settings.recent())?;
+        let busy = restart::measure(&mut chat, bench, settings.recent())?;
+        report.starts = Some(Starts { short, long, busy });
+    }
+    chat.system.wait_until_whole();
+    chat.wait_for_indexes(bench)?;
+    if searches {
+        report.search = search::measure(&chat, bench)?;
+    }
+    if reads {
+        report.history = Some(reads::history(&chat, bench)?);
+        report.messages = Some(reads::messages(&chat, bench)?);
+        report.unread = Some(reads::unread(&chat, bench)?);
+        report.memory = Some(footprint::memory(&mut chat.system)?);
+    }
+    if retention {
+        report.retention = Some(retention::measure(&mut chat, bench)?);
+    }
+    if catch_up {
+        report.catch_up = Some(history::catch_up(&mut chat.system, bench)?);
+    }
+    report.peaks = Some(footprint::of_servidores(&mut chat.system)?);
     Ok(())
 }
 

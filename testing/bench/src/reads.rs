@@ -13,13 +13,14 @@ use serde::Serialize;
 use crate::Bench;
 use crate::clients::{Measurement, run};
 use crate::connection::Server;
-use crate::fill::{CONVERSATIONS, History, PAGE};
+use crate::generator::{CONVERSATIONS, PAGE};
+use crate::old_chat::OldChat;
 use crate::system::CHANNEL;
 
 /// How long one kind of read takes.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub(crate) struct Reads {
-    /// The messages in the channel, or the unread ones in each conversation.
+    /// The messages in the history, or the unread ones in each conversation.
     pub(crate) messages: u64,
     /// The median time to an answer, in milliseconds.
     pub(crate) p50_ms: f64,
@@ -28,40 +29,40 @@ pub(crate) struct Reads {
 }
 
 /// Reads pages of `history`.
-pub(crate) fn history(system: &Cluster, bench: &Bench) -> Result<Reads, Failure> {
-    let last = system.status("servidor-1").map_or(1, |status| status.applied);
+pub(crate) fn history(chat: &OldChat, bench: &Bench) -> Result<Reads, Failure> {
+    let OldChat { system, history, .. } = chat;
     let conversation = Conversation::Channel(names::refer(CHANNEL).map_err(Failure::failed)?);
     // Pages from all parts of the channel, spread by a multiplicative step.
     let request = |n: u64| {
-        let before = 100 + (n.wrapping_mul(2_654_435_761) % last.max(101));
+        let before = history.pages[0] + n.wrapping_mul(2_654_435_761) % history.last;
         Request::new(Body::history(conversation.clone(), PageRange::Before(before), PAGE as usize))
     };
     let is_page = |answer| matches!(answer, Answer::History(page) if !page.messages.is_empty());
-    measure(system, bench, last, request, is_page)
+    measure(system, bench, history.messages, request, is_page)
 }
 
 /// Reads pages of `messages` in which every message has reactions.
-pub(crate) fn messages(system: &Cluster, bench: &Bench, history: &History) -> Result<Reads, Failure> {
+pub(crate) fn messages(chat: &OldChat, bench: &Bench) -> Result<Reads, Failure> {
+    let OldChat { system, history, team, .. } = chat;
     let request = |n: u64| {
         let before = Some(history.pages[n as usize % history.pages.len()]);
         let query = Messages { channel: Some(CHANNEL.into()), before, ..Messages::default() };
-        Request { session: Some(history.session.clone()), ..Request::new(Body::read(query)) }
+        Request { session: Some(team.session.clone()), ..Request::new(Body::read(query)) }
     };
     let is_page = |answer| {
         let Answer::Read(QueryReply::Messages(page)) = answer else { return false };
         page.messages.iter().filter(|message| !message.reactions.is_empty()).count() as u64 == PAGE
     };
-    measure(system, bench, bench.settings.messages, request, is_page)
+    measure(system, bench, history.messages, request, is_page)
 }
 
 /// Counts what is unread in many conversations.
-pub(crate) fn unread(system: &Cluster, bench: &Bench, history: &History) -> Result<Reads, Failure> {
-    let request =
-        |_| Request { session: Some(history.session.clone()), ..Request::new(Body::read(Unread {})) };
+pub(crate) fn unread(chat: &OldChat, bench: &Bench) -> Result<Reads, Failure> {
+    let OldChat { system, history, team, .. } = chat;
+    let request = |_| Request { session: Some(team.session.clone()), ..Request::new(Body::read(Unread {})) };
     let is_right = |answer| {
         let Answer::Read(QueryReply::Unread(counts)) = answer else { return false };
-        let expected = history.unread.min(Unread::MAX_COUNT);
-        counts.conversations.iter().filter(|it| it.unread == expected).count() as u64 == CONVERSATIONS
+        counts.conversations.iter().filter(|it| it.unread == history.unread).count() as u64 == CONVERSATIONS
     };
     measure(system, bench, history.unread, request, is_right)
 }

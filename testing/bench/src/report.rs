@@ -10,12 +10,18 @@ use crate::delivery::Delivery;
 use crate::disk::Disk;
 use crate::echo::EchoLimit;
 use crate::files::Files;
-use crate::fill::CONVERSATIONS;
 use crate::flood::Flood;
+use crate::footprint::{self, Memory};
+use crate::generator::CONVERSATIONS;
 use crate::history::CatchUp;
+use crate::import::Import;
+use crate::old_chat::Storage;
 use crate::outage::Outage;
 use crate::pages::OpenPages;
 use crate::reads::Reads;
+use crate::restart::Starts;
+use crate::retention::Retention;
+use crate::search::Search;
 use crate::throughput::Throughput;
 
 /// All figures of a run.
@@ -40,6 +46,13 @@ pub(crate) struct Report {
     pub(crate) outages: Vec<Outage>,
     pub(crate) catch_up: Option<CatchUp>,
     pub(crate) files: Option<Files>,
+    pub(crate) storage: Option<Storage>,
+    pub(crate) starts: Option<Starts>,
+    pub(crate) search: Vec<Search>,
+    pub(crate) retention: Option<Retention>,
+    /// The most memory that each servidor took with the long history, since its last start.
+    pub(crate) peaks: Option<BTreeMap<String, Memory>>,
+    pub(crate) import: Option<Import>,
 }
 
 impl fmt::Display for Report {
@@ -133,7 +146,37 @@ impl fmt::Display for Report {
             write!(f, "{files}")?;
         }
         per_service(f, "memory", "MiB", self.memory.as_ref())?;
-        per_service(f, "idle", "% of a core", self.idle.as_ref())
+        per_service(f, "idle", "% of a core", self.idle.as_ref())?;
+        self.fmt_old_chat(f)
+    }
+}
+
+impl Report {
+    fn fmt_old_chat(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(storage) = &self.storage {
+            write!(f, "\n{storage}")?;
+        }
+        if let Some(starts) = &self.starts {
+            write!(f, "\n{starts}")?;
+        }
+        if !self.search.is_empty() {
+            writeln!(f, "\nfirst page of a search (target: 100 ms)  p50 ms  slowest  hits  requests")?;
+        }
+        for Search { kind, p50_ms, slowest_ms, hits, requests } in &self.search {
+            writeln!(f, "{kind:<39}  {p50_ms:>6.1}  {slowest_ms:>7.1}  {hits:>4.0}  {requests:>8}")?;
+        }
+        if let Some(Retention { messages, seconds, rate }) = self.retention {
+            writeln!(f, "\nretention erased {messages} messages in {seconds:.1} s: {rate:.0} a second")?;
+        }
+        if let Some(peaks) = &self.peaks {
+            let recent = self.starts.map_or(0, |starts| starts.busy.recent);
+            writeln!(
+                f,
+                "\npeak memory with that history and {recent} recent messages, and the chart's limit (MiB): {}",
+                footprint::list(peaks)
+            )?;
+        }
+        self.import.iter().try_for_each(|import| write!(f, "\n{import}"))
     }
 }
 

@@ -7,11 +7,11 @@ use papo_service::{Mistake, Settings};
 ///
 /// Starts three servidores, a broker and a proxy in a temporary directory. Clients that wait for each answer write through the
 /// broker, and the results are printed as a table. Before that, servers that store nothing answer the same clients. On a shared
-/// machine, the ratio between the two is what counts. Finally a second system with two brokers and two proxies shows what clients
-/// notice when a process is killed.
+/// machine, the ratio between the two is what counts. Further systems show uploads, what clients notice when a process is killed,
+/// and what ten years of history cost. docs/performance.md explains each figure.
 ///
-/// This takes some minutes. `--duration 1s --messages 20000` takes two. --only-throughput measures only the writes, and
-/// --only-files only uploads.
+/// This takes about ten minutes; `--duration 1s --messages 20000` is much shorter. The flags --only-... choose parts, and can be
+/// combined.
 ///
 /// Exit codes: 0 success, 1 the measurement failed, 64 usage, 74 disk, 78 configuration.
 #[derive(Clone, Debug, clap::Parser)]
@@ -23,24 +23,26 @@ pub(crate) struct BenchSettings {
     /// Length of each run
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = papo_service::duration)]
     pub(crate) duration: Duration,
-    /// Size of each message in bytes
+    /// Size in bytes of each message that clients write
     #[arg(long, value_name = "N", default_value_t = 100)]
     pub(crate) bytes: usize,
-    /// Messages in the channel whose pages are read, and that an empty servidor has to learn
+    /// Messages in the long history; the short one has a tenth of them, and at most 100,000
     #[arg(long, value_name = "N", default_value_t = 1_000_000)]
     pub(crate) messages: u64,
+    /// Messages of the last day that are added to it [default: as many, and at most a million]
+    #[arg(long, value_name = "N")]
+    recent: Option<u64>,
+    /// Keep generated histories in DIR, and use those that are there
+    #[arg(long, value_name = "DIR")]
+    pub(crate) keep: Option<PathBuf>,
     /// Open pages at one gateway; 0 skips this measurement
     #[arg(long, value_name = "N", default_value_t = 5_000)]
     pub(crate) pages: usize,
     /// A directory on the disk to measure; all processes keep their data there
     #[arg(long, value_name = "DIR", default_value_os_t = std::env::temp_dir())]
     pub(crate) dir: PathBuf,
-    /// Measure only the writes per second
-    #[arg(long)]
-    pub(crate) only_throughput: bool,
-    /// Measure only uploads: their rate, their effect on messages, and the memory that they take
-    #[arg(long, conflicts_with = "only_throughput")]
-    pub(crate) only_files: bool,
+    #[command(flatten)]
+    pub(crate) only: Parts,
     /// Size of each uploaded file in MiB
     #[arg(long, value_name = "MIB", default_value_t = 256, value_parser = clap::value_parser!(u32).range(1..=65_536))]
     pub(crate) file_size: u32,
@@ -49,7 +51,61 @@ pub(crate) struct BenchSettings {
     pub(crate) json: Option<PathBuf>,
 }
 
+// The parts to measure. If none is named, everything is measured.
+#[derive(Clone, Debug, Default, PartialEq, clap::Args)]
+pub(crate) struct Parts {
+    /// Measure only the writes per second
+    #[arg(long)]
+    pub(crate) only_throughput: bool,
+    /// Measure only uploads: their rate, their effect on messages, and the memory that they take
+    #[arg(long)]
+    pub(crate) only_files: bool,
+    /// Measure only starts with both histories and with the recent messages, and the memory that these take
+    #[arg(long)]
+    pub(crate) only_start: bool,
+    /// Measure only the disk that a message takes, and building the search index; a kept index is built again
+    #[arg(long)]
+    pub(crate) only_index: bool,
+    /// Measure only searches
+    #[arg(long)]
+    pub(crate) only_search: bool,
+    /// Measure only pages of the history, and unread counts
+    #[arg(long)]
+    pub(crate) only_reads: bool,
+    /// Measure only how fast retention erases
+    #[arg(long)]
+    pub(crate) only_retention: bool,
+    /// Measure only how long an empty servidor takes to learn the history
+    #[arg(long)]
+    pub(crate) only_catch_up: bool,
+    /// Measure only export and import, of the long history instead of the short one
+    #[arg(long)]
+    pub(crate) only_import: bool,
+}
+
+impl Parts {
+    /// Whether everything is measured.
+    pub(crate) fn is_all(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
 impl BenchSettings {
+    /// The messages in the history that the long one is compared with.
+    pub(crate) fn short_history(&self) -> u64 {
+        (self.messages / 10).clamp(1, 100_000)
+    }
+
+    /// The messages of the last day.
+    pub(crate) fn recent(&self) -> u64 {
+        self.recent.unwrap_or(self.messages.min(1_000_000))
+    }
+
+    /// The number of people, and of channels, in both histories.
+    pub(crate) fn team(&self) -> usize {
+        (self.messages / 100).clamp(20, 1_000) as usize
+    }
+
     /// Whether JSON is written to standard output.
     pub(crate) fn prints_json(&self) -> bool {
         self.json.as_deref() == Some(Path::new("-"))

@@ -22,14 +22,28 @@ pub(crate) fn start(bench: &Bench) -> Result<Cluster, Failure> {
 /// Like [`start`], with further arguments for the servidores.
 pub(crate) fn start_with(bench: &Bench, arguments: &[String]) -> Result<Cluster, Failure> {
     bench.go_on()?;
+    let mut cluster = lay_out(bench, arguments);
+    cluster.start_all();
+    cluster.wait_until_whole();
+    with_channel(cluster)
+}
+
+/// Returns the system of [`start_with`], with nothing started.
+pub(crate) fn lay_out(bench: &Bench, arguments: &[String]) -> Cluster {
     let shape = Shape { brokers: 1, proxies: 1, ..Shape::default() };
     let mut cluster = Cluster::lay_out(shape, &bench.settings.dir, &|_, _, port| local(port));
     for servidor in shape.servidores() {
         cluster.process(&servidor).add_arguments(arguments);
     }
-    cluster.start_all();
-    cluster.wait_until_whole();
-    with_channel(cluster)
+    cluster
+}
+
+/// Returns an error with the end of its log if a process has ended.
+pub(crate) fn require_running(system: &mut Cluster, name: &str) -> Result<(), Failure> {
+    if system.process(name).is_running() {
+        return Ok(());
+    }
+    Err(Failure::failed(format!("{name} ended:\n{}", system.log_tail(name, 20))))
 }
 
 /// Like [`start`], with other numbers of processes.

@@ -76,6 +76,20 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/files/p99_ratio",
         "/files/memory/gateway/peak",
         "/files/memory/servidor-1/limit",
+        "/storage/bytes/log.db",
+        "/storage/bytes/search",
+        "/storage/replay_s",
+        "/storage/index_s",
+        "/starts/short/clean/chat_s",
+        "/starts/long/killed/servidores_s",
+        "/starts/busy/killed/chat_s",
+        "/search/0/hits",
+        "/search/0/p50_ms",
+        "/retention/rate",
+        "/peaks/servidor-1/peak",
+        "/import/export/seconds",
+        "/import/import/peak",
+        "/import/memory/servidor-1/peak",
         "/outages/0/coordinator_ms",
         "/outages/0/acknowledgements_ms",
         "/outages/2/acknowledgements_ms",
@@ -110,6 +124,8 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "kill -9 of the coordinator",
         "start to first answered write",
         "three synced copies",
+        "1000 recent request ids add",
+        "first page of a search",
     ] {
         assert!(table.contains(part), "{part} is not in:\n{table}");
     }
@@ -124,6 +140,24 @@ fn json_can_be_the_only_output() {
     let report: Value = serde_json::from_slice(&output.stdout).expect("nothing but JSON");
     assert_eq!(report["throughput"][0]["clients"], 1, "{report:#}");
     assert_eq!(report["outages"], Value::Array(vec![]), "{report:#}");
+}
+
+#[test]
+fn a_kept_history_is_used_again() {
+    let _turn = take_turn();
+    let (home, kept) = (tempfile::tempdir().expect("a directory"), tempfile::tempdir().expect("a directory"));
+    let report = |part| -> Value {
+        let keep = format!("--keep={}", kept.path().display());
+        let output = finish(bench(home.path(), &[part, &keep, "--json"]));
+        serde_json::from_slice(&output.stdout).expect("nothing but JSON")
+    };
+    let first = report("--only-index");
+    assert!(first["storage"]["replay_s"].is_number() && first["storage"]["index_s"].is_number(), "{first:#}");
+    let second = report("--only-search");
+    assert!(second["storage"]["replay_s"].is_null() && second["storage"]["index_s"].is_null(), "{second:#}");
+    assert_eq!(second["search"][0]["hits"], 20.0, "{second:#}");
+    assert!(second["starts"].is_null(), "{second:#}");
+    assert!(entries(home.path()).is_empty(), "it left {:?} behind", entries(home.path()));
 }
 
 /// Starts a benchmark in `dir`, and returns when its system runs but nothing has been measured yet.

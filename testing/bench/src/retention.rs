@@ -1,0 +1,49 @@
+//! Measures how fast old messages are erased when retention is turned on.
+
+use std::time::Instant;
+
+use papo_kit::cluster::PATIENCE;
+use papo_kit::metric;
+use papo_service::{Failure, wall_time};
+use serde::Serialize;
+use serde_json::json;
+
+use crate::Bench;
+use crate::fill::{DAY, SPAN};
+use crate::old_chat::{OldChat, patience};
+
+/// The share of the expired messages that is waited for. Their number is an estimate, and some are deleted already.
+const MOST: f64 = 0.9;
+
+/// The results for retention.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub(crate) struct Retention {
+    /// The messages that were erased.
+    pub(crate) messages: f64,
+    /// The time from the request until then.
+    pub(crate) seconds: f64,
+    /// Messages per second.
+    pub(crate) rate: f64,
+}
+
+/// Lets as many of the oldest messages expire as the short history has.
+pub(crate) fn measure(chat: &mut OldChat, bench: &Bench) -> Result<Retention, Failure> {
+    let OldChat { system, history, .. } = chat;
+    let expiring = bench.settings.short_history();
+    let newest = history.begin.shifted(SPAN / history.messages.cast_signed() * expiring.cast_signed());
+    let request = json!({"days": wall_time().nanos_after(newest) / DAY, "request_id": "retention"});
+    let coordinator = system.coordinator();
+    let began = Instant::now();
+    let answer = system.plain_client(&coordinator).ask("retention", &request, PATIENCE);
+    if !answer.as_ref().is_some_and(papo_kit::PlainReply::is_ok) {
+        return Err(Failure::failed(format!("`retention` failed: {answer:?}")));
+    }
+    let mut messages = 0.0;
+    bench.until("the old messages are erased", patience(expiring), || {
+        messages =
+            metric(system.http_port(&coordinator), "papo_servidor_expired_messages_total").unwrap_or(0.0);
+        Ok(messages >= MOST * expiring as f64)
+    })?;
+    let seconds = began.elapsed().as_secs_f64();
+    Ok(Retention { messages, seconds, rate: messages / seconds })
+}

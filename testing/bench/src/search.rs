@@ -1,0 +1,105 @@
+//! Measures how long the first page of a search takes, for queries that are easy and hard for an index.
+
+use std::time::Instant;
+
+use papo_kit::PlainClient;
+use papo_kit::cluster::PATIENCE;
+use papo_service::Failure;
+use papo_wire::timestamp;
+use serde::Serialize;
+use serde_json::json;
+
+use crate::Bench;
+use crate::fill::SPAN;
+use crate::generator::{channel, is_private, person};
+use crate::old_chat::OldChat;
+use crate::words::{character, word};
+
+/// The hits on a full page.
+const PAGE: usize = 20;
+/// The queries of each kind. All are different, so that none profits from the one before.
+const QUERIES: usize = 9;
+
+/// The results for one kind of query.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct Search {
+    pub(crate) kind: &'static str,
+    /// The median time until the page was full or the history at its end, in milliseconds.
+    pub(crate) p50_ms: f64,
+    pub(crate) slowest_ms: f64,
+    /// The hits of a query, on average.
+    pub(crate) hits: f64,
+    /// The most requests for one page. There is more than one if the servidor's deadline cut an answer short.
+    pub(crate) requests: u32,
+}
+
+pub(crate) fn measure(chat: &OldChat, bench: &Bench) -> Result<Vec<Search>, Failure> {
+    let quiet: Vec<usize> = (0..bench.settings.team()).rev().filter(|rank| !is_private(*rank)).collect();
+    let halfway = &timestamp::format(chat.history.begin.shifted(SPAN / 2))[.."2020-12-31".len()];
+    let kinds: [(&str, &dyn Fn(usize) -> String); 14] = [
+        ("a common word", &word),
+        ("a rare word", &|n| word(100_000 + n)),
+        ("a word that nobody wrote", &|n| format!("inexistente{n}")),
+        ("a common and a rare word", &|n| format!("{} {}", word(n), word(50_000 + n))),
+        ("two words that seldom meet", &|n| format!("{} {}", word(1_000 + n), word(2_000 + n))),
+        ("a phrase of two common words", &|n| format!("\"{} {}\"", word(n), word(n + 1))),
+        ("a phrase of four common words", &|n| {
+            format!("\"{}\"", [n, n + 1, n + 2, n + 3].map(word).join(" "))
+        }),
+        ("a prefix of many words", &|n| format!("{}*", word(n))),
+        ("a Chinese word", &|n| [n, n + 1].map(character).into_iter().collect()),
+        ("a word in: a quiet channel", &|n| format!("{} in:{}", word(n), channel(quiet[n]))),
+        ("a word from: a quiet person", &|n| format!("{} from:{}", word(n), person(quiet[n]))),
+        ("a word before: five years ago", &|n| format!("{} before:{halfway}", word(n))),
+        ("a rare word after: five years ago", &|n| format!("{} after:{halfway}", word(150_000 + n))),
+        ("only from: and in:", &|n| format!("from:{} in:{}", person(quiet[n]), channel(n))),
+    ];
+    let mut client = PlainClient::new(chat.system.port("broker-1"));
+    let mut page = |query: &str| first_page(&mut client, bench, &chat.team.session, query);
+    // This also connects, which is no part of a search.
+    if page(&word(QUERIES))?.hits == 0 {
+        return Err(Failure::failed("a search finds none of the messages with a common word"));
+    }
+    let mut searches = Vec::new();
+    for (kind, query) in kinds {
+        let mut pages = (0..QUERIES).map(|n| page(&query(n))).collect::<Result<Vec<_>, _>>()?;
+        pages.sort_by(|one, other| one.ms.total_cmp(&other.ms));
+        searches.push(Search {
+            kind,
+            p50_ms: pages[QUERIES / 2].ms,
+            slowest_ms: pages[QUERIES - 1].ms,
+            hits: pages.iter().map(|page| page.hits).sum::<usize>() as f64 / QUERIES as f64,
+            requests: pages.iter().map(|page| page.requests).max().unwrap_or(0),
+        });
+    }
+    Ok(searches)
+}
+
+struct Page {
+    ms: f64,
+    hits: usize,
+    requests: u32,
+}
+
+/// Asks on until the page is full. Otherwise a servidor that gives up at its deadline would look fast.
+fn first_page(client: &mut PlainClient, bench: &Bench, session: &str, query: &str) -> Result<Page, Failure> {
+    let (began, mut hits, mut requests) = (Instant::now(), 0, 0);
+    let mut request = json!({"session": session, "query": query});
+    loop {
+        bench.go_on()?;
+        request["limit"] = (PAGE - hits).into();
+        let answer = match client.ask("search", &request, PATIENCE) {
+            Some(answer) if answer.is_ok() && answer.data["unknown"][0].is_null() => answer.data,
+            answer => return Err(Failure::failed(format!("the search for `{query}` failed: {answer:?}"))),
+        };
+        hits += answer["messages"].as_array().map_or(0, Vec::len);
+        requests += 1;
+        if hits >= PAGE || answer["more"] != true {
+            return Ok(Page { ms: began.elapsed().as_secs_f64() * 1e3, hits, requests });
+        }
+        if began.elapsed() >= PATIENCE {
+            return Err(Failure::failed(format!("the search for `{query}` takes more than {PATIENCE:?}")));
+        }
+        request["before"] = answer["next"].clone();
+    }
+}
