@@ -133,6 +133,7 @@ def check_conversations(session, other):
         call("react", session, target=root, emoji="👍")
         call("pin", session, target=root)
         call("unread", session)
+        assert call("search", session, query="oi from:bia", limit=1)["messages"][0]["index"] == root
         call("messages", session, **where, thread=root)
         call("delete", other, target=reply)
         call("read", session, **where, upto=root)

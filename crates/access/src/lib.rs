@@ -4,12 +4,14 @@
 //! and keys. It does no I/O, so the real servidor and the simulated one share it.
 
 mod enter;
+mod imports;
 mod keys;
 mod media;
 mod mentions;
 mod serve;
 mod tokens;
 
+pub use imports::EarlierImport;
 pub use media::recognise;
 pub use mentions::{IsOnline, find_mentions};
 pub use serve::{Checked, Moment, Step};

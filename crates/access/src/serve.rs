@@ -16,7 +16,7 @@ use papo_wire::reply::{Answer, Features, Reason};
 use papo_wire::request::{Body, Registration, Sender};
 
 use crate::mentions::uncalled;
-use crate::{IsOnline, Received, find_mentions};
+use crate::{EarlierImport, IsOnline, Received, find_mentions};
 
 /// What a decision depends on, besides the state of the chat.
 #[derive(Clone, Copy, Debug)]
@@ -56,6 +56,8 @@ pub enum Step {
     Hash(Secret),
     /// Look up the entry that the write refers to, then call [`Received::authorize`].
     LookUp(Index),
+    /// Search the log for this message. Submit the write only if it is not there.
+    FindImport(EarlierImport),
     /// Answer the query, whose sender may ask it.
     Query(Query),
     /// Read records of the whole log.
@@ -111,6 +113,7 @@ impl Received {
             Body::Write(Operation::SetPassword(_) | Operation::SingleSignOn(_)) => false,
             // A servidor that lags behind may not know of the first password yet.
             Body::Import { .. } if self.access.sender == Sender::OpenClient => false,
+            Body::Import { .. } | Body::Restore(_) if self.import_step(chat) != Ok(Step::Order) => false,
             _ => now.map_or(!self.takes_proof(chat), |now| self.prove(chat, now).is_ok()),
         }
     }
@@ -180,7 +183,7 @@ impl Received {
         }
         Ok(match &self.body {
             Body::Write(operation) => operation.handler().target_entry().map_or(Step::Order, Step::LookUp),
-            Body::Import { .. } | Body::Restore(_) => Step::Order,
+            Body::Import { .. } | Body::Restore(_) => self.import_step(chat)?,
             Body::Read(query) => {
                 let query = query.clone();
                 if self.service().is_live() && self.service().since_version() > chat.cluster_version() {

@@ -8,14 +8,15 @@ use std::sync::Arc;
 
 use papo_core::chat::operation::{Mentions, Operation};
 use papo_core::chat::query::{MessagePage, Messages, PresentMessage};
-use papo_core::chat::{ConversationName, Record};
+use papo_core::chat::{ConversationName, Record, Signal};
 use papo_core::clock::timestamp;
 use papo_core::log::Index;
 
 /// Consecutive messages of one conversation, of one thread, or of a list of pins.
 ///
 /// Send the query of [`first_page`](Self::first_page), pass its answer to [`add_page`](Self::add_page), and pass every record of the
-/// session to [`apply`](Self::apply). Only one page is awaited at a time. After [`Event::Restored`](crate::Event::Restored), and
+/// session to [`apply`](Self::apply), and every signal to [`signalled`](Self::signalled).
+/// Only one page is awaited at a time. After [`Event::Restored`](crate::Event::Restored), and
 /// whenever the list [is stale](Self::is_stale), fetch the first page again.
 #[derive(Clone, Debug)]
 pub struct MessageList {
@@ -84,7 +85,8 @@ impl MessageList {
         message.or_else(|| self.root().filter(|root| root.index == index))
     }
 
-    /// Whether this list of pins lacks a message. The record of a pin does not contain the message.
+    /// Whether the list lacks a message: the record of a pin does not contain it, and a signal does not say whether an expired
+    /// one still has replies.
     pub fn is_stale(&self) -> bool {
         self.window.as_ref().is_some_and(|window| window.is_stale)
     }
@@ -151,6 +153,27 @@ impl MessageList {
             records.push(Arc::clone(record));
         }
         self.window.as_mut().is_some_and(|window| window.apply(&self.user, record))
+    }
+
+    /// Removes the messages that a signal declares expired. Returns whether there were any.
+    pub fn signalled(&mut self, signal: &Signal) -> bool {
+        let (Signal::Expired { channel, with, before }, Some(window)) = (signal, &mut self.window) else {
+            return false;
+        };
+        let of = channel
+            .clone()
+            .map(ConversationName::Channel)
+            .or_else(|| with.clone().map(ConversationName::User));
+        if of.as_ref() != Some(&window.conversation) {
+            return false;
+        }
+        let before = timestamp::parse(before);
+        let is_old = |item: &Item| !item.is_deleted && timestamp::parse(&item.message.timestamp) < before;
+        let mut expired: Vec<_> =
+            window.messages.extract_if(.., |_, item| is_old(item)).map(|(_, item)| item).collect();
+        expired.extend(window.root.take_if(|root| is_old(root)));
+        window.is_stale |= expired.iter().any(|item| item.message.replies > 0);
+        !expired.is_empty()
     }
 
     /// Forgets all but the newest `count` messages. They can be fetched again. Does nothing while a page is awaited.
@@ -225,6 +248,7 @@ impl Window {
             || self.newer.is_some()
             || record.index <= self.through
             || record.thread() != self.thread
+            || record.operation.extensions().is_some_and(|extensions| extensions.expired)
         {
             return false;
         }

@@ -37,7 +37,7 @@
 //! `papo-store` encode them. There is one exception: [`chat::HistoryDigest`] hashes each entry as
 //! MessagePack. So a change to how an entry is serialised also changes the digests.
 //!
-//! The core does not normalise text. A name arrives with the key under which it is compared, so that the
+//! Only search normalises text in the core. A name arrives with the key under which it is compared, so that the
 //! state does not depend on the Unicode tables of a build.
 
 pub mod chat;

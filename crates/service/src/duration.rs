@@ -1,4 +1,4 @@
-//! Durations in settings.
+//! Durations in settings and reports.
 
 use std::time::Duration;
 
@@ -16,6 +16,17 @@ pub fn duration(text: &str) -> Result<Duration, String> {
         _ => return Err(RIGHT.to_owned()),
     };
     millis.map(Duration::from_millis).ok_or_else(|| "too long".to_owned())
+}
+
+/// Writes a duration for people, with its largest units.
+pub fn span(span: Duration) -> String {
+    let seconds = span.as_secs();
+    match seconds {
+        0..60 => format!("{:.1} s", span.as_secs_f64()),
+        60..3600 => format!("{} min", seconds / 60),
+        3600..86_400 => format!("{} h {} min", seconds / 3600, seconds % 3600 / 60),
+        _ => format!("{} d {} h", seconds / 86_400, seconds % 86_400 / 3600),
+    }
 }
 
 #[cfg(test)]

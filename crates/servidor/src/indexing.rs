@@ -6,6 +6,7 @@
 use std::time::{Duration, Instant};
 
 use papo_core::chat::ViewUpdate;
+use papo_core::chat::query::Query;
 use papo_core::log::Index;
 use papo_store::Views;
 
@@ -22,11 +23,12 @@ pub(crate) struct Indexing {
     updates: Vec<ViewUpdate>,
     applied: Index,
     since: Option<Instant>,
+    erase_within: Duration,
 }
 
 impl Indexing {
-    pub(crate) fn new(views: Views) -> Self {
-        Self { views, updates: Vec::new(), applied: 0, since: None }
+    pub(crate) fn new(views: Views, erase_within: Duration) -> Self {
+        Self { views, updates: Vec::new(), applied: 0, since: None, erase_within }
     }
 
     /// Adds the records of all accepted entries up to `applied`.
@@ -43,6 +45,17 @@ impl Indexing {
     pub(crate) fn views(&mut self) -> &Views {
         self.flush();
         &self.views
+    }
+
+    /// Starts the search index once the cluster offers search: an earlier release would not erase words from it. Returns how many
+    /// entries it covers.
+    pub(crate) fn keep_search_index(&mut self, cluster_version: u32) -> Index {
+        if Query::introduced_in("search") <= Some(cluster_version)
+            && let Err(error) = self.views.start_search_index(self.erase_within)
+        {
+            tracing::warn!(%error, "cannot start the search index");
+        }
+        self.views.search_indexed()
     }
 
     /// Flushes records that have waited long enough.

@@ -12,12 +12,14 @@
 //! | `proxies` | publishing to subscribers |
 //! | `pushes` | notifications for closed pages |
 //! | `bucket` | files in S3 |
+//! | `replay`, `snapshots` | starting without reading the whole log |
 //! | `registration` | registering with the referencia |
-//! | `probes`, `metrics`, `notices` | health checks, metrics and log lines |
+//! | `probes`, `metrics`, `notices`, `catch_up` | health checks, metrics, log lines and progress |
 //! | `cut` | simulated network partitions, for drills |
 
 mod brokers;
 mod bucket;
+mod catch_up;
 mod codec;
 mod cut;
 mod disk;
@@ -30,10 +32,12 @@ mod proxies;
 mod pushes;
 mod recover;
 mod registration;
+mod replay;
 pub mod requests;
 mod server;
 mod settings;
 mod slots;
+mod snapshots;
 
 use std::net::SocketAddr;
 use std::path::PathBuf;

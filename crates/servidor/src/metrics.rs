@@ -48,6 +48,9 @@ pub struct Metrics {
     last: Gauge,
     commit: Gauge,
     applied: Gauge,
+    catch_up_entries: Gauge,
+    catch_up_seconds: Seconds,
+    pub(crate) search_indexed: Gauge,
     waiting: Gauge,
     peers: std::sync::Arc<Peers>,
     pub(crate) brokers: Gauge,
@@ -59,7 +62,10 @@ pub struct Metrics {
     files: Gauge,
     file_bytes: Family<Labels<1>, Gauge>,
     file_room: Gauge,
+    request_ids: Gauge,
+    request_id_threshold: Gauge,
     pub(crate) damaged_chunks: Counter,
+    pub(crate) expired: Counter,
     offset: Seconds,
     bound: Seconds,
 }
@@ -113,6 +119,13 @@ impl Metrics {
             last: metrics.gauge("log_last_index", "Last index of the log"),
             commit: metrics.gauge("log_commit_index", "Commit index, as far as known here"),
             applied: metrics.gauge("log_applied_index", "Last index applied"),
+            catch_up_entries: metrics
+                .gauge("catch_up_remaining_entries", "Entries that it lacks while it is far behind; else 0"),
+            catch_up_seconds: seconds(
+                "catch_up_remaining_seconds",
+                "Time that it still needs to catch up; NaN while it stands still",
+            ),
+            search_indexed: metrics.gauge("search_indexed", "Entries that the search index covers"),
             waiting: metrics.gauge("waiting_requests", "Clients' requests that wait for an answer"),
             peers: std::sync::Arc::default(),
             brokers: metrics.gauge("brokers_alive", "Brokers that answer heartbeats"),
@@ -125,10 +138,17 @@ impl Metrics {
             disk_free: metrics.gauge("disk_free_bytes", "Bytes left on the disk of the data directory"),
             files: metrics.gauge("files", "Files that the chat holds"),
             file_bytes: Family::default(),
+            request_ids: metrics.gauge("request_ids", "Ids of the last day's writes that it keeps in memory"),
+            request_id_threshold: metrics
+                .gauge("request_id_threshold", "Number of request ids from which writes are slowed down"),
             file_room: metrics
                 .gauge("file_room_bytes", "Bytes that files may still take on the fullest disk"),
             damaged_chunks: metrics
                 .counter("damaged_chunks", "Downloads that found a damaged chunk on this disk"),
+            expired: metrics.counter(
+                "expired_messages",
+                "Messages, edits and reactions that retention erased while it coordinated",
+            ),
             offset: seconds(
                 "clock_offset_seconds",
                 "Offset of the agreed time from this host's clock; NaN while unknown",
@@ -215,7 +235,19 @@ impl Metrics {
         self.file_room.set(signed(room.saturating_sub(usage.on_disks)));
     }
 
+    pub(crate) fn show_catch_up(&self, progress: Option<papo_service::Progress>) {
+        let entries = progress.and_then(|progress| progress.total?.checked_sub(progress.done));
+        let time = progress.map_or(Some(Duration::ZERO), |progress| progress.time_left());
+        self.catch_up_entries.set(int(entries.unwrap_or(0)));
+        self.catch_up_seconds.set(time.map_or(f64::NAN, |time| time.as_secs_f64()));
+    }
+
     /// Updates the metrics from a status.
+    pub(crate) fn show_request_ids(&self, ids: u64, threshold: u64) {
+        self.request_ids.set(int(ids));
+        self.request_id_threshold.set(int(threshold));
+    }
+
     pub(crate) fn show(&self, status: &Status) {
         self.shows_role(status.role);
         self.coordinator_known.set(i64::from(status.coordinator.is_some()));

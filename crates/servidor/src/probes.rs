@@ -8,11 +8,13 @@
 //! The death of a peer never makes a servidor unready or dead, so that one failure cannot spread: no check fails because fewer
 //! peers are heard.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use papo_core::log::Index;
 use papo_core::replica::Status;
-use papo_service::{Health, Pulse};
+use papo_service::{Health, Progress, Pulse};
+
+use crate::catch_up::CatchUp;
 
 /// A loop that has not turned for this long is stuck.
 const STUCK_LOOP: Duration = Duration::from_secs(10);
@@ -51,6 +53,8 @@ pub(crate) struct Probes {
     log_writes: Pulse,
     work: DiskWork,
     caught_up: bool,
+    /// While it is far behind.
+    catch_up: Option<CatchUp>,
     stopping: bool,
 }
 
@@ -65,6 +69,7 @@ impl Probes {
             log_writes,
             work: DiskWork::default(),
             caught_up: false,
+            catch_up: None,
             stopping: false,
         };
         probes.health.set_not_ready("it has not caught up with a coordinator yet");
@@ -112,10 +117,10 @@ impl Probes {
         self.health.set_not_ready("stopping");
     }
 
-    /// Updates readiness.
-    pub(crate) fn review(&mut self, status: &Status) {
+    /// Updates readiness. Returns the progress of a servidor that is far behind.
+    pub(crate) fn review(&mut self, status: &Status) -> Option<Progress> {
         if self.stopping {
-            return;
+            return None;
         }
         let is_voter = status.voters.iter().any(|voter| voter.id == status.me);
         let facts =
@@ -124,15 +129,28 @@ impl Probes {
         // After a new disk or a change of members it is a learner, and has to catch up again.
         self.caught_up &= is_voter;
         let before = self.health.ready();
-        match ready {
-            Ok(()) => self.health.set_ready(),
-            Err(why) => self.health.set_not_ready(why),
+        let progress = self.progress(status.applied, facts.behind);
+        match (ready, progress) {
+            (Ok(()), _) => self.health.set_ready(),
+            (Err(why), None) => self.health.set_not_ready(why),
+            (Err(why), Some(progress)) => self.health.set_not_ready(format!("{why}: {progress}")),
         }
         match (before, ready) {
             (Err(_), Ok(())) => tracing::info!("ready"),
             (Ok(()), Err(why)) => tracing::warn!(reason = why, "not ready any more"),
             _ => {}
         }
+        progress
+    }
+
+    fn progress(&mut self, applied: Index, behind: Index) -> Option<Progress> {
+        if behind < FAR_BEHIND {
+            self.catch_up = None;
+            return None;
+        }
+        let now = Instant::now();
+        let catch_up = self.catch_up.get_or_insert_with(|| CatchUp::new("catching up", now, applied));
+        Some(catch_up.reached(now, applied, applied + behind))
     }
 }
 
@@ -197,6 +215,14 @@ mod tests {
             let answer = readiness(facts).expect_err("something is wrong");
             assert!(answer.contains(why), "{facts:?}: {answer}");
         }
+    }
+
+    #[test]
+    fn progress_is_reported_only_while_it_is_far_behind() {
+        let mut probes = Probes::new(Health::new());
+        let progress = probes.progress(500, FAR_BEHIND).expect("it is far behind");
+        assert_eq!((progress.done, progress.total), (500, Some(500 + FAR_BEHIND)));
+        assert_eq!(probes.progress(501, FAR_BEHIND - 1), None);
     }
 
     #[test]

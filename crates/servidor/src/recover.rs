@@ -1,16 +1,17 @@
 //! Opens a data directory and turns it into a running replica and store.
 
-use std::sync::{Arc, mpsc};
+use std::sync::mpsc;
 
 use papo_core::clock::Now;
+use papo_core::log::Index;
 use papo_core::replica::{HardState, Recovery, Replica, RequestLimits, Settings, Status, Timing};
 use papo_core::voters::ServerId;
-use papo_service::Failure;
-use papo_store::{OpenError, ReadError, Store, StoreEvent, StoreThreads};
+use papo_service::{Failure, Health};
+use papo_store::{OpenError, Store, StoreEvent, StoreThreads};
 use papo_transport::Waker;
 
-/// The number of records sent to the views before waiting for them. This bounds the memory that a long replay takes.
-const INDEX_BATCH: usize = 4096;
+use crate::catch_up::Replay;
+use crate::replay::{replay, restore_snapshot};
 
 /// The state recovered from a data directory.
 pub(crate) struct Recovered {
@@ -18,6 +19,8 @@ pub(crate) struct Recovered {
     pub(crate) store: StoreThreads,
     /// Names and last known addresses of the other servidores.
     pub(crate) peers: Vec<(String, String)>,
+    /// The last entry of the snapshot that it has started from; 0 for none.
+    pub(crate) snapshot: Index,
 }
 
 /// Opens the data directory, checks and replays the log, and starts the threads of the store, which send their events to `events`.
@@ -28,6 +31,7 @@ pub(crate) fn recover(
     now: impl Fn() -> Now,
     events: mpsc::Sender<StoreEvent>,
     waker: Waker,
+    health: &Health,
 ) -> Result<Recovered, Failure> {
     let store = Store::open(data).map_err(disk_failure)?;
     let settings = Settings {
@@ -41,8 +45,8 @@ pub(crate) fn recover(
     let hard_state =
         HardState { disk: store.disk(), vote: store.vote().clone(), committed: store.committed() };
     let (new, indexed, peers) = (store.is_new(), store.indexed(), store.peers().to_vec());
-    let (disk, committed) = (hard_state.disk, hard_state.committed);
-    tracing::info!(%disk, new, last = store.last().index, committed, "disk opened");
+    let (disk, committed, last) = (hard_state.disk, hard_state.committed, store.last().index);
+    tracing::info!(%disk, new, last, committed, "disk opened");
 
     let log = store.reader().map_err(Failure::disk)?;
     let store = store
@@ -55,27 +59,12 @@ pub(crate) fn recover(
         .map_err(disk_failure)?;
 
     let mut recovery = Recovery::new(settings, hard_state);
-    let (mut updates, mut erased) = (Vec::new(), Vec::new());
-    log.scan(1, |entry| {
-        let Some(applied) = recovery.replay(Arc::new(entry)) else { return };
-        erased.extend(applied.erasures());
-        if applied.index <= indexed {
-            return;
-        }
-        updates.extend(applied.view_update);
-        if updates.len() >= INDEX_BATCH {
-            store.views.index(std::mem::take(&mut updates), applied.index);
-            store.views.settle();
-        }
-    })
-    .map_err(Failure::disk)?;
-    store.secure_log(&erased).map_err(disk_failure)?;
-    let whole = |index| Ok::<_, ReadError>(log.read(index, 1, 0)?.pop().expect("it was just replayed"));
-    recovery.load_bytes(whole).map_err(Failure::disk)?;
+    let snapshot = restore_snapshot(&mut recovery, &store, &log, indexed)?;
+    replay(&mut recovery, &store, &log, (snapshot, indexed), &mut Replay::new(health.clone(), last))?;
+    store.snapshots.check_log(snapshot);
     let replica = recovery.finish(now());
     refuse_disk_of_another(&replica.status(now()))?;
-    store.views.index(updates, replica.chat().last_applied());
-    Ok(Recovered { replica, store, peers })
+    Ok(Recovered { replica, store, peers, snapshot })
 }
 
 /// A voter is a name with its disk. Under another name the disk has no vote, so a few swapped disks could silence the chat.
@@ -106,9 +95,10 @@ fn random<const N: usize>() -> Result<[u8; N], Failure> {
 #[cfg(test)]
 mod tests {
     use std::path::Path;
+    use std::sync::Arc;
 
     use papo_core::clock::{Instant, Lamport, WallTime};
-    use papo_core::log::{Bootstrap, ClusterId, DiskWrite, Entry, Index, NameRef, Payload};
+    use papo_core::log::{Bootstrap, ClusterId, DiskWrite, Entry, NameRef, Payload};
     use papo_core::voters::Voter;
 
     use super::*;
@@ -124,7 +114,7 @@ mod tests {
         let (events, _received) = mpsc::channel();
         let now = || Now { instant: Instant::ZERO, wall: WallTime::UNIX_EPOCH };
         let waker = Waker::new(|| ());
-        let Ok(recovered) = recover("servidor-1", &after, &[], now, events, waker) else {
+        let Ok(recovered) = recover("servidor-1", &after, &[], now, events, waker, &Health::new()) else {
             panic!("it can be read")
         };
         assert_eq!(recovered.replica.status(now()).last, 1);
@@ -138,7 +128,7 @@ mod tests {
         leave_a_log_that_is_in_the_wal_only(&disk, &temporary.path().join("copy"));
         let start = |name| {
             let now = || Now { instant: Instant::ZERO, wall: WallTime::UNIX_EPOCH };
-            recover(name, &disk, &[], now, mpsc::channel().0, Waker::new(|| ())).map(drop)
+            recover(name, &disk, &[], now, mpsc::channel().0, Waker::new(|| ()), &Health::new()).map(drop)
         };
         let refused = start("servidor-2").expect_err("it belongs to servidor-1");
         assert!(refused.to_string().contains("this is the disk of servidor-1"), "{refused}");

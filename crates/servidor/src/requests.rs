@@ -8,7 +8,9 @@
 
 mod answers;
 mod audit;
+mod budget;
 mod direct;
+mod expiry;
 mod files;
 mod lookup;
 mod members;
@@ -82,6 +84,8 @@ pub struct About {
     pub addresses: std::collections::BTreeMap<String, String>,
     /// When it started.
     pub started: Instant,
+    /// Its progress, while it is far behind.
+    pub catch_up: Option<papo_service::Progress>,
 }
 
 #[derive(Debug)]
@@ -123,14 +127,17 @@ pub struct ClientRequests<B> {
     salts: Salts,
     /// Reads that wait for the disk.
     reads: queue::Queue<Lookup>,
+    searches: queue::Queue<Lookup>,
     /// Passwords that wait to be hashed or checked.
     passwords: queue::Queue<Hashing>,
     guesses: passwords::Guesses,
     /// The rate of each account over all its connections, by the key of its name. Only authenticated requests count, so nobody
     /// can use up the limit of another account.
     accounts: Buckets<String>,
+    budget: budget::Budget,
     live: Live,
     upkeep: upkeep::Upkeep,
+    expiry: expiry::Expiring,
     files: files::Files,
     /// `None` if push is off.
     push_guard: Option<papo_push::Guard>,
@@ -159,11 +166,14 @@ impl<B> ClientRequests<B> {
             registration,
             salts,
             reads,
+            searches: queue::Queue::new(reads::SEARCHES_AT_A_TIME, reads::SEARCHES_WAITING),
             passwords,
             guesses: passwords::Guesses::default(),
             accounts: Buckets::new(ACCOUNT_RATE),
+            budget: budget::Budget::new(u64::MAX),
             live: Live::default(),
             upkeep: upkeep::Upkeep::default(),
+            expiry: expiry::Expiring::default(),
             files: files::Files::default(),
             push_guard: None,
             push_keys: None,
@@ -221,7 +231,11 @@ impl<B> ClientRequests<B> {
             }
             _ => true,
         };
+        let is_slowed = is_granted && !self.budget.admits(now.instant, replica.chat(), &request);
         self.pending.insert(token, Pending::new(origin, request, fallback, deadline));
+        if is_slowed {
+            return self.slow_down(now, replica, token);
+        }
         if !is_granted {
             return self.turn_away(now, replica, token, ACCOUNT_RATE.pause());
         }
@@ -375,6 +389,11 @@ impl<B> ClientRequests<B> {
     /// Sets the addresses of the other servidores, for `status`.
     pub(crate) fn know_addresses(&mut self, addresses: std::collections::BTreeMap<String, String>) {
         self.about.addresses = addresses;
+    }
+
+    /// Sets the progress of catching up, for `status`.
+    pub(crate) fn know_catch_up(&mut self, progress: Option<papo_service::Progress>) {
+        self.about.catch_up = progress;
     }
 }
 

@@ -38,6 +38,7 @@ use crate::recover::{Recovered, recover};
 use crate::registration::Registration;
 use crate::requests::{About, ClientRequests, JobDone, salts};
 use crate::settings::Servidor;
+use crate::snapshots::Snapshots;
 
 /// How often names are resolved again. This bounds how long a new broker or proxy waits for this servidor.
 const RESOLVE: Duration = Duration::from_secs(1);
@@ -51,6 +52,7 @@ pub(crate) struct Server<N> {
     replica: Replica,
     // Fields are dropped in this order: the views may wait for a last write.
     indexing: Indexing,
+    snapshots: Snapshots,
     reader: ReaderThread,
     writer: Writer,
     links: Links,
@@ -114,10 +116,10 @@ impl<N: Net> Server<N> {
         let waker = net.waker();
         let bucket = Bucket::start(&settings.bucket, waker.clone())?;
         let (events, store_events) = mpsc::channel();
-        let Recovered { replica, store, peers } =
-            recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone())?;
+        let Recovered { replica, store, peers, snapshot } =
+            recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone(), &boot.health)?;
 
-        let StoreThreads { views, reader, writer, .. } = store;
+        let StoreThreads { views, snapshots, reader, writer, .. } = store;
         let replication_port = settings.replication_port.unwrap_or(settings.port + 1);
         let links = Links::bind(
             &mut net,
@@ -139,9 +141,9 @@ impl<N: Net> Server<N> {
         let (log_reads_from, log_reads) = mpsc::channel();
         let metrics = Metrics::new(&boot.metrics);
         let disk = watch_disk(data, &boot.health, boot.shutdown.clone())?;
-        let about =
-            About { own, disk: disk.clone(), addresses: Default::default(), started: clocks.now().instant };
+        let about = About { own, disk: disk.clone(), started: clocks.now().instant, ..About::default() };
         let requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone())
+            .with_memory_limit(papo_service::memory_limit())
             .with_push(settings.push.guard())
             .with_files(settings.files.clone(), bucket.is_some());
         let (time, outcomes) = (replica.agreed_time(clocks.now()), Outcomes::new(&boot.metrics));
@@ -151,7 +153,8 @@ impl<N: Net> Server<N> {
             net,
             clocks,
             replica,
-            indexing: Indexing::new(views),
+            indexing: Indexing::new(views, settings.search_erase_within),
+            snapshots: Snapshots::new(snapshots, settings.snapshot_entries, snapshot),
             reader,
             writer,
             links,
@@ -248,6 +251,7 @@ impl<N: Net> Server<N> {
             return Err(failure);
         }
         self.start_jobs();
+        self.snapshots.turn(&self.replica, &mut self.indexing);
         self.indexing.turn();
         self.brokers.turn(&mut self.net, &self.replica);
         self.register();
@@ -260,7 +264,7 @@ impl<N: Net> Server<N> {
     /// Returns how long to sleep if nothing happens.
     fn patience(&self) -> Duration {
         let now = self.clocks.now().instant;
-        let core = self.replica.deadline();
+        let core = self.replica.deadline().min(self.requests.next_expiry_at());
         let core = self.requests.next_chunk_at().map_or(core, |chunk| chunk.min(core)).duration_since(now);
         let others = self.brokers.deadline().min(self.registration.deadline()).min(self.next_review);
         let some = [self.indexing.deadline(), self.links.newcomers_deadline(), self.proxies.deadline()];
@@ -275,6 +279,7 @@ impl<N: Net> Server<N> {
                 StoreEvent::Durable { up_to, took } => {
                     self.metrics.disk_wrote(took);
                     self.probes.stored(up_to);
+                    self.snapshots.stored(up_to);
                     durable = Some(up_to);
                 }
                 StoreEvent::Stalled { error } => {
@@ -332,7 +337,9 @@ impl<N: Net> Server<N> {
         self.links.review(&mut self.net);
         self.asked_through.retain(|socket| self.brokers.owns(*socket));
         let status = self.replica.status(self.clocks.now());
-        self.probes.review(&status);
+        let catch_up = self.probes.review(&status);
+        self.metrics.show_catch_up(catch_up);
+        self.requests.know_catch_up(catch_up);
         if let Some(pushes) = &mut self.pushes
             && status.coordinator.is_some()
             && !self.replica.coordinates()
@@ -340,6 +347,10 @@ impl<N: Net> Server<N> {
             pushes.follow(self.clocks.now(), &self.replica);
         }
         self.metrics.show(&status);
+        let chat = self.replica.chat();
+        self.metrics.show_request_ids(chat.request_ids(), self.requests.request_id_threshold(chat));
+        let indexed = self.indexing.keep_search_index(self.replica.chat().cluster_version());
+        self.metrics.search_indexed.set(i64::try_from(indexed).unwrap_or(i64::MAX));
         self.metrics.disk_owes(self.probes.backlog());
         self.metrics.brokers.set(i64::try_from(self.brokers.alive()).unwrap_or(i64::MAX));
         if let Some(usage) = self.disk.last() {

@@ -77,10 +77,17 @@ pub(crate) struct Servidor {
     /// How long a shutdown may take: requests in flight are answered, and the leadership is transferred
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = papo_service::duration)]
     pub(crate) grace: Duration,
+    /// Take a snapshot after at least this many entries; a start replays only what came after it
+    #[arg(long, value_name = "NUMBER", default_value_t = 4096, value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) snapshot_entries: u32,
     /// Who may register: anyone who can reach the chat (open), people invited by an administrator or by `papo invite` (invite),
     /// or only people invited by `papo invite` (closed)
     #[arg(long, value_name = "WHO", default_value = "open", value_parser = registration())]
     pub(crate) registration: Registration,
+    /// How soon deleted and replaced words leave the files of the search index; from results they are gone at once. A shorter time
+    /// rebuilds its files more often
+    #[arg(long, value_name = "TIME", default_value = "1m", value_parser = papo_service::duration)]
+    pub(crate) search_erase_within: Duration,
     #[command(flatten)]
     pub(crate) push: papo_push::PushSettings,
     #[command(flatten)]
@@ -131,6 +138,9 @@ impl Settings for Servidor {
         for name in named.filter(|name| !is_server_name(name)) {
             let wrong = format!("`{name}` is not a valid name: use 1 to 63 letters, digits, `-`, `_` or `.`");
             mistakes.push(Mistake::new("name", wrong));
+        }
+        if self.search_erase_within < Duration::from_secs(1) {
+            mistakes.push(Mistake::new("search-erase-within", "is too short: give at least 1s"));
         }
         let mut genesis = self.genesis.clone();
         genesis.sort_unstable();

@@ -9,12 +9,15 @@ use rustix::fs::{FlockOperation, flock, statvfs};
 
 use crate::error::{OpenError, SetAsideError};
 use crate::log::Chunks;
+use crate::snapshot::SnapshotFolder;
 
 const LOCK: &str = "lock";
 const LOG: &str = "log.db";
 const VIEWS: &str = "views.db";
 const MARK: &str = "log.mark";
 const FILES: &str = "files";
+const SEARCH: &str = "search";
+const SNAPSHOT: &str = "snapshot";
 
 /// A data directory that this process has locked, until this is dropped.
 #[derive(Debug)]
@@ -49,12 +52,20 @@ impl DataDir {
         self.path.join(VIEWS)
     }
 
+    pub(crate) fn search(&self) -> PathBuf {
+        self.path.join(SEARCH)
+    }
+
     pub(crate) fn mark(&self) -> PathBuf {
         self.path.join(MARK)
     }
 
     pub(crate) fn chunks(&self) -> Chunks {
         Chunks(self.path.join(FILES))
+    }
+
+    pub(crate) fn snapshot(&self) -> SnapshotFolder {
+        SnapshotFolder(self.path.join(SNAPSHOT))
     }
 
     /// Makes creations, renames and deletions in the directory survive a crash.
@@ -110,7 +121,7 @@ pub fn disk_usage(dir: impl AsRef<Path>) -> io::Result<DiskUsage> {
     const BLOCK: u64 = 512;
     let dir = dir.as_ref();
     let mut used = 0;
-    for file in fs::read_dir(dir)? {
+    for file in fs::read_dir(dir)?.chain(fs::read_dir(dir.join(SEARCH)).into_iter().flatten()) {
         match file?.metadata() {
             Ok(metadata) if metadata.is_file() => used += metadata.blocks() * BLOCK,
             Ok(_) => {}
@@ -146,6 +157,8 @@ pub fn set_aside(dir: impl AsRef<Path>) -> Result<PathBuf, SetAsideError> {
     files.extend(with_companions(&data.log()));
     files.extend([data.mark(), data.chunks().0]);
     files.extend(with_companions(&data.views()));
+    files.push(data.search());
+    files.push(data.snapshot().0);
     files.retain(|file| file.symlink_metadata().is_ok());
     if files.is_empty() {
         return Err(SetAsideError::Nothing { dir: dir.to_path_buf() });

@@ -104,6 +104,8 @@ impl fmt::Display for DiskError {
     }
 }
 
+impl std::error::Error for DiskError {}
+
 impl From<rusqlite::Error> for DiskError {
     fn from(error: rusqlite::Error) -> Self {
         Self::Sqlite(error)

@@ -6,7 +6,8 @@
 //!   with one fsync each. Readers ([`LogReader`], [`ReaderThread`]) see only what is durable.
 //! * `views.db` holds indices derived from the log, so that it can be read in pages ([`Views`]). It may be deleted at any time.
 //!
-//! The folder `files` holds the bytes that people have uploaded, which belong to the log.
+//! The folder `files` holds the bytes that people have uploaded, which belong to the log. The folders `snapshot`
+//! ([`SnapshotFolder`]) and `search` ([`Views::search`]) are caches.
 //!
 //! The databases are separate because an acknowledgement must wait for as little as possible. The log grows at its end, so a batch of messages is a
 //! few consecutive pages, while an index of conversations touches pages all over the file. In one transaction with the log, that index made
@@ -38,6 +39,8 @@ mod meta;
 mod reader_thread;
 #[cfg(feature = "sabotage")]
 mod sabotage;
+mod search;
+mod snapshot;
 mod sqlite;
 mod store;
 mod views;
@@ -48,6 +51,7 @@ pub use error::{DiskErrorKind, OpenError, ReadError, SetAsideError};
 pub use event::StoreEvent;
 pub use log::LogReader;
 pub use reader_thread::ReaderThread;
+pub use snapshot::{SnapshotFolder, SnapshotSender, Snapshots};
 pub use store::{Store, StoreThreads};
 pub use views::{PageQuery, Records, RecordsQuery, Since, SinceQuery, TimelinePage, Views};
 pub use writer::Writer;

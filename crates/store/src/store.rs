@@ -11,6 +11,7 @@ use crate::error::{OpenError, ReadError};
 use crate::event::{Reporter, StoreEvent};
 use crate::log::{self, LogReader, OpenLog, words};
 use crate::reader_thread::ReaderThread;
+use crate::snapshot::{SnapshotFolder, SnapshotThread, Snapshots};
 use crate::sqlite::{self, Durability};
 use crate::views::{self, OpenedViews, Views, ViewsThread};
 use crate::writer::{Remover, Writer, WriterThread};
@@ -28,6 +29,8 @@ pub struct Store {
 pub struct StoreThreads {
     /// Reads the chat in pages.
     pub views: Views,
+    /// Stores snapshots.
+    pub snapshots: Snapshots,
     /// Reads the log.
     pub reader: ReaderThread,
     /// Writes the log. Dropped last, so that it is the last to close `log.db`, and leaves no WAL behind.
@@ -38,8 +41,13 @@ pub struct StoreThreads {
 }
 
 impl StoreThreads {
+    /// The files of the snapshot.
+    pub fn snapshot_folder(&self) -> SnapshotFolder {
+        self.dir.snapshot()
+    }
+
     /// Ensures that the log is on the disk as it was read. It may have been read from the page cache only, if the previous process died, or
-    /// got an error, while it waited for the disk. Call this after the whole log was read and checked, and before telling anybody what is
+    /// got an error, while it waited for the disk. Call this after the log was read and checked, and before telling anybody what is
     /// stored here.
     ///
     /// `erased` is the data that the log says is erased. The previous process may have ended before erasing it, so the rest of it is erased
@@ -144,6 +152,12 @@ impl Store {
         let checkpoints = Checkpoints::start(&dir.log(), Durability::Synced, reporter.clone())?;
         let (remover, committed) =
             (Remover::start(dir.chunks(), reporter.clone())?, log.found.stamp.committed);
+        let snapshots = Snapshots::start(SnapshotThread {
+            dir: Arc::clone(&dir),
+            log: LogReader::open(&dir)?,
+            removals: remover.removals.clone(),
+            reporter: reporter.clone(),
+        })?;
         let writer = WriterThread::new(log, Arc::clone(&dir), checkpoints, remover, reporter.clone());
         let writer = Writer::start(writer)?;
 
@@ -153,6 +167,6 @@ impl Store {
         let views = Views::start(views)?;
 
         let reader = ReaderThread::start(LogReader::open(&dir)?, reporter)?;
-        Ok(StoreThreads { views, reader, writer, committed, dir })
+        Ok(StoreThreads { views, snapshots, reader, writer, committed, dir })
     }
 }

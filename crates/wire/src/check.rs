@@ -1,7 +1,7 @@
 //! Checks the names and texts in every incoming message, from any sender.
 
 use papo_core::chat::operation::{
-    CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, SingleSignOn, StartUpload,
+    CreateInvitationLink, Field, Login, SetNotifyLevel, SetProfile, SetRetention, SingleSignOn, StartUpload,
     SubscribeFields, UploadChunk,
 };
 use papo_core::chat::query::Query;
@@ -39,6 +39,9 @@ pub enum BadPart {
     /// A message has too many files.
     #[error("a message can have {MAX_FILES} files")]
     TooManyFiles,
+    /// An age is longer than allowed.
+    #[error("`days` is a number of days from 1 to {}, or 0 to erase nothing", SetRetention::MAX_DAYS)]
+    Days,
     /// A key is missing, or has a value that cannot be used.
     #[error("{0} is missing or not valid")]
     Key(&'static str),
@@ -54,6 +57,7 @@ impl BadPart {
             Self::Emoji => "emoji",
             Self::FileName => "file_name",
             Self::TooManyFiles => "too_many_files",
+            Self::Days => "days",
             Self::Key(_) => "key",
         }
     }
@@ -67,6 +71,12 @@ impl BadPart {
             Self::Emoji => "Uma reação é um emoji, ou o seu :código:.".to_owned(),
             Self::FileName => format!("O nome de um arquivo tem de 1 a {FILE_NAME_CHARS} caracteres."),
             Self::TooManyFiles => format!("Uma mensagem pode ter {MAX_FILES} arquivos."),
+            Self::Days => {
+                format!(
+                    "O campo `days` é um número de dias de 1 a {}, ou 0 para não apagar nada.",
+                    SetRetention::MAX_DAYS
+                )
+            }
             Self::Key(key) => format!("O campo {key} falta ou não é válido."),
         }
     }
@@ -95,6 +105,10 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     }
     if let Some(extensions) = operation.extensions_mut().filter(|_| origin != Origin::Backup) {
         extensions.bot = false;
+    }
+    let is_erased = operation.text().is_some_and(|text| text.as_str().is_none());
+    if let Some(extensions) = operation.extensions_mut() {
+        extensions.expired &= origin == Origin::Backup && is_erased;
     }
     let has_files = operation.extensions_mut().map_or(Ok(false), |it| attachments(&mut it.files, origin))?;
     // Only the message that it edits shows whether there are files.
@@ -132,6 +146,10 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
                 (required("issuer", &login.issuer)?, required("subject", &login.subject)?);
             login.identity = SingleSignOn::identity_of(&issuer, &subject);
         }
+        Operation::SetRetention(setting) if setting.days > SetRetention::MAX_DAYS => {
+            return Err(BadPart::Days);
+        }
+        Operation::SetRetention(setting) => setting.replaced &= origin == Origin::Backup,
         Operation::SetProfile(profile) => *profile = self::profile(profile, origin)?,
         Operation::SetNotifyLevel(SetNotifyLevel { channel: None, with: None, .. }) => {
             return Err(BadPart::Key("channel"));

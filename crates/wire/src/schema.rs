@@ -116,6 +116,7 @@ pub fn record() -> Value {
         "channel": text_or_null("The first name of its channel."),
         "dst": text_or_null("The recipient, in a private conversation."),
         "message": text_or_null("The text as it is now; null if it was deleted."),
+        "expired": flag("Whether retention has erased it."),
         "reply_to": number("The first message of its thread."),
         "bot": flag("Whether a program wrote it."),
         "request_id": text("The id of the request that caused it."),

@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use papo_core::chat::operation::{ConversationRef, Field, Login, Requester, StartUpload, UploadChunk};
 use papo_core::chat::query::{Asker, FilePart, Plan, Query, QueryReply};
+use papo_core::chat::search::NoIndex;
 use papo_core::chat::views::{List, Rows, Tables, was_accepted};
 use papo_core::chat::{
     CHUNK_BYTES, CLUSTER_VERSION, ChatState, FileId, Invitation, Live, Media, NameResolver, Operation,
-    Outcome, PasswordHash, Record, Refusal, Timeline, TokenDigest, ViewUpdate,
+    Outcome, PasswordHash, Record, Refusal, Sweeper, Timeline, TokenDigest, ViewUpdate,
 };
 use papo_core::clock::{Instant, Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
@@ -177,6 +178,7 @@ impl MemoryChat {
         })? {
             Plan::Reply(reply) | Plan::AfterMarkers(reply) => reply,
             Plan::Read(read) => read.run(&self.tables).run(&self.state, &|_| {})?,
+            Plan::Search(read) => read.run(&self.tables, &NoIndex).run(&self.state, &|_| {})?,
             Plan::Chunk(at) => {
                 let entry = self.tables.entry(at.entry).expect("it is applied");
                 let data = entry.bytes().expect("it is not erased")[at.skip..].to_vec();
@@ -203,6 +205,21 @@ impl MemoryChat {
             let rows = self.tables.all(List::Timeline(Timeline::Channel(channel)));
             let entries = rows.iter().take(4).map(|row| row.index).collect();
             self.append(None, false, None, Payload::Purge { channel, entries }).expect("it is deleted");
+        }
+    }
+
+    /// Erases what has reached its age, as a new coordinator does.
+    pub fn expire(&mut self) {
+        self.sweep(&mut Sweeper::default());
+    }
+
+    /// The same for a coordinator that has done so before, and has rested since.
+    pub fn sweep(&mut self, sweeper: &mut Sweeper) {
+        self.now = self.now + Duration::from_secs(60);
+        while let Some(read) = sweeper.next(&self.state, self.now, self.time) {
+            if let Some(expiry) = sweeper.read(&self.state, read.run(&self.tables)) {
+                self.append(None, false, None, Payload::Expire(Box::new(expiry))).expect("it is due");
+            }
         }
     }
 
@@ -245,6 +262,7 @@ impl MemoryChat {
             "display_name": text, "admin": random.u8(..3) > 0, "uses": random.u8(1..3), "expires_in": 0,
             "level": random.choice(["all", "mentions", "none", "default"]), "seconds": random.choice([0, 1_000_000]),
             "id": self.any_id(service, random), "name": random.choice(BOTS), "identity": user, "color": "#a30200",
+            "days": 2,
         });
         let keys = keys.as_object_mut().expect("a map");
         keys.retain(|key, _| key == "name" || random.u8(..10) > 0);

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use papo_core::chat::operation::{Extensions, Field, SendToChannel, StartUpload, UploadChunk};
 use papo_core::chat::query::{Query, QueryReply};
 use papo_core::chat::{
-    CLUSTER_VERSION, ChatState, FileId, FileLimits, FileUpkeep, Media, NameResolver, Operation, Reservation,
-    RestoreStep, Signal,
+    CLUSTER_VERSION, ChatState, Expiry, FileId, FileLimits, FileUpkeep, Media, NameResolver, Operation,
+    Reservation, RestoreStep, Signal, SweptBlock, Timeline,
 };
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameRef, Payload, RequestId, Salt};
@@ -64,7 +64,7 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "level": "mentions", "seconds": 1800, "endpoint": "https://push.example/1", "p256dh": "BAc", "auth": "c2Fs",
             "language": "pt-BR", "page": "https://papo.example/", "signing_key": "07".repeat(32),
             "color": "#a30200", "digest": if service == "hook" { "07" } else { "08" }.repeat(32), "identity": "07".repeat(32), "issuer": "https://sso.example",
-            "session_seconds": 3600, "file": FILE, "size": 3, "offset": 0, "data": b"GIF", "len": 3, "last": true,
+            "session_seconds": 3600, "file": FILE, "size": 3, "offset": 0, "data": b"GIF", "len": 3, "last": true, "days": 30,
         }),
     ];
     let fields: Value =
@@ -89,7 +89,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
         "channel": channel, "with": channel.is_none().then_some(user), "users": [user], "since": index,
         "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
-        "file": FILE, "offset": index,
+        "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180,
     });
     let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut query = read.unwrap_or_else(|| panic!("there is no query {service}"));
@@ -119,7 +119,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
     });
     let entry = json!({
         "channel": channel, "title": "Sala", "subject": text, "private": true, "archived": true, "group": true,
-        "joined": true, "users": [user], "owner": user, "default": true, "members": 3,
+        "joined": true, "users": [user], "owner": user, "default": true, "members": 3, "retention_days": 30,
     });
     let unread = |key: &str, name| {
         let threads = json!([{"thread": 2, "unread": 3, "mentions": 1}]);
@@ -133,6 +133,15 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             "max_file_size": 100, "account_quota": 1000, "chat_quota": 10_000, "account_used": 3, "chat_used": index,
             "chunk_bytes": 64, "max_files": 20,
         }),
+        "retention_policy" => json!({
+            "days": 365, "may_set": true, "channels": [{"channel": channel, "title": "Sala", "days": 30}],
+        }),
+        "search" => {
+            let mut hit = message;
+            (hit["channel"], hit["title"], hit["highlights"]) =
+                (json!(channel), json!("Sala"), json!([text]));
+            json!({"messages": [hit], "more": true, "next": index, "indexing": 42, "unknown": ["from:zed"]})
+        }
         "directory" => json!({"channels": [entry]}),
         "preferences" => json!({
             "conversations": [{"channel": channel, "level": "all"}, {"with": user, "level": "none"}], "paused": true,
@@ -164,6 +173,8 @@ pub fn signals(
 ) -> [Signal; Signal::WIRE_NAMES.len()] {
     let (channel, user) = (channel.map(str::to_owned), user.to_owned());
     let with = channel.is_none().then(|| user.clone());
+    let before = "2025-11-03T21:14:07.123456Z".to_owned();
+    let expired = Signal::Expired { channel: channel.clone(), with: with.clone(), before };
     [
         Signal::Read { channel: channel.clone(), with, thread, upto: 70_000 },
         Signal::Typing { user: user.clone(), channel: channel.clone(), thread },
@@ -175,6 +186,7 @@ pub fn signals(
         },
         Signal::Person { user },
         Signal::PreferencesChanged,
+        expired,
     ]
 }
 
@@ -295,6 +307,17 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         Payload::Files(FileUpkeep::Room { name: "servidor-1".to_owned(), bytes: 1 << 33 }),
         Payload::Files(FileUpkeep::Expire(TIME)),
         Payload::Files(FileUpkeep::Swept(FILE, 9)),
+        Payload::Expire(Box::new(Expiry {
+            channel: Some(1),
+            setting: 9,
+            before: TIME,
+            conversations: vec![
+                (Timeline::Channel(1), vec![(2, None), (3, Some(2))]),
+                (Timeline::Pair(4, 5), vec![(6, None)]),
+            ],
+            refused: vec![7],
+            block: Some(SweptBlock { first: 0, oldest: Some(TIME), as_of: (9, TIME) }),
+        })),
     ];
     let upkeep = upkeep.into_iter().filter(|_| version >= 2).map(operator);
     let all = operators.into_iter().chain(logins).chain(people).chain(imported).chain(about_others);

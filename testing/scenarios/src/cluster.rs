@@ -119,7 +119,7 @@ impl Cluster {
                 self.write(name, write);
                 self.give(name, Input::Durable(id));
             }
-            Output::ReadLog { read, from } => {
+            Output::ReadLog { read, from, .. } => {
                 let log = self.disks[name].log.iter();
                 let entries = log.filter(|entry| entry.index >= from).cloned().collect();
                 self.give(name, Input::LogRead { read, entries });

@@ -89,4 +89,8 @@ fn a_restore_without_a_key_removes_no_text() {
             assert_eq!(request.lacks_key(&chat.state), needs_key, "{request:?}");
         }
     }
+    let age = Operation::read("retention", json!({"days": 1})).expect("its keys").expect("an operation");
+    let mut request = Received(Request::new(Body::Restore(step(age))));
+    request.access.sender = Sender::OpenClient;
+    assert!(request.lacks_key(&chat.state), "an age would erase what is here");
 }

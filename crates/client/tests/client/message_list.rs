@@ -209,3 +209,20 @@ fn a_message_keeps_its_files_until_it_is_deleted() {
         assert_eq!(list.get(root).expect("it is listed").files, vec![file.clone(); files]);
     }
 }
+
+#[test]
+fn expired_messages_leave_the_list() {
+    let mut world = World::new(1, false);
+    (0..3).for_each(|_| world.post("ana", false, Extensions::default()));
+    world.post("bia", false, Extensions::reply(world.posted[1]));
+    let mut list = MessageList::new("ana", world.conversation());
+    let (index, page) = world.chat.fetch(&list.first_page());
+    let (channel, times) = (page.channel.clone(), [1, 2].map(|at| page.messages[at].timestamp.clone()));
+    list.add_page(index, page);
+    let expired =
+        |channel, at: usize| papo_client::Signal::Expired { channel, with: None, before: times[at].clone() };
+    assert!(!list.signalled(&expired(Some("outro".to_owned()), 1)));
+    assert!(list.signalled(&expired(channel.clone(), 0)) && !list.is_stale());
+    assert!(list.signalled(&expired(channel, 1)) && list.is_stale(), "its reply may be young");
+    assert!(list.messages().map(|message| message.index).eq([world.posted[2]]));
+}

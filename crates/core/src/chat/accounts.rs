@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use super::operation::ApplyContext;
 use super::sessions::SessionClaims;
+use super::snapshot::Texts;
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index, Text};
 
@@ -53,7 +54,8 @@ impl Hash for PasswordHash {
 }
 
 /// A password that is in force.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(into = "StoredPassword", from = "StoredPassword")]
 pub struct Password {
     /// The entry that set it.
     pub set: Index,
@@ -75,6 +77,34 @@ static ABSENT: LazyLock<Arc<str>> =
     LazyLock::new(|| Password::unusable().hash.replacen("$A", "$B", 1).into());
 static UNUSABLE: LazyLock<Password> = LazyLock::new(Password::unusable);
 
+/// What a snapshot has of a password.
+#[derive(Serialize, Deserialize)]
+enum StoredPassword {
+    InEntry(Index),
+    Unusable(Index),
+    Absent(Index),
+}
+
+impl From<Password> for StoredPassword {
+    fn from(Password { set, hash }: Password) -> Self {
+        match hash {
+            _ if hash == UNUSABLE.hash => Self::Unusable(set),
+            _ if hash == *ABSENT => Self::Absent(set),
+            _ => Self::InEntry(set),
+        }
+    }
+}
+
+impl From<StoredPassword> for Password {
+    fn from(stored: StoredPassword) -> Self {
+        match stored {
+            StoredPassword::InEntry(set) => Self { set, hash: Arc::default() },
+            StoredPassword::Unusable(set) => Self { set, hash: Arc::clone(&UNUSABLE.hash) },
+            StoredPassword::Absent(set) => Self { set, hash: Arc::clone(&ABSENT) },
+        }
+    }
+}
+
 /// Compares the entries only: a replica that learned the log later may lack the hash of a replaced password.
 impl PartialEq for Password {
     fn eq(&self, other: &Self) -> bool {
@@ -85,7 +115,7 @@ impl PartialEq for Password {
 impl Eq for Password {}
 
 /// How one user proves a name.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Account {
     password: Option<Password>,
     /// Sessions that began before this entry are over.
@@ -96,7 +126,7 @@ struct Account {
 }
 
 /// What a user may do in the whole chat.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Role {
     #[default]
     Member,
@@ -107,10 +137,19 @@ pub(super) enum Role {
 }
 
 /// The accounts of all users, by id.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Accounts(BTreeMap<Index, Account>);
 
 impl Accounts {
+    /// Reads the hashes that a snapshot lacks.
+    pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        let passwords = self.0.values_mut().filter_map(|account| account.password.as_mut());
+        for password in passwords.filter(|password| password.hash.is_empty()) {
+            password.hash = texts.password_hash(password.set)?;
+        }
+        Some(())
+    }
+
     /// Whether the user has an account with which to prove the name.
     pub(super) fn has(&self, user: Index) -> bool {
         self.0.contains_key(&user)

@@ -26,8 +26,6 @@ pub struct ApplyResult {
     /// but made from the author's name if the author is not authenticated, because a new name had no id when
     /// the request arrived.
     pub waiting_key: Option<RequestKey>,
-    /// A hash of the request's content.
-    pub content_hash: ContentHash,
     /// What to publish now. Imported entries are history, and are not published.
     pub delivery: Option<Box<Delivery>>,
     /// What to add to the store's views; `None` if it changed nothing in the chat.
@@ -57,6 +55,7 @@ impl ChatState {
         if let NameRef::New(name) = &entry.author {
             self.users.introduce(entry.index, name);
         }
+        self.retention.note(entry);
         let result = self.apply_unless_duplicate(entry);
         self.last_applied = entry.index;
         self.lamport = entry.lamport;
@@ -75,21 +74,20 @@ impl ChatState {
             retry_of: None,
             key,
             waiting_key,
-            content_hash: ContentHash::UNKNOWN,
             delivery: None,
             view_update: None,
             is_discarded: false,
         };
         if let Some(known) = key.and_then(|key| self.dedup_table.recall(key)) {
-            let RecordedOutcome { index, outcome, content_hash } = known;
+            let RecordedOutcome { index, outcome } = known;
             // No file has these bytes or this name, so nothing else would erase them.
             let is_discarded = entry.payload.operation().is_some_and(Operation::is_upload);
-            return ApplyResult { outcome, retry_of: Some(index), content_hash, is_discarded, ..result };
+            return ApplyResult { outcome, retry_of: Some(index), is_discarded, ..result };
         }
         let context = self.context_of(entry);
         let operation = entry.payload.operation();
         let erases = operation.map(|operation| operation.handler().erases(self, context)).unwrap_or_default();
-        let mut result = match self.carry_out(entry, context) {
+        let result = match self.carry_out(entry, context) {
             Ok(()) => self.accepted(entry, context, erases, result),
             Err(refusal) => {
                 self.changes.clear();
@@ -101,11 +99,21 @@ impl ChatState {
             }
         };
         if let Some(key) = key {
-            result.content_hash = self.content_hash(&mut self.with_names(&entry.payload, entry.index));
-            let ApplyResult { index, outcome, content_hash, .. } = result;
-            self.dedup_table.remember(key, RecordedOutcome { index, outcome, content_hash });
+            let recorded = RecordedOutcome { index: entry.index, outcome: result.outcome };
+            if self.cluster_version >= 2
+                && matches!(entry.payload, Payload::Imported { .. } | Payload::Restore(_))
+            {
+                self.dedup_table.remember_import(key, recorded);
+            } else {
+                self.dedup_table.remember(key, recorded);
+            }
         }
         result
+    }
+
+    /// The hash of the request that an applied entry holds.
+    pub fn content_hash_of(&self, entry: &Entry) -> ContentHash {
+        self.content_hash(&mut self.with_names(&entry.payload, entry.index))
     }
 
     /// The hash of a request that holds [names](ChatState::with_names), as far as it is the same for all its attempts.
@@ -172,6 +180,7 @@ impl ChatState {
                 self.note(Change::Purged { channel: *channel, entries: entries.clone() });
             }
             Payload::Files(upkeep) => self.keep_up_files(upkeep),
+            Payload::Expire(expiry) => self.expire(expiry)?,
             // The voters belong to the log, not to this state.
             Payload::Noop | Payload::AddVoter(_) | Payload::RemoveVoter { .. } => {}
         }

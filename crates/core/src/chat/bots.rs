@@ -2,6 +2,8 @@
 //!
 //! In the rules here, the author 0 is an operator: nobody else can request these operations without a name.
 
+use serde::{Deserialize, Serialize};
+
 use super::operation::ApplyContext;
 use super::outcome::Refusal;
 use super::state::ChatState;
@@ -12,7 +14,7 @@ use crate::log::{Index, NameRef};
 pub(super) const OPERATOR: Index = 0;
 
 /// The kind of an account that is not a person's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Bot {
     /// A program with tokens, which takes part like a person.
     Program { owner: Index },

@@ -1,15 +1,21 @@
 use std::collections::VecDeque;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
 
 use crate::clock::WallTime;
 use crate::log::Index;
 
-use super::fingerprint::{ContentHash, RequestKey};
+use super::fingerprint::RequestKey;
 use super::outcome::Outcome;
-use super::table::{SHARD_BITS, Slot, Table, mix};
+use super::request_ring::{BLOCK, RequestBlock, RequestRing};
 
 /// How many full hours an id is remembered.
 const HOURS: i64 = 24;
 const HOUR: i64 = 3_600_000_000_000;
+
+/// How many ids of imported records are remembered at least. An import brings years of messages within an hour.
+pub const IMPORTS_REMEMBERED: usize = 64 * BLOCK;
 
 /// The remembered outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,8 +24,6 @@ pub struct RecordedOutcome {
     pub index: Index,
     /// The outcome.
     pub outcome: Outcome,
-    /// A hash of the request's content, if known.
-    pub content_hash: ContentHash,
 }
 
 /// The requests of the last 24 hours of log time.
@@ -27,44 +31,31 @@ pub struct RecordedOutcome {
 /// They are forgotten one hour of log time at a time, once the end of that hour is 24 hours ago. The log is
 /// ordered by time, so an hour is a range of indices. Forgetting one raises [`DedupTable::first_remembered`].
 /// Requests below it are unknown, even if their slots have not been cleared yet. So every replica forgets the
-/// same requests at the same entry, and clearing can be gradual: one shard with each applied entry.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// same requests at the same entry, and clearing can be gradual: one block with each applied entry.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct DedupTable {
-    shards: Vec<Table>,
+    pub(super) requests: RequestRing,
+    imports: RequestRing,
     /// The hours remembered (counted from the Unix epoch), each with the first entry applied in it.
     hour_starts: VecDeque<(i64, Index)>,
     /// The first entry whose request is remembered.
     first_remembered: Index,
-    /// How many shards, counted from the last, may still hold slots below `first_remembered`.
-    uncleared: usize,
-    /// Decides where keys are placed. It is secret, so clients cannot choose ids that crowd in one place.
-    seed: u64,
+    /// The entry after the last import that was forgotten to make room.
+    first_import: Index,
 }
 
 impl DedupTable {
-    /// Many small shards, so that growing one causes neither a pause nor a second copy of everything.
-    const SHARDS: usize = 1 << SHARD_BITS;
-
-    pub(super) fn new() -> Self {
-        Self {
-            shards: vec![Table::default(); Self::SHARDS],
-            hour_starts: VecDeque::new(),
-            first_remembered: 0,
-            uncleared: 0,
-            seed: 0,
-        }
-    }
-
     /// Seeds the hash with a secret.
     ///
     /// # Panics
     /// If ids are already remembered.
     pub(super) fn reseed(&mut self, secret: &[u8]) {
-        assert_eq!(self.len(), 0, "the cluster is founded before anything is remembered");
+        assert_eq!(self.requests.len(), 0, "the cluster is founded before anything is remembered");
         // FNV-1a is enough: the secret is random already, and only has to be folded.
-        self.seed = secret.iter().fold(0xcbf2_9ce4_8422_2325, |seed, byte| {
+        let seed = secret.iter().fold(0xcbf2_9ce4_8422_2325, |seed: u64, byte| {
             (seed ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3)
         });
+        (self.requests.seed, self.imports.seed) = (seed, seed);
     }
 
     /// Advances to the entry `index` at `time`, and forgets requests that are too old by then. A time before
@@ -75,58 +66,53 @@ impl DedupTable {
             self.hour_starts.push_back((hour, index));
             while self.hour_starts.front().is_some_and(|(oldest, _)| *oldest < hour - HOURS) {
                 self.hour_starts.pop_front();
-                self.uncleared = Self::SHARDS;
             }
             self.first_remembered = self.hour_starts.front().map_or(index, |(_, first)| *first);
         }
-        if self.uncleared > 0 {
-            self.shards[Self::SHARDS - self.uncleared].clear_below(self.first_remembered, self.seed);
-            self.uncleared -= 1;
+        for ring in [&mut self.requests, &mut self.imports] {
+            if ring.end_of_oldest_block().is_some_and(|end| end < self.first_remembered) {
+                ring.drop_oldest_block();
+            }
         }
     }
 
     /// What is remembered of the request `key`.
     pub(super) fn recall(&self, key: RequestKey) -> Option<RecordedOutcome> {
-        let slot = self.shards[self.shard(key)].find(key, self.seed)?;
-        (slot.index() >= self.first_remembered).then(|| slot.recorded())
+        let mut found = [&self.requests, &self.imports].into_iter().filter_map(|ring| ring.find(key));
+        found.find(|recorded| recorded.index >= self.first_remembered)
     }
 
     /// Remembers a request that is not remembered yet.
     pub(super) fn remember(&mut self, key: RequestKey, recorded: RecordedOutcome) {
-        let shard = self.shard(key);
-        self.shards[shard].insert(Slot::new(key, recorded), self.first_remembered, self.seed);
+        self.requests.push(key, recorded);
     }
 
-    /// How many slots are in use, including those of forgotten requests that were not cleared yet.
-    pub(super) fn len(&self) -> usize {
-        self.shards.iter().map(Table::len).sum()
+    /// The same for an imported record, which is also forgotten when many others have followed it.
+    pub(super) fn remember_import(&mut self, key: RequestKey, recorded: RecordedOutcome) {
+        self.imports.push(key, recorded);
+        if self.imports.len() >= IMPORTS_REMEMBERED + BLOCK {
+            self.first_import = self.imports.end_of_oldest_block().map_or(0, |end| end + 1);
+            self.imports.drop_oldest_block();
+        }
     }
 
-    /// Bytes of memory that the tables take.
-    #[cfg(test)]
-    pub(super) fn bytes(&self) -> usize {
-        size_of_val(&*self.shards) + self.shards.iter().map(Table::bytes).sum::<usize>()
+    pub(super) const fn imports_remembered_from(&self) -> Index {
+        if self.first_import > self.first_remembered { self.first_import } else { 0 }
     }
 
-    /// How many slots a search for `key` looks at.
-    #[cfg(test)]
-    pub(super) fn steps(&self, key: RequestKey) -> usize {
-        self.shards[self.shard(key)].steps(key, self.seed)
+    pub(super) fn blocks(&self) -> Vec<Arc<RequestBlock>> {
+        self.requests.blocks().chain(self.imports.blocks()).cloned().collect()
+    }
+
+    /// Completes a table that was read from a snapshot. Returns `None` if a block is missing or damaged.
+    pub(super) fn load(&mut self, read: &dyn Fn(&str) -> Option<Vec<u8>>) -> Option<()> {
+        self.requests.load(read)?;
+        self.imports.load(read)
     }
 
     /// How many hours are remembered.
     #[cfg(test)]
     pub(super) fn hours(&self) -> usize {
         self.hour_starts.len()
-    }
-
-    /// How many shards hold anything.
-    #[cfg(test)]
-    pub(super) fn shards_in_use(&self) -> usize {
-        self.shards.iter().filter(|shard| shard.len() > 0).count()
-    }
-
-    fn shard(&self, key: RequestKey) -> usize {
-        (mix(key.bits(), self.seed) >> (u64::BITS - SHARD_BITS)) as usize
     }
 }

@@ -1,12 +1,14 @@
 use std::collections::BTreeSet;
 
+use serde::{Deserialize, Serialize};
+
 use super::outcome::Refusal;
 use crate::voters::{MAX_MEMBERS, ServerName, is_server_name};
 
 /// The names of the desired members. The coordinator changes the voters towards them, one change at a time.
 ///
 /// They begin with the founders of the cluster. From then on there is always at least one.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DesiredMembers {
     names: BTreeSet<ServerName>,
 }

@@ -26,6 +26,11 @@ impl HistoryDigest {
         Self(hash(&bytes))
     }
 
+    /// The digest of one entry by itself.
+    pub(crate) fn of(entry: &Entry) -> Self {
+        Self::default().extend(entry, Outcome::Done, false)
+    }
+
     /// The digest as it is compared and stored.
     pub const fn as_bytes(&self) -> &[u8; 16] {
         &self.0

@@ -1,14 +1,18 @@
 use std::fmt;
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::log::{Index, Text};
 
 /// A text in the state that a later entry may erase, such as a subject or a display name. Applying must never depend on it.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) struct ErasableText {
     /// The entry that set it.
     pub(super) set: Index,
-    /// Empty if it was erased already when that entry was applied.
+    /// Empty if it was erased already when that entry was applied. Snapshots leave it out: [`ChatState::load`](super::ChatState::load)
+    /// must read it again.
+    #[serde(skip)]
     pub(super) text: Arc<str>,
 }
 

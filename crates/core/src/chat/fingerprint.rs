@@ -56,7 +56,7 @@ impl RequestKey {
 
 /// A 64-bit hash of a request's content. It distinguishes a retry from another request with the same id.
 ///
-/// It is computed from the plaintexts, so it stays in the memory of this process and does not affect the
+/// It is computed from the plaintexts, so it is never stored, and does not affect the
 /// state. For an erased text it is unknown, and then every request with that id counts as a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ContentHash(u64);
@@ -92,14 +92,6 @@ impl ContentHash {
     pub fn may_match(self, other: Self) -> bool {
         let (low, high) = (self.min(other), self.max(other));
         low == high || low == high.with_any_names() || low == Self::UNKNOWN && high.0 & Self::LOGIN == 0
-    }
-
-    pub(super) const fn bits(self) -> u64 {
-        self.0
-    }
-
-    pub(super) const fn from_bits(bits: u64) -> Self {
-        Self(bits)
     }
 }
 

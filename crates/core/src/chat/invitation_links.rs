@@ -5,6 +5,8 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+
 use super::erasable_text::ErasableText;
 use super::invitations::InvitationGrant;
 use super::sessions::INVITATION_PREFIX;
@@ -15,7 +17,7 @@ use crate::log::{ErasableData, Index};
 /// The links by their ids. Those that have ended stay, or a login on its way would take one for a single invitation.
 pub(super) type InvitationLinks = BTreeMap<u64, InvitationLink>;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct InvitationLink {
     pub(super) secret: ErasableText,
     pub(super) author: Index,

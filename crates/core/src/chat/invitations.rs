@@ -52,7 +52,7 @@ impl InvitationGrant {
 }
 
 /// Invitations that were used and have not expired.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct UsedInvitations(BTreeMap<u64, WallTime>);
 
 impl UsedInvitations {

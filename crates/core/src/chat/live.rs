@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use super::operation::{Marker, SaveMarkers};
 use super::views::Change;
-use super::{ChatState, ConversationId, ConversationTopic, ViewUpdate};
-use crate::clock::Instant;
+use super::{ChatState, ConversationId, ConversationTopic, Timeline, ViewUpdate};
+use crate::clock::{Instant, WallTime, timestamp};
 use crate::log::{Index, NameRef};
 
 /// How long a user is online after a `presence` request. Clients send one every 10 s, so one may be lost.
@@ -75,12 +75,23 @@ pub enum Signal {
     },
     /// The receiver has changed what they are notified of, perhaps on another device.
     PreferencesChanged,
+    /// Retention is erasing the messages of a conversation that were written before a time.
+    Expired {
+        /// The channel, if it is in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The other person of a private conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// The time, in the form of a message's `timestamp`.
+        before: String,
+    },
 }
 
 impl Signal {
     /// The values of `service` that signals have.
-    pub const WIRE_NAMES: [&str; 6] =
-        ["read", "typing", "member_joined", "member_left", "person", "preferences_changed"];
+    pub const WIRE_NAMES: [&str; 7] =
+        ["read", "typing", "member_joined", "member_left", "person", "preferences_changed", "expired"];
 }
 
 /// A conversation as its reader sees it, and one of its threads.
@@ -224,6 +235,24 @@ impl Live {
                 }
                 _ => {}
             }
+        }
+    }
+
+    /// Signals to the readers of a conversation that its messages from before this time have expired.
+    pub fn announce_expiry(&mut self, chat: &ChatState, timeline: Timeline, before: WallTime) {
+        let (one, other) = match timeline {
+            Timeline::Channel(channel) if chat.channels.is_listed(channel) => {
+                (ConversationId::Channel(channel), None)
+            }
+            Timeline::Pair(one, other) => {
+                (ConversationId::User(one), (one != other).then_some(ConversationId::User(other)))
+            }
+            _ => return,
+        };
+        for to in [one].into_iter().chain(other) {
+            let (ConversationId::Channel(reader) | ConversationId::User(reader)) = to;
+            let (channel, with) = chat.conversation_keys(timeline.seen_by(reader));
+            self.signal(chat, to, Signal::Expired { channel, with, before: timestamp::format(before) });
         }
     }
 

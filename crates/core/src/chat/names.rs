@@ -2,43 +2,81 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize, Serializer};
+
 use super::outcome::Refusal;
-use crate::log::{Index, Name, NameRef, Text};
+use super::snapshot::Texts;
+use crate::log::{Index, Name, NameKind, NameRef, Text};
 
 /// The names of users, or those of channels, by id.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub(super) struct Names {
     by_id: BTreeMap<Index, KnownName>,
     /// By key and by displayed spelling: servidores with different Unicode tables may compute different keys
     /// for one spelling.
+    #[serde(skip)]
     spellings: BTreeMap<Arc<str>, Index>,
     /// The listed names, in the order in which they were listed.
     listed: Vec<Index>,
+    /// Only while a snapshot is read: to whom the key and the displayed spelling of a name lead, if not both to itself.
+    redirected: BTreeMap<Index, [Option<Index>; 2]>,
+}
+
+/// Leaves out the names themselves, which are erasable.
+impl Serialize for Names {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let owners =
+            |known: &KnownName| [&known.key, &known.display].map(|it| self.spellings.get(it).copied());
+        let all = self.by_id.iter().map(|(id, known)| (*id, owners(known)));
+        let redirected: BTreeMap<_, _> = all.filter(|(id, owners)| *owners != [Some(*id); 2]).collect();
+        (&self.by_id, &self.listed, redirected).serialize(serializer)
+    }
 }
 
 /// A name that has an id.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct KnownName {
+    #[serde(skip)]
     display: Arc<str>,
+    #[serde(skip)]
     key: Arc<str>,
     listed: bool,
+}
+
+impl KnownName {
+    fn new(name: &Text) -> Self {
+        let Some(Name { display, key }) = Name::of_text(name) else {
+            // A later entry deletes the account. Until that entry is applied, the user has no name.
+            return Self { display: Name::DELETED_USER.into(), key: "".into(), listed: false };
+        };
+        let display: Arc<str> = display.into();
+        let key: Arc<str> = if *key == *display { Arc::clone(&display) } else { key.into() };
+        Self { display, key, listed: false }
+    }
 }
 
 impl Names {
     /// Records the name that the entry `id` introduces.
     pub(super) fn introduce(&mut self, id: Index, name: &Text) {
-        let Some(Name { display, key }) = Name::of_text(name) else {
-            // A later entry deletes the account. Until that entry is applied, the user has no name.
-            let known = KnownName { display: Name::DELETED_USER.into(), key: "".into(), listed: false };
-            self.by_id.insert(id, known);
-            return;
-        };
-        let display: Arc<str> = display.into();
-        let key: Arc<str> = if *key == *display { Arc::clone(&display) } else { key.into() };
-        for spelling in [&key, &display] {
+        let known = KnownName::new(name);
+        for spelling in [&known.key, &known.display].into_iter().filter(|_| name.as_str().is_some()) {
             self.spellings.entry(Arc::clone(spelling)).or_insert(id);
         }
-        self.by_id.insert(id, KnownName { display, key, listed: false });
+        self.by_id.insert(id, known);
+    }
+
+    /// Reads the names that a snapshot lacks.
+    pub(super) fn load(&mut self, kind: NameKind, texts: &mut Texts<'_>) -> Option<()> {
+        for (id, known) in &mut self.by_id {
+            let name = texts.name(kind, *id)?;
+            *known = KnownName { listed: known.listed, ..KnownName::new(&name) };
+            let owners = self.redirected.remove(id).unwrap_or([Some(*id); 2]);
+            for (spelling, owner) in [&known.key, &known.display].into_iter().zip(owners) {
+                self.spellings
+                    .extend(owner.filter(|_| name.as_str().is_some()).map(|it| (Arc::clone(spelling), it)));
+            }
+        }
+        Some(())
     }
 
     /// Records the name that the entry `id` introduces as another name of `of`.

@@ -43,12 +43,15 @@ pub struct ChannelInfo {
     /// Whether new accounts join it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub default: bool,
+    /// After how many days it erases its messages. The whole chat may have a shorter age.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retention_days: Option<u32>,
     /// Its members, by id: in the order in which their names entered the log.
     pub users: Vec<String>,
 }
 
 /// The owner and the restrictions of a channel.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct ChannelAccess {
     /// The user who created it, or the successor of an owner who left; 0 for none.
     pub(super) owner: Index,
@@ -162,6 +165,7 @@ impl ChatState {
             archived: self.is_archived(channel),
             group: self.is_group(channel),
             default: self.default_channels.contains(&channel),
+            retention_days: self.retention_days(Some(channel)),
             subject: self.subjects.get(&channel).map(|subject| subject.text.to_string()),
             owner: owner.map(|owner| self.users.display(owner).to_owned()),
             private: access.is_some_and(|access| access.is_private),

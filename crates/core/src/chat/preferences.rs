@@ -23,7 +23,7 @@ pub enum NotifyLevel {
 }
 
 /// The choices of one user.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct NotifyPreferences {
     pub(super) levels: BTreeMap<ConversationId, NotifyLevel>,
     pub(super) paused_until: Option<WallTime>,

@@ -3,15 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use super::erasable_text::ErasableText;
+use super::snapshot::Texts;
 use super::state::ChatState;
 use crate::log::{ErasableData, Index, Name, Text};
 
 /// The display names of users.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Profiles {
     /// Each display name with its key.
     by_user: BTreeMap<Index, (ErasableText, ErasableText)>,
+    #[serde(skip)]
     by_key: BTreeSet<(Arc<str>, Index)>,
 }
 
@@ -23,6 +27,18 @@ impl PartialEq for Profiles {
 }
 
 impl Eq for Profiles {}
+
+impl Profiles {
+    /// Reads the names that a snapshot lacks.
+    pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        for (user, (name, key)) in &mut self.by_user {
+            texts.fill(name, "display_name")?;
+            texts.fill(key, "display_key")?;
+            self.by_key.insert((Arc::clone(&key.text), *user));
+        }
+        Some(())
+    }
+}
 
 impl ChatState {
     /// Gives a user a display name and its key, which are in the entry `index`.

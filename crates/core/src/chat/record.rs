@@ -102,7 +102,7 @@ pub struct Delivery {
 
 /// A sequence of records that can be read in pages. It is the key of the view that the store derives from the
 /// log, and holds the ids of users and channels.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Timeline {
     /// All events of a channel.
     Channel(Index),

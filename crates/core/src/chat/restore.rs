@@ -86,6 +86,12 @@ impl ChatState {
         }
         let mut record = self.record(entry)?;
         record.files_mut().for_each(|file| file.url = None);
+        if let (Operation::SetRetention(exported), Some(Operation::SetRetention(logged))) =
+            (&mut record.operation, entry.payload.operation())
+        {
+            let channel = logged.channel.as_ref().map(|channel| channel.id(index));
+            exported.replaced = !self.retention.is_in_force(channel, index);
+        }
         // A login that is repeated under its id is answered with the session, so the id is as secret as a password.
         if entry.payload.gives_a_session() {
             record.request_id = None;
@@ -101,7 +107,7 @@ impl ChatState {
 
     /// Whether a restore brought this message without its text, because it is deleted.
     pub fn was_restored_without_text(&self, message: Index) -> bool {
-        self.textless.contains(&message)
+        self.textless.get(message).is_some()
     }
 
     pub(super) fn restore(&mut self, step: &RestoreStep, context: ApplyContext) -> Result<(), Refusal> {
@@ -111,8 +117,9 @@ impl ChatState {
             RestoreStep::Record { operation, .. } => {
                 operation.handler().apply(self, context)?;
                 // A text that was erased in this log has its hash, so every replica decides alike.
-                if operation.text() == Some(&Text::Erased([0; 16])) {
-                    self.textless.insert(context.index);
+                let has_expired = operation.extensions().is_some_and(|extensions| extensions.expired);
+                if operation.text() == Some(&Text::Erased([0; 16])) && !has_expired {
+                    self.textless.insert(context.index, None);
                 }
                 Ok(())
             }

@@ -53,6 +53,7 @@ impl ChatState {
             ("unarchive", manages && is_archived),
             ("transfer", manages),
             ("delete_channel", manages),
+            ("retention", manages),
             ("hook", manages && !is_archived),
             ("default_channel", writes && channel.is_some_and(|channel| self.may_set_default(user, channel))),
         ]);

@@ -1,5 +1,7 @@
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use super::invitations::Invitation;
 use super::tips::ConversationId;
 use crate::clock::WallTime;
@@ -37,7 +39,7 @@ impl SessionClaims {
 ///
 /// A session is `v1.<user>.<valid_from>.<until>.<id>.<keyed BLAKE3 of all before it, in hexadecimal>`. Any
 /// servidor can check it with the log alone, and creating one writes nothing.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct SessionKey(pub(super) Vec<u8>);
 
 impl SessionKey {

@@ -1,6 +1,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use super::accounts::{Accounts, Password};
 use super::bots::{Bot, OPERATOR};
 use super::dedup_table::{DedupTable, RecordedOutcome};
@@ -17,6 +19,8 @@ use super::permissions::ChannelAccess;
 use super::preferences::NotifyPreferences;
 use super::profiles::Profiles;
 use super::record::Record;
+use super::retention::Retention;
+use super::revisions::Revisions;
 use super::sessions::{SessionClaims, SessionKey};
 use super::subscriptions::Subscriptions;
 use super::tips::{ConversationId, Tips};
@@ -34,7 +38,7 @@ pub const CLUSTER_VERSION: u32 = 2;
 /// The state of the chat after some number of entries.
 ///
 /// It is a function of those entries alone: replicas that applied the same log have equal states.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChatState {
     pub(super) last_applied: Index,
     pub(super) lamport: Lamport,
@@ -69,16 +73,19 @@ pub struct ChatState {
     pub(super) channel_deletions: BTreeSet<Index>,
     /// For each edited message, the entry that holds its text; `None` for a deleted message. The views know this too, but
     /// only applying can decide what the second of two simultaneous edits erases.
-    pub(super) revisions: BTreeMap<Index, Option<Index>>,
+    pub(super) revisions: Revisions,
     /// The messages that a restore brought without their text.
-    pub(super) textless: BTreeSet<Index>,
+    pub(super) textless: Revisions,
     /// The entry that put cluster version 2 in force, and with it mentions and read markers.
     pub(super) tracked_since: Option<Index>,
     /// What the entry that is being applied changes in the views. Empty between entries.
+    #[serde(skip)]
     pub(super) changes: Vec<Change>,
     /// What it has removed from the state, and erases besides what its operation names. Empty between entries.
+    #[serde(skip)]
     pub(super) erasures: Vec<ErasableData>,
     pub(super) files: Files,
+    pub(super) retention: Retention,
     pub(super) private_topics: PrivateTopics,
     pub(super) invitations: UsedInvitations,
     pub(super) invitation_links: InvitationLinks,
@@ -133,17 +140,18 @@ impl ChatState {
             channel_access: BTreeMap::new(),
             purging: BTreeSet::new(),
             channel_deletions: BTreeSet::new(),
-            revisions: BTreeMap::new(),
-            textless: BTreeSet::new(),
+            revisions: Revisions::default(),
+            textless: Revisions::default(),
             tracked_since: None,
             changes: Vec::new(),
             erasures: Vec::new(),
             files: Files::default(),
+            retention: Retention::default(),
             private_topics: PrivateTopics::default(),
             invitations: UsedInvitations::default(),
             invitation_links: InvitationLinks::new(),
             tips: Tips::default(),
-            dedup_table: DedupTable::new(),
+            dedup_table: DedupTable::default(),
         }
     }
 
@@ -223,11 +231,11 @@ impl ChatState {
 
     /// The edit that holds the text of a message, if it was edited and is not deleted.
     pub(super) fn revision(&self, message: Index) -> Option<Index> {
-        self.revisions.get(&message).copied().flatten()
+        self.revisions.get(message).flatten()
     }
 
     pub(super) fn is_deleted_message(&self, message: Index) -> bool {
-        self.revisions.get(&message) == Some(&None)
+        self.revisions.get(message) == Some(None)
     }
 
     /// Notes what the entry that is being applied changes in the views.
@@ -259,6 +267,8 @@ impl ChatState {
         let mut operation = self.with_names(&entry.payload, entry.index).operation()?.clone();
         if let Some(extensions) = operation.extensions_mut() {
             self.describe_files(entry.index, &mut extensions.files);
+        } else if let Operation::SetRetention(setting) = &mut operation {
+            setting.replaced = false;
         }
         Some(Record { index: entry.index, time, clock, from, operation, request_id })
     }
@@ -291,6 +301,21 @@ impl ChatState {
     /// time (and up to an hour more).
     pub fn recall(&self, key: &RequestKey) -> Option<RecordedOutcome> {
         self.dedup_table.recall(*key)
+    }
+
+    /// How many request ids are remembered, besides those of imports.
+    pub fn request_ids(&self) -> u64 {
+        self.dedup_table.requests.len() as u64
+    }
+
+    /// The first entry from which the ids of all imported records are remembered; 0 if none of the last day is forgotten.
+    pub const fn imports_remembered_from(&self) -> Index {
+        self.dedup_table.imports_remembered_from()
+    }
+
+    /// About how many bytes of memory the state takes for what grows with the history: files, edits and deletions.
+    pub fn history_memory(&self) -> u64 {
+        self.file_memory() + self.revisions.memory() + self.textless.memory()
     }
 
     /// The password of that user, if the name has one.

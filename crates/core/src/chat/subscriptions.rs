@@ -6,6 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use super::erasable_text::ErasableText;
 use super::sessions::unhex;
 use super::state::ChatState;
@@ -48,7 +50,7 @@ impl fmt::Debug for Subscription {
 }
 
 /// A subscription in the state.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct StoredSubscription {
     pub(super) user: Index,
     pub(super) session_id: u64,
@@ -65,7 +67,7 @@ impl StoredSubscription {
 }
 
 /// All subscriptions.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Subscriptions {
     pub(super) by_id: BTreeMap<u64, StoredSubscription>,
     /// The entries and ids of each user's subscriptions, oldest first. No set is empty.

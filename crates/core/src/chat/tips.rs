@@ -1,12 +1,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde::{Deserialize, Serialize};
+
 use crate::log::Index;
 
 /// How many recently active conversations are kept in the order of their activity.
 const RECENT: usize = 1024;
 
 /// A conversation, by the id of its channel or user.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum ConversationId {
     /// A channel.
     Channel(Index),
@@ -15,7 +17,7 @@ pub enum ConversationId {
 }
 
 /// The index of the last event in each conversation.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Tips {
     tips: BTreeMap<ConversationId, Index>,
     /// The [`RECENT`] most recently active conversations, by their last index.

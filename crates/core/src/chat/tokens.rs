@@ -45,7 +45,7 @@ impl TokenDigest {
 }
 
 /// What a token is for.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Purpose {
     /// It proves its account. The text is its label.
     Account(ErasableText),
@@ -53,7 +53,7 @@ pub(super) enum Purpose {
     Hook(Index),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Token {
     pub(super) entry: Index,
     pub(super) user: Index,
@@ -72,7 +72,7 @@ impl Token {
 }
 
 /// The valid tokens, and the ids of the others.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Tokens {
     pub(super) by_id: BTreeMap<u64, Token>,
     /// The channel, the account and the id of each hook.

@@ -91,7 +91,7 @@ impl TryFrom<String> for ConversationTopic {
 const MAX_NOTICES: usize = 1024;
 
 /// The current topics of private conversations.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct PrivateTopics {
     /// The entry that gave each private conversation its current topic.
     topic_set_at: BTreeMap<ConversationId, Index>,
@@ -100,7 +100,7 @@ pub(super) struct PrivateTopics {
 
 /// Asks subscribers of a topic to send a `sync` request, which returns what they missed. It is published
 /// when the topic changes, or when the user's channels change.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 struct SyncNotice {
     /// The entry that caused it.
     index: Index,

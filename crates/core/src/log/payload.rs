@@ -1,7 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Index, SaltedPlaintext, Text};
-use crate::chat::{FileUpkeep, Operation, RestoreStep};
+use crate::chat::{Expiry, FileUpkeep, Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 use crate::voters::{DiskId, ServerId, ServerName, Voter};
 
@@ -64,6 +64,8 @@ pub enum Payload {
     },
     /// What a servidor has found about files.
     Files(FileUpkeep),
+    /// Erases some of the messages that have reached the age which is set for them.
+    Expire(Box<Expiry>),
 }
 
 impl Payload {
@@ -103,13 +105,15 @@ impl Payload {
                 | Self::Restore(_)
                 | Self::Purge { .. }
                 | Self::Files(_)
+                | Self::Expire(_)
         )
     }
 
     /// The cluster version that it needs. It is not appended until all voters support that version, because
     /// an older build could not even read it.
     pub fn required_version(&self) -> u32 {
-        let own = if matches!(self, Self::Restore(_) | Self::Purge { .. } | Self::Files(_)) { 2 } else { 0 };
+        let is_new = matches!(self, Self::Restore(_) | Self::Purge { .. } | Self::Files(_) | Self::Expire(_));
+        let own = if is_new { 2 } else { 0 };
         self.operation().map_or(0, |operation| operation.handler().since_version()).max(own)
     }
 
@@ -124,6 +128,9 @@ impl Payload {
 
     /// The approximate size in memory and on the wire, in bytes.
     pub(crate) fn approximate_size(&self) -> usize {
+        if let Self::Expire(expiry) = self {
+            return 256 + 32 * expiry.entries().count();
+        }
         256 + match self.operation() {
             Some(Operation::EditMessage(edit)) => edit.message.len(),
             Some(Operation::UploadChunk(chunk)) => chunk.digest().map_or(0, |_| chunk.len as usize),

@@ -44,6 +44,16 @@ pub enum Merged {
 }
 
 impl LogWindow {
+    /// A log of which only the last entry is in memory.
+    pub(crate) fn ending_with(epoch_starts: Vec<Position>, last: Arc<Entry>) -> Self {
+        Self { epoch_starts, last: last.position(), tail_bytes: approximate_size(&last), tail: [last].into() }
+    }
+
+    /// The first position of each epoch that has begun by `index`.
+    pub(crate) fn epoch_starts_up_to(&self, index: Index) -> Vec<Position> {
+        self.epoch_starts.iter().copied().take_while(|start| start.index <= index).collect()
+    }
+
     /// The position of the last entry; the default for an empty log.
     pub fn last(&self) -> Position {
         self.last

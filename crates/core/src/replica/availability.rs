@@ -33,6 +33,14 @@ impl Replica {
         is_trusted.then(|| self.agreed_time(now))
     }
 
+    /// Returns a time that the agreed time and the clocks of a majority of the voters have all reached. One clock that
+    /// is ahead can move the agreed time for a moment, but never this.
+    pub fn confirmed_time(&self, now: Now) -> WallTime {
+        let shared = &self.shared;
+        let reached = shared.voter_set().quorum_value(|id| shared.estimated_wall_clock(id, now));
+        self.agreed_time(now).min(reached.unwrap_or_default())
+    }
+
     /// Updates the availability. If it has changed, tells the brokers, and rejects the requests that another
     /// servidor can still serve.
     pub(super) fn update_availability(&mut self, now: Now) {

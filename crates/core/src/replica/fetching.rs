@@ -81,6 +81,7 @@ impl Replica {
     /// Sends what the disk has returned. If that is nothing, this copy is damaged, and another servidor should send its own.
     pub(super) fn on_log_read(&mut self, now: Now, read: u64, entries: Vec<Arc<Entry>>) {
         let shared = &mut self.shared;
+        shared.finish_retry(read, &entries);
         if let RoleState::Coordinator(coordinator) = &mut self.role
             && entries.is_empty()
             // All copies may be damaged, and each transfer makes writes wait.
@@ -141,7 +142,7 @@ impl SharedState {
         let read = self.next_log_read;
         self.next_log_read += 1;
         self.pending_log_reads.insert(read, asked);
-        self.outputs.push_back(Output::ReadLog { read, from: after + 1 });
+        self.outputs.push_back(Output::ReadLog { read, from: after + 1, count: FETCH_ENTRIES });
     }
 
     fn send_log_read(&mut self, read: u64, mut entries: Vec<Arc<Entry>>) {

@@ -76,10 +76,10 @@ pub struct HardState {
 #[derive(Debug)]
 pub struct Recovery {
     settings: Settings,
-    hard_state: HardState,
-    log: LogWindow,
-    voter_history: VoterHistory,
-    chat: ChatState,
+    pub(super) hard_state: HardState,
+    pub(super) log: LogWindow,
+    pub(super) voter_history: VoterHistory,
+    pub(super) chat: ChatState,
     supported_version: u32,
 }
 
@@ -107,6 +107,7 @@ impl Recovery {
         self.voter_history.append(&entry);
         let applied = (entry.index <= self.hard_state.committed).then(|| self.chat.apply(&entry));
         self.log.append(entry);
+        applied.iter().flat_map(ApplyResult::erasures).for_each(|erased| self.log.erase(erased));
         self.log.evict_applied(self.hard_state.committed);
         applied
     }

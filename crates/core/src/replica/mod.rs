@@ -39,12 +39,13 @@
 //! | `message`, `input`, `output` | everything that goes in and out |
 //! | `timing` | all timeouts and intervals |
 //! | `founding` | how a cluster is founded, and how a servidor restarts |
+//! | `snapshot` | how it restarts without replaying the whole log |
 //! | `follower`, `fetching` | following a coordinator: batches, acknowledgements, catching up |
 //! | `election`, `voting`, `candidate` | suspicion, pre-vote, Bully, votes, copying the most up-to-date log |
 //! | `coordinator`, `coordinator_state` | appending, committing, heartbeats, stepping down |
 //! | `leadership_transfer` | changing the coordinator without a failed request |
 //! | `membership` | changing the voters towards the desired members, replacing a disk |
-//! | `serving`, `requests`, `forwarding` | clients' requests, from arrival to answer |
+//! | `serving`, `requests`, `forwarding`, `retries` | clients' requests, from arrival to answer |
 //! | `availability` | which requests this servidor accepts |
 //! | `timekeeping` | asking the coordinator for the time |
 //! | `publishing` | which messages still have to be published through the proxies |
@@ -78,7 +79,9 @@ mod message;
 mod output;
 mod publishing;
 mod requests;
+mod retries;
 mod serving;
+mod snapshot;
 mod status;
 mod timekeeping;
 mod timing;
@@ -94,6 +97,7 @@ pub use input::{ClientRequest, Input, ReplicaRequest, RequestToken, WriteId};
 pub use message::{Ack, Batch, Heartbeat, Hello, Message, Submission, VoteGranted, WriteRequest};
 pub use output::{Answer, Availability, Notice, Output, StepDownReason};
 pub use requests::RequestLimits;
+pub use snapshot::{Snapshot, UnusableSnapshot};
 pub use status::{PeerStatus, Role, Status};
 pub use timing::Timing;
 

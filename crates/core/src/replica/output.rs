@@ -1,6 +1,6 @@
 use std::sync::Arc;
 
-use crate::chat::{ContentHash, ConversationTopic, Delivery, Outcome, ViewUpdate};
+use crate::chat::{ConversationTopic, Delivery, Outcome, ViewUpdate};
 use crate::log::{DiskWrite, Entry, Epoch, Index};
 use crate::replica::{Hello, Message, RequestToken, WriteId};
 use crate::voters::{ServerId, ServerName};
@@ -32,6 +32,8 @@ pub enum Output {
         read: u64,
         /// The first index to read.
         from: Index,
+        /// The most entries to read. Fewer are enough if they are large.
+        count: usize,
     },
     /// Answer a client.
     Answer {
@@ -98,24 +100,6 @@ pub enum Answer {
         /// The last index of the log.
         last: Index,
     },
-}
-
-impl Answer {
-    /// Returns the answer to a write whose request id already has an outcome: the recorded one, or
-    /// [`Self::IdReused`] if the id was used for something else. A recorded refusal is returned even if the
-    /// new request differs.
-    pub(super) fn from_outcome(
-        asked: ContentHash,
-        recorded: ContentHash,
-        outcome: Outcome,
-        index: Index,
-    ) -> Self {
-        if outcome == Outcome::Done && !asked.may_match(recorded) {
-            Self::IdReused
-        } else {
-            Self::Written { outcome, index }
-        }
-    }
 }
 
 /// Which requests this servidor accepts, as the brokers are told.

@@ -9,8 +9,9 @@ use std::hash::BuildHasherDefault;
 use std::time::Duration;
 
 use super::output::Answer;
+use super::retries::Retry;
 use super::{RequestToken, WriteRequest};
-use crate::chat::{ContentHash, Outcome, RequestKey};
+use crate::chat::{ContentHash, RequestKey};
 use crate::clock::Instant;
 use crate::log::Index;
 
@@ -45,6 +46,8 @@ struct PendingWrite {
 enum WaitingFor {
     Write(RequestKey),
     Read(Index),
+    /// A retry waits for this read of the log.
+    Entry(u64),
 }
 
 #[derive(Debug)]
@@ -65,6 +68,7 @@ pub(super) struct Requests {
     /// the coordinator ignores all later ones until everything is sent again.
     oldest_abandoned_forward: Option<Instant>,
     waiting_reads: BTreeMap<Index, BTreeSet<RequestToken>>,
+    retries: BTreeMap<u64, (RequestToken, Retry)>,
     waiting: BTreeMap<RequestToken, Waiting>,
     deadlines: BTreeSet<(Instant, RequestToken)>,
     arrivals: u64,
@@ -87,9 +91,7 @@ impl Requests {
         (key, content_hash): (RequestKey, ContentHash),
         request: WriteRequest,
     ) -> Result<(), Answer> {
-        if self.waiting.len() - self.waiting_read_count >= self.limits.writes {
-            return Err(Answer::Overloaded);
-        }
+        self.require_room_for_write()?;
         let arrival = self.arrivals;
         let new = || PendingWrite { request, content_hash, arrival, waiting: Vec::new(), forwarded_at: None };
         let write = self.writes.entry(key).or_insert_with(new);
@@ -149,6 +151,11 @@ impl Requests {
                 }
                 Some(false)
             }
+            WaitingFor::Entry(read) => {
+                self.retries.remove(&read);
+                // An earlier attempt has taken effect.
+                Some(true)
+            }
             WaitingFor::Write(key) => {
                 let write = self.writes.get_mut(&key).expect("a waiting write is kept");
                 write.waiting.retain(|other| *other != token);
@@ -169,28 +176,44 @@ impl Requests {
         Some(write)
     }
 
-    /// Answers every client that waits for this write.
-    pub(super) fn complete_write(
+    /// Removes a write. Returns its hash, and the clients that wait for it, with their deadlines.
+    pub(super) fn take_write(
         &mut self,
         key: RequestKey,
-        content_hash: ContentHash,
-        outcome: Outcome,
-        index: Index,
-    ) -> impl Iterator<Item = (RequestToken, Answer)> {
-        let write = self.drop_write(&key);
-        let answer = Answer::from_outcome(
-            write.as_ref().map_or(content_hash, |write| write.content_hash),
-            content_hash,
-            outcome,
-            index,
-        );
-        let waiting = write.map(|write| write.waiting).unwrap_or_default();
-        for token in &waiting {
-            if let Some(waited) = self.waiting.remove(token) {
-                self.deadlines.remove(&(waited.deadline, *token));
-            }
-        }
-        waiting.into_iter().map(move |token| (token, answer))
+    ) -> Option<(ContentHash, Vec<(RequestToken, Instant)>)> {
+        let PendingWrite { content_hash, waiting, .. } = self.drop_write(&key)?;
+        let waiting = waiting.into_iter().filter_map(|token| {
+            let Waiting { deadline, .. } = self.waiting.remove(&token)?;
+            self.deadlines.remove(&(deadline, token));
+            Some((token, deadline))
+        });
+        Some((content_hash, waiting.collect()))
+    }
+
+    /// Keeps a retry until the disk has answered `read`. Fails if too many writes wait.
+    pub(super) fn add_retry(
+        &mut self,
+        now: Instant,
+        token: RequestToken,
+        deadline: Instant,
+        read: u64,
+        retry: Retry,
+    ) -> Result<(), Answer> {
+        self.require_room_for_write()?;
+        self.retries.insert(read, (token, retry));
+        self.wait(now, token, deadline, WaitingFor::Entry(read));
+        Ok(())
+    }
+
+    pub(super) fn take_retry(&mut self, read: u64) -> Option<(RequestToken, Retry)> {
+        let (token, retry) = *self.retries.get(&read)?;
+        self.remove(token);
+        Some((token, retry))
+    }
+
+    fn require_room_for_write(&self) -> Result<(), Answer> {
+        let writes = self.waiting.len() - self.waiting_read_count;
+        if writes >= self.limits.writes { Err(Answer::Overloaded) } else { Ok(()) }
     }
 
     /// Answers the reads whose `min_index` is now applied.
@@ -268,6 +291,7 @@ impl Requests {
             .iter()
             .filter(|(_, waiting)| match &waiting.waiting_for {
                 WaitingFor::Read(_) => true,
+                WaitingFor::Entry(_) => false,
                 WaitingFor::Write(key) => self.writes[key].forwarded_at.is_none(),
             })
             .map(|(token, _)| *token)
@@ -331,9 +355,9 @@ mod tests {
         requests.add_write(Instant::ZERO, token, LATER, identity, write)
     }
 
-    fn complete_write(requests: &mut Requests, id: &str) -> Vec<(RequestToken, Answer)> {
-        let ((key, content_hash), _) = login(id);
-        requests.complete_write(key, content_hash, Outcome::Done, 1).collect()
+    fn complete_write(requests: &mut Requests, id: &str) -> Vec<(RequestToken, Instant)> {
+        let ((key, _), _) = login(id);
+        requests.take_write(key).expect("it waits").1
     }
 
     #[test]
@@ -343,8 +367,6 @@ mod tests {
         let (identity, other) = request("a", Payload::AddDesiredMember { name: "s4".to_owned() });
         let again = requests.add_write(Instant::ZERO, 2, LATER, identity, other);
         assert_eq!(again, Err(Answer::IdReused));
-        let answers = requests.complete_write(identity.0, identity.1, Outcome::Done, 1).collect::<Vec<_>>();
-        assert_eq!(answers, [(1, Answer::IdReused)], "the other content came first through another servidor");
     }
 
     fn read(requests: &mut Requests, token: RequestToken, min_index: Index) -> Result<(), Answer> {

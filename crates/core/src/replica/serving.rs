@@ -1,11 +1,12 @@
 //! Serving clients' requests, from arrival to answer. This includes applying entries, which is what produces
 //! the answers.
 
+use super::retries::Retry;
 use super::{
     Answer, Availability, ClientRequest, Replica, ReplicaRequest, RequestToken, RoleState, SharedState,
     WriteRequest,
 };
-use crate::chat::ApplyResult;
+use crate::chat::{ApplyResult, RecordedOutcome};
 use crate::clock::{Instant, Now};
 use crate::log::{DiskWrite, Index, NameKind};
 
@@ -116,22 +117,23 @@ impl SharedState {
         write.payload = self.chat.with_names(&write.payload, 0);
         let (key, content_hash) = (write.key(), self.chat.content_hash(&mut write.payload));
         if let Some(recorded) = write.recorded_outcome(&self.chat) {
-            return Some(Answer::from_outcome(
-                content_hash,
-                recorded.content_hash,
-                recorded.outcome,
-                recorded.index,
-            ));
+            return self.answer_retry(
+                now.instant,
+                (token, deadline),
+                Retry { asked: content_hash, recorded },
+            );
         }
         self.requests.add_write(now.instant, token, deadline, (key, content_hash), write).err()
     }
 
     fn on_applied(&mut self, now: Instant, applied: ApplyResult) {
-        if let Some(key) = applied.waiting_key {
-            let index = applied.retry_of.unwrap_or(applied.index);
-            let answers = self.requests.complete_write(key, applied.content_hash, applied.outcome, index);
-            let answers: Vec<_> = answers.collect();
-            self.answer_all(answers);
+        if let Some((asked, waiting)) = applied.waiting_key.and_then(|key| self.requests.take_write(key)) {
+            let (index, outcome) = (applied.retry_of.unwrap_or(applied.index), applied.outcome);
+            let retry = Retry { asked, recorded: RecordedOutcome { index, outcome } };
+            for (token, deadline) in waiting {
+                let answer = self.answer_retry(now, (token, deadline), retry);
+                self.answer_all(answer.map(|answer| (token, answer)));
+            }
         }
         for erased in applied.erasures() {
             self.log.erase(erased);

@@ -2,18 +2,20 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use super::{DiskId, ServerId, ServerName, Voter};
 use crate::log::{ClusterId, Entry, Index, Payload};
 
 /// The voters, and the removed disks whose replacement is not a voter yet.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VoterSet {
     voters: Vec<Voter>,
     pending_replacements: Vec<PendingReplacement>,
 }
 
 /// A voter that was removed so that a new disk of the same servidor can take its place.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PendingReplacement {
     /// The name of the servidor.
     pub name: ServerName,
@@ -99,7 +101,7 @@ impl VoterSet {
 /// All versions of the voters in the log, each with the index from which it is valid. A version takes effect
 /// as soon as its entry is *appended*, even before it is on disk, and is undone if that entry is dropped
 /// (Ongaro 2014, §4.1).
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct VoterHistory {
     cluster: Option<ClusterId>,
     versions: Vec<(Index, VoterSet)>,

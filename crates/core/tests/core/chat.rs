@@ -6,6 +6,8 @@ mod live;
 mod notifications;
 mod paging;
 mod people;
+mod retention;
+mod search;
 mod subscriptions;
 mod targets;
 mod unread;

@@ -5,3 +5,4 @@ mod chat;
 mod founding;
 mod honesty;
 mod leadership;
+mod snapshots;

@@ -123,6 +123,9 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About) -> Status {
         cluster_version: status.cluster_version,
         supported_version: CLUSTER_VERSION,
         release: env!("CARGO_PKG_VERSION").to_owned(),
+        catch_up_to: about.catch_up.and_then(|progress| progress.total),
+        catch_up_rate: about.catch_up.map(|progress| progress.rate.round() as u64),
+        catch_up_seconds: about.catch_up.and_then(|progress| Some(progress.time_left()?.as_secs())),
     }
 }
 

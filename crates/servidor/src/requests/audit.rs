@@ -19,6 +19,7 @@ pub(super) fn tell(request: &Request, answer: &Result<Answer, Failure>) {
             | Operation::TransferChannel(_)
             | Operation::DeleteChannel(_)
             | Operation::SetRole(_)
+            | Operation::SetRetention(_)
             | Operation::SingleSignOn(_)
             | Operation::CreateBot(_)
             | Operation::CreateToken(_)

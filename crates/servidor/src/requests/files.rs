@@ -128,6 +128,12 @@ impl<B> ClientRequests<B> {
                 let messages = page.messages.iter_mut().chain(&mut page.root);
                 messages.flat_map(|message| &mut message.files).for_each(|file| self.link_file(file));
             }
+            Answer::Read(QueryReply::Search(page)) => {
+                page.messages
+                    .iter_mut()
+                    .flat_map(|hit| &mut hit.message.files)
+                    .for_each(|file| self.link_file(file));
+            }
             Answer::Read(QueryReply::DescribeFile(state)) => self.link_file(&mut state.info),
             Answer::Read(QueryReply::Storage(storage)) => {
                 let limits = self.files.settings.limits();

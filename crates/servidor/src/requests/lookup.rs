@@ -1,8 +1,10 @@
 //! The reads from the disk that requests wait for.
 
-use papo_core::chat::query::{Finish, PageRange, SyncTopics, TableRead};
+use papo_access::EarlierImport;
+use papo_core::chat::query::{Finish, PageRange, SearchRead, SyncTopics, TableRead};
+use papo_core::chat::search::{NoIndex, SearchIndex};
 use papo_core::chat::views::{ALL, List, Order, Tables, was_accepted};
-use papo_core::chat::{ChunkAddress, Operation, Refusal, Timeline};
+use papo_core::chat::{ChunkAddress, Operation, Refusal, SweepRead, SweepReadDone, Timeline};
 use papo_core::log::{Entry, Index};
 use papo_core::replica::RequestToken;
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
@@ -26,6 +28,14 @@ pub trait Views {
         read: impl FnOnce(&dyn Tables) -> T + Send + 'static,
         reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
     );
+    /// The same with the search index, if there is one.
+    fn search<T>(
+        &self,
+        read: impl FnOnce(&dyn Tables, &dyn SearchIndex) -> T + Send + 'static,
+        reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
+    ) {
+        self.tables(move |tables| read(tables, &NoIndex), reply);
+    }
 }
 
 impl Views for papo_store::Views {
@@ -47,6 +57,14 @@ impl Views for papo_store::Views {
         reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
     ) {
         self.tables(read, reply);
+    }
+
+    fn search<T>(
+        &self,
+        read: impl FnOnce(&dyn Tables, &dyn SearchIndex) -> T + Send + 'static,
+        reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
+    ) {
+        self.search(read, reply);
     }
 }
 
@@ -70,7 +88,9 @@ pub(super) enum Read {
     },
     Records(RecordsQuery),
     Tables(TableRead),
+    Search(SearchRead),
     Chunk(ChunkAddress),
+    Import(EarlierImport),
     /// The entry that a write refers to.
     Target {
         index: Index,
@@ -79,12 +99,15 @@ pub(super) enum Read {
     },
     /// The oldest entries of a deleted channel that are not erased yet.
     Purge(Index),
+    /// The next messages that have reached their age.
+    Sweep(SweepRead),
 }
 
 /// The result of a [`Lookup`].
 #[derive(Debug)]
 pub struct ReadDone {
     pub(super) token: RequestToken,
+    pub(super) is_search: bool,
     pub(super) found: Result<Found, ReadError>,
 }
 
@@ -94,7 +117,10 @@ pub(super) enum Found {
     /// The entry that a write refers to, and whether the write is within its limits.
     Target(Option<Box<Entry>>, Result<(), Refusal>),
     Purge(Index, Vec<Index>),
+    Sweep(SweepReadDone),
     Chunk(ChunkAddress, Chunk),
+    /// The index at which the message was imported before.
+    Import(Option<Index>),
 }
 
 /// What an answer is made of.
@@ -118,8 +144,8 @@ pub(super) enum Material {
 impl Lookup {
     /// Starts the read. `done` gets the result.
     pub fn run(self, views: &impl Views, done: impl FnOnce(ReadDone) + Send + 'static) {
-        let token = self.token;
-        let reply = move |found| done(ReadDone { token, found });
+        let (token, is_search) = (self.token, matches!(self.read, Read::Search(_)));
+        let reply = move |found| done(ReadDone { token, is_search, found });
         match self.read {
             Read::Page { query, asked } => {
                 views.page(query, move |found| {
@@ -136,9 +162,16 @@ impl Lookup {
                 move |tables| Found::Answer(Material::Tables(read.run(tables), tables.applied())),
                 reply,
             ),
+            Read::Search(read) => views.search(
+                move |tables, index| {
+                    Found::Answer(Material::Tables(read.run(tables, index), tables.applied()))
+                },
+                reply,
+            ),
             Read::Chunk(at) => {
                 views.tables(move |tables| Found::Chunk(at, read_chunk(tables, at.entry)), reply)
             }
+            Read::Import(earlier) => views.tables(move |tables| Found::Import(earlier.find(tables)), reply),
             Read::Target { index, operation, author } => views.tables(
                 move |tables| {
                     let entry = tables.entry(index).filter(|entry| was_accepted(tables, entry));
@@ -146,6 +179,7 @@ impl Lookup {
                 },
                 reply,
             ),
+            Read::Sweep(read) => views.tables(move |tables| Found::Sweep(read.run(tables)), reply),
             Read::Purge(channel) => views.tables(
                 move |tables| {
                     let mut entries = Vec::new();

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use papo_access::{Step, find_mentions};
-use papo_core::chat::Refusal;
 use papo_core::chat::query::{Asker, Plan};
+use papo_core::chat::{Outcome, Refusal};
 use papo_core::clock::Now;
 use papo_core::log::Entry;
 use papo_core::replica::{self, ClientRequest, Input, Replica, RequestToken};
@@ -22,6 +22,9 @@ use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers,
 pub(super) const AT_A_TIME: usize = 64;
 /// How many more may wait. Beyond that, another servidor answers sooner.
 pub(super) const WAITING: usize = 1024;
+/// Searches have a queue of their own, so that slow ones hold up no other read.
+pub(super) const SEARCHES_AT_A_TIME: usize = 2;
+pub(super) const SEARCHES_WAITING: usize = 256;
 
 /// A job that another thread does for a request.
 #[derive(Debug)]
@@ -78,6 +81,9 @@ impl<B> ClientRequests<B> {
                 };
                 return self.queue_up(now, replica, token, read);
             }
+            Ok(Step::FindImport(earlier)) => {
+                return self.queue_up(now, replica, token, Read::Import(earlier));
+            }
             Ok(Step::Check { password, tried }) => {
                 return self.work_on(now, replica, token, Work::Check { password, tried });
             }
@@ -125,6 +131,7 @@ impl<B> ClientRequests<B> {
                 return None;
             }
             Plan::Read(read) => Read::Tables(read),
+            Plan::Search(read) => Read::Search(read),
             Plan::Chunk(address) => Read::Chunk(address),
             Plan::Page { timeline, page: asked, limit } => {
                 let (after, before) = asked.bounds();
@@ -185,13 +192,14 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         read: Read,
     ) -> Option<Outgoing<B>> {
-        if self.reads.is_full() {
+        let queue = if matches!(read, Read::Search(_)) { &mut self.searches } else { &mut self.reads };
+        if queue.is_full() {
             let Pending { origin, request, .. } = self.pending.remove(&token)?;
             self.metrics.answered(request.service(), "elsewhere");
             return self.elsewhere(now, replica, origin, request.service(), false);
         }
         let deadline = self.pending.get(&token)?.deadline;
-        self.reads.add(deadline, Lookup { token, read });
+        queue.add(deadline, Lookup { token, read });
         None
     }
 
@@ -203,7 +211,7 @@ impl<B> ClientRequests<B> {
         mut start: impl FnMut(Job),
     ) -> Vec<Outgoing<B>> {
         let mut late = Vec::new();
-        while let Some(next) = self.reads.next(now.instant) {
+        while let Some(next) = self.reads.next(now.instant).or_else(|| self.searches.next(now.instant)) {
             match next {
                 Next::Do(lookup) => start(Job::Read(lookup)),
                 Next::TooLate(Lookup { token, .. }) => late.push(token),
@@ -246,11 +254,12 @@ impl<B> ClientRequests<B> {
 
     /// Returns whether no request waits for a job.
     pub fn is_idle(&self) -> bool {
-        self.reads.is_empty() && self.passwords.is_empty() && self.files.is_idle()
+        self.reads.is_empty() && self.searches.is_empty() && self.passwords.is_empty() && self.files.is_idle()
     }
 
     fn read_done(&mut self, now: Now, replica: &mut Replica, done: ReadDone) -> Option<Outgoing<B>> {
-        self.reads.finished();
+        let queue = if done.is_search { &mut self.searches } else { &mut self.reads };
+        queue.finished();
         let found = match done.found {
             Ok(Found::Target(entry, limits)) => {
                 return self.authorize(now, replica, done.token, entry.as_deref(), limits);
@@ -259,7 +268,16 @@ impl<B> ClientRequests<B> {
                 self.purge(now, replica, channel, entries);
                 return None;
             }
+            Ok(Found::Sweep(found)) => {
+                self.expire(now, replica, done.token, found);
+                return None;
+            }
             Ok(Found::Chunk(at, chunk)) => return self.chunk_is_read(now, replica, done.token, (at, chunk)),
+            Ok(Found::Import(None)) => return self.order(now, replica, done.token),
+            Ok(Found::Import(Some(index))) => {
+                let verdict = replica::Answer::Written { outcome: Outcome::Done, index };
+                return self.decided(now, replica, done.token, verdict);
+            }
             Ok(Found::Answer(found)) => Ok(found),
             Err(error) => Err(error),
         };

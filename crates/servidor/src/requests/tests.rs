@@ -25,7 +25,15 @@ impl Room {
     fn open() -> Self {
         let temporary = tempfile::tempdir().expect("there is room");
         let waker = papo_transport::Waker::new(|| ());
-        let recovered = recover("servidor-1", temporary.path(), &[], || at(START), mpsc::channel().0, waker);
+        let recovered = recover(
+            "servidor-1",
+            temporary.path(),
+            &[],
+            || at(START),
+            mpsc::channel().0,
+            waker,
+            &papo_service::Health::new(),
+        );
         let Ok(Recovered { replica, store, .. }) = recovered else { panic!("it is new") };
         let metrics = Metrics::new(&Registry::new("servidor", "0"));
         let requests = ClientRequests::new(About::default(), Registration::Open, salts(), metrics);

@@ -54,6 +54,7 @@ impl<B> ClientRequests<B> {
     /// Starts the writes that are due, and answers the requests that waited for them. Call it at least once a second.
     pub fn keep_up(&mut self, now: Now, replica: &mut Replica) -> Vec<Outgoing<B>> {
         self.keep_up_files(now, replica);
+        self.keep_up_expiry(now, replica);
         let mut answers = self.finish_markers(now, replica);
         if now.instant < self.upkeep.paused_until {
             return answers;
@@ -123,6 +124,7 @@ impl<B> ClientRequests<B> {
     pub(super) fn upkeep_decided(&mut self, now: Now, token: RequestToken, verdict: Verdict) {
         let is_done = matches!(verdict, Verdict::Written { outcome: Outcome::Done, .. });
         self.file_write_decided(now, token, is_done);
+        self.expiry_decided(now, token, is_done);
         let upkeep = &mut self.upkeep;
         if upkeep.purge.take_if(|(purge, _)| *purge == token).is_none() {
             let Some(at) = upkeep.batches.iter().position(|batch| *batch == token) else { return };

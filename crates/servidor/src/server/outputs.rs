@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use papo_core::replica::{FETCH_BYTES, FETCH_ENTRIES, Input, Message, Notice, Output, StepDownReason};
+use papo_core::replica::{FETCH_BYTES, Input, Message, Notice, Output, StepDownReason};
 use papo_store::ReadError;
 use papo_transport::{Net, SocketId};
 use papo_wire::envelope::ToBroker;
@@ -45,9 +45,10 @@ impl<N: Net> Server<N> {
             Output::Broadcast(message) => self.links.broadcast(&mut self.net, &self.header.bytes, &message),
             Output::Persist { id, write } => {
                 self.probes.wrote(id);
+                self.snapshots.wrote(id);
                 self.writer.submit(id, write);
             }
-            Output::ReadLog { read, from } => self.read_log(read, from),
+            Output::ReadLog { read, from, count } => self.read_log(read, from, count),
             Output::Answer { token, answer } => {
                 let now = self.clocks.now();
                 let answer = self.requests.decided(now, &mut self.replica, token, answer);
@@ -83,10 +84,10 @@ impl<N: Net> Server<N> {
         }
     }
 
-    fn read_log(&self, read: u64, from: u64) {
+    fn read_log(&self, read: u64, from: u64, count: usize) {
         let (done, waker) = (self.log_reads_from.clone(), self.net.waker());
         let damaged_chunks = self.metrics.damaged_chunks.clone();
-        self.reader.read(from, FETCH_ENTRIES, FETCH_BYTES, move |entries| {
+        self.reader.read(from, count, FETCH_BYTES, move |entries| {
             if let Err(ReadError::Chunk(error)) = &entries {
                 damaged_chunks.inc();
                 tracing::error!(

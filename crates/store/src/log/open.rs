@@ -79,6 +79,7 @@ fn create(dir: &DataDir, migrations: &[Migration]) -> Result<(), DiskError> {
         remove(leftover)?;
     }
     remove(&dir.mark())?;
+    dir.snapshot().discard();
     let mut connection = sqlite::create(&unfinished)?;
     schema::migrate(&mut connection, 0, migrations)?;
     meta::put(&connection, &values::DISK, &draw_disk_id())?;
@@ -111,7 +112,10 @@ fn inspect(dir: &DataDir, migrations: &[Migration]) -> Result<u32, OpenError> {
     if version > known {
         return Err(OpenError::NewerSchema { path, found: version, known });
     }
-    check_structure(&connection).map_err(explain)?;
+    // It reads the whole file. Whoever finds the snapshot unusable makes up for it.
+    if !dir.snapshot().has_state() {
+        check_structure(&connection).map_err(explain)?;
+    }
     let migrated = meta::get(&connection, &values::MIGRATED).map_err(explain)?.unwrap_or(1);
     let batch = if migrated < schema::latest(migrations) {
         batch_before_migration(&connection).map_err(explain)?
@@ -153,7 +157,7 @@ fn version(connection: &Connection) -> Result<u32, DiskError> {
 
 /// Makes SQLite check the structure of its pages. Writing relies on that structure, and reading does not reveal damage to it. This takes a
 /// third of a second for a million messages.
-fn check_structure(connection: &Connection) -> Result<(), DiskError> {
+pub(super) fn check_structure(connection: &Connection) -> Result<(), DiskError> {
     let verdict: String = connection.query_row("PRAGMA quick_check(1)", [], |row| row.get(0))?;
     if verdict == "ok" { Ok(()) } else { Err(DiskError::damaged(verdict)) }
 }

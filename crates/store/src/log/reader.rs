@@ -20,14 +20,14 @@ pub struct LogReader {
     path: PathBuf,
     chunks: Chunks,
     /// Keeps the directory locked while the reader exists.
-    _dir: Arc<DataDir>,
+    dir: Arc<DataDir>,
 }
 
 impl LogReader {
     pub(crate) fn open(dir: &Arc<DataDir>) -> Result<Self, DiskError> {
         let path = dir.log();
         let connection = open_read_only(&path)?;
-        Ok(Self { connection, path, chunks: dir.chunks(), _dir: Arc::clone(dir) })
+        Ok(Self { connection, path, chunks: dir.chunks(), dir: Arc::clone(dir) })
     }
 
     /// The last position; the default for an empty log.
@@ -90,15 +90,46 @@ impl LogReader {
     ///
     /// # Errors
     /// If the file is damaged or cannot be read. Entries passed on before that are sound.
-    pub fn scan(&self, from: Index, mut each: impl FnMut(Entry)) -> Result<Position, ReadError> {
-        let (mut last, mut checked) = (Position::default(), Ok(()));
-        let walked = self.walk(from.max(1), |entry, _| {
-            last = entry.position();
-            checked = self.chunks.check(&entry);
-            checked.is_ok().then(|| each(entry)).is_some()
-        });
-        self.explain(walked.and(checked))?;
-        Ok(last)
+    pub fn scan(&self, from: Index, each: impl FnMut(Entry)) -> Result<Position, ReadError> {
+        self.scan_some(from, usize::MAX, each)
+    }
+
+    /// Like [`LogReader::scan`], for at most `count` entries.
+    ///
+    /// # Errors
+    /// If the file is damaged or cannot be read.
+    pub fn scan_some(
+        &self,
+        from: Index,
+        count: usize,
+        mut each: impl FnMut(Entry),
+    ) -> Result<Position, ReadError> {
+        let (mut last, mut left) = (Position::default(), count);
+        loop {
+            let mut without_chunk = None;
+            self.explain(self.walk(from.max(last.index + 1), |entry, _| {
+                if let Err(error) = self.chunks.check(&entry) {
+                    without_chunk = Some((entry, error));
+                    return false;
+                }
+                (last, left) = (entry.position(), left - 1);
+                each(entry);
+                left > 0
+            }))?;
+            let Some((entry, error)) = without_chunk else { return Ok(last) };
+            // Otherwise it was erased after its row was read.
+            if self.explain(self.entry(entry.index))? == Some(entry) {
+                return self.explain(Err(error));
+            }
+        }
+    }
+
+    /// Makes SQLite check the structure of the file, which [`Store::open`](crate::Store::open) skips if there is a snapshot.
+    ///
+    /// # Errors
+    /// If the file is damaged or cannot be read.
+    pub fn check_structure(&self) -> Result<(), ReadError> {
+        self.explain(super::open::check_structure(&self.connection))
     }
 
     /// The entry at `index`, if there is one.
@@ -136,6 +167,14 @@ impl LogReader {
     pub(crate) fn checksum(&self, index: Index) -> Result<Option<u32>, DiskError> {
         let mut statement = self.connection.prepare_cached("SELECT crc FROM log WHERE idx = ?1")?;
         Ok(statement.query_row([signed(index)], |row| row.get(0)).optional()?)
+    }
+
+    pub(crate) fn dir(&self) -> &Arc<DataDir> {
+        &self.dir
+    }
+
+    pub(crate) fn connection(&self) -> &Connection {
+        &self.connection
     }
 
     pub(crate) fn path(&self) -> &PathBuf {

@@ -20,20 +20,27 @@ mod index;
 mod open;
 mod query;
 mod read;
+mod reader;
 mod thread;
 
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Sender, sync_channel};
 use std::thread::JoinHandle;
+use std::time::{Duration, Instant};
 
 use papo_core::chat::ViewUpdate;
+use papo_core::chat::search::SearchIndex;
 use papo_core::chat::views::Tables;
 use papo_core::log::Index;
 
 use crate::error::ReadError;
+use crate::search::{Catalog, OneSearch, SearchJob, SearchThreads};
 use thread::Job;
 
 pub(crate) use open::{OpenedViews, open};
 pub use query::{PageQuery, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
+pub(crate) use reader::{SavedViews, ViewsReader, ViewsSource};
 pub(crate) use thread::ViewsThread;
 
 /// Sends requests to the thread that owns the views. No method blocks, except [`Views::settle`].
@@ -44,14 +51,19 @@ pub(crate) use thread::ViewsThread;
 pub struct Views {
     queue: Option<Sender<Job>>,
     thread: Option<JoinHandle<()>>,
+    source: ViewsSource,
+    catalog: Arc<Catalog>,
+    search: Option<SearchThreads>,
 }
 
 impl Views {
     pub(crate) fn start(thread: ViewsThread) -> std::io::Result<Self> {
         let (queue, jobs) = std::sync::mpsc::channel();
+        let source = thread.source.clone();
+        let catalog = Arc::new(Catalog::new(source.dir.search()));
         let thread =
             std::thread::Builder::new().name("store-views".to_owned()).spawn(move || thread.run(&jobs))?;
-        Ok(Self { queue: Some(queue), thread: Some(thread) })
+        Ok(Self { queue: Some(queue), thread: Some(thread), source, catalog, search: None })
     }
 
     /// Indexes accepted operations. `updates` are all of them after the previous `applied` up to this one, in order. The log must be
@@ -96,6 +108,51 @@ impl Views {
         })));
     }
 
+    /// Keeps a search index from now on. Erased words leave its files within `erase_within`. The log must have carried out the erasures
+    /// of all entries that an earlier process indexed. Further calls do nothing.
+    ///
+    /// # Errors
+    /// If a thread cannot be started.
+    pub fn start_search_index(&mut self, erase_within: Duration) -> std::io::Result<()> {
+        if self.search.is_none() {
+            self.search = Some(SearchThreads::start(&self.source, &self.catalog, erase_within)?);
+        }
+        Ok(())
+    }
+
+    /// How many entries the search index covers. Once only the last few hundred are missing, they count too.
+    pub fn search_indexed(&self) -> Index {
+        self.catalog.indexed.load(Ordering::Relaxed)
+    }
+
+    /// Like [`Views::tables`], with the search index. Usually another thread reads and replies.
+    pub fn search<T>(
+        &self,
+        read: impl FnOnce(&dyn Tables, &dyn SearchIndex) -> T + Send + 'static,
+        reply: impl FnOnce(Result<T, ReadError>) + Send + 'static,
+    ) {
+        let (catalog, asked_at) = (Arc::clone(&self.catalog), Instant::now());
+        let read = move |tables: &dyn Tables| {
+            read(tables, &OneSearch { catalog: &catalog, asked_at, applied: tables.applied() })
+        };
+        let searches = self.search.as_ref().and_then(SearchThreads::queue);
+        self.send(Job::Tables(Box::new(move |thread| {
+            let thread = match thread {
+                Ok(thread) => thread,
+                Err(error) => return reply(Err(error)),
+            };
+            // What a full disk has no room for is visible to this thread only.
+            let Some(searches) = searches.filter(|_| thread.share()) else {
+                return reply(thread.answer(|reading| reading.tables(read)));
+            };
+            let job: SearchJob =
+                Box::new(move |views| reply(views.and_then(|views| views.tables(&views.saved(), read))));
+            if let Err(unsent) = searches.send(job) {
+                unsent.0(Err(ReadError::Stopped));
+            }
+        })));
+    }
+
     /// Waits until everything submitted before is done. A long replay needs this, or the updates that wait to be indexed would fill the
     /// memory.
     pub fn settle(&self) {
@@ -115,6 +172,8 @@ impl Views {
 
 impl Drop for Views {
     fn drop(&mut self) {
+        // Its connections close first, so that the last one can write, and leaves no WAL behind.
+        self.search = None;
         self.queue = None;
         if let Some(thread) = self.thread.take() {
             // The panic hook has already reported a panic.

@@ -1,7 +1,7 @@
 //! Reading the views.
 
 use std::cell::OnceCell;
-use std::collections::VecDeque;
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
@@ -23,7 +23,7 @@ pub(super) struct ReadContext<'a> {
     pub(super) path: &'a PathBuf,
     pub(super) log: &'a LogReader,
     /// Data that must not be shown any more.
-    pub(super) erased: &'a VecDeque<ErasableData>,
+    pub(super) erased: &'a BTreeSet<ErasableData>,
     pub(super) applied: Index,
 }
 
@@ -106,7 +106,8 @@ impl ReadContext<'_> {
         Ok(indices)
     }
 
-    fn record_indices(&self, query: RecordsQuery) -> Result<Vec<Index>, DiskError> {
+    /// Returns up to one more index than the limit.
+    pub(super) fn record_indices(&self, query: RecordsQuery) -> Result<Vec<Index>, DiskError> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT idx, crc FROM records WHERE idx > ?1 ORDER BY idx LIMIT ?2")?;
@@ -130,15 +131,20 @@ impl ReadContext<'_> {
         count: usize,
     ) -> Result<Vec<Index>, DiskError> {
         let (lists, mut indices) = (Lists::new(self.connection), Vec::new());
-        lists.scan(
-            List::Timeline(timeline),
-            after.saturating_add(1)..=before.saturating_sub(1),
-            order,
-            &mut |row| {
+        for list in [List::Timeline(timeline), List::Expired(timeline)] {
+            let most = indices.len().saturating_add(count);
+            lists.scan(list, after.saturating_add(1)..=before.saturating_sub(1), order, &mut |row| {
                 indices.push(row.index);
-                indices.len() < count
-            },
-        );
+                indices.len() < most
+            });
+        }
+        indices.sort_unstable();
+        // An expired message with replies is in both lists.
+        indices.dedup();
+        if order == Order::Descending {
+            indices.reverse();
+        }
+        indices.truncate(count);
         lists.finish().map(|()| indices)
     }
 
@@ -177,7 +183,9 @@ impl ReadContext<'_> {
     fn entry(&self, index: Index) -> Result<Entry, DiskError> {
         let missing = || DiskError::damaged(format!("entry {index} was indexed but is not in the log"));
         let mut entry = self.log.entry(index)?.ok_or_else(missing)?;
-        self.erased.iter().for_each(|what| entry.erase(*what));
+        let erasable =
+            [ErasableData::Text, ErasableData::Name, ErasableData::ChannelName].map(|kind| kind(index));
+        erasable.into_iter().filter(|what| self.erased.contains(what)).for_each(|what| entry.erase(what));
         Ok(entry)
     }
 

@@ -1,5 +1,6 @@
-use std::collections::VecDeque;
-use std::path::PathBuf;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender};
 use std::time::Duration;
 
@@ -11,6 +12,7 @@ use super::index;
 use super::open::{OpenedViews, discard, note_applied};
 use super::query::{PageQuery, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
 use super::read::ReadContext;
+use super::reader::{SavedViews, ViewsSource};
 use crate::checkpoint::Checkpoints;
 use crate::disk_error::DiskError;
 use crate::error::ReadError;
@@ -64,8 +66,9 @@ pub(crate) struct ViewsThread {
     /// Submitted, but not indexed yet: they share a transaction with what follows, or wait for space.
     unsaved: Vec<(Vec<ViewUpdate>, Index)>,
     /// Data that must not be shown any more, but may still be on the disk.
-    erased: VecDeque<ErasableData>,
+    erased: BTreeSet<ErasableData>,
     reporter: Reporter,
+    pub(super) source: ViewsSource,
 }
 
 impl ViewsThread {
@@ -77,6 +80,9 @@ impl ViewsThread {
         reporter: Reporter,
     ) -> Self {
         let OpenedViews { connection, applied, .. } = opened;
+        let source =
+            ViewsSource { dir: Arc::clone(log.dir()), saved: Arc::default(), reporter: reporter.clone() };
+        source.publish(SavedViews { applied, ..SavedViews::default() });
         Self {
             connection,
             checkpoints,
@@ -84,8 +90,9 @@ impl ViewsThread {
             log,
             applied,
             unsaved: Vec::new(),
-            erased: VecDeque::new(),
+            erased: BTreeSet::new(),
             reporter,
+            source,
         }
     }
 
@@ -107,6 +114,7 @@ impl ViewsThread {
             if let Err(error) = self.save().and_then(|()| self.forget_erased()) {
                 self.give_up(&error);
             }
+            self.publish();
         }
         if !self.reporter.has_failed()
             && let Err(error) = sqlite::checkpoint_on_close(&self.connection)
@@ -166,6 +174,19 @@ impl ViewsThread {
         answer
     }
 
+    /// Saves what was submitted, and returns whether other connections can now read all of it.
+    pub(super) fn share(&mut self) -> bool {
+        if let Err(error) = self.save() {
+            self.give_up(&error);
+        }
+        self.publish();
+        self.unsaved.is_empty() && !self.reporter.has_failed()
+    }
+
+    fn publish(&self) {
+        self.source.publish(SavedViews { applied: self.applied, erased: self.erased.clone() });
+    }
+
     /// Indexes what was submitted. If the disk is full, it stays queued.
     fn save(&mut self) -> Result<(), ReadError> {
         if self.unsaved.is_empty() {
@@ -194,30 +215,34 @@ impl ViewsThread {
 
     /// Forgets erasures that the log has carried out meanwhile.
     fn forget_erased(&mut self) -> Result<(), ReadError> {
-        while let Some(first) = self.erased.front() {
+        while let Some(first) = self.erased.first() {
             let entry = self.log.entry(first.index());
             let entry = entry.map_err(|error| ReadError::new(self.log.path(), &error))?;
             if entry.is_some_and(|entry| entry.holds(*first)) {
                 break;
             }
-            self.erased.pop_front();
+            self.erased.pop_first();
         }
         Ok(())
     }
 
-    /// Reports a failure, and deletes damaged views so that the next start creates them again.
     fn give_up(&mut self, error: &ReadError) {
-        if let ReadError::Corrupt { path, .. } = error
-            && *path == self.path
-            && let Err(error) = discard(&self.path)
-        {
-            tracing::warn!(path = %self.path.display(), %error, "damaged, and cannot be deleted");
-        }
-        self.reporter.fail_read(error);
+        report(&self.reporter, &self.path, error);
         if self.reporter.has_failed() {
             self.unsaved.clear();
         }
     }
+}
+
+/// Reports a failure, and deletes damaged views so that the next start creates them again.
+pub(super) fn report(reporter: &Reporter, views: &Path, error: &ReadError) {
+    if let ReadError::Corrupt { path, .. } = error
+        && path == views
+        && let Err(error) = discard(views)
+    {
+        tracing::warn!(path = %views.display(), %error, "damaged, and cannot be deleted");
+    }
+    reporter.fail_read(error);
 }
 
 /// Indexes updates after `applied` in a new transaction, and returns the index up to which that is complete.

@@ -25,7 +25,7 @@ use std::thread::JoinHandle;
 use papo_core::log::DiskWrite;
 
 use inbox::{Inbox, Job};
-pub(crate) use remover::Remover;
+pub(crate) use remover::{Removals, Remover};
 pub(crate) use thread::WriterThread;
 
 /// Sends writes to the thread that stores them. Dropping it stores the pending writes, unless the disk is full, and ends the thread.

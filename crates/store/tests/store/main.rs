@@ -8,6 +8,7 @@ mod erase;
 mod golden;
 mod lists;
 mod log;
+mod search;
 mod support;
 mod versions;
 mod views;

@@ -235,6 +235,9 @@ impl Frame {
             (_, None) => Reason::Other,
         };
         let failure = match self.description.or(self.message) {
+            Some(text) if reason == Reason::RateLimited && text == super::failure::SLOWED_DOWN => {
+                Failure::slowed_down(service)
+            }
             Some(text) => Failure::explained(service, reason, text),
             None => Failure::new(service, reason),
         };

@@ -49,6 +49,8 @@ pub enum Reason {
     RateLimited,
     /// The client has seen a higher index than the log contains.
     Ahead,
+    /// The importer must read the log further: the chat may have got its record since, and has forgotten the request id.
+    Behind,
     /// It certainly did not take effect; trying again may succeed.
     NotOrdered,
     /// It may have taken effect, or may still do so. Only a retry with the same request id can tell.
@@ -63,6 +65,10 @@ pub enum Reason {
 
 /// Clients know this refusal as `denied`, so only its description tells it from others.
 const KEY_REQUIRED: &str = "Só com as chaves de operador (--keys).";
+
+/// Its reason is one that clients of earlier releases wait out, so only this sentence tells it from other limits.
+pub(super) const SLOWED_DOWN: &str = "O chat recebeu em 24 horas quase tantos pedidos quantos cabem na memória dos servidores, e por isso aceita \
+                           poucos por segundo. Tente de novo, e peça mais memória a quem o opera.";
 
 impl Failure {
     /// The refusal of an export or import that needs an operator's key.
@@ -95,6 +101,13 @@ impl Failure {
         }
     }
 
+    /// Creates the failure of a write that must wait, because request ids fill the servidores' memory.
+    pub fn slowed_down(service: impl Into<Option<Service>>) -> Self {
+        let english = "In 24 hours the chat has had nearly as many requests as the memory of its servidores holds, so it takes few \
+                       a second. Try again, and ask its operator for more memory.";
+        Self::explained(service, Reason::RateLimited, SLOWED_DOWN).in_english(english)
+    }
+
     /// Explains it in English, too.
     #[must_use]
     pub fn in_english(self, english: impl Into<Cow<'static, str>>) -> Self {
@@ -120,7 +133,7 @@ impl From<Refusal> for Reason {
 
 impl Reason {
     /// All reasons except [`Reason::Refused`].
-    const OTHERS: [Self; 15] = [
+    const OTHERS: [Self; 16] = [
         Self::IdReused,
         Self::InvalidSession,
         Self::WrongPassword,
@@ -131,6 +144,7 @@ impl Reason {
         Self::UpgradeUnfinished,
         Self::RateLimited,
         Self::Ahead,
+        Self::Behind,
         Self::NotOrdered,
         Self::Unknown,
         Self::Unavailable,
@@ -157,6 +171,7 @@ impl Reason {
             Self::UpgradeUnfinished => "upgrade_unfinished",
             Self::RateLimited => "rate_limited",
             Self::Ahead => "ahead",
+            Self::Behind => "behind",
             Self::NotOrdered => "not_ordered",
             Self::Unknown => "unknown",
             Self::Unavailable => "unavailable",
@@ -206,6 +221,7 @@ impl Reason {
             }
             Self::RateLimited => "Pedidos demais. Espere um pouco.",
             Self::Ahead => "O valor de seen está além do que existe.",
+            Self::Behind => "O valor de known é antigo demais. Leia o resto do log antes de importar.",
             Self::NotOrdered => "O sistema está sem maioria agora. Nada foi gravado; tente de novo.",
             Self::Unknown => "Não se sabe se o pedido foi gravado. Repita com o mesmo request_id para saber.",
             Self::Unavailable => "Nenhum servidor respondeu a tempo. Tente de novo.",
@@ -232,6 +248,7 @@ impl Reason {
             }
             Self::RateLimited => "Too many requests. Wait a moment.",
             Self::Ahead => "The value of seen is beyond the end of the log.",
+            Self::Behind => "The value of known is too old. Read the rest of the log before you import.",
             Self::NotOrdered => {
                 "The chat cannot store anything right now. Nothing was stored; try again later."
             }

@@ -58,6 +58,15 @@ pub struct Status {
     /// The same as `version`, under a name that is not mistaken for the two above; empty from release 0.1.0.
     #[serde(skip_serializing_if = "crate::codec::is_default")]
     pub release: String,
+    /// While it is far behind, the index that it must reach.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub catch_up_to: Option<u64>,
+    /// Meanwhile, how many entries it applies in a second.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub catch_up_rate: Option<u64>,
+    /// Meanwhile, how many seconds that will still take, unless it stands still.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub catch_up_seconds: Option<u64>,
 }
 
 /// A member of the cluster.

@@ -60,6 +60,13 @@ struct Common {
     seen: Index,
 }
 
+/// What the sender of an import or a restore says about itself.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Importer {
+    known: Option<Index>,
+}
+
 fn read(service: Service, opened: &Opened<'_>) -> Result<Request, Flaw> {
     let common: Common = opened.read()?;
     let stamps = opened.stamps();
@@ -90,8 +97,11 @@ fn read(service: Service, opened: &Opened<'_>) -> Result<Request, Flaw> {
             (author(&body, opened.read()?, common.session.is_some())?, body)
         }
     };
+    let is_import = matches!(service, Service::IMPORT | Service::RESTORE);
+    let known = if is_import { opened.read::<Importer>()?.known } else { None };
     Ok(Request {
         author,
+        known,
         request_id: common.request_id,
         seen: common.seen,
         clock: stamps.clock,

@@ -52,6 +52,8 @@ struct Data<'a> {
     admin: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     seen: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    known: Option<u64>,
     #[serde(with = "codec::time", skip_serializing_if = "Option::is_none")]
     timestamp: Option<WallTime>,
     clock: Lamport,
@@ -91,6 +93,7 @@ impl Request {
             invitation: self.invitation.as_ref(),
             register: (!self.register).then_some(false),
             seen: (self.seen > 0).then_some(self.seen),
+            known: self.known,
             timestamp: self.timestamp,
             clock: self.clock,
             ..Data::default()

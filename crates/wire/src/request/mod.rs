@@ -32,6 +32,8 @@ pub struct Request {
     pub request_id: Option<String>,
     /// The highest log index that the client has seen, or 0. The answer must reflect the log at least up to there.
     pub seen: Index,
+    /// In an import or a restore, the index up to which the sender has read the log without finding this record.
+    pub known: Option<Index>,
     /// The sender's Lamport clock; 0 if it is missing, negative, or not below [`Lamport::LIMIT`].
     pub clock: Lamport,
     /// The sender's time, if it sent a readable one.
@@ -63,6 +65,7 @@ impl Request {
             author: None,
             request_id: None,
             seen: 0,
+            known: None,
             clock: Lamport::new(0),
             timestamp: None,
             session: None,

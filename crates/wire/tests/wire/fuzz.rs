@@ -99,6 +99,7 @@ fn messages_full_of_tiny_values_stay_within_the_memory_limit() {
                 ("messages", "events"),
                 ("directory", "channels"),
                 ("unread", "conversations"),
+                ("search", "messages"),
                 ("presence", "online"),
                 ("list", "list"),
                 ("members", "servidores"),

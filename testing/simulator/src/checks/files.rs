@@ -104,6 +104,9 @@ impl Files {
                     it.owner == user && matches!(it.place.0, Place::Unsent | Place::Avatar)
                 });
             }
+            (Payload::Expire(expiry), _) => {
+                return self.end(index, |file| expiry.entries().any(|message| message == file.place.1));
+            }
             (Payload::Purge { channel, entries }, _) => {
                 let is_purged = |message: &Index| entries.is_empty() || entries.contains(message);
                 return self

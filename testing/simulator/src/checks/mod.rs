@@ -21,6 +21,7 @@ pub mod p8_delivery;
 pub mod p9_clock;
 #[cfg(test)]
 mod properties;
+pub mod retention;
 
 use std::fmt;
 

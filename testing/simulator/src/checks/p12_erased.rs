@@ -44,6 +44,9 @@ impl Erased {
             (Payload::Purge { channel, entries }, _) if entries.is_empty() => {
                 (with(&self.channels, channel), ErasableData::Text)
             }
+            (Payload::Expire(expiry), _) => {
+                (expiry.entries().flat_map(|entry| with(&self.edits, &entry)).collect(), ErasableData::Text)
+            }
             _ => (Vec::new(), ErasableData::Text),
         };
         entries.into_iter().for_each(|entry| self.erase(what(entry), index));

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use papo_core::log::{DiskWrite, Entry, ErasableData, Index, Vote};
-use papo_core::replica::{HardState, WriteId};
+use papo_core::replica::{HardState, Snapshot, WriteId};
 use papo_core::voters::DiskId;
 
 use super::time::Time;
@@ -22,12 +22,14 @@ pub struct Content {
     pub vote: Vote,
     /// The last index that is known to be committed.
     pub committed: Index,
+    /// The last snapshot.
+    pub snapshot: Option<Snapshot>,
 }
 
 impl Content {
     /// Returns the content of a new disk.
     pub fn empty(id: u64) -> Self {
-        Self { id: DiskId(id), log: Vec::new(), vote: Vote::default(), committed: 0 }
+        Self { id: DiskId(id), log: Vec::new(), vote: Vote::default(), committed: 0, snapshot: None }
     }
 
     /// Returns what a starting process finds besides the log.

@@ -33,6 +33,7 @@ impl Cluster {
         if self.nodes[node].returns {
             self.coverage.count(Happening::Restart);
         }
+        self.damage_snapshot(node);
         let process = &mut self.nodes[node];
         process.start(self.now, &mut self.rng);
         let applied = process.replica.as_ref().expect("it was started").chat().last_applied();

@@ -15,6 +15,7 @@ mod operations;
 mod proxy;
 pub mod reference_log;
 mod services;
+mod snapshots;
 pub mod time;
 mod turn;
 mod uploads;

@@ -167,18 +167,34 @@ impl Node {
             limits: RequestLimits { writes: self.limit, reads: self.limit },
         };
         self.disk.content.log.iter().for_each(|entry| self.check_readable(entry));
-        let mut recovery = Recovery::new(settings, self.disk.content.hard_state())
-            .supporting_at_most(self.supported_version);
+        let hard_state = self.disk.content.hard_state();
+        let [mut whole, mut recovery] = [(); 2].map(|()| Recovery::new(settings.clone(), hard_state.clone()));
+        let skipped =
+            if self.supported_version >= 2 { self.disk.content.restore_snapshot(&mut recovery) } else { 0 };
         // The real views are on the disk as well, and a starting servidor adds what they lack in the same way.
-        let replayed = self.disk.content.log.iter().filter_map(|entry| recovery.replay(entry.clone()));
+        let replayed = self.disk.content.log.iter().filter_map(|entry| whole.replay(entry.clone()));
         let replayed: Vec<_> = replayed.collect();
+        for entry in self.disk.content.log.iter().filter(|entry| skipped > 0 && entry.index > skipped) {
+            recovery.replay(entry.clone());
+        }
         (self.views, self.rows) = Default::default();
         for applied in replayed {
             // The crash may have happened after an entry was stored that erases a text, and before the text was erased.
-            applied.erasures().for_each(|erased| self.disk.content.erase(erased));
+            applied
+                .erasures()
+                .filter(|_| applied.index > skipped)
+                .for_each(|erased| self.disk.content.erase(erased));
             self.index(applied.view_update);
         }
-        self.replica = Some(recovery.finish(self.clocks.read(now)));
+        let now = self.clocks.read(now);
+        let [whole, restored] =
+            [whole, recovery].map(|it| it.supporting_at_most(self.supported_version).finish(now));
+        assert!(
+            skipped == 0 || restored.chat() == whole.chat(),
+            "the snapshot of {} gives another state",
+            self.name
+        );
+        self.replica = Some(if skipped > 0 { restored } else { whole });
         self.availability = Availability::Unavailable;
         self.inbox.extend(self.rank.map(|rank| Incoming::Input(Input::Rank(rank))));
     }

@@ -46,7 +46,7 @@ impl Author<'_> {
             "title": title, "name": title, "emoji": "👍", "remove": rng.u8(..4) == 0,
             "target": rng.u64(1..=log.last() + 3),
             "display_name": text, "admin": rng.bool(), "id": rng.u64(..3), "level": "all", "endpoint": text.replace(' ', "-"), "p256dh": "BAc",
-            "auth": "c2Fs", "language": "en", "page": "https://papo.example/", "signing_key": "",
+            "auth": "c2Fs", "language": "en", "page": "https://papo.example/", "signing_key": "", "days": 1,
         });
         if text.starts_with('@') {
             keys["mentions"] = json!([user]);

@@ -21,6 +21,7 @@ use crate::checks::p6_names::Names;
 use crate::checks::p8_delivery::Deliveries;
 use crate::checks::p10_refusal::Refusals;
 use crate::checks::p12_erased::Erased;
+use crate::checks::retention::Ages;
 use crate::checks::{p9_clock, p11_growth, p13_private, require};
 
 /// The one log, and the checkers of the promises about it.
@@ -36,6 +37,7 @@ pub struct ReferenceLog {
     refusals: Refusals,
     agreement: Agreement,
     erased: Erased,
+    ages: Ages,
     /// The files, and what became of them.
     pub files: Files,
     /// The order of what pages have shown.
@@ -78,6 +80,9 @@ impl ReferenceLog {
         }
         if applied.retry_of.is_none() {
             self.erased.applied(entry, applied.outcome);
+        }
+        if applied.retry_of.is_none() && applied.outcome == Outcome::Done {
+            require(self.ages.accepted(entry, self.log.entries()));
         }
         self.note_files(entry, applied.retry_of.is_none() && applied.outcome == Outcome::Done);
         if applied.view_update.is_some()

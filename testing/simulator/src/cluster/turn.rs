@@ -6,7 +6,7 @@ use papo_core::chat::{Operation, Outcome};
 use papo_core::clock::Now;
 use papo_core::log::{DiskWrite, Entry, Payload};
 use papo_core::replica::{
-    Availability, FETCH_ENTRIES, Input, Message, Notice, Output, ReplicaRequest, Role, StepDownReason,
+    Availability, Input, Message, Notice, Output, ReplicaRequest, Role, StepDownReason,
 };
 use papo_core::voters::Voter;
 
@@ -88,6 +88,7 @@ impl Cluster {
             self.publishes_signals(node);
         }
         self.starts_jobs(node);
+        self.take_snapshot(node);
         self.sync(node);
         self.sleep(node);
         self.end_if_drained(node);
@@ -191,7 +192,7 @@ impl Cluster {
                 self.check_change(node, &write);
                 self.nodes[node].disk.push(id, write);
             }
-            Output::ReadLog { read, from } => self.read_log(node, read, from),
+            Output::ReadLog { read, from, count } => self.read_log(node, read, from, count),
             Output::Answer { token, answer } => {
                 if self.answers_request(node, token, answer) {
                     return;
@@ -314,13 +315,12 @@ impl Cluster {
         }
     }
 
-    fn read_log(&mut self, node: usize, read: u64, from: u64) {
+    fn read_log(&mut self, node: usize, read: u64, from: u64, count: usize) {
         let process = &self.nodes[node];
         let generation = process.generation;
         let from = usize::try_from(from - 1).expect("logs are short");
         // This may include entries that are still being written, as with a real disk.
-        let entries: Vec<_> =
-            process.disk.content.log.iter().skip(from).take(FETCH_ENTRIES).cloned().collect();
+        let entries: Vec<_> = process.disk.content.log.iter().skip(from).take(count).cloned().collect();
         self.log_reads += 1;
         self.coverage.count(Happening::ReadBack);
         let at = self.now + self.rng.u64(100 * US..2 * MS);

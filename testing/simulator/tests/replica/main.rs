@@ -12,6 +12,7 @@ mod files;
 mod founding;
 mod growth;
 mod names;
+mod retention;
 mod sessions;
 mod stopping;
 mod upgrades;

@@ -18,7 +18,7 @@ pub struct FileLimits {
 }
 
 /// What all files take. An upload counts with its announced size.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FileUsage {
     /// Their number.
     pub files: u64,

@@ -15,6 +15,8 @@ pub use self::info::{Attachment, BadFileId, FileId, FileInfo, Media, with_links}
 pub use self::limits::{FileLimits, FileUsage};
 use super::erasable_text::ErasableText;
 use super::operation::ApplyContext;
+use super::snapshot::Texts;
+use super::views::Change;
 use super::{ChatState, ConversationId, Refusal};
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index};
@@ -46,7 +48,7 @@ pub enum FileUpkeep {
 }
 
 /// All files that have not ended.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Files {
     by_id: BTreeMap<FileId, File>,
     unsent: BTreeMap<FileId, Unsent>,
@@ -55,13 +57,14 @@ pub(super) struct Files {
     /// The sizes of each account's files, added up.
     used: BTreeMap<Index, u64>,
     usage: FileUsage,
+    #[serde(skip)]
     name_bytes: limits::NameBytes,
     rooms: BTreeMap<ServerName, u64>,
     /// Ended files whose objects may still be in the bucket.
     unswept: BTreeSet<(FileId, Index)>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct File {
     /// Its entry is the one that started the upload.
     name: ErasableText,
@@ -77,7 +80,7 @@ struct File {
 }
 
 /// Where a file is, which decides who may read it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Place {
     Unsent,
     Message(Index, ConversationId),
@@ -86,7 +89,7 @@ enum Place {
 }
 
 /// What only a file in [`Place::Unsent`] needs.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Unsent {
     received: u64,
     has_size: bool,
@@ -104,6 +107,20 @@ pub struct ChunkAddress {
     pub entry: Index,
     /// How many of its bytes come before the offset.
     pub skip: usize,
+}
+
+impl Files {
+    /// Reads the names that a snapshot lacks.
+    pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        let mut names: Vec<_> = self.by_id.values_mut().map(|file| &mut file.name).collect();
+        // In the order of the log, for a disk that reads ahead.
+        names.sort_unstable_by_key(|name| name.set);
+        for name in names {
+            texts.fill(name, "name")?;
+            self.name_bytes.0 += name.text.len() as u64;
+        }
+        Some(())
+    }
 }
 
 impl ChatState {
@@ -212,6 +229,7 @@ impl ChatState {
             if self.require_ready(context.author, *id).is_ok() {
                 self.put(*id, Place::Message(context.index, conversation));
                 self.files.by_message.insert((context.index, *id));
+                self.note(Change::Attached { upload: self.files.by_id[id].name.set });
             }
         }
         Ok(())

@@ -53,6 +53,7 @@ impl OperationHandler for DeleteChannel {
         chat.channel_access.remove(&channel);
         chat.subjects.remove(&channel);
         chat.default_channels.remove(&channel);
+        chat.retention.remove_channel(channel);
         chat.revoke_tokens(|token| token.purpose == Purpose::Hook(channel));
         chat.tips.remove(ConversationId::Channel(channel));
         chat.private_topics.drop_notices(ConversationId::Channel(channel));

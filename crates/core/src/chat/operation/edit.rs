@@ -92,6 +92,9 @@ impl OperationHandler for EditMessage {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_changeable(chat, context, self.target, self.conversation())?;
+        if !context.is_restored && chat.retention.has_just_expired(self.target) {
+            return Err(Refusal::NoSuchMessage);
+        }
         chat.revisions.insert(self.target, Some(context.index));
         let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
         chat.note(Change::Edited { message, author: context.author, thread, mentions });

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize, Serializer};
 
 use super::{ApplyContext, Color, ConversationRef, Field, Requester, target};
 use crate::chat::views::{Change, EVERYBODY};
-use crate::chat::{Attachment, ChatState, FileId, Record, Refusal};
+use crate::chat::{Attachment, ChatState, FileId, Record, Refusal, Timeline};
 use crate::log::{Index, Name, NameKind, NameRef};
 
 /// The users whom a text mentions. The servidor finds them when the request arrives, because replicas may lack the text.
@@ -76,6 +76,9 @@ pub struct Extensions {
     /// The ids of up to 20 files that the author has uploaded. With files, the text may be empty.
     #[schemars(with = "Vec<FileId>")]
     pub files: Vec<Attachment>,
+    /// Whether retention has erased it. Only history and backups say so; a client's value is ignored.
+    #[schemars(skip)]
+    pub expired: bool,
 }
 
 impl Serialize for Extensions {
@@ -99,6 +102,9 @@ impl Serialize for Extensions {
         if !self.files.is_empty() {
             map.serialize_entry("files", &self.files)?;
         }
+        if self.expired {
+            map.serialize_entry("expired", &true)?;
+        }
         map.end()
     }
 }
@@ -117,6 +123,7 @@ impl Extensions {
             self.color.is_some(),
             self.bot,
             !self.files.is_empty(),
+            self.expired,
         ];
         keys.into_iter().map(usize::from).sum()
     }
@@ -172,6 +179,10 @@ impl Extensions {
             mentions: self.mentions.ids(self.mentions_all),
             is_tracked,
         });
+        if self.expired && context.is_restored {
+            let timeline = Timeline::between(author, conversation.id(context.index));
+            chat.note(Change::Expired { timeline, entries: vec![(context.index, self.reply_to)] });
+        }
         Ok(())
     }
 }
@@ -227,18 +238,31 @@ macro_rules! message_encoding {
                     color: Option<super::Color>,
                     #[serde(default, deserialize_with = "super::color::if_valid")]
                     bot: Option<bool>,
+                    #[serde(default, deserialize_with = "super::color::if_valid")]
+                    expired: Option<bool>,
                 }
                 #[derive(serde::Deserialize)]
                 struct Stored(NameRef, Text, #[serde(default)] Extensions);
                 if deserializer.is_human_readable() {
-                    let Flat { $to, message, caption, files, reply_to, mentions, mentions_all, color, bot } =
-                        Flat::deserialize(deserializer)?;
+                    let Flat {
+                        $to,
+                        message,
+                        caption,
+                        files,
+                        reply_to,
+                        mentions,
+                        mentions_all,
+                        color,
+                        bot,
+                        expired,
+                    } = Flat::deserialize(deserializer)?;
                     let message = caption.filter(|_| !files.is_empty()).map(Text::from).or(message);
                     // A record of a deleted message has no text either.
                     let absent = || if files.is_empty() { Text::Erased([0; 16]) } else { "".into() };
                     let message = message.unwrap_or_else(absent);
+                    let (bot, expired) = (bot == Some(true), expired == Some(true));
                     let extensions =
-                        Extensions { reply_to, mentions, mentions_all, color, bot: bot == Some(true), files };
+                        Extensions { reply_to, mentions, mentions_all, color, bot, files, expired };
                     return Ok(Self { $to, message, extensions });
                 }
                 let Stored($to, message, extensions) = Stored::deserialize(deserializer)?;

@@ -70,6 +70,7 @@ operations! {
     "chunk" chunk::UploadChunk,
     "cancel_upload" cancel_upload::CancelUpload,
     "avatar" avatar::SetAvatar,
+    "retention" retention::SetRetention,
 }
 pub use color::Color;
 pub use extensions::{Extensions, Mentions, MentionsAll};

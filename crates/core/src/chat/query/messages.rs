@@ -1,5 +1,5 @@
-mod find;
-mod show;
+pub(super) mod find;
+pub(super) mod show;
 
 use std::collections::BTreeMap;
 

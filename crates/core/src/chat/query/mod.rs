@@ -16,10 +16,12 @@ pub use self::invitations::{OpenInvitation, OpenInvitations};
 pub use self::messages::{ChannelEvent, MessagePage, PresentMessage};
 pub use self::page::{Limit, PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS, PageRange};
 pub use self::people::{PeoplePage, Person};
-pub use self::plan::{Asker, Finish, Plan, SyncTopics, TableRead};
+pub use self::plan::{Asker, Finish, Plan, SearchRead, SyncTopics, TableRead};
 pub use self::preferences::{ChosenLevel, ChosenPreferences};
 pub use self::presence::Online;
 pub use self::push::PushInfo;
+pub use self::retention_policy::{ChannelAge, RetentionAges};
+pub use self::search::{SearchHit, SearchPage};
 pub use self::storage::StorageInfo;
 pub use self::tokens::{TokenInfo, TokenList};
 pub use self::unread::{UnreadConversation, UnreadCounts, UnreadThread};
@@ -35,6 +37,7 @@ queries! {
     "history" 1 history::History,
     "sync" 1 sync::Sync,
     "messages" 2 messages::Messages => MessagePage,
+    "search" 2 search::Search => SearchPage,
     "directory" 2 directory::Directory => ChannelDirectory,
     "unread" 2 unread::Unread => UnreadCounts,
     "read" 2 read::MarkRead => Done,
@@ -49,6 +52,7 @@ queries! {
     "file" 2 file::DescribeFile => FileState,
     "download" 2 download::Download => FilePart,
     "storage" 2 storage::Storage => StorageInfo,
+    "retention_policy" 2 retention_policy::RetentionPolicy => RetentionAges,
 }
 
 /// Handles one kind of query.

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use super::{PageRange, QueryReply};
+use crate::chat::search::SearchIndex;
 use crate::chat::views::Tables;
 use crate::chat::{
     ChatState, ChunkAddress, ConversationId, ConversationTopic, Live, Record, Refusal, Timeline,
@@ -53,7 +54,7 @@ impl Asker<'_> {
 
 impl ChatState {
     /// The values of the keys `channel` and `with` for a conversation.
-    pub(super) fn conversation_keys(&self, of: ConversationId) -> (Option<String>, Option<String>) {
+    pub(in crate::chat) fn conversation_keys(&self, of: ConversationId) -> (Option<String>, Option<String>) {
         match of {
             ConversationId::Channel(channel) => (Some(self.channels.display(channel).to_owned()), None),
             ConversationId::User(user) => (None, Some(self.users.display(user).to_owned())),
@@ -84,6 +85,8 @@ pub enum Plan {
     Reply(QueryReply),
     /// Read the views.
     Read(TableRead),
+    /// Read the search index and the views.
+    Search(SearchRead),
     /// Send this reply once the read markers that are known now are in the log.
     AfterMarkers(QueryReply),
     /// Read a chunk of a file, and send a [`FilePart`](super::FilePart).
@@ -115,10 +118,14 @@ pub enum Plan {
 /// Sets the mentions of a message that was written before the log held them.
 type FindMentions<'a> = &'a dyn Fn(&mut Record);
 type ReadFn = dyn FnOnce(&dyn Tables) -> Finish + Send;
+type SearchFn = dyn FnOnce(&dyn Tables, &dyn SearchIndex) -> Finish + Send;
 type FinishFn = dyn FnOnce(&ChatState, FindMentions<'_>) -> Result<QueryReply, Refusal> + Send;
 
 /// The first half of an answer, for the thread that has the views.
 pub struct TableRead(Box<ReadFn>);
+
+/// The same, for the thread that has the search index too.
+pub struct SearchRead(Box<SearchFn>);
 
 /// The second half of an answer, for the thread that has the names.
 pub struct Finish(Box<FinishFn>);
@@ -133,6 +140,24 @@ impl Plan {
             let found = read(tables);
             Finish(Box::new(move |chat, find_mentions| finish(found, chat, find_mentions)))
         })))
+    }
+
+    /// The same with the search index.
+    pub(super) fn search<T: Send + 'static>(
+        read: impl FnOnce(&dyn Tables, &dyn SearchIndex) -> T + Send + 'static,
+        finish: impl FnOnce(T, &ChatState, FindMentions<'_>) -> Result<QueryReply, Refusal> + Send + 'static,
+    ) -> Self {
+        Self::Search(SearchRead(Box::new(move |tables, index| {
+            let found = read(tables, index);
+            Finish(Box::new(move |chat, find_mentions| finish(found, chat, find_mentions)))
+        })))
+    }
+}
+
+impl SearchRead {
+    /// Reads what the reply needs.
+    pub fn run(self, tables: &dyn Tables, index: &dyn SearchIndex) -> Finish {
+        self.0(tables, index)
     }
 }
 
@@ -156,6 +181,12 @@ impl Finish {
 impl fmt::Debug for TableRead {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("TableRead(..)")
+    }
+}
+
+impl fmt::Debug for SearchRead {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("SearchRead(..)")
     }
 }
 

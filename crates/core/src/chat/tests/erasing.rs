@@ -30,7 +30,7 @@ proptest! {
     #[test]
     fn a_servidor_that_was_away_comes_to_the_same_state_without_what_was_erased(log in any_log_with_deleted_accounts()) {
         let (live, applied) = replay(&log);
-        let mut left = log;
+        let mut left = log.clone();
         for what in applied.iter().flat_map(erased) {
             left.iter_mut().for_each(|entry| entry.erase(*what));
         }
@@ -40,7 +40,10 @@ proptest! {
         for (now, then) in later.iter().zip(&applied) {
             prop_assert_eq!((now.outcome, now.retry_of), (then.outcome, then.retry_of));
             prop_assert_eq!(&now.view_update, &then.view_update);
-            prop_assert!(now.content_hash.may_match(then.content_hash), "a retry would pass for something else");
+        }
+        for (now, then) in left.iter().zip(&log) {
+            let is_recognised = state.content_hash_of(now).may_match(live.content_hash_of(then));
+            prop_assert!(is_recognised, "a retry would pass for something else");
         }
     }
 
@@ -57,7 +60,10 @@ proptest! {
         for (now, then) in later.iter().zip(&applied) {
             prop_assert_eq!((now.outcome, now.retry_of, now.key), (then.outcome, then.retry_of, then.key));
             prop_assert_eq!(&now.view_update, &then.view_update);
-            prop_assert!(now.content_hash.may_match(then.content_hash), "a retry would pass for something else");
+        }
+        for (now, then) in erased_log.iter().zip(&log) {
+            let is_recognised = state.content_hash_of(now).may_match(live.content_hash_of(then));
+            prop_assert!(is_recognised, "a retry would pass for something else");
         }
     }
 }

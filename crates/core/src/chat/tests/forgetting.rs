@@ -1,8 +1,9 @@
 //! How much memory remembered requests take, and that forgetting them frees it.
 
 use crate::chat::Outcome;
-use crate::chat::dedup_table::{DedupTable, RecordedOutcome};
-use crate::chat::fingerprint::{ContentHash, RequestKey};
+use crate::chat::dedup_table::{DedupTable, IMPORTS_REMEMBERED, RecordedOutcome};
+use crate::chat::fingerprint::RequestKey;
+use crate::chat::request_ring::BLOCK;
 use crate::clock::WallTime;
 
 use super::support::HOUR;
@@ -19,7 +20,7 @@ fn key(number: u64) -> RequestKey {
 }
 
 fn recorded(index: u64) -> RecordedOutcome {
-    RecordedOutcome { index, outcome: Outcome::Done, content_hash: ContentHash::from_bits(index) }
+    RecordedOutcome { index, outcome: Outcome::Done }
 }
 
 fn remember(table: &mut DedupTable, indices: std::ops::RangeInclusive<u64>, time: WallTime) {
@@ -30,34 +31,37 @@ fn remember(table: &mut DedupTable, indices: std::ops::RangeInclusive<u64>, time
 }
 
 #[test]
-fn a_million_ids_are_all_known_at_under_60_bytes_each_however_many_there_are_so_far() {
-    let mut table = DedupTable::new();
+fn a_million_ids_are_all_known_at_under_36_bytes_each_however_many_there_are_so_far() {
+    let mut table = DedupTable::default();
     table.reseed(b"a key of the cluster");
     let known = 1_000_000;
     for count in (20_000..=known).step_by(20_000) {
         remember(&mut table, count - 19_999..=count, WallTime::UNIX_EPOCH);
-        let each = table.bytes() / count as usize;
-        assert!(each < 60, "{each} bytes for each of {count} ids");
+        let each = table.requests.bytes() / count as usize;
+        assert!(each < 36, "{each} bytes for each of {count} ids");
     }
     assert!((1..=known).all(|index| table.recall(key(index)) == Some(recorded(index))));
     assert!((known + 1..known + 1000).all(|index| table.recall(key(index)).is_none()));
 }
 
 #[test]
-fn a_search_takes_few_steps_whether_it_finds_or_not() {
-    let mut table = DedupTable::new();
-    table.reseed(b"a key of the cluster");
-    for count in (20_000..=200_000).step_by(20_000) {
-        remember(&mut table, count - 19_999..=count, WallTime::UNIX_EPOCH);
-        let steps = |keys: std::ops::Range<u64>| keys.map(|number| table.steps(key(number))).sum::<usize>();
-        assert!(steps(1..10_001) < 5 * 10_000);
-        assert!(steps(1_000_001..1_010_001) < 20 * 10_000);
-    }
+fn a_long_import_forgets_its_oldest_ids_and_none_of_peoples_requests() {
+    let (mut table, most) = (DedupTable::default(), IMPORTS_REMEMBERED as u64);
+    remember(&mut table, 1..=1, WallTime::UNIX_EPOCH);
+    (2..most).for_each(|index| table.remember_import(key(index), recorded(index)));
+    assert_eq!(table.imports_remembered_from(), 0);
+    let last = most + 10_000;
+    (most..=last).for_each(|index| table.remember_import(key(index), recorded(index)));
+    let first = table.imports_remembered_from();
+    assert!(first > 2 && last - first >= most, "{first}");
+    assert!((1..=last).all(|index| table.recall(key(index)).is_some() == (index == 1 || index >= first)));
+    table.advance(last + 1, WallTime::from_nanos(25 * HOUR));
+    assert_eq!(table.imports_remembered_from(), 0);
 }
 
 #[test]
 fn a_time_before_that_of_an_earlier_entry_forgets_nothing() {
-    let mut table = DedupTable::new();
+    let mut table = DedupTable::default();
     let noon = WallTime::from_nanos(12 * HOUR);
     remember(&mut table, 1..=10, noon);
     remember(&mut table, 11..=20, WallTime::UNIX_EPOCH);
@@ -69,11 +73,11 @@ fn a_time_before_that_of_an_earlier_entry_forgets_nothing() {
 
 #[test]
 fn a_day_later_the_memory_is_given_back_little_by_little() {
-    let mut table = DedupTable::new();
+    let mut table = DedupTable::default();
     let half = WallTime::from_nanos(12 * HOUR);
     remember(&mut table, 1..=50_000, WallTime::UNIX_EPOCH);
     remember(&mut table, 50_001..=60_000, half);
-    let full = table.bytes();
+    let full = table.requests.bytes();
 
     let later = WallTime::from_nanos(25 * HOUR);
     table.advance(60_001, later);
@@ -83,14 +87,14 @@ fn a_day_later_the_memory_is_given_back_little_by_little() {
     for index in 60_002..=62_000 {
         table.advance(index, later);
     }
-    assert_eq!(table.len(), 10_000);
-    assert!(table.bytes() < full / 3);
+    assert!(table.requests.len() < 10_000 + BLOCK);
+    assert!(table.requests.bytes() < full / 3);
     assert!((50_001..=60_000).all(|index| table.recall(key(index)) == Some(recorded(index))));
 }
 
 #[test]
 fn a_forgotten_id_can_be_used_anew_before_its_slot_was_cleared() {
-    let mut table = DedupTable::new();
+    let mut table = DedupTable::default();
     remember(&mut table, 1..=5_000, WallTime::UNIX_EPOCH);
     table.advance(5_001, WallTime::from_nanos(25 * HOUR));
     for number in 1..=5_000 {
@@ -98,28 +102,29 @@ fn a_forgotten_id_can_be_used_anew_before_its_slot_was_cleared() {
         table.remember(key(number), recorded(5_001 + number));
         assert_eq!(table.recall(key(number)), Some(recorded(5_001 + number)));
     }
-    assert_eq!(table.len(), 5_000);
+    table.advance(10_002, WallTime::from_nanos(25 * HOUR));
+    assert!((1..=5_000).all(|number| table.recall(key(number)) == Some(recorded(5_001 + number))));
 }
 
 #[test]
 fn a_steady_stream_takes_no_more_memory_on_the_tenth_day_than_on_the_third() {
-    let mut table = DedupTable::new();
+    let mut table = DedupTable::default();
     let mut day = |number: u64| {
         for hour in 0..24 {
             let first = (number * 24 + hour) * 500 + 1;
             let time = WallTime::from_nanos((number * 24 + hour) as i64 * HOUR);
             remember(&mut table, first..=first + 499, time);
         }
-        table.bytes()
+        table.requests.bytes()
     };
     let third = (0..3).map(&mut day).last().expect("three days");
     let tenth = (3..10).map(&mut day).last().expect("seven days");
-    assert!(tenth <= third * 11 / 10, "{third} bytes, then {tenth}");
+    assert!(tenth <= third + 36 * BLOCK, "{third} bytes, then {tenth}");
 }
 
 #[test]
 fn an_hour_is_remembered_as_one_however_much_is_said_in_it() {
-    let mut table = DedupTable::new();
+    let mut table = DedupTable::default();
     for hour in 0..3 {
         remember(&mut table, hour * 500 + 1..=hour * 500 + 500, WallTime::from_nanos(hour as i64 * HOUR));
     }
@@ -128,12 +133,11 @@ fn an_hour_is_remembered_as_one_however_much_is_said_in_it() {
 
 #[test]
 fn ids_chosen_to_share_bits_are_spread_all_the_same() {
-    let mut table = DedupTable::new();
+    let mut table = DedupTable::default();
     table.reseed(b"a key of the cluster");
     for index in 1..=20_000u64 {
         table.advance(index, WallTime::UNIX_EPOCH);
         table.remember(RequestKey::from_bits(u128::from(index) << 100 | 42), recorded(index));
     }
-    // If all keys were in one shard or in one place, the others would take no memory.
-    assert!(table.shards_in_use() > 900);
+    assert!(table.requests.largest_shard() < 1000);
 }

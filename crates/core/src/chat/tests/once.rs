@@ -166,7 +166,8 @@ proptest! {
         let mut chat = Chat::founded();
         for (number, (author, payload)) in requests.into_iter().enumerate() {
             let applied = chat.apply(author, client_id(&number.to_string()), payload.clone());
-            prop_assert!(applied.outcome != Outcome::Done || applied.content_hash == ContentHash::of(&payload));
+            let hash = chat.state.content_hash_of(chat.log.last().expect("it was appended"));
+            prop_assert!(applied.outcome != Outcome::Done || hash == ContentHash::of(&payload));
         }
     }
 }

@@ -9,6 +9,7 @@ mod update;
 
 use std::ops::RangeInclusive;
 
+pub(super) use present::timeline_of;
 pub use present::{present, was_accepted};
 pub use update::{Change, index};
 
@@ -52,6 +53,13 @@ pub enum List {
     Imported(u64),
     /// The entries by which people joined a channel without an invitation. `history` has never had them, so no timeline does.
     Arrivals(Index),
+    /// Numbered blocks of the log, each with the last entry that erased or replaced a text in it.
+    Rewrites,
+    /// The entries that hold the names of a message's files.
+    Uploads(Index),
+    /// The records that retention has taken out of a timeline, each with the [`RowKind`] that it had. So pages need not
+    /// skip them, and `history` still has them.
+    Expired(Timeline),
 }
 
 impl List {
@@ -81,6 +89,9 @@ impl List {
             Self::Partners(user) => (18, user, 0),
             Self::Imported(micros) => (19, micros, 0),
             Self::Arrivals(channel) => (20, channel, 0),
+            Self::Rewrites => (21, 0, 0),
+            Self::Uploads(message) => (22, message, 0),
+            Self::Expired(timeline) => of_timeline(30, timeline),
         }
     }
 }
@@ -109,7 +120,7 @@ pub enum RowKind {
     Hidden,
     /// Something that happened to the channel.
     Event,
-    /// A deleted message that still has replies.
+    /// A deleted or expired message that still has replies.
     DeletedRoot,
     /// A message.
     Message {

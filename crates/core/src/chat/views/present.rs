@@ -5,9 +5,10 @@ use crate::chat::operation::{Field, Marker, Operation};
 use crate::chat::{ConversationId, Timeline};
 use crate::log::{Entry, Index, NameRef, Text};
 
-/// Brings an entry up to date: an edited message gets its present text, and replaced read markers are dropped.
+/// Brings an entry up to date: an edited message gets its present text, an expired one is marked, and replaced read
+/// markers are dropped.
 pub fn present(tables: &dyn Tables, entry: &mut Entry) {
-    let index = entry.index;
+    let (index, timeline) = (entry.index, timeline_of(entry));
     match entry.payload.operation_mut() {
         Some(Operation::SaveMarkers(batch)) => batch.markers.retain_mut(|marker| is_current(tables, marker)),
         // An edit erases the text that it replaces, so other messages need no lookup.
@@ -17,19 +18,26 @@ pub fn present(tables: &dyn Tables, entry: &mut Entry) {
             let edited = edit.as_mut().and_then(|edit| text_of(edit.payload.operation_mut()?));
             if let (Some(text), Some(edited)) = (text_of(operation), edited) {
                 std::mem::swap(text, edited);
+            } else if let Some((extensions, timeline)) = operation.extensions_mut().zip(timeline) {
+                extensions.expired = tables.get(List::Expired(timeline), index).is_some();
             }
         }
         _ => {}
     }
 }
 
-/// Whether an entry is part of a conversation. The log also holds those that were refused.
+/// Whether an entry is part of a conversation. The log also holds those that were refused, or have expired.
 pub fn was_accepted(tables: &dyn Tables, entry: &Entry) -> bool {
-    let conversation = entry.payload.operation().and_then(|operation| operation.handler().conversation());
-    conversation.is_some_and(|conversation| {
-        let timeline = Timeline::between(entry.author.id(entry.index), conversation.id(entry.index));
-        tables.get(List::Timeline(timeline), entry.index).is_some()
+    timeline_of(entry).is_some_and(|timeline| {
+        let has = |list| tables.get(list, entry.index).is_some();
+        has(List::Timeline(timeline)) && !has(List::Expired(timeline))
     })
+}
+
+/// The timeline of the conversation that an entry names.
+pub(in crate::chat) fn timeline_of(entry: &Entry) -> Option<Timeline> {
+    let conversation = entry.payload.operation()?.handler().conversation()?;
+    Some(Timeline::between(entry.author.id(entry.index), conversation.id(entry.index)))
 }
 
 fn text_of(operation: &mut Operation) -> Option<&mut Text> {

@@ -1,7 +1,8 @@
 //! How an accepted operation changes the lists.
 
 use super::{ALL, List, Order, Row, RowKind, RowsMut};
-use crate::chat::{ConversationId, Timeline, ViewUpdate};
+use crate::chat::search::note_rewrites;
+use crate::chat::{ConversationId, ExpiredEntry, Timeline, ViewUpdate};
 use crate::log::Index;
 
 /// What an operation changes in the lists. Users and channels are ids.
@@ -12,6 +13,8 @@ pub enum Change {
     Posted { author: Index, thread: Option<Index>, mentions: Vec<Index>, is_tracked: bool },
     /// The message was first written in another log, at this time and Lamport clock.
     Imported { micros: u64, clock: u64 },
+    /// The message has the file whose upload this entry started.
+    Attached { upload: Index },
     /// The entry holds the new text of a message.
     Edited { message: Index, author: Index, thread: Option<Index>, mentions: Vec<Index> },
     /// A message was deleted.
@@ -34,6 +37,8 @@ pub enum Change {
     Read { user: Index, conversation: ConversationId, thread: Option<Index>, upto: Index },
     /// These entries of a deleted channel are erased.
     Purged { channel: Index, entries: Vec<Index> },
+    /// These entries of a conversation have reached their age.
+    Expired { timeline: Timeline, entries: Vec<ExpiredEntry> },
 }
 
 impl Change {
@@ -56,6 +61,7 @@ impl Change {
 /// Adds one accepted operation to the lists.
 pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
     let at = update.index;
+    note_rewrites(rows, update);
     let kind = update.changes.iter().find_map(Change::row_kind).unwrap_or(RowKind::Event);
     for timeline in &update.timelines {
         let kind = if matches!(timeline, Timeline::Inbox(_)) { RowKind::Hidden } else { kind };
@@ -64,6 +70,7 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
     for change in &update.changes {
         match (change, update.timelines.first()) {
             (&Change::Imported { micros, clock }, _) => rows.put(List::Imported(micros), Row::new(at, clock)),
+            (&Change::Attached { upload }, _) => rows.put(List::Uploads(at), Row::new(upload, 0)),
             (&Change::Joined { user, channel }, _) => rows.put(List::Joined(user), Row::new(channel, at)),
             (&Change::Arrived { user, channel }, _) => rows.put(List::Arrivals(channel), Row::new(at, user)),
             (&Change::Read { user, conversation, thread, upto }, _) => {
@@ -75,6 +82,10 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
                     rows.remove(List::Timeline(Timeline::Channel(*channel)), entry..=entry);
                     rows.remove(List::Reactions(entry), ALL);
                 }
+            }
+            (&Change::Expired { timeline, ref entries }, _) => {
+                let mut conversation = Conversation { rows, timeline };
+                entries.iter().for_each(|(entry, thread)| conversation.expire(*entry, *thread));
             }
             (_, Some(&timeline)) => Conversation { rows, timeline }.change(at, change),
             (_, None) => {}
@@ -108,6 +119,12 @@ struct Conversation<'a> {
 impl Conversation<'_> {
     fn change(&mut self, at: Index, change: &Change) {
         match *change {
+            // It was authorized before the message expired, or comes from a backup.
+            Change::Edited { message, .. }
+            | Change::Deleted { message, .. }
+            | Change::Reacted { message, .. }
+            | Change::Pinned { message, .. }
+                if self.has_expired(message) => {}
             Change::Posted { author, thread, ref mentions, is_tracked } => {
                 if let Timeline::Pair(one, other) = self.timeline {
                     self.rows.put(List::Partners(one), Row::new(other, 0));
@@ -151,7 +168,11 @@ impl Conversation<'_> {
 
     fn reply(&mut self, reply: Index, root: Index, author: Index, is_tracked: bool) {
         self.rows.put(List::Thread(root), Row::new(reply, RowKind::Message { author, is_tracked }.value()));
-        if let Some(RowKind::Message { author, .. }) = self.kind_of(root) {
+        let expired = self.rows.get(List::Expired(self.timeline), root).map(RowKind::of);
+        if expired.is_some() {
+            self.update_root(root);
+        }
+        if let Some(RowKind::Message { author, .. }) = expired.or_else(|| self.kind_of(root)) {
             self.rows.put(List::Followers(root), Row::new(author, 0));
         }
         self.rows.put(List::Followers(root), Row::new(author, 0));
@@ -190,7 +211,28 @@ impl Conversation<'_> {
         }
     }
 
+    fn has_expired(&self, entry: Index) -> bool {
+        self.rows.get(List::Expired(self.timeline), entry).is_some()
+    }
+
     fn delete(&mut self, message: Index, thread: Option<Index>) {
+        self.rows.put(List::Revisions, Row::new(message, 0));
+        self.detach(message, thread);
+    }
+
+    fn expire(&mut self, entry: Index, thread: Option<Index>) {
+        if self.has_expired(entry) {
+            return;
+        }
+        let kind = self.kind_of(entry).unwrap_or(RowKind::Hidden);
+        self.rows.put(List::Expired(self.timeline), Row::new(entry, kind.value()));
+        self.rows.remove(List::Timeline(self.timeline), entry..=entry);
+        self.rows.remove(List::Revisions, entry..=entry);
+        self.detach(entry, thread);
+    }
+
+    /// Removes what refers to a message that is gone.
+    fn detach(&mut self, message: Index, thread: Option<Index>) {
         for Row { index: user, .. } in self.rows.all(List::Notified(message)) {
             let conversation = self.timeline.seen_by(user);
             self.rows.remove(List::Mentions(user, conversation), message..=message);
@@ -199,17 +241,28 @@ impl Conversation<'_> {
         self.rows.remove(List::Notified(message), ALL);
         self.rows.remove(List::Reactions(message), ALL);
         self.rows.remove(List::Pins(self.timeline), message..=message);
-        self.rows.put(List::Revisions, Row::new(message, 0));
         if let Some(root) = thread {
             self.rows.remove(List::Thread(root), message..=message);
         }
-        let root = thread.unwrap_or(message);
-        if self.rows.get(List::Revisions, root) == Some(0)
-            && self.kind_of(root).is_some_and(RowKind::is_shown)
-        {
-            let has_replies = self.rows.first(List::Thread(root), ALL, Order::Ascending).is_some();
-            let kind = if has_replies { RowKind::DeletedRoot } else { RowKind::Hidden };
-            self.rows.put(List::Timeline(self.timeline), Row::new(root, kind.value()));
+        self.update_root(thread.unwrap_or(message));
+    }
+
+    /// A message that is gone is shown only while it has replies.
+    fn update_root(&mut self, root: Index) {
+        let (timeline, has_expired) = (List::Timeline(self.timeline), self.has_expired(root));
+        let is_deleted = || {
+            self.rows.get(List::Revisions, root) == Some(0)
+                && self.kind_of(root).is_some_and(RowKind::is_shown)
+        };
+        if !has_expired && !is_deleted() {
+            return;
+        }
+        if self.rows.first(List::Thread(root), ALL, Order::Ascending).is_some() {
+            self.rows.put(timeline, Row::new(root, RowKind::DeletedRoot.value()));
+        } else if has_expired {
+            self.rows.remove(timeline, root..=root);
+        } else {
+            self.rows.put(timeline, Row::new(root, RowKind::Hidden.value()));
         }
     }
 }

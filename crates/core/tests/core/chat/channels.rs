@@ -100,7 +100,8 @@ fn a_request_that_arrived_before_a_rename_is_recognised_and_a_reused_id_is_not()
     let request = |text| Payload::Chat(operation("publish", "sala", "", text));
     chat.must("ana", "rename", json!({"channel": "geral", "title": "sala"}));
     let entry = chat.entry(Some(&name("bia")), true, Some(RequestId::Client("1".to_owned())), request("oi"));
-    let applied = chat.state.apply(&entry).content_hash;
+    chat.state.apply(&entry);
+    let applied = chat.state.content_hash_of(&entry);
     assert!(applied.may_match(ContentHash::of(&request("oi"))));
     assert!(!applied.may_match(ContentHash::of(&request("tchau"))));
 }
@@ -139,7 +140,7 @@ fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
     let Ok(page) = chat.ask(user, "messages", place.clone()) else { return 0 };
     let post = if place["with"].is_null() { "publish" } else { "message" };
     let is_archived = list(&page["may"]["here"]).contains(&json!("unarchive"));
-    let here = ["post", "subject", "invite", "remove", "rename", "transfer", "delete_channel"];
+    let here = ["post", "subject", "invite", "remove", "rename", "transfer", "delete_channel", "retention"];
     // Archiving twice changes nothing, and is not offered.
     let here = here.into_iter().chain([if is_archived { "unarchive" } else { "archive" }]);
     let mut tried: Vec<_> = here.map(|right| ("here", right, Value::Null)).collect();

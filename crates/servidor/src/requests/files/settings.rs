@@ -6,9 +6,6 @@ use papo_core::chat::FileLimits;
 use papo_service::size;
 use papo_store::DiskUsage;
 
-/// By default, messages keep a quarter of the volume, but no more than this.
-const MOST_RESERVED: u64 = 4 << 30;
-
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct FileSettings {
     /// The largest file that people can send; 0 turns files off
@@ -23,9 +20,8 @@ pub(crate) struct FileSettings {
     #[arg(long, value_name = "SIZE", default_value = "0", value_parser = size)]
     chat_file_quota: u64,
 
-    /// Free space on the disk that files never take [default: a quarter of the volume, at most 4GiB]
-    #[arg(long, value_name = "SIZE", value_parser = size)]
-    message_reserve: Option<u64>,
+    #[command(flatten)]
+    message_reserve: papo_service::MessageReserve,
 
     /// After this long without a new chunk, an upload that is in no message is erased
     #[arg(long, value_name = "TIME", default_value = "6h", value_parser = papo_service::duration)]
@@ -55,7 +51,7 @@ impl FileSettings {
     }
 
     pub(super) fn reserve(&self, disk: DiskUsage) -> u64 {
-        self.message_reserve.unwrap_or((disk.size / 4).min(MOST_RESERVED))
+        self.message_reserve.of(disk.size)
     }
 
     pub(super) fn page_url(&self) -> Option<&str> {

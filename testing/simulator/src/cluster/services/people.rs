@@ -169,6 +169,7 @@ impl Person {
                 let service = [
                     "messages",
                     "messages",
+                    "search",
                     "unread",
                     "read",
                     "read",
@@ -180,7 +181,7 @@ impl Person {
                 let thread = author.recent_message(rng, log, false).and_then(Record::thread);
                 let keys = json!({
                     "channel": rng.bool().then_some(channel), "with": rng.choice(PEOPLE), "thread": thread,
-                    "upto": self.session.seen(),
+                    "upto": self.session.seen(), "query": "diz",
                 });
                 let query =
                     Query::read(service[rng.usize(..service.len())], keys).expect("its keys are among these");
@@ -347,6 +348,14 @@ impl Cluster {
                     matches!(what, ErasableData::Text(of) if texts().any(|it| self.reference_log.was_written(of, it)))
                 });
                 page.messages.iter().map(|message| message.index).collect()
+            }
+            QueryReply::Search(page) => {
+                self.coverage.add(Happening::Found, page.messages.len() as u64);
+                let texts = || page.messages.iter().filter_map(|hit| hit.message.message.as_deref());
+                self.reference_log.check_erased(name, index, |what| {
+                    matches!(what, ErasableData::Text(of) if texts().any(|it| self.reference_log.was_written(of, it)))
+                });
+                page.messages.iter().map(|hit| hit.message.index).collect()
             }
             QueryReply::Unread(counts) => {
                 self.coverage.count(Happening::UnreadCounted);

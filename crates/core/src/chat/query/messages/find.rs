@@ -12,13 +12,19 @@ use crate::log::{Entry, Index};
 const MAX_EVENTS: usize = 100;
 
 /// A message and what belongs to it, with ids instead of names.
-pub(super) struct Stored {
+pub(in crate::chat::query) struct Stored {
     /// With its present text.
-    pub(super) entry: Entry,
+    pub(in crate::chat::query) entry: Entry,
     pub(super) last_edit: Option<Entry>,
     pub(super) reactions: Vec<Row>,
     pub(super) replies: u64,
     pub(super) is_pinned: bool,
+}
+
+impl Stored {
+    pub(in crate::chat::query) fn load(tables: &dyn Tables, timeline: Timeline, index: Index) -> Option<Self> {
+        Finder { tables, timeline }.stored(index)
+    }
 }
 
 /// The messages on one side of a page's starting point, the nearest first.
@@ -132,6 +138,9 @@ impl Finder<'_> {
     /// `None` if it never began a thread here, `Some(None)` if it is deleted and has no replies left.
     fn root(&self, root: Index) -> Option<Option<Stored>> {
         let root = root.min(*ALL.end());
+        if self.tables.get(List::Expired(self.timeline), root).is_some() {
+            return Some(self.tables.get(List::Timeline(self.timeline), root).and_then(|_| self.stored(root)));
+        }
         if RowKind::of(self.tables.get(List::Timeline(self.timeline), root)?).is_shown() {
             return Some(self.stored(root));
         }

@@ -53,7 +53,11 @@ pub(super) fn page(chat: &ChatState, user: Index, found: Found, find_mentions: &
     }
 }
 
-fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record)) -> Option<PresentMessage> {
+pub(in crate::chat::query) fn message(
+    chat: &ChatState,
+    stored: &Stored,
+    find_mentions: &dyn Fn(&mut Record),
+) -> Option<PresentMessage> {
     let mut record = chat.record(&stored.entry)?;
     if !chat.context_of(&stored.entry).is_tracked {
         find_mentions(&mut record);
@@ -88,7 +92,7 @@ fn message(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record
     })
 }
 
-fn size(message: &PresentMessage) -> usize {
+pub(in crate::chat::query) fn size(message: &PresentMessage) -> usize {
     let reactions = message.reactions.iter().flat_map(|(emoji, users)| users.iter().chain([emoji]));
     let texts = reactions.chain(&message.mentions).chain(&message.message).chain([&message.user]);
     let files = message.files.iter().map(|file| OVERHEAD + file.name.len());
@@ -99,10 +103,14 @@ fn event(chat: &ChatState, entry: &Entry) -> Option<ChannelEvent> {
     let Record { index, time, from, mut operation, .. } = chat.record(entry)?;
     // A login is shown in the default channels that it joined.
     let service = if matches!(operation, Operation::Login(_)) { "join" } else { operation.wire_name() }.to_owned();
+    let days = match &operation {
+        Operation::SetRetention(setting) => Some(("days".to_owned(), setting.days.to_string())),
+        _ => None,
+    };
     let details = operation.fields_mut().into_iter().filter_map(|field| match field {
         Field::ExistingName(NameKind::User, key, user) => Some((key.to_owned(), user.display().to_owned())),
         Field::Text(key, text) => Some((key.to_owned(), text.as_str()?.to_owned())),
         _ => None,
     });
-    Some(ChannelEvent { index, timestamp: timestamp::format(time), service, by: from, details: details.collect() })
+    Some(ChannelEvent { index, timestamp: timestamp::format(time), service, by: from, details: details.chain(days).collect() })
 }

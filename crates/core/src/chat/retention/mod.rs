@@ -1,0 +1,204 @@
+//! Retention: messages that are older than a set age are erased, in the whole chat or in one channel.
+//!
+//! The coordinator finds them ([`Sweeper`]) and logs an [`Expiry`] for a few at a time, so every replica erases the same.
+//! Imported messages keep their old times, so age does not follow the index. The state therefore knows the oldest time in
+//! each block of the log, and nothing about a single expired message.
+
+mod find;
+mod sweeper;
+
+use std::collections::{BTreeMap, VecDeque};
+
+use serde::{Deserialize, Serialize};
+
+pub use self::find::{SweepRead, SweepReadDone};
+pub use self::sweeper::Sweeper;
+use super::operation::ApplyContext;
+use super::views::Change;
+use super::{ChatState, Refusal, Timeline};
+use crate::clock::WallTime;
+use crate::log::{Entry, ErasableData, Index, Payload};
+
+/// How many entries share one oldest time. Ten million entries take 10 KB, and a block is read in a moment.
+const BLOCK: Index = 16_384;
+/// How many of the last expired entries the state remembers.
+const JUST_EXPIRED: usize = 1024;
+const DAY_NANOS: i64 = 24 * 60 * 60 * 1_000_000_000;
+
+/// An entry of a conversation, and the root of its thread if it is a reply.
+pub type ExpiredEntry = (Index, Option<Index>);
+
+/// Erases messages that have reached their age.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Expiry {
+    /// The channel whose age they have reached; `None` for the age of the whole chat.
+    pub channel: Option<Index>,
+    /// The entry that set this age. If another one has replaced it, nothing is erased.
+    pub setting: Index,
+    /// They were all written before this time.
+    pub before: WallTime,
+    /// The messages of each conversation, and the operations that changed them.
+    pub conversations: Vec<(Timeline, Vec<ExpiredEntry>)>,
+    /// Entries that took no effect, and hold a text nevertheless.
+    pub refused: Vec<Index>,
+    /// The block of the log that is finished with this.
+    pub block: Option<SweptBlock>,
+}
+
+/// What is left in a block of the log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct SweptBlock {
+    /// Its first index.
+    pub first: Index,
+    /// When the oldest of its remaining entries was written, up to `as_of`.
+    pub oldest: Option<WallTime>,
+    /// The last entry of the log when the block was read, and its time.
+    pub as_of: (Index, WallTime),
+}
+
+impl Expiry {
+    /// All entries that it erases.
+    pub fn entries(&self) -> impl Iterator<Item = Index> {
+        let listed = self.conversations.iter().flat_map(|(_, entries)| entries).map(|(index, _)| *index);
+        listed.chain(self.refused.iter().copied())
+    }
+}
+
+/// The ages, and where in the log old messages may be.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Retention {
+    /// By channel; `None` is the whole chat. A setting that turns retention off stays, so that no older backup replaces it.
+    settings: BTreeMap<Option<Index>, Setting>,
+    last_setting: Index,
+    /// By the first index of a block, a time before which none of its remaining entries was written.
+    oldest: BTreeMap<Index, WallTime>,
+    /// The last entry that has an age, and the last of those that was imported.
+    last_written: Index,
+    last_imported: Index,
+    /// When the oldest message was written that no backup has brought.
+    oldest_own: Option<WallTime>,
+    /// An edit may have been authorized just before its message expired.
+    just_expired: VecDeque<Index>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Setting {
+    /// 0 is off.
+    days: u32,
+    entry: Index,
+    /// When it was first decided.
+    time: WallTime,
+}
+
+impl Setting {
+    /// What was written before the result has expired at `now`.
+    fn cutoff(self, now: WallTime) -> Option<WallTime> {
+        (self.days > 0).then(|| now.shifted(i64::from(self.days).saturating_mul(-DAY_NANOS)))
+    }
+}
+
+/// The time from which the age of a message counts, or of an operation that changes one; `None` for other entries.
+fn written_at(entry: &Entry) -> Option<WallTime> {
+    let handler = entry.payload.operation()?.handler();
+    let (time, _) = entry.first_written();
+    // The old system has messages without a time. Their age counts from the import.
+    let time = if time > WallTime::UNIX_EPOCH { time.min(entry.time) } else { entry.time };
+    (handler.text().is_some() || handler.target_entry().is_some()).then_some(time)
+}
+
+/// The earlier of two times, either of which may be missing.
+fn earliest(one: Option<WallTime>, other: Option<WallTime>) -> Option<WallTime> {
+    one.into_iter().chain(other).min()
+}
+
+impl Retention {
+    /// Notes the age of an entry, whatever its outcome is.
+    pub(super) fn note(&mut self, entry: &Entry) {
+        let Some(time) = written_at(entry) else { return };
+        let oldest = self.oldest.entry(entry.index - entry.index % BLOCK).or_insert(time);
+        *oldest = time.min(*oldest);
+        self.last_written = entry.index;
+        if !matches!(entry.payload, Payload::Chat(_)) {
+            self.last_imported = entry.index;
+        }
+        if !matches!(entry.payload, Payload::Restore(_)) {
+            self.oldest_own = earliest(self.oldest_own, Some(time));
+        }
+    }
+
+    /// Whether this entry holds the setting that is in force for a channel, or for the whole chat.
+    pub(super) fn is_in_force(&self, channel: Option<Index>, entry: Index) -> bool {
+        self.settings.get(&channel).is_some_and(|setting| setting.entry == entry)
+    }
+
+    pub(super) fn has_just_expired(&self, message: Index) -> bool {
+        self.just_expired.contains(&message)
+    }
+
+    /// The channels that have an age of their own, each with its days.
+    pub(super) fn channels(&self) -> impl Iterator<Item = (Index, u32)> {
+        let on = self.settings.iter().filter(|(_, setting)| setting.days > 0);
+        on.filter_map(|(channel, setting)| Some(((*channel)?, setting.days)))
+    }
+
+    pub(super) fn remove_channel(&mut self, channel: Index) {
+        self.settings.remove(&Some(channel));
+    }
+
+    fn finish(&mut self, SweptBlock { first, oldest, as_of: (as_of, time) }: SweptBlock) {
+        let has_grown = as_of < first.saturating_add(BLOCK - 1) && as_of < self.last_written;
+        // What was written since is no older than the log's time then. An import may be, so the block is read again.
+        if has_grown && as_of < self.last_imported {
+            return;
+        }
+        match earliest(oldest, has_grown.then_some(time)) {
+            Some(oldest) => self.oldest.insert(first, oldest),
+            None => self.oldest.remove(&first),
+        };
+    }
+}
+
+impl ChatState {
+    /// After how many days the messages of a channel are erased by its own setting, or those of the whole chat.
+    pub fn retention_days(&self, channel: Option<Index>) -> Option<u32> {
+        self.retention.settings.get(&channel).map(|setting| setting.days).filter(|days| *days > 0)
+    }
+
+    /// A backup never overrules a later decision, and never erases at once what the chat has from elsewhere.
+    pub(super) fn set_retention(&mut self, context: ApplyContext, channel: Option<Index>, days: u32) {
+        let (setting, retention) =
+            (Setting { days, entry: context.index, time: context.time }, &mut self.retention);
+        let is_outdated = retention.settings.get(&channel).is_some_and(|known| known.time > setting.time);
+        let erases_own =
+            retention.oldest_own.zip(setting.cutoff(self.time)).is_some_and(|(own, cutoff)| own < cutoff);
+        if !context.is_restored || !is_outdated && !erases_own {
+            retention.settings.insert(channel, setting);
+            retention.last_setting = context.index;
+        }
+    }
+
+    pub(super) fn expire(&mut self, expiry: &Expiry) -> Result<(), Refusal> {
+        let setting = self.retention.settings.get(&expiry.channel).filter(|it| it.entry == expiry.setting);
+        if setting.and_then(|setting| setting.cutoff(self.time)).is_none_or(|cutoff| cutoff < expiry.before) {
+            return Err(Refusal::Denied);
+        }
+        for entry in expiry.entries() {
+            let edit = self.revision(entry);
+            self.erasures.extend([entry].into_iter().chain(edit).map(ErasableData::Text));
+            self.end_files_of(entry);
+            self.revisions.remove(entry);
+            self.textless.remove(entry);
+            if self.retention.just_expired.len() == JUST_EXPIRED {
+                self.retention.just_expired.pop_front();
+            }
+            self.retention.just_expired.push_back(entry);
+        }
+        for (timeline, entries) in &expiry.conversations {
+            self.note(Change::Expired { timeline: *timeline, entries: entries.clone() });
+        }
+        if let Some(block) = expiry.block {
+            self.retention.finish(block);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,50 @@
+//! A message as it is indexed and searched.
+
+use crate::chat::views::{List, Tables, present};
+use crate::chat::{Operation, Timeline};
+use crate::clock::WallTime;
+use crate::log::{Entry, Index};
+
+/// A message that has a text now.
+#[derive(Clone, Debug)]
+pub struct Document {
+    /// Its conversation.
+    pub timeline: Timeline,
+    /// Who wrote it.
+    pub author: Index,
+    /// When it was first written.
+    pub time: WallTime,
+    /// With its present text.
+    pub(in crate::chat) entry: Entry,
+    /// The entries that hold the names of its files.
+    uploads: Vec<Entry>,
+}
+
+impl Document {
+    /// Reads an entry. `None` if it is no message, or its text is erased. The log also holds messages that were refused.
+    pub fn load(tables: &dyn Tables, index: Index) -> Option<Self> {
+        let mut entry = tables.entry(index).filter(|entry| text(entry).is_some())?;
+        present(tables, &mut entry);
+        text(&entry)??;
+        let (operation, author) = (entry.payload.operation()?, entry.author.id(index));
+        let timeline = Timeline::between(author, operation.handler().conversation()?.id(index));
+        let has_files = operation.extensions().is_some_and(|extensions| !extensions.files.is_empty());
+        let uploads = if has_files { tables.all(List::Uploads(index)) } else { Vec::new() };
+        let uploads = uploads.iter().filter_map(|row| tables.entry(row.index)).collect();
+        Some(Self { timeline, author, time: entry.first_written().0, entry, uploads })
+    }
+
+    /// Its text, and the names of its files.
+    pub fn texts(&self) -> impl Iterator<Item = &str> {
+        let names = self.uploads.iter().filter_map(|entry| match entry.payload.operation()? {
+            Operation::StartUpload(upload) => upload.name.as_str(),
+            _ => None,
+        });
+        text(&self.entry).flatten().into_iter().chain(names)
+    }
+}
+
+/// `Some(None)` for a message whose text is erased.
+fn text(entry: &Entry) -> Option<Option<&str>> {
+    Some(entry.payload.operation()?.text()?.as_str())
+}

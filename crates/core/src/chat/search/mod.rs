@@ -1,0 +1,62 @@
+//! What a search finds.
+//!
+//! An index only proposes candidates. Each one is read from the log as it is now, and compared with the [`Criteria`]. So
+//! deleted and replaced words leave the results at once, and a search without any index gives the same results, slowly.
+//!
+//! This is the only part of the core that uses Unicode tables. No replicated state depends on it.
+
+mod criteria;
+mod dates;
+mod document;
+mod rewrites;
+pub(super) mod syntax;
+mod words;
+
+pub use criteria::{Criteria, Phrase, PhraseWord, Scope, highlighted_spans};
+pub use document::Document;
+pub use rewrites::last_rewrite;
+pub(super) use rewrites::{edited_since, note_rewrites};
+pub use words::{WORDS_VERSION, Word, Words};
+
+use crate::log::Index;
+
+/// Narrows a search down.
+pub trait SearchIndex {
+    /// Proposes messages of a stretch of the log that ends at `last`. `None` if that entry is not indexed.
+    fn candidates(&self, last: Index, criteria: &Criteria) -> Option<Candidates>;
+
+    /// Whether the search must answer with what it has found so far.
+    fn is_late(&self) -> bool;
+
+    /// The percentage of the log that is indexed, while so much is missing that searches are slow.
+    fn progress(&self) -> Option<u8>;
+}
+
+/// The messages of a stretch of the log that may meet the criteria.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Candidates {
+    /// The first entry of the stretch.
+    pub first: Index,
+    /// The index does not know the edits after this entry.
+    pub as_of: Index,
+    /// In any order.
+    pub messages: Vec<Index>,
+}
+
+/// Makes a search read every entry.
+#[derive(Clone, Copy, Debug)]
+pub struct NoIndex;
+
+impl SearchIndex for NoIndex {
+    fn candidates(&self, _: Index, _: &Criteria) -> Option<Candidates> {
+        None
+    }
+
+    fn is_late(&self) -> bool {
+        false
+    }
+
+    fn progress(&self) -> Option<u8> {
+        None
+    }
+}

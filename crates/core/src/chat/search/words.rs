@@ -1,0 +1,172 @@
+//! Splits texts into words, and folds their case, accents and width.
+//!
+//! Chinese, Japanese, Korean and Thai do not mark where a word ends. Each of their characters counts as a word, and what a
+//! person types is searched as a phrase of them. Each emoji is a word too.
+
+use std::ops::Range;
+
+use caseless::Caseless;
+use unicode_normalization::UnicodeNormalization;
+use unicode_properties::{GeneralCategory, GeneralCategoryGroup, UnicodeGeneralCategory};
+
+/// Differs between builds that may split or fold a text differently. Raise the first number when the rules here change.
+pub const WORDS_VERSION: [u64; 4] = [
+    1,
+    unicode_normalization::UNICODE_VERSION.0 as u64,
+    unicode_properties::UNICODE_VERSION.0,
+    caseless::UNICODE_VERSION.0,
+];
+
+/// The words of a text.
+#[derive(Clone, Debug)]
+pub struct Words {
+    folded: String,
+    bounds: Vec<Bounds>,
+    /// How the last word began, while it can still grow.
+    open: Option<Class>,
+}
+
+/// A word of a text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Word<'a> {
+    /// The form in which it is compared. Never empty.
+    pub folded: &'a str,
+    /// Its bytes in the text.
+    pub span: Range<usize>,
+    /// Whether it directly follows another character of a script without spaces.
+    pub is_joined: bool,
+}
+
+#[derive(Clone, Debug)]
+struct Bounds {
+    folded: Range<usize>,
+    span: Range<usize>,
+    is_joined: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Class {
+    /// A letter or digit that forms a word with its neighbours.
+    Letter,
+    /// A character that is a word by itself.
+    Single,
+    /// A sign that changes the character before it, such as an Indic vowel.
+    Mark,
+    /// An accent, or something invisible.
+    Ignored,
+    Separator,
+}
+
+impl Words {
+    /// Splits a text.
+    pub fn of(text: &str) -> Self {
+        let (folded, bounds) = (String::with_capacity(text.len()), Vec::with_capacity(text.len() / 4));
+        let mut words = Self { folded, bounds, open: None };
+        for (at, c) in text.char_indices() {
+            let span = at..at + c.len_utf8();
+            if c.is_ascii() {
+                words.push(c.to_ascii_lowercase(), class(c), span);
+            } else if stands_alone(c) {
+                words.push(c, Class::Single, span);
+            } else {
+                for c in std::iter::once(c).nfkd().default_case_fold().flat_map(without_stroke) {
+                    words.push(c, class(c), span.clone());
+                }
+            }
+        }
+        words
+    }
+
+    /// The word at this position.
+    pub fn get(&self, position: usize) -> Option<Word<'_>> {
+        let Bounds { folded, span, is_joined } = self.bounds.get(position)?.clone();
+        Some(Word { folded: &self.folded[folded], span, is_joined })
+    }
+
+    /// All words, in order.
+    pub fn iter(&self) -> impl Iterator<Item = Word<'_>> {
+        (0..).map_while(|position| self.get(position))
+    }
+
+    fn push(&mut self, c: char, class: Class, span: Range<usize>) {
+        match (class, self.open, self.bounds.last_mut()) {
+            (Class::Ignored, Some(_), Some(last)) => last.span.end = span.end,
+            (Class::Mark, Some(_), Some(last)) | (Class::Letter, Some(Class::Letter), Some(last)) => {
+                self.folded.push(c);
+                (last.folded.end, last.span.end) = (self.folded.len(), span.end);
+            }
+            (Class::Letter | Class::Single, open, _) => {
+                let start = self.folded.len();
+                self.folded.push(c);
+                let is_joined = class == Class::Single && open == Some(Class::Single);
+                self.bounds.push(Bounds { folded: start..self.folded.len(), span, is_joined });
+                self.open = Some(class);
+            }
+            _ => self.open = None,
+        }
+    }
+}
+
+/// Symbols and lone Korean letters. Decomposed, `™` and `ㅠ` would become part of the word before them.
+fn stands_alone(c: char) -> bool {
+    matches!(c, '\u{3131}'..='\u{318e}')
+        || matches!(c.general_category(), GeneralCategory::OtherSymbol | GeneralCategory::Unassigned)
+}
+
+/// Latin letters that people type without their stroke or ligature, although Unicode does not decompose them.
+fn without_stroke(c: char) -> impl Iterator<Item = char> {
+    let (first, second) = match c {
+        'æ' => ('a', Some('e')),
+        'œ' => ('o', Some('e')),
+        'đ' => ('d', None),
+        'ħ' => ('h', None),
+        'ı' => ('i', None),
+        'ł' => ('l', None),
+        'ø' => ('o', None),
+        c => (c, None),
+    };
+    std::iter::once(first).chain(second)
+}
+
+fn class(c: char) -> Class {
+    match c {
+        _ if c.is_ascii_alphanumeric() => Class::Letter,
+        // Thai uses the zero width space between words.
+        '\0'..='\x7f' | '\u{200b}' => Class::Separator,
+        // Accents, Arabic's stretching line, variation selectors, the keycap, and skin tones.
+        '\u{300}'..='\u{36f}'
+        | '\u{640}'
+        | '\u{1ab0}'..='\u{1aff}'
+        | '\u{1dc0}'..='\u{1dff}'
+        | '\u{20d0}'..='\u{20ff}'
+        | '\u{fe00}'..='\u{fe0f}'
+        | '\u{fe20}'..='\u{fe2f}'
+        | '\u{1f3fb}'..='\u{1f3ff}'
+        | '\u{e0100}'..='\u{e01ef}' => Class::Ignored,
+        // The vowel and the last consonant of a Korean syllable.
+        '\u{1160}'..='\u{11ff}' => Class::Mark,
+        _ => match c.general_category_group() {
+            // Hebrew and Arabic are mostly written without their vowel signs.
+            GeneralCategoryGroup::Mark if matches!(c, '\u{590}'..='\u{6ff}') => Class::Ignored,
+            GeneralCategoryGroup::Mark => Class::Mark,
+            GeneralCategoryGroup::Letter | GeneralCategoryGroup::Number if lacks_spaces(c) => Class::Single,
+            GeneralCategoryGroup::Letter | GeneralCategoryGroup::Number => Class::Letter,
+            _ if c.general_category() == GeneralCategory::Format => Class::Ignored,
+            _ => Class::Separator,
+        },
+    }
+}
+
+/// Thai, Lao, Burmese, Korean, Khmer, and the Chinese and Japanese scripts.
+const fn lacks_spaces(c: char) -> bool {
+    matches!(
+        c,
+        '\u{e00}'..='\u{eff}'
+            | '\u{1000}'..='\u{109f}'
+            | '\u{1100}'..='\u{115f}'
+            | '\u{1780}'..='\u{17ff}'
+            | '\u{3000}'..='\u{9fff}'
+            | '\u{f900}'..='\u{faff}'
+            | '\u{20000}'..='\u{3ffff}'
+    )
+}

@@ -1,0 +1,109 @@
+//! Completes a state that was read from a snapshot.
+//!
+//! A snapshot holds nothing erasable. Of each name, text and password hash it has only the entry, from which they are read again.
+
+use std::sync::Arc;
+
+use super::erasable_text::ErasableText;
+use super::operation::Field;
+use super::request_ring::RequestBlock;
+use super::state::ChatState;
+use super::tokens::Purpose;
+use crate::log::{Entry, Index, NameKind, NameRef, Text};
+
+/// Reads what a snapshot refers to.
+pub trait SnapshotSource {
+    /// An entry of the log, with or without the bytes of its chunk.
+    fn entry(&self, index: Index) -> Option<Entry>;
+
+    /// The bytes of the [`RequestBlock`] with that name.
+    fn block(&self, name: &str) -> Option<Vec<u8>>;
+}
+
+/// Reads erasable data from the log. Each method returns `None` if the entry is missing, and an empty text for an erased one.
+pub(super) struct Texts<'a> {
+    source: &'a dyn SnapshotSource,
+    /// Several texts are often in one entry.
+    last: Option<Entry>,
+}
+
+impl Texts<'_> {
+    fn entry(&mut self, index: Index) -> Option<&mut Entry> {
+        if self.last.as_ref().is_none_or(|last| last.index != index) {
+            self.last = self.source.entry(index);
+        }
+        self.last.as_mut()
+    }
+
+    fn field(&mut self, index: Index, mut pick: impl FnMut(Field<'_>) -> Option<Text>) -> Option<Text> {
+        let fields = self.entry(index)?.payload.operation_mut()?.fields_mut();
+        Some(fields.into_iter().find_map(&mut pick).unwrap_or(Text::Erased([0; 16])))
+    }
+
+    /// Gives a text the content of the field `key` of its entry.
+    pub(super) fn fill(&mut self, text: &mut ErasableText, key: &str) -> Option<()> {
+        let found = self.field(text.set, |field| match field {
+            Field::Text(name, text) if name == key => Some(text.clone()),
+            _ => None,
+        })?;
+        *text = ErasableText::new(text.set, &found);
+        Some(())
+    }
+
+    pub(super) fn password_hash(&mut self, index: Index) -> Option<Arc<str>> {
+        let found = self.field(index, |field| match field {
+            Field::Hash(Some(hash)) => Some(hash.0.clone()),
+            _ => None,
+        })?;
+        Some(found.as_str().unwrap_or_default().into())
+    }
+
+    /// The name that an entry introduces.
+    pub(super) fn name(&mut self, kind: NameKind, index: Index) -> Option<Text> {
+        let author = match &self.entry(index)?.author {
+            NameRef::New(name) if kind == NameKind::User => Some(name.clone()),
+            _ => None,
+        };
+        let named = self.field(index, |field| match field {
+            Field::NewName(of, _, NameRef::New(name)) if of == kind => Some(name.clone()),
+            _ => None,
+        });
+        author.or(named)
+    }
+}
+
+impl ChatState {
+    pub(crate) fn request_blocks(&self) -> Vec<Arc<RequestBlock>> {
+        self.dedup_table.blocks()
+    }
+
+    /// Reads everything that deserializing has left empty. Returns `None` if any of it is missing.
+    pub(crate) fn load(&mut self, source: &dyn SnapshotSource) -> Option<()> {
+        self.dedup_table.load(&|name| source.block(name))?;
+        let texts = &mut Texts { source, last: None };
+        self.users.load(NameKind::User, texts)?;
+        self.channels.load(NameKind::Channel, texts)?;
+        self.accounts.load(texts)?;
+        self.profiles.load(texts)?;
+        self.files.load(texts)?;
+        for subject in self.subjects.values_mut() {
+            texts.fill(subject, "subject")?;
+        }
+        for title in self.channel_access.values_mut().filter_map(|access| access.title.as_mut()) {
+            texts.fill(title, "title")?;
+        }
+        for link in self.invitation_links.values_mut() {
+            texts.fill(&mut link.secret, "secret")?;
+        }
+        for token in self.tokens.by_id.values_mut() {
+            if let Purpose::Account(label) = &mut token.purpose {
+                texts.fill(label, "name")?;
+            }
+        }
+        for subscription in self.subscriptions.by_id.values_mut() {
+            let keys = ["endpoint", "p256dh", "auth", "language", "page", "signing_key"];
+            subscription.texts.iter_mut().zip(keys).try_for_each(|(text, key)| texts.fill(text, key))?;
+        }
+        Some(())
+    }
+}

@@ -1,0 +1,285 @@
+//! What searches find, and for whom.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use papo_core::chat::query::{Asker, BadKey, Plan, QueryHandler, QueryReply, Search};
+use papo_core::chat::search::{Candidates, Criteria, SearchIndex, highlighted_spans};
+use proptest::prelude::*;
+
+use super::*;
+
+fn search(chat: &mut MemoryChat, user: &str, query: &str) -> Value {
+    chat.ask(user, "search", json!({"query": query, "limit": 50})).expect("every text is a query")
+}
+
+fn hits(chat: &mut MemoryChat, user: &str, query: &str) -> Vec<Index> {
+    indices(&search(chat, user, query)["messages"])
+}
+
+#[test]
+fn words_are_found_in_any_spelling_and_highlighted_as_written() {
+    let none = Value::Null;
+    for (text, query, highlights) in [
+        ("O **Orçamento** saiu, o ORCAMENTO!", "orcamento", json!(["Orçamento", "ORCAMENTO"])),
+        ("Sa\u{303}o Paulo", "SÃO", json!(["Sa\u{303}o"])),
+        (
+            "ｆｕｌｌ Straße Łódź İzmir Papo™",
+            "full strasse lodz izmir papo",
+            json!(["ｆｕｌｌ", "Straße", "Łódź", "İzmir", "Papo"]),
+        ),
+        ("Привет, ΟΔΌΣ", "привет οδος", json!(["Привет", "ΟΔΌΣ"])),
+        ("كَتَبَ", "كتب", json!(["كَتَبَ"])),
+        ("किताब", "कताब", none.clone()),
+        ("casamento", "casa", none.clone()),
+        ("casamento na casa", "casa*", json!(["casamento", "casa"])),
+        ("bom dia", "dia bom", json!(["dia", "bom"])),
+        ("bom dia", "bom tarde", none.clone()),
+        ("Bom, dia", "\"bom dia\"", json!(["Bom, dia"])),
+        ("bom dia", "“dia bom”", none.clone()),
+        ("bom bom dia", "\"bom dia", json!(["bom dia"])),
+        ("bom dia", "\"bom di\"*", json!(["bom dia"])),
+        ("veja user_id em a.b/c", "user_id a.b", json!(["user_id", "a.b"])),
+        ("我明天去北京开会", "北京", json!(["北京"])),
+        ("北方的京剧", "北京", none.clone()),
+        ("东北，京城", "北京", none.clone()),
+        ("用Rust写", "rust", json!(["Rust"])),
+        ("新しいｶﾞｲﾄﾞです", "ガイド", json!(["ｶﾞｲﾄﾞ"])),
+        ("かき", "がき", none.clone()),
+        ("서울에서 안녕ㅠㅠ", "서울 안녕", json!(["서울", "안녕"])),
+        ("한국", "하", none.clone()),
+        ("ฉันรักภาษาไทยมาก", "ภาษาไทย", json!(["ภาษาไทย"])),
+        ("feito👍🏽", "👍", json!(["👍🏽"])),
+        ("this AND that, NEAR(x)", "and NEAR( -x ^that", json!(["AND", "NEAR", "x", "that"])),
+        ("de: Ana, before:logo", "de: ana before:logo", json!(["de", "Ana", "before:logo"])),
+        ("???", "???", none.clone()),
+        ("nada", "", none),
+    ] {
+        let mut chat = team();
+        say(&mut chat, "ana", "geral", text);
+        assert_eq!(
+            search(&mut chat, "bia", query)["messages"][0]["highlights"],
+            highlights,
+            "{query} in {text}"
+        );
+    }
+}
+
+#[test]
+fn filters_name_people_and_conversations_in_both_languages() {
+    let mut chat = team();
+    chat.must("José Lima", "login", json!({"hash": "$argon2id$"}));
+    chat.must("caio", "profile", json!({"display_name": "Caio Souza", "display_key": "caio souza"}));
+    let of_ana = say(&mut chat, "ana", "geral", "plano");
+    let of_caio = say(&mut chat, "caio", "geral", "plano");
+    let of_jose = say(&mut chat, "José Lima", "geral", "outro");
+    let secret = say(&mut chat, "bia", "cofre", "plano");
+    let private = chat.must("ana", "message", json!({"dst": "bia", "message": "plano"}));
+    let note = chat.must("bia", "message", json!({"dst": "bia", "message": "plano"}));
+    chat.must("ana", "rename", json!({"channel": "cofre", "title": "Reunião Secreta"}));
+    for (query, expected) in [
+        ("plano", vec![note, private, secret, of_caio, of_ana]),
+        ("plano from:ana", vec![private, of_ana]),
+        ("DE:@Ana em:#geral", vec![of_ana]),
+        ("from: @ana from:caio in:geral", vec![of_caio, of_ana]),
+        ("de:\"caio souza\"", vec![of_caio]),
+        ("from:@\"jose lima\"", vec![of_jose]),
+        ("from:jose", vec![of_jose]),
+        ("de:eu", vec![note, secret]),
+        ("in:@ana", vec![private]),
+        ("in:ana in:cofre", vec![private, secret]),
+        ("in:me", vec![note]),
+        ("in:#reuniao-secreta", vec![secret]),
+    ] {
+        assert_eq!(hits(&mut chat, "bia", query), expected, "{query}");
+    }
+    let found = search(&mut chat, "bia", "in:ana in:cofre")["messages"].take();
+    assert_eq!(
+        [&found[0]["with"], &found[1]["channel"], &found[1]["title"]],
+        ["ana", "cofre", "Reunião Secreta"]
+    );
+    let unknown = json!({"messages": [], "more": false, "unknown": ["from:\"zé ninguém\"", "in:#ana"]});
+    assert_eq!(search(&mut chat, "bia", "plano from:\"zé ninguém\" in:#ana in:geral"), unknown);
+}
+
+#[test]
+fn dates_leave_out_the_period_that_they_name_in_the_askers_zone() {
+    let mut chat = team();
+    // On 3, 4 and 5 November 2025, at 21:14 UTC.
+    let [third, fourth, fifth] = [0, 24, 24].map(|hours| {
+        chat.time = chat.time.plus(Duration::from_hours(hours));
+        say(&mut chat, "ana", "geral", "oi")
+    });
+    for (query, utc_offset, expected) in [
+        ("before:2025-11-04", 0, vec![third]),
+        ("oi depois:04/11/2025", 0, vec![fifth]),
+        ("after:2025-11-03 antes:hoje", 0, vec![fourth]),
+        ("after:yesterday", 0, vec![fifth]),
+        ("after:2025-11-04", 180, vec![fifth, fourth]),
+        ("after:2025-10 before:2026", -180, vec![fifth, fourth, third]),
+        ("after:11/2025", 0, vec![]),
+        ("after:0001 before:9999-12-31", 0, vec![fifth, fourth, third]),
+        ("after:9999", 0, vec![]),
+        ("before:2026-02-30", 0, vec![]),
+    ] {
+        let page = chat.ask("bia", "search", json!({"query": query, "utc_offset": utc_offset})).unwrap();
+        assert_eq!(indices(&page["messages"]), expected, "{query}");
+    }
+    assert_eq!(
+        Search { utc_offset: Some(1441), ..Search::default() }.check(),
+        Err(BadKey::Range("utc_offset"))
+    );
+}
+
+#[test]
+fn people_find_only_what_they_may_read_now() {
+    let mut chat = team();
+    let public = say(&mut chat, "ana", "geral", "plano");
+    let secret = say(&mut chat, "ana", "cofre", "plano");
+    let private = chat.must("ana", "message", json!({"dst": "caio", "message": "plano"}));
+    chat.tries("dora", "publish", json!({"channel": "cofre", "message": "plano"}))
+        .expect_err("she is no member");
+    assert_eq!(hits(&mut chat, "bia", "plano"), [secret, public]);
+    assert_eq!(hits(&mut chat, "caio", "plano"), [private, public]);
+    assert_eq!(hits(&mut chat, "dora", "from:ana"), [public], "public channels need no membership");
+    assert_eq!(search(&mut chat, "dora", "in:#cofre")["unknown"], json!(["in:#cofre"]));
+    assert_eq!(
+        chat.ask("zed", "search", json!({"query": "plano"})),
+        Err(papo_core::chat::Refusal::NotAuthenticated)
+    );
+
+    chat.must("ana", "remove", json!({"channel": "cofre", "user": "bia"}));
+    assert_eq!(hits(&mut chat, "bia", "plano"), [public]);
+    chat.must("ana", "delete_channel", json!({"channel": "geral"}));
+    assert_eq!(hits(&mut chat, "ana", "plano"), [private, secret], "before its texts are erased");
+    chat.must("dora", "channel", json!({"channel": "geral"}));
+    assert_eq!(hits(&mut chat, "dora", "in:geral"), [0; 0]);
+}
+
+#[test]
+fn a_message_is_found_as_it_is_now_with_the_names_of_its_files() {
+    let mut chat = team();
+    let file = chat.upload("ana", "Relatório_2026.pdf", b"GIF", true).unwrap();
+    chat.upload("ana", "relatorio unsent.pdf", b"GIF", true).unwrap();
+    let root =
+        chat.must("ana", "publish", json!({"channel": "geral", "message": "primeiro", "files": [file]}));
+    let answer = reply(&mut chat, "bia", root);
+    for text in ["segundo", "terceiro"] {
+        chat.must("ana", "edit", json!({"target": root, "message": text}));
+    }
+    assert_eq!(
+        ["primeiro", "segundo", "terceiro"].map(|query| hits(&mut chat, "bia", query).len()),
+        [0, 0, 1]
+    );
+    let mut expected = page(&mut chat, json!({}))["messages"].take();
+    (expected[0]["channel"], expected[0]["highlights"]) =
+        (json!("geral"), json!(["terceiro", "Relatório", "2026.pdf"]));
+    assert_eq!(search(&mut chat, "bia", "terceiro relatorio 2026.pdf")["messages"], expected);
+    assert_eq!(hits(&mut chat, "bia", "\"terceiro relatorio\""), [0; 0]);
+
+    chat.must("ana", "delete", json!({"target": root}));
+    assert_eq!(hits(&mut chat, "bia", "relatorio"), [0; 0]);
+    let found = search(&mut chat, "bia", "in:geral")["messages"].take();
+    assert_eq!((indices(&found), &found[0]["reply_to"]), (vec![answer], &json!(root)));
+}
+
+/// Is late at every so many looks.
+struct Impatient(Cell<u32>, u32);
+
+impl SearchIndex for Impatient {
+    fn candidates(&self, _: Index, _: &Criteria) -> Option<Candidates> {
+        None
+    }
+
+    fn is_late(&self) -> bool {
+        self.0.replace(self.0.get() + 1).is_multiple_of(self.1)
+    }
+
+    fn progress(&self) -> Option<u8> {
+        None
+    }
+}
+
+#[test]
+fn pages_hold_every_hit_once_wherever_a_limit_or_a_deadline_cuts_them() {
+    let mut chat = team();
+    let said = (0..150).map(|number| say(&mut chat, "ana", "geral", ["oi", "oi", "tchau"][number % 3]));
+    let mut all: Vec<_> =
+        said.enumerate().filter(|(number, _)| number % 3 < 2).map(|(_, index)| index).collect();
+    all.reverse();
+    for (limit, looks) in
+        [(Some(0), 1000), (None, 1000), (Some(1000), 1000), (Some(7), 1), (Some(7), 11), (None, 65)]
+    {
+        let mut query = Search { query: "oi".to_owned(), limit, ..Search::default() };
+        let (mut found, index) = (Vec::new(), Impatient(Cell::new(1), looks));
+        loop {
+            let user = chat.user("bia");
+            let asker =
+                Asker { chat: &chat.state, live: &mut chat.live, now: chat.now, time: chat.time, user };
+            let Ok(Plan::Search(read)) = query.plan(asker) else { panic!("it reads") };
+            let Ok(QueryReply::Search(page)) = read.run(&chat.tables, &index).run(&chat.state, &|_| {})
+            else {
+                panic!("it is answered")
+            };
+            assert!(page.messages.len() as u64 <= limit.map_or(20, |limit| limit.clamp(1, 50)));
+            found.extend(page.messages.iter().map(|hit| hit.message.index));
+            query.before = page.next;
+            if !page.more {
+                break;
+            }
+        }
+        assert_eq!(found, all, "{limit:?}, {looks}");
+    }
+}
+
+#[test]
+fn a_search_finds_what_the_pages_of_its_asker_show() {
+    for seed in 0..4 {
+        let mut chat = busy_team(seed, 150);
+        for user in USERS.into_iter().filter(|user| chat.user(user).is_some()).collect::<Vec<_>>() {
+            let messages: Vec<_> =
+                chat.records().filter(|it| it.text().is_some_and(|it| it.contains("texto"))).collect();
+            let shown = messages
+                .iter()
+                .rev()
+                .filter(|it| chat.ask(user, "messages", json!({"link": it.link()})).is_ok());
+            let expected: Vec<_> = shown.map(|it| it.index).take(50).collect();
+            assert_eq!(hits(&mut chat, user, "texto"), expected, "seed {seed}, {user}");
+        }
+    }
+}
+
+/// Pieces of queries, and any characters.
+const TYPED: &str = "(from:|em:|before:|depois：|2025|-11|/|hoje|eu|ana|geral|[\"“”*@# \n\0]|北|\u{301}|ﷺ|ㅠ|\\PC|\\p{M}){0,16}";
+
+proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
+    #[test]
+    fn anything_is_a_query_and_a_quoted_text_finds_itself(text in TYPED, query in TYPED, utc_offset in -1440..=1440) {
+        let (mut chat, text) = (team(), format!("a {text}"));
+        let said = say(&mut chat, "ana", "geral", &text);
+        let quoted = format!("\"{}", text.replace(['"', '“', '”', '„', '«', '»', '＂', '「', '」'], " "));
+        prop_assert_eq!(hits(&mut chat, "bia", &quoted), [said]);
+        for query in [query, text.clone(), quoted] {
+            let page = chat.ask("bia", "search", json!({"query": query, "utc_offset": utc_offset})).unwrap();
+            for hit in list(&page["messages"]) {
+                let pieces: Vec<String> = serde_json::from_value(hit["highlights"].clone()).unwrap();
+                prop_assert!(pieces.iter().all(|piece| !piece.is_empty() && text.contains(piece)));
+                let spans = highlighted_spans(&text, &pieces);
+                prop_assert!(spans.is_sorted_by(|one, next| one.end < next.start));
+                prop_assert!(spans.into_iter().all(|span| text.get(span).is_some()));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_query_as_long_as_a_request_is_searched_by_its_beginning() {
+    let mut chat = team();
+    let words: Vec<_> = (0..9000).map(|number| format!("w{number}")).collect();
+    let said = say(&mut chat, "ana", "geral", &words[..100].join(" "));
+    for query in [words.join(" "), words.join("-"), "from:ana ".repeat(7000)] {
+        assert_eq!(hits(&mut chat, "bia", &query), [said]);
+    }
+}

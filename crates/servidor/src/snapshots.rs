@@ -1,0 +1,66 @@
+//! Decides when to take a snapshot, and holds it back until the disk has everything that it relies on.
+
+use std::time::{Duration, Instant};
+
+use papo_core::log::Index;
+use papo_core::replica::{Replica, Snapshot, WriteId};
+
+use crate::indexing::Indexing;
+
+/// The pause after a snapshot is at least this many times as long as taking it held up the servidor.
+const PAUSE_FACTOR: u32 = 200;
+/// And at least this long for each entry of `--snapshot-entries`. Under load, its syncs would slow down the log's.
+const PAUSE_PER_ENTRY: Duration = Duration::from_millis(1);
+
+#[derive(Debug)]
+pub(crate) struct Snapshots {
+    store: papo_store::Snapshots,
+    /// How many entries make a new one worthwhile.
+    entries: u32,
+    /// The index of the last one.
+    last: Index,
+    not_before: Instant,
+    /// The last write that was queued, and the last that is durable.
+    queued: WriteId,
+    durable: WriteId,
+    /// A snapshot, and the write that it waits for.
+    waiting: Option<(Snapshot, WriteId)>,
+}
+
+impl Snapshots {
+    pub(crate) fn new(store: papo_store::Snapshots, entries: u32, last: Index) -> Self {
+        Self { store, entries, last, not_before: Instant::now(), queued: 0, durable: 0, waiting: None }
+    }
+
+    pub(crate) const fn wrote(&mut self, id: WriteId) {
+        self.queued = id;
+    }
+
+    pub(crate) const fn stored(&mut self, id: WriteId) {
+        self.durable = id;
+    }
+
+    /// Call it when all outputs of the replica are carried out.
+    pub(crate) fn turn(&mut self, replica: &Replica, indexing: &mut Indexing) {
+        let applied = replica.chat().last_applied();
+        if applied >= self.last + Index::from(self.entries) && self.waiting.is_none() {
+            let began = Instant::now();
+            if began >= self.not_before {
+                self.waiting = replica.snapshot().map(|snapshot| (snapshot, self.queued));
+                self.last = applied;
+                self.not_before =
+                    began + (began.elapsed() * PAUSE_FACTOR).max(PAUSE_PER_ENTRY * self.entries);
+            }
+        }
+        if let Some((snapshot, _)) = self.waiting.take_if(|(_, write)| *write <= self.durable) {
+            let sender = self.store.sender();
+            // The views save what they were given before they answer.
+            let save = move |saved: Result<(), _>| {
+                if saved.is_ok() {
+                    sender.save(snapshot);
+                }
+            };
+            indexing.views().tables(|_| (), save);
+        }
+    }
+}

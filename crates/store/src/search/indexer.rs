@@ -1,0 +1,257 @@
+//! Builds the segments that are missing, newest first, and replaces those that hold erased words.
+//!
+//! While the chat is busy, it pauses between small steps. A low priority would not do: the thread would be descheduled while
+//! it holds SQLite's locks, and the log's writer would wait for it.
+
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::sync::mpsc::{Receiver, RecvTimeoutError};
+use std::time::{Duration, Instant};
+
+use papo_core::chat::search::{Document, last_rewrite};
+use papo_core::log::Index;
+
+use super::catalog::Catalog;
+use super::segment::Header;
+use super::terms::{self, Posting};
+use crate::views::{SavedViews, ViewsReader, ViewsSource};
+
+/// So few entries at the end of the log are not worth a segment.
+const TAIL: Index = 512;
+/// How many entries a [`terms::Place`] can tell apart.
+const MAX_ENTRIES: Index = 1 << 16;
+/// A long gap is filled from its end, this many entries at a time.
+const STRETCH: Index = 4 * MAX_ENTRIES;
+
+/// A segment ends with the message that reaches this many postings: about 28,000 messages of twelve words.
+const POSTINGS: usize = 416 * 1024;
+/// One that is built again may have more, so that longer edits do not split it.
+const REBUILT_POSTINGS: usize = 480 * 1024;
+/// With room for one more message: 8 MiB.
+const CAPACITY: usize = 512 * 1024;
+
+/// How many entries one step reads.
+const STEP: usize = 256;
+/// With more new entries a second, the chat is busy.
+const BUSY: f64 = 1000.0;
+/// Then a pause is this many times as long as the step before it.
+const YIELD: u32 = 49;
+const MAX_PAUSE: Duration = Duration::from_millis(200);
+
+/// How often it looks for erased words, and for a change in the load.
+const REVIEW: Duration = Duration::from_secs(1);
+/// How many of those intervals it builds nothing after a failure.
+const RETRY_REVIEWS: u32 = 10;
+/// The last bytes of the disk are left to the log.
+const RESERVE: u64 = 32 << 20;
+
+type Failure = Box<dyn Error>;
+
+/// The thread's state.
+pub(super) struct Indexer {
+    catalog: Arc<Catalog>,
+    erase_within: Duration,
+    /// By the first entry and the `as_of` of a segment.
+    freshness: BTreeMap<(Index, Index), Freshness>,
+    build: Option<Build>,
+    /// The time of the last review, and the last entry then.
+    reviewed: Option<(Instant, Index)>,
+    is_busy: bool,
+    /// When work failed, unless a segment was added since.
+    failed_at: Option<Instant>,
+}
+
+/// Whether a segment holds erased words.
+#[derive(Clone, Copy)]
+struct Freshness {
+    /// It held none at this time.
+    clean_at: Instant,
+    /// The entries up to this one were considered.
+    checked: Index,
+    /// One of them that has erased something in it.
+    dirtied_by: Option<Index>,
+}
+
+/// A segment in memory.
+struct Build {
+    header: Header,
+    /// The last entry that it is to cover.
+    until: Index,
+    max_postings: usize,
+    postings: Vec<Posting>,
+    saved: Arc<SavedViews>,
+    began: Instant,
+}
+
+impl Indexer {
+    pub(super) fn new(catalog: Arc<Catalog>, erase_within: Duration) -> Self {
+        let freshness = BTreeMap::new();
+        Self {
+            catalog,
+            erase_within,
+            freshness,
+            build: None,
+            reviewed: None,
+            is_busy: false,
+            failed_at: None,
+        }
+    }
+
+    /// Works until the sender of `stop` is dropped.
+    pub(super) fn run(mut self, source: &ViewsSource, stop: &Receiver<()>) {
+        let mut reader = None;
+        loop {
+            let turn =
+                source.open_once(&mut reader).map_err(Failure::from).and_then(|views| self.turn(views));
+            let pause = turn.unwrap_or_else(|error| {
+                if self.failed_at.replace(Instant::now()).is_none() {
+                    tracing::warn!(%error, "cannot update the search index: searches get slower until it works again");
+                }
+                self.build = None;
+                self.interval()
+            });
+            if stop.recv_timeout(pause) != Err(RecvTimeoutError::Timeout) {
+                return;
+            }
+        }
+    }
+
+    fn interval(&self) -> Duration {
+        REVIEW.min(self.erase_within / 8)
+    }
+
+    /// Does one step, and returns the pause after it.
+    fn turn(&mut self, views: &ViewsReader) -> Result<Duration, Failure> {
+        if self.reviewed.is_none_or(|(at, _)| at.elapsed() >= self.interval()) {
+            self.review(views)?;
+        }
+        if self.build.is_none() {
+            let saved = views.saved();
+            let missing = self.catalog.missing(saved.applied);
+            self.catalog
+                .indexed
+                .store(saved.applied - if missing < TAIL { 0 } else { missing }, Ordering::Relaxed);
+            self.build = self.next_build(views, saved)?;
+        }
+        let Some(mut build) = self.build.take() else { return Ok(self.interval()) };
+        let began = Instant::now();
+        build.step(views)?;
+        if build.header.last < build.until {
+            self.build = Some(build);
+        } else {
+            self.finish(build)?;
+        }
+        let yields = self.is_busy && self.due(views.saved().applied).is_none();
+        Ok(if yields { MAX_PAUSE.min(began.elapsed() * YIELD) } else { Duration::ZERO })
+    }
+
+    /// Finds the segments that hold erased words. Deletes those whose replacement would come too late.
+    fn review(&mut self, views: &ViewsReader) -> Result<(), Failure> {
+        let (now, saved) = (Instant::now(), views.saved());
+        if let Some((then, applied)) = self.reviewed.replace((now, saved.applied)) {
+            self.is_busy = (saved.applied - applied) as f64 > BUSY * (now - then).as_secs_f64();
+        }
+        self.catalog.load_once(views);
+        let reconciled = self.catalog.reconcile(views);
+        let mut freshness = BTreeMap::new();
+        for header in self.catalog.segments() {
+            // Nobody knows for how long a segment of an earlier process has been dirty, so it is due at once.
+            let clean_at = now.checked_sub(self.erase_within / 4).unwrap_or(now);
+            let known = self.freshness.get(&(header.first, header.as_of)).copied();
+            let mut it = known.unwrap_or(Freshness { clean_at, checked: header.as_of, dirtied_by: None });
+            if it.dirtied_by.is_none() && it.checked < saved.applied {
+                let rewrite = views.tables(&saved, |tables| last_rewrite(tables, &header.entries()))?;
+                (it.checked, it.dirtied_by) = (saved.applied, (rewrite > header.as_of).then_some(rewrite));
+            }
+            if it.dirtied_by.is_none() {
+                it.clean_at = now;
+            } else if now - it.clean_at >= self.erase_within / 4 * 3 {
+                self.catalog.discard(&header)?;
+                continue;
+            }
+            freshness.insert((header.first, header.as_of), it);
+        }
+        self.freshness = freshness;
+        Ok(reconciled?)
+    }
+
+    /// A dirty segment that has waited long enough for further erasures. A small one is cheap to build, and waits less.
+    fn due(&self, applied: Index) -> Option<Header> {
+        if self.freshness.values().all(|it| it.dirtied_by.is_none()) {
+            return None;
+        }
+        self.catalog.segments().into_iter().rev().find(|header| {
+            let share = (2.0 * header.length() as f64 / MAX_ENTRIES as f64).min(1.0);
+            self.freshness.get(&(header.first, header.as_of)).is_some_and(|it| {
+                it.dirtied_by.is_some_and(|entry| entry <= applied)
+                    && it.clean_at.elapsed() >= (self.erase_within / 4).mul_f64(share)
+            })
+        })
+    }
+
+    fn next_build(&self, views: &ViewsReader, saved: Arc<SavedViews>) -> Result<Option<Build>, Failure> {
+        if self.failed_at.is_some_and(|at| at.elapsed() < self.interval() * RETRY_REVIEWS) {
+            return Ok(None);
+        }
+        let dirty = self.due(saved.applied);
+        let next = dirty.map(|old| (old.first, old.last)).or_else(|| self.next_gap(saved.applied));
+        let Some((first, until)) = next else { return Ok(None) };
+        if views.free_bytes()? < RESERVE {
+            return Err("the disk is nearly full".into());
+        }
+        let log = views.log_identity(saved.applied)?.ok_or("the log lacks an entry that was applied")?;
+        let mut header = Header::new(first, saved.applied, log);
+        header.is_full = dirty.is_some_and(|old| old.is_full) || until - first >= MAX_ENTRIES;
+        let until = until.min(first + MAX_ENTRIES - 1);
+        let max_postings = if dirty.is_some() { REBUILT_POSTINGS } else { POSTINGS };
+        let postings = Vec::with_capacity(CAPACITY);
+        Ok(Some(Build { header, until, max_postings, postings, saved, began: Instant::now() }))
+    }
+
+    /// The first and the last entry of the newest stretch that is worth a segment.
+    fn next_gap(&self, applied: Index) -> Option<(Index, Index)> {
+        let mut gaps = self.catalog.gaps(applied).into_iter().map(|gap| gap.into_inner());
+        let (mut first, last) = gaps.rfind(|(first, last)| *last < applied || last - first + 1 >= TAIL)?;
+        // Takes in the small segments before it, so that each is less than half as long as the one before.
+        for before in self.catalog.segments().iter().rev().filter(|_| last == applied) {
+            if before.last + 1 == first && !before.is_full && before.length() <= 2 * (last - first + 1) {
+                first = before.first;
+            }
+        }
+        Some((first.max(last.saturating_sub(STRETCH) + 1), last))
+    }
+
+    fn finish(&mut self, Build { header, mut postings, began, .. }: Build) -> Result<(), Failure> {
+        postings.sort_unstable();
+        postings.dedup();
+        self.catalog.add(header, &postings)?;
+        let freshness = Freshness { clean_at: began, checked: header.as_of, dirtied_by: None };
+        self.freshness.insert((header.first, header.as_of), freshness);
+        self.failed_at = None;
+        Ok(())
+    }
+}
+
+impl Build {
+    /// Adds the next few entries.
+    fn step(&mut self, views: &ViewsReader) -> Result<(), Failure> {
+        let Self { header, until, max_postings, postings, saved, .. } = self;
+        let accepted = views.accepted(saved, header.last, STEP)?;
+        let reach = accepted.get(STEP - 1).map_or(*until, |last| (*last).min(*until));
+        views.tables_at_once(saved, |tables| {
+            for index in accepted.into_iter().take_while(|index| *index <= reach) {
+                let Some(message) = Document::load(tables, index) else { continue };
+                terms::add(postings, (index - header.first) as u16, &message);
+                header.times = (header.times.0.min(message.time), header.times.1.max(message.time));
+                if postings.len() >= *max_postings {
+                    (header.is_full, *until) = (true, index);
+                    break;
+                }
+            }
+        })?;
+        header.last = reach.min(*until);
+        Ok(())
+    }
+}

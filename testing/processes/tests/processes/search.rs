@@ -1,0 +1,63 @@
+//! Searches over HTTP, and erased words in the index of a servidor that is killed.
+
+use papo_kit::cluster::{Gateway, PATIENCE};
+use papo_kit::until;
+use serde_json::{Value, json};
+
+use crate::api::small_cluster;
+use crate::deleting::telling;
+
+#[test]
+fn words_that_were_deleted_just_before_a_crash_leave_the_index_after_it() {
+    let mut cluster = small_cluster();
+    // Only a start makes it rebuild anything within this test.
+    cluster.process("servidor-1").add_arguments(&["--search-erase-within=10000h".to_owned()]);
+    let restart = |cluster: &mut papo_kit::cluster::Cluster| {
+        cluster.process("servidor-1").start();
+        cluster.wait_until_whole();
+    };
+    cluster.process("servidor-1").kill9();
+    restart(&mut cluster);
+    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let (ana, bia) = (gateway.session("ana"), gateway.session("bia"));
+    let search = |bearer: &str, query: &str| {
+        let page = gateway.call(bearer, "search", &json!({ "query": query })).ok();
+        page["messages"]
+            .as_array()
+            .expect("a list")
+            .iter()
+            .map(|hit| hit["index"].clone())
+            .collect::<Vec<Value>>()
+    };
+    gateway.call(&ana, "channel", &json!({"channel": "cofre", "private": true})).ok();
+    let say = |text: &str, files: Value| {
+        gateway.call(&ana, "publish", &json!({"channel": "cofre", "message": text, "files": files})).ok()["index"].take()
+    };
+    let file = gateway.upload(&ana, "Planilha.ods", b"123").ok()["file"].take();
+    let (deleted, edited) = (say("Zebrafalsa", json!([file])), say("Gatovelho", json!([])));
+    assert_eq!(search(&ana, "planilha zebra*"), std::slice::from_ref(&deleted));
+    assert_eq!(search(&bia, "planilha"), [Value::Null; 0]);
+    assert_eq!(gateway.call("", "search", &json!({"query": "planilha"})).status, 401);
+    (0..512).for_each(|_| _ = say("mais", json!([])));
+    let (data, words) = (cluster.data("servidor-1"), ["zebrafalsa", "gatovelho", "planilha"]);
+    until("the index has the words", PATIENCE, || {
+        let folder = data.join("search");
+        (folder.is_dir() && words.iter().all(|word| !telling(&folder, &[word]).is_empty())).then_some(())
+    });
+
+    gateway.call(&ana, "delete", &json!({"target": deleted})).ok();
+    gateway.call(&ana, "edit", &json!({"target": edited, "message": "novo"})).ok();
+    assert_eq!(words.map(|word| search(&ana, word).len()), [0; 3]);
+    assert_eq!(search(&ana, "novo"), std::slice::from_ref(&edited));
+    cluster.process("servidor-1").kill9();
+    assert!(!telling(&data.join("search"), &words).is_empty());
+
+    restart(&mut cluster);
+    until("no file has them", PATIENCE, || {
+        telling(&data, &[&words[..], &["Zebrafalsa", "Gatovelho", "Planilha"]].concat())
+            .is_empty()
+            .then_some(())
+    });
+    assert_eq!(search(&ana, "novo"), [edited]);
+    assert!(!cluster.log_tail("servidor-1", 10_000).to_lowercase().contains("zebra"));
+}

@@ -1,0 +1,74 @@
+//! P12 for retention: nothing is erased before it has reached its age.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use papo_core::chat::Operation;
+use papo_core::chat::operation::ConversationRef;
+use papo_core::log::{Entry, Index, NameRef, Payload};
+
+use super::p3_convergence::at;
+use super::{Check, broken};
+
+/// The days that were last set for each channel, and for the whole chat. This does not ask the core.
+#[derive(Clone, Debug, Default)]
+pub struct Ages(BTreeMap<Option<Index>, u32>);
+
+impl Ages {
+    /// Records an entry that took effect. `log` holds the entries before it.
+    ///
+    /// # Errors
+    /// If it erases an entry that is younger than every age which applies to it.
+    pub fn accepted(&mut self, entry: &Entry, log: &[Arc<Entry>]) -> Check {
+        match &entry.payload {
+            Payload::Chat(Operation::SetRetention(setting)) => {
+                self.0.insert(channel_of(entry), setting.days);
+            }
+            Payload::Expire(expiry) => {
+                for erased in expiry.entries().map(|index| &log[at(index)]) {
+                    let ages = [None, channel_of(erased)].map(|of| self.0.get(&of).copied().unwrap_or(0));
+                    let has_reached =
+                        |days: u32| erased.time.plus(Duration::from_hours(24) * days) < entry.time;
+                    if !ages.into_iter().any(|days| days > 0 && has_reached(days)) {
+                        return broken(
+                            "P12 erased",
+                            format!("{} erased {} too early", entry.index, erased.index),
+                        );
+                    }
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+fn channel_of(entry: &Entry) -> Option<Index> {
+    match entry.payload.operation()?.handler().conversation()? {
+        ConversationRef::Channel(NameRef::ById(channel)) => Some(*channel),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_core::chat::Expiry;
+    use papo_core::chat::operation::SetRetention;
+
+    use super::super::testing::{entry, sentence};
+    use super::*;
+
+    #[test]
+    fn an_erasure_without_an_age_or_before_it_is_found() {
+        const DAY: i64 = 86_400_000_000_000;
+        let (mut ages, log) = (Ages::default(), [entry(1, 1, 1, 0)]);
+        let at = |time, payload| Entry { payload, ..Entry::clone(&entry(2, 1, 2, time)) };
+        let expire =
+            |time| at(time, Payload::Expire(Box::new(Expiry { refused: vec![1], ..Expiry::default() })));
+        assert!(ages.accepted(&expire(9 * DAY), &log).is_err());
+        assert_eq!(ages.accepted(&at(0, Payload::Chat(SetRetention::new(None, 2).into())), &log), Ok(()));
+        assert_eq!(sentence(ages.accepted(&expire(2 * DAY), &log)), "P12 erased: 2 erased 1 too early");
+        assert_eq!(ages.accepted(&expire(2 * DAY + 1), &log), Ok(()));
+    }
+}
