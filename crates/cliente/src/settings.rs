@@ -109,13 +109,15 @@ JSON events (--json): each has `event`, and
                       each with text, and user (not in the conversation) or ambiguous
   users, channels     users; channels: lists of names
   about               channel, subject, owner, private, users (its members), and if
-                      present title, archived, group, default
+                      present title, archived, group, default, retention_days
   history             channel or with, messages (as above), more (older ones exist)
   messages            a page of /messages, /thread, /open or /pins: channel or with,
                       older, newer, events, may, root of a thread, and messages as
                       they are now: index, user, message, timestamp, link, reactions,
                       replies, and if present edited, reply_to, mentions, mentions_all,
                       pinned, bot, color, files
+  search              more, messages (newest first; as in `messages`, each with channel
+                      or with, and highlights), and if present unknown, indexing
   directory           channels: each with channel, title, subject, private, archived,
                       group, joined, members (a count), and if present users, default
   unread              conversations: each with channel or with, unread, mentions,
@@ -133,11 +135,14 @@ JSON events (--json): each has `event`, and
                       and if present bot, channel; bots (names), may_create_bot
   preferences         conversations: each with channel or with, level; paused, and if
                       present paused_until
+  retention_policy    days (of the chat; 0 is off), may_set, channels: each with
+                      channel, days
   member_joined       channel, user, at (the index of the join)
   member_left         channel, user
   person              user: their display name, role, access or tokens have changed
   preferences_changed (none): /notify or /pause was used on some device
-                      (these four, `read` and `typing` may be lost or repeated)
+  expired             channel or with, before: older messages are being erased
+                      (these five, `read` and `typing` may be lost or repeated)
   uploading,          transfer (its number), name, bytes (so far), size: a few times
   downloading         a second; an upload is followed by the answer to its message
   saved               transfer, file (as in files), path: /download has saved one

@@ -4,11 +4,10 @@ use papo_client::operation::{
     ArchiveChannel, DeleteChannel, RenameChannel, TransferChannel, UnarchiveChannel,
 };
 use papo_client::query::{Directory, Presence, Unread};
-use papo_wire::names;
 
 use super::history::place;
 use super::messages::on;
-use super::{Action, Command, MessageAction, NONE, Takes, new_channel, words};
+use super::{Action, Command, MessageAction, NONE, Takes, new_channel, retention, words};
 use crate::language::{Both, say};
 
 pub(super) const COMMANDS: &[Command] = &[
@@ -137,6 +136,8 @@ pub(super) const COMMANDS: &[Command] = &[
             ))
         },
     },
+    retention::OF_CHANNEL,
+    retention::OF_CHAT,
     Command {
         words: &["apagar-canal", "delete-channel"],
         service: Some("delete_channel"),
@@ -154,9 +155,7 @@ pub(super) const COMMANDS: &[Command] = &[
         )],
         run: |here, typed, _| {
             let channel = here.channel()?;
-            let is_typed =
-                |name: &str| [name, &format!("#{name}")].map(names::key).contains(&names::key(typed));
-            if !is_typed(channel) && !here.title.is_some_and(is_typed) {
+            if !here.is_channel(typed) {
                 return Err(say!(
                     "\"{typed}\" não é o nome do canal atual; nada foi apagado.",
                     "\"{typed}\" is not the name of the current channel; nothing was deleted."

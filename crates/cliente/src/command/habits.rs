@@ -15,6 +15,7 @@ const HABITS: &[(&str, &[&str])] = &[
     ("/remove", &["kick", "ban"]),
     ("/who", &["names", "members"]),
     ("/channels", &["list"]),
+    ("/search", &["find", "grep", "lastlog"]),
     ("/people", &["whois"]),
     ("/promote", &["op", "admin"]),
     ("/demote", &["deop"]),

@@ -1,6 +1,6 @@
 //! The commands for single messages and threads.
 
-use super::history::{arguments, place};
+use super::history::{OLDER, arguments, place};
 use super::{Action, Command, MessageArgument, NONE, Takes};
 use crate::emoji;
 use crate::language::{Both, say};
@@ -141,6 +141,19 @@ pub(super) const COMMANDS: &[Command] = &[
             }
             // An address of the page ends with the link.
             Ok(Action::Open(link.rsplit('/').next().unwrap_or(link).to_owned()))
+        },
+    },
+    Command {
+        words: &["buscar", "search", "procurar", "pesquisar"],
+        service: Some("search"),
+        usage: Both("PALAVRAS|mais", "WORDS|more"),
+        help: Both(
+            "busca mensagens; aceita \"frase\", pala*, de:ana, em:#geral, antes:31/12/2026, depois:ontem",
+            "finds messages; takes \"a phrase\", pre*, from:ana, in:#geral, before:2026-12-31, after:yesterday",
+        ),
+        fields: &[(Both("Buscar", "Search for"), Takes::Text)],
+        run: |_, words, _| {
+            Ok(Action::Search((![OLDER.0, OLDER.1].contains(&words)).then(|| words.to_owned())))
         },
     },
     Command {

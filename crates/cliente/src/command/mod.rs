@@ -14,6 +14,7 @@ mod messages;
 mod notifications;
 mod period;
 mod programs;
+mod retention;
 mod table;
 mod team;
 mod words;
@@ -273,6 +274,12 @@ impl Here<'_> {
     /// The named channel, or the current one if the name is empty.
     fn channel_or<'a>(&'a self, named: &'a str) -> Result<&'a str, String> {
         if named.is_empty() { self.channel() } else { Ok(named) }
+    }
+
+    /// Whether this was typed to confirm the current channel.
+    fn is_channel(&self, typed: &str) -> bool {
+        let is_typed = |name: &str| [name, &format!("#{name}")].map(names::key).contains(&names::key(typed));
+        self.channel.is_some_and(is_typed) || self.title.is_some_and(is_typed)
     }
 
     /// The current channel, or an error message if there is none.

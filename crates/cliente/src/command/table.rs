@@ -46,6 +46,8 @@ pub(crate) enum Action {
     Messages(HistoryArguments),
     /// Show the message with this link among its neighbours.
     Open(String),
+    /// Search for this, or else continue the last search.
+    Search(Option<String>),
     On(MessageArgument, MessageAction),
     /// Send the files that the rest of the line names, with its text.
     Upload(ConversationArgument, String),

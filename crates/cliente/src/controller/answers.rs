@@ -94,6 +94,12 @@ impl<C: Chat> Controller<C> {
                 }
                 _ => return Some(Pending::Page(reading)),
             },
+            Pending::Search(mut searching) => match outcome {
+                RequestOutcome::Stored(Answer::Read(QueryReply::Search(page))) if searching.skips(page) => {
+                    Pending::Search(searching)
+                }
+                _ => return Some(Pending::Search(searching)),
+            },
             Pending::People(mut reading) => {
                 let RequestOutcome::Stored(Answer::Read(QueryReply::People(page))) = outcome else {
                     return Some(Pending::People(reading));
@@ -333,6 +339,10 @@ impl<C: Chat> Controller<C> {
             }
             (Pending::UnreadAtLogin, Answer::Read(QueryReply::Unread(counts))) => {
                 return self.notices.push(Notice::Unread(counts.clone()));
+            }
+            (Pending::Search(searching), Answer::Read(QueryReply::Search(page))) => {
+                self.show_hits(searching, page);
+                return self.notices.push(Notice::Reply(Box::new(answered)));
             }
             (Pending::Query(Query::Tokens(asked)), Answer::Read(QueryReply::Tokens(list))) => {
                 self.known.tokens = list.tokens.iter().map(|token| token.id.to_string()).collect();

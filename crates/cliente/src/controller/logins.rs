@@ -2,7 +2,7 @@
 
 use std::io;
 
-use papo_client::query::{Channels, Users};
+use papo_client::query::{Channels, Search, Users};
 use papo_client::{Ask, Failure, RequestId, Saved};
 use papo_wire::{Secret, names};
 
@@ -61,6 +61,8 @@ pub(super) struct Me {
     pub(super) last_own: Option<u64>,
     /// Whether the last line sent or edited that message.
     pub(super) has_just_written: bool,
+    /// What continues the last search, if there is more.
+    pub(super) older_hits: Option<Search>,
     pub(super) markers: Markers,
     pub(super) activity: Activity,
     pub(super) team: Team,
@@ -274,6 +276,7 @@ impl<C: Chat> Controller<C> {
             following,
             lost: Names::default(),
             is_open: false,
+            older_hits: None,
             state,
             file,
             unwritten: true,

@@ -111,7 +111,10 @@ impl<C: Chat> Controller<C> {
                 }
                 None => {
                     let of = self.current()?;
-                    self.act(&SeenMessage { index, of, thread: None, text: None, is_shown: false }, action)
+                    self.act(
+                        &SeenMessage { index, of, thread: None, text: None, time: None, is_shown: false },
+                        action,
+                    )
                 }
             },
             (None, MessageArgument::Last | MessageArgument::LastOwn) => {
@@ -211,7 +214,7 @@ impl<C: Chat> Controller<C> {
             Operation::SendToChannel(_) | Operation::SendMessage(_) => {
                 let (thread, text) = (record.thread(), record.text().map(str::to_owned));
                 thread.inspect(|root| seen.refer_to(*root, &of, None));
-                seen.insert(SeenMessage { index, of, thread, text, is_shown: true });
+                seen.insert(SeenMessage { index, of, thread, text, time: Some(record.time), is_shown: true });
             }
             Operation::EditMessage(edit) => {
                 seen.refer_to(edit.target, &of, edit.thread);

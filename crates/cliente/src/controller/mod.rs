@@ -14,6 +14,7 @@ mod pages;
 mod pending;
 mod presence;
 mod removal;
+mod search;
 mod team;
 #[cfg(test)]
 mod tests;
@@ -437,6 +438,7 @@ impl<C: Chat> Controller<C> {
             Action::Show(page) => self.show(page),
             Action::Messages(arguments) => self.read_messages(arguments)?,
             Action::Open(link) => self.read_page(PageQuery::link(link)),
+            Action::Search(text) => self.search(text)?,
             Action::On(message, action) => self.on_message(message, action)?,
             Action::Upload(to, line) => self.upload((self.destination(to)?, None), &line)?,
             Action::Download(file, folder) => self.download(vec![file], &folder, 0)?,

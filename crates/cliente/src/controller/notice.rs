@@ -1,7 +1,7 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use papo_client::query::{MessagePage, Person, TokenList, UnreadCounts};
+use papo_client::query::{MessagePage, Person, SearchPage, TokenList, UnreadCounts};
 use papo_client::{Answered, ConversationName, Failure, Record, RequestId, Shown, Signal};
 use papo_core::chat::FileInfo;
 use papo_markup::Emoji;
@@ -88,6 +88,12 @@ pub(crate) enum Notice {
         page: Box<MessagePage>,
         kind: PageKind,
     },
+    /// What a search has found.
+    Hits {
+        page: Box<SearchPage>,
+        /// Whether it continues after hits that were shown.
+        is_older: bool,
+    },
     People(Vec<Person>),
     /// The user's tokens, or the webhooks of a channel.
     Tokens {
@@ -100,6 +106,8 @@ pub(crate) enum Notice {
         user: String,
         has_joined: bool,
     },
+    /// Retention has erased messages that were shown of this conversation.
+    Expired(ConversationName),
     /// A person has logged in without a current channel, and follows these.
     Welcome(Vec<String>),
     /// What is unread after a login.
@@ -109,7 +117,7 @@ pub(crate) enum Notice {
         index: u64,
         link: String,
     },
-    /// The result of a search.
+    /// The emoji that have a name.
     Emoji(Vec<Emoji>),
     /// An invitation that the user can pass on.
     Invitation {

@@ -8,6 +8,7 @@ use papo_wire::Secret;
 
 use super::markers::{Place, marker};
 use super::pages::PageQuery;
+use super::search::SearchQuery;
 use super::team::PeopleQuery;
 use super::tokens::{Identify, TokenSource};
 use crate::command::{Action, ReadHistory};
@@ -55,6 +56,7 @@ pub(super) enum Pending {
         or_user: bool,
     },
     Page(Box<PageQuery>),
+    Search(SearchQuery),
     History(HistoryQuery),
     SetPassword(Secret),
     /// Free an upload that no message will use.
@@ -121,6 +123,7 @@ impl Pending {
             Self::Preferences => Ask::read(Preferences {}),
             Self::Marker(place, upto) => Ask::Read(marker(place, *upto).into()),
             Self::Page(reading) => Ask::Read(reading.query.clone().into()),
+            Self::Search(searching) => Ask::read(searching.query.clone()),
             Self::History(reading) => reading.ask(),
             Self::SetPassword(new) => Ask::SetPassword(new.clone()),
             Self::Discard(file) => CancelUpload { file: *file }.into(),
@@ -135,6 +138,7 @@ impl Pending {
             Self::Create { .. } => Both("o canal não foi criado", "the channel was not created"),
             Self::Enter { .. } => Both("não deu para entrar no canal", "you could not join the channel"),
             Self::SetPassword(_) => Both("a senha não mudou", "the password did not change"),
+            Self::Search(_) => Both("não deu para buscar", "the search failed"),
             Self::Invite(_) => Both("não há convite", "there is no invitation"),
             _ => Both("não deu", "that did not work"),
         }

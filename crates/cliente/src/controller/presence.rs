@@ -5,9 +5,10 @@ use std::time::{Duration, Instant};
 
 use papo_client::Signal;
 use papo_client::query::{Presence, Typing};
+use papo_core::clock::timestamp;
 
 use super::markers::Place;
-use super::messages::keys;
+use super::messages::{conversation, keys};
 use super::pending::Pending;
 use super::team::AFTER_SIGNAL;
 use super::{Chat, Controller, Notice};
@@ -100,6 +101,15 @@ impl<C: Chat> Controller<C> {
             (Signal::MemberLeft { channel, user, .. }, _) => self.member_changed(channel, user, None),
             (Signal::Person { .. }, _) => self.refresh_people(AFTER_SIGNAL),
             (Signal::PreferencesChanged, _) => self.refresh_preferences(AFTER_SIGNAL),
+            (Signal::Expired { channel, with, before }, _) => {
+                if let Some((of, before)) =
+                    conversation(channel.as_ref(), with.as_ref()).zip(timestamp::parse(before))
+                    && self.known.seen.expire(&of, before)
+                    && self.interactive
+                {
+                    self.notices.push(Notice::Expired(of));
+                }
+            }
             _ => {}
         }
         self.notices.push(Notice::Signal(signal));

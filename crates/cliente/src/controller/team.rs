@@ -111,7 +111,8 @@ impl<C: Chat> Controller<C> {
 
     /// Notes a user who has appeared. A newcomer may have a display name already.
     pub(super) fn meet(&mut self, user: &str) {
-        if self.known.users.find(user).is_none() {
+        // An operator has no name.
+        if !user.is_empty() && self.known.users.find(user).is_none() {
             self.known.users.insert(user);
             self.refresh_people(AFTER_SIGNAL);
         }

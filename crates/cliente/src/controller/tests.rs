@@ -3,6 +3,8 @@ mod files;
 mod habits;
 mod messages;
 mod person;
+mod retention;
+mod search;
 mod team;
 mod tokens;
 

@@ -4,6 +4,7 @@ use std::collections::{HashMap, VecDeque};
 
 use papo_client::ConversationName;
 use papo_client::query::PresentMessage;
+use papo_core::clock::{WallTime, timestamp};
 
 use crate::command::{Label, MOST_HISTORY};
 
@@ -20,14 +21,17 @@ pub(crate) struct SeenMessage {
     pub(crate) thread: Option<u64>,
     /// `None` if it is deleted, or was only referred to.
     pub(crate) text: Option<String>,
+    /// When it was written, if that is known.
+    pub(crate) time: Option<WallTime>,
     /// Whether it was shown itself.
     pub(crate) is_shown: bool,
 }
 
 impl SeenMessage {
     pub(crate) fn present(message: &PresentMessage, of: &ConversationName) -> Self {
+        let time = timestamp::parse(&message.timestamp);
         let PresentMessage { index, reply_to, message, .. } = message;
-        Self { index: *index, of: of.clone(), thread: *reply_to, text: message.clone(), is_shown: true }
+        Self { index: *index, of: of.clone(), thread: *reply_to, text: message.clone(), time, is_shown: true }
     }
 }
 
@@ -62,7 +66,14 @@ impl Seen {
     /// Gives a label to a message that something refers to.
     pub(crate) fn refer_to(&mut self, index: u64, of: &ConversationName, thread: Option<u64>) {
         if !self.labels.contains_key(&index) {
-            self.insert(SeenMessage { index, of: of.clone(), thread, text: None, is_shown: false });
+            self.insert(SeenMessage {
+                index,
+                of: of.clone(),
+                thread,
+                text: None,
+                time: None,
+                is_shown: false,
+            });
         }
     }
 
@@ -70,6 +81,15 @@ impl Seen {
         if let Some(message) = self.get_mut(index) {
             message.text = text.map(str::to_owned);
         }
+    }
+
+    /// Forgets the texts of a conversation that may be from before that time. Returns whether one of them was shown.
+    pub(crate) fn expire(&mut self, of: &ConversationName, before: WallTime) -> bool {
+        let mut was_shown = false;
+        for message in self.messages.iter_mut().filter(|it| it.of == *of && it.time < Some(before)) {
+            was_shown |= message.text.take().is_some() && message.is_shown;
+        }
+        was_shown
     }
 
     pub(crate) fn clear(&mut self) {

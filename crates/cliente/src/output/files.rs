@@ -31,7 +31,7 @@ impl Writer<'_> {
         let lines = message.files.iter().map(|file| {
             let link = clean::line(file.url.as_deref().unwrap_or_default());
             let details = self.text.paint.dim(format!("({}) {link}", size(file.size)).trim_end());
-            format!("\n{ATTACHED}{} {details}", clean::line(&file.name))
+            format!("\n{ATTACHED}{} {details}", self.file_name(&file.name))
         });
         format!("{gap}{}{}", self.text.paint.dim(&note), lines.collect::<String>())
     }

@@ -34,9 +34,11 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         | Notice::Remark(_)
         | Notice::Channels { .. }
         | Notice::Page { .. }
+        | Notice::Hits { .. }
         | Notice::People(_)
         | Notice::Tokens { .. }
         | Notice::Member { .. }
+        | Notice::Expired(_)
         | Notice::Welcome(_)
         | Notice::Unread(_) => return None,
         Notice::Pending { request, own, late: false } => {

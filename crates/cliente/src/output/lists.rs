@@ -25,6 +25,7 @@ impl Writer<'_> {
             }
             QueryReply::Invitations(open) => self.invitations(&open.invitations),
             QueryReply::Preferences(chosen) => self.preferences(chosen),
+            QueryReply::RetentionPolicy(ages) => self.retention(ages),
             QueryReply::Presence(presence) => {
                 let names: Vec<_> = presence.online.iter().map(|user| self.name(user)).collect();
                 self.remark(&format!("online: {}", names.join(", ")))

@@ -5,6 +5,7 @@ use papo_markup::{Crowd, Node};
 
 use super::clean;
 use super::paint::{Paint, Style};
+use super::search::highlighted;
 use crate::known::DisplayNames;
 
 /// The people that the servidor found in a message.
@@ -21,6 +22,7 @@ pub(super) fn lines(
     display_names: &DisplayNames,
     me: Option<&str>,
     paint: Paint,
+    highlights: &[String],
 ) -> Vec<String> {
     let users = || mentions.users.iter().copied();
     let by_display_name = |spelling: &str| {
@@ -30,7 +32,7 @@ pub(super) fn lines(
     let nodes = papo_markup::parse(text, |spelling| {
         mentioned(spelling, users()).or_else(|| by_display_name(spelling))
     });
-    let shown = Markdown { paint, me, mentions }.nodes(&nodes, &[]);
+    let shown = Markdown { paint, me, mentions, highlights }.nodes(&nodes, &[]);
     let mut lines: Vec<_> = shown.split('\n').map(str::to_owned).collect();
     // The first line of a list or of code belongs above the others, not beside the author's name.
     if lines.len() > 1
@@ -45,6 +47,7 @@ struct Markdown<'a> {
     paint: Paint,
     me: Option<&'a str>,
     mentions: &'a Mentioned<'a>,
+    highlights: &'a [String],
 }
 
 impl Markdown<'_> {
@@ -110,7 +113,7 @@ impl Markdown<'_> {
 
     /// Each line is styled by itself, so that no style reaches what is put before the next one.
     fn text(&self, text: &str, styles: &[Style]) -> String {
-        let lines = text.split('\n').map(|line| self.paint.styled(styles, &clean::line(line)));
+        let lines = text.split('\n').map(|line| highlighted(self.paint, styles, line, self.highlights));
         lines.collect::<Vec<_>>().join("\n")
     }
 }
@@ -153,7 +156,7 @@ mod tests {
             display_name: Some("Aninha Lima".to_owned()),
             ..Person::default()
         };
-        lines(text, mentions, &DisplayNames::new(&[ana]), Some("ana"), Paint::new(colours, |_| None))
+        lines(text, mentions, &DisplayNames::new(&[ana]), Some("ana"), Paint::new(colours, |_| None), &[])
     }
 
     #[test]

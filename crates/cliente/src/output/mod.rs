@@ -9,6 +9,8 @@ mod pages;
 mod paint;
 mod programs;
 mod records;
+mod retention;
+mod search;
 mod team;
 mod text;
 

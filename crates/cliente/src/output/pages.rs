@@ -94,7 +94,7 @@ impl Writer<'_> {
     }
 
     /// A message, and below it what has happened to it. `alone` says that the page does not show its thread.
-    fn present(&self, of: &ConversationName, message: &PresentMessage, alone: bool) -> String {
+    pub(super) fn present(&self, of: &ConversationName, message: &PresentMessage, alone: bool) -> String {
         let to = match (of, self.me) {
             (ConversationName::User(_), Some(me)) if message.user != me => {
                 &ConversationName::User(me.to_owned())

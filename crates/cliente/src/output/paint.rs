@@ -17,6 +17,8 @@ pub(crate) enum Style {
     Mention,
     /// A mention of the user.
     Alert,
+    /// What a search has found.
+    Hit,
 }
 
 /// Colours for user names. They are distinct, and readable on dark and light backgrounds.
@@ -75,6 +77,7 @@ impl Paint {
             Style::Code => "36",
             Style::Mention => "1;34",
             Style::Alert => "1;7",
+            Style::Hit => "30;43",
         };
         let codes: Vec<_> = styles.iter().map(code).collect();
         if codes.is_empty() { text.to_owned() } else { self.with(&codes.join(";"), text) }

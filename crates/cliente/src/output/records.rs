@@ -12,7 +12,7 @@ use papo_core::log::{NameRef, Text};
 
 use super::markdown::Mentioned;
 use super::text::{INDENT, Writer};
-use super::{clean, markdown};
+use super::{clean, markdown, retention};
 use crate::language::{Both, say};
 
 /// The number of characters by which a sentence recalls a message.
@@ -97,6 +97,10 @@ impl Writer<'_> {
             Operation::InviteToChannel(InviteToChannel { user, .. })
             | Operation::Ban(Ban { user, .. })
             | Operation::TransferChannel(TransferChannel { user, .. }) => change(Some(user.display())),
+            Operation::SetRetention(setting) => match setting.channel {
+                Some(_) => did(&retention::change(setting.days)),
+                None => Some(self.remark(&retention::of_chat(setting.days))),
+            },
             Operation::DeleteChannel(delete) => {
                 let channel = self.channel(delete.channel.display());
                 did(&say!("apagou o canal {channel}", "deleted the channel {channel}"))
@@ -113,7 +117,7 @@ impl Writer<'_> {
 
     /// A sentence about another operation.
     pub(super) fn did(&self, from: &str, of: Option<&ConversationName>, what: &str) -> String {
-        let who = self.name(from);
+        let who = if from.is_empty() { say!("um operador", "an operator") } else { self.name(from) };
         match of {
             Some(of) if matches!(of, ConversationName::Channel(_)) || self.me == Some(from) => {
                 self.remark(&format!("{}: {who} {what}", self.place(of)))
@@ -148,9 +152,16 @@ impl Writer<'_> {
     /// The text of a message, with a bar before each line. Without styles, the marks of Markdown say more than their absence.
     fn body(&self, text: &str, mentions: &Mentioned<'_>, bar: &str) -> String {
         if !self.text.paint.is_on() {
-            return clean::lines(text, INDENT);
+            return clean::lines(&self.bracketed(text), INDENT);
         }
-        let lines = markdown::lines(text, mentions, &self.known.display_names, self.me, self.text.paint);
+        let lines = markdown::lines(
+            text,
+            mentions,
+            &self.known.display_names,
+            self.me,
+            self.text.paint,
+            self.highlights,
+        );
         format!("{bar}{}", lines.join(&format!("\n{INDENT}{bar}")))
     }
 
@@ -199,6 +210,7 @@ pub(super) fn channel_change(service: &str, detail: Option<&str>) -> Option<Stri
         ("transfer", Some(user)) => say!("passou o canal para {user}", "handed the channel over to {user}"),
         ("archive", _) => say!("arquivou o canal", "archived the channel"),
         ("unarchive", _) => say!("desarquivou o canal", "unarchived the channel"),
+        ("retention", Some(days)) => retention::change(days.parse().ok()?),
         _ => return None,
     })
 }

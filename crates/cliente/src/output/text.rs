@@ -38,11 +38,13 @@ pub(super) struct Writer<'a> {
     pub(super) text: &'a Text,
     pub(super) me: Option<&'a str>,
     pub(super) known: &'a KnownNames,
+    /// What stands out in a message that a search has found.
+    pub(super) highlights: &'a [String],
 }
 
 impl Text {
     pub(super) fn tell(&self, notice: &Notice, me: Option<&str>, known: &KnownNames) -> Option<String> {
-        Writer { text: self, me, known }.notice(notice)
+        Writer { text: self, me, known, highlights: &[] }.notice(notice)
     }
 }
 
@@ -113,6 +115,8 @@ impl Writer<'_> {
                 let settled = say!("foi guardada, afinal", "was stored after all");
                 marked(&self.record(&shown.record)?, &self.text.paint.good("✓"), &settled)
             }
+            // It expired while the user was away.
+            Notice::Message { shown, .. } if shown.record.operation.extensions().is_some_and(|it| it.expired) => return None,
             // It was already shown when it was answered.
             Notice::Message { shown, .. } if shown.own.is_some() => return None,
             Notice::Message { shown, rings, .. } => self.record(&shown.record)? + if *rings { BELL } else { "" },
@@ -140,10 +144,18 @@ impl Writer<'_> {
                 _ => return None,
             },
             Notice::Page { of, page, kind } => self.present_page(of, page, *kind),
+            Notice::Hits { page, is_older } => self.hits(page, *is_older),
             Notice::People(people) => self.people(people),
             Notice::Tokens { channel: None, list } => self.tokens(list),
             Notice::Tokens { channel: Some(channel), list } => self.hooks(channel, &list.tokens),
             Notice::Member { channel, user, has_joined } => self.member(channel, user, *has_joined),
+            Notice::Expired(of) => {
+                let place = self.place(of);
+                self.remark(&say!(
+                    "{place}: a retenção apagou mensagens antigas que estão acima",
+                    "{place}: retention has erased old messages that are shown above"
+                ))
+            }
             Notice::Welcome(channels) => self.welcome(channels),
             Notice::Unread(counts) => self.unread(counts)?,
             Notice::Link { index, link } => {
@@ -243,6 +255,7 @@ impl Writer<'_> {
         };
         let kind = kind(info.private, info.group, info.archived, info.default && self.text.terminal);
         let head = self.remark(&format!("{}{kind}: {subject}", self.channel(channel)));
+        let age = info.retention_days.map(|days| self.remark(&super::retention::of_channel(days)) + "\n");
         let people = users.iter().map(|user| {
             let is_owner = Some(user) == owner.as_ref();
             let role = Both(" (quem cuida do canal)", " (owner of the channel)");
@@ -251,7 +264,7 @@ impl Writer<'_> {
                 self.known.display_names.of(user).map(|name| format!(": {}", clean::line(name)));
             self.plain(user) + if is_owner { role.said() } else { "" } + &display_name.unwrap_or_default()
         });
-        format!("{head}\n{}", list(people)).trim_end().to_owned()
+        format!("{head}\n{}{}", age.unwrap_or_default(), list(people)).trim_end().to_owned()
     }
 
     fn page(&self, ReadHistory { of, messages, more, .. }: &ReadHistory) -> String {
@@ -432,7 +445,8 @@ mod tests {
             users,
             ..ChannelInfo::default()
         };
-        let told = Writer { text: &text(), me: Some("ana"), known: &KnownNames::default() }.about(&about);
+        let told = Writer { text: &text(), me: Some("ana"), known: &KnownNames::default(), highlights: &[] }
+            .about(&about);
         assert_eq!(told, "* #obras (privado): o assunto é: a ponte\n  ana\n  bia (quem cuida do canal)");
     }
 
