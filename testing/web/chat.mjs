@@ -2,10 +2,11 @@
  * The chat that the page is tried on: the one that `scripts/with-local` has started, a second gateway, and a balancer in front of both, as
  * a Service is on Kubernetes.
  */
-import { execFileSync, spawn } from 'node:child_process';
-import { openSync, readdirSync, readFileSync } from 'node:fs';
+import { execFile, execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
 
 const [, , host, broker, proxy, , servidor] = process.argv;
 const { PAPO_KEYS, INTEROP_ELECTION, CARGO_TARGET_DIR = 'target' } = process.env;
@@ -46,6 +47,13 @@ export const faults = {
 /** An invitation that makes somebody an administrator. */
 export const inviteAdmin = () =>
   execFileSync(program('papo'), ['invite', '--admin', `--from=${host}:${servidor}`, `--keys=${keys}/operators.yaml`], { encoding: 'utf8' }).trim();
+
+/** Adds messages with the times that they name. @param {{user: string, channel: string, message: string, timestamp: string}[]} messages */
+export async function importMessages(messages) {
+  const folder = mkdtempSync(join(keys, '../import-'));
+  writeFileSync(join(folder, 'messages.jsonl'), messages.map((message) => `${JSON.stringify(message)}\n`).join(''));
+  await promisify(execFile)(program('papo'), ['import', folder, '--in-flight=1', `--broker=${host}:${broker}`, `--keys=${keys}/operators.yaml`]);
+}
 
 /** Connects a browser with a gateway; with the next one if that is gone. */
 function reach(browser, gateways, at, attempts = gateways.length) {

@@ -4,6 +4,7 @@
 
 export const CLUSTER = '#/servidores';
 export const THREADS = '#/respostas';
+export const SEARCH = '#/busca';
 export const CHANNELS = '#/canais';
 export const PEOPLE = '#/pessoas';
 export const INVITATIONS = '#/convites';

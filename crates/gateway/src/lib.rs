@@ -8,6 +8,7 @@
 //! A gateway stores nothing. The page keeps its own positions and unsent messages, and can continue at any other
 //! gateway. Servidores manage accounts and permissions: for them a gateway is a client with its own key.
 
+mod capacity;
 pub mod people;
 mod settings;
 mod web;
@@ -19,6 +20,7 @@ use papo_client::ClientSettings;
 use papo_service::{Boot, Failure};
 use papo_transport::listening_address;
 
+use crate::capacity::Capacity;
 use crate::people::People;
 pub use crate::settings::GatewaySettings;
 
@@ -31,14 +33,28 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
     let Boot { settings, shutdown, health, metrics, context, .. } = boot;
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let people = People::start(&context, &chat, &metrics)?;
-    let (transfers, _connections) = web::Transfers::start(&context, &settings)?;
+    let capacity = capacity(&settings);
+    let (transfers, _connections) = web::Transfers::start(&context, &settings, capacity)?;
+    let admission = web::Admission::new(capacity, &metrics);
     let listener = std::net::TcpListener::bind(listening_address(settings.listen))
         .map_err(|error| Failure::config(format!("listen: cannot listen on {}: {error}", settings.listen)))?;
     let address: SocketAddr = listener.local_addr()?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(web::serve(listener, &settings, people, transfers, &shutdown, || {
-        tracing::info!(page = %address, "listening");
+    runtime.block_on(web::serve(listener, &settings, people, transfers, admission, &shutdown, || {
+        tracing::info!(page = %address, most_pages = capacity.pages, "listening");
         health.set_started();
         health.set_ready();
     }))
+}
+
+fn capacity(settings: &GatewaySettings) -> Capacity {
+    let fitting = Capacity::of(papo_service::memory_limit(), settings.certificate.is_some());
+    let capacity = fitting.with_connections(settings.connections);
+    if capacity.pages > fitting.pages {
+        tracing::warn!(
+            fitting = fitting.pages,
+            "--connections admits more pages than this gateway may be able to hold"
+        );
+    }
+    capacity
 }

@@ -34,10 +34,10 @@ pub struct GatewaySettings {
     /// Private key of the certificate (PEM)
     #[arg(long, value_name = "FILE", requires = "certificate")]
     pub certificate_key: Option<PathBuf>,
-    /// Maximum number of connections. Further clients are asked to retry later
-    #[arg(long, value_name = "N", default_value_t = 10_000)]
+    /// Maximum number of connections. Further clients are asked to retry later [default: what the memory limit holds, up to 10000 pages]
+    #[arg(long, value_name = "N")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
-    pub connections: u32,
+    pub connections: Option<u32>,
     /// Connections per client address, or per /64 network with IPv6; 0 is no limit. Everybody behind a NAT shares one address
     #[arg(long, value_name = "N", default_value_t = 1000)]
     #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]

@@ -7,6 +7,7 @@ import { field, form } from './forms.js';
 import { hooksSection } from './hooks.js';
 import { checkbox, personInput } from './inputs.js';
 import { managementButtons } from './manage-channel.js';
+import { retentionSection } from './retention.js';
 import { botTag, drawSymbol, kindOfPerson } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -52,7 +53,7 @@ export function openAbout(client, channel, focused) {
   function draw() {
     const { about, isPrivate, joined, group } = channel;
     if (!about) return content.replaceChildren(h('p', { class: 'hint' }, channel.feed.failure ? t.timeline.gone : t.loading));
-    if (!intro.isConnected) content.replaceChildren(intro, forms, members, landing, hooks, buttons);
+    if (!intro.isConnected) content.replaceChildren(intro, forms, members, landing, retentionSection(client, channel), hooks, buttons);
     const { owner, subject, isDefault } = about;
     drawPart(intro, [titleOf(channel), isPrivate, owner && people.label(owner)], () => {
       dialog.querySelector('h2')?.replaceChildren(titleOf(channel));

@@ -1,7 +1,7 @@
 import { h, isTyping } from '../dom.js';
 import { labelOf } from '../logic/store.js';
 import { showCount, watchNotifications } from '../notifications.js';
-import { CHANNELS, CLUSTER, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, THREADS, TOKENS } from '../route.js';
+import { CHANNELS, CLUSTER, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, SEARCH, THREADS, TOKENS } from '../route.js';
 import { t } from '../settings.js';
 import { channelsPage } from './channel-list.js';
 import { ClusterPage } from './cluster-page.js';
@@ -11,6 +11,7 @@ import { invitationsPage } from './invitations-page.js';
 import { peoplePage } from './people-list.js';
 import { openSwitcher } from './pickers.js';
 import { NameOffer } from './profile.js';
+import { openSearch, ResultsBar, searchIn, SearchPage } from './search-page.js';
 import { openHelp } from './settings-dialog.js';
 import { Sidebar } from './sidebar.js';
 import { ThreadsPage } from './threads-page.js';
@@ -39,7 +40,7 @@ export class ChatPage extends View {
     client.people.deletedLabel = t.team.deletedAccount;
     this.connection = h('div', { class: 'connection', role: 'status' });
     this.replaceChildren(this.connection, this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
-      h('main', null, Object.assign(this.#sidebar, { client }), this.content));
+      Object.assign(new ResultsBar(), { client }), h('main', null, Object.assign(this.#sidebar, { client }), this.content));
 
     const { signal } = this.#listening;
     const wake = () => {
@@ -49,6 +50,7 @@ export class ChatPage extends View {
       // Other devices' signals of what was read, and of names and roles, may be lost.
       client.markers.refresh();
       client.people.refresh();
+      client.retention.refresh();
       client.changed();
     };
     addEventListener('hashchange', () => this.#navigate(), { signal });
@@ -103,7 +105,7 @@ export class ChatPage extends View {
   #findBasis() {
     const { admin, features, people } = this.client;
     const admins = !admin && location.hash === INVITATIONS && people.active().filter((person) => person.admin);
-    return JSON.stringify([admin, features.offers('people'), features.offers('tokens'), admins]);
+    return JSON.stringify([admin, features.offers('people'), features.offers('tokens'), features.offers('search'), admins]);
   }
 
   /** Shows what the address selects. @param {number} [found] the message to show there */
@@ -115,6 +117,8 @@ export class ChatPage extends View {
     // On a phone, the back button also closes dialogs.
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     client.show(id, panel, found);
+    const { search, store } = client;
+    if (search.opened && location.hash !== SEARCH && store.get(search.opened.id).id !== store.shown) search.opened = undefined;
     if (id) client.drawer.set('last', routeTo(id));
     const view = this.content?.firstElementChild;
     if (id && view instanceof ConversationView && view.conversation === client.store.get(id)) return view.update();
@@ -140,6 +144,8 @@ export class ChatPage extends View {
     switch (location.hash) {
       case THREADS:
         return Object.assign(new ThreadsPage(), { client });
+      case SEARCH:
+        return client.features.offers('search') ? Object.assign(new SearchPage(), { client }) : undefined;
       case CHANNELS:
         return channelsPage(client);
       case PEOPLE:
@@ -169,7 +175,9 @@ export class ChatPage extends View {
     } catch (/** @type {any} */ error) {
       if (linkOfAddress() !== link) return;
       client.notice((t) => (/^(no_such_|bad_request)/.test(error.reason) ? t.linkNotFound : t.errorText(error)));
-      this.#redirect(client.store.shown);
+      if (!(this.content?.firstElementChild instanceof SearchPage)) return this.#redirect(client.store.shown);
+      history.replaceState(null, '', SEARCH);
+      this.#navigate();
     }
   }
 
@@ -177,8 +185,14 @@ export class ChatPage extends View {
   #press(event) {
     const command = event.ctrlKey || event.metaKey;
     const isDialogOpen = !!document.querySelector('dialog[open]');
+    const { client } = this;
+    const searchKey = command && !event.shiftKey && !event.altKey && !isDialogOpen && client.features.offers('search') && event.key.toLowerCase();
     if (command && event.key.toLowerCase() === 'k') {
-      if (!isDialogOpen) openSwitcher(this.client);
+      if (!isDialogOpen) openSwitcher(client);
+    } else if (searchKey === 'g') {
+      openSearch(client);
+    } else if (searchKey === 'f' && client.store.shown) {
+      searchIn(client, client.store.get(client.store.shown));
     } else if ((command && event.key === '/') || (event.key === '?' && !isTyping(event.target))) {
       if (!isDialogOpen) openHelp();
     } else if (event.altKey && (event.key === 'ArrowUp' || event.key === 'ArrowDown') && !isDialogOpen) {

@@ -90,12 +90,13 @@ export class ClusterPage extends View {
 
 /** @param {Status} status @param {number} commit the newest entry that anybody has */
 function drawServer(status, commit) {
-  const { name, role, version, applied, clock_offset_ns, clock_bound_ns, disk_bytes, disk_free_bytes, uptime_ms } = status;
+  const { name, role, version, applied, clock_offset_ns, clock_bound_ns, disk_bytes, disk_free_bytes, uptime_ms, catch_up_to, catch_up_seconds } = status;
+  const left = catch_up_seconds == null ? '' : duration(Math.max(60, catch_up_seconds) * 1000);
   const roles = /** @type {Record<string, string>} */ ({ coordinator: t.cluster.coordinator, follower: t.cluster.follower });
   const milliseconds = (/** @type {number} */ ns) => (ns / 1e6).toLocaleString(t.locale, { maximumFractionDigits: 2 });
   const cells = {
     [t.cluster.role]: h('span', { class: `role ${role}` }, roles[role] ?? t.cluster.candidate),
-    [t.cluster.lag]: t.cluster.behind(Math.max(0, commit - applied)),
+    [t.cluster.lag]: catch_up_to ? t.cluster.catchingUp(Math.floor((100 * applied) / catch_up_to), left) : t.cluster.behind(Math.max(0, commit - applied)),
     [t.cluster.clock]: `${milliseconds(clock_offset_ns)} ± ${milliseconds(clock_bound_ns)} ms`,
     [t.cluster.disk]: t.cluster.diskUse(size(disk_bytes), size(disk_free_bytes)),
     [t.cluster.uptime]: duration(uptime_ms),

@@ -9,6 +9,7 @@ import { openManagement } from './manage-person.js';
 import { notificationButton } from './notification-controls.js';
 import { backButton } from './page.js';
 import { Panel } from './panel.js';
+import { searchIn } from './search-page.js';
 import { botTag, drawSymbol, kindOf, pictureOf } from './symbol.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
@@ -32,6 +33,7 @@ export class ConversationView extends View {
   #subject = h('p', { class: 'subject', dir: 'auto' });
   #members = button('', () => openAbout(this.client, this.conversation), 'members', { title: t.about.open });
   #pins = iconButton('pin', t.pins.title, () => go(this.conversation.id, this.client.store.panel?.pinned ? undefined : { pinned: true }));
+  #search = iconButton('search', t.search.here, () => searchIn(this.client, this.conversation), { name: 'search-here' });
   #manage = iconButton('gear', '', () => openManagement(this.client, this.conversation.name), { name: 'manage' });
 
   build() {
@@ -42,7 +44,7 @@ export class ConversationView extends View {
       h('header', null,
         backButton(client),
         this.#symbol, h('div', { class: 'title' }, this.#title, this.#subject), this.#tag,
-        notificationButton(client, conversation), this.#pins, isChannel ? this.#members : this.#manage),
+        this.#search, notificationButton(client, conversation), this.#pins, isChannel ? this.#members : this.#manage),
       timeline,
       Object.assign(new Composer(), { client, timeline }),
     );
@@ -60,6 +62,7 @@ export class ConversationView extends View {
     const { client, conversation } = this;
     const { panel: feed } = client.store;
     Object.assign(this.#pins, { hidden: !client.features.offers('pin') || conversation.feed.loaded === 'failed', ariaExpanded: String(!!feed?.pinned) });
+    this.#search.hidden = !client.features.offers('search') || conversation.feed.loaded === 'failed';
     const other = client.people.get(conversation.name);
     this.#manage.hidden = !client.admin || !other || other.user === client.user;
     if ((this.#panel?.timeline.feed ?? null) === feed) return;
@@ -73,7 +76,9 @@ export class ConversationView extends View {
     const { client, conversation } = this;
     const [kind, title, count] = [kindOf(client, conversation), titleOf(conversation), conversation.about?.users.length];
     const { isChannel, name, about, ending } = conversation;
-    const subject = isChannel ? about?.subject ?? '' : [title !== name && isolate(`@${name}`), kind === 'online' && t.online].filter(Boolean).join(' · ');
+    const days = client.retention.daysOf(conversation);
+    const facts = isChannel ? [about?.subject] : [title !== name && isolate(`@${name}`), kind === 'online' && t.online];
+    const subject = [...facts, days && t.retention.brief(days)].filter(Boolean).join(' · ');
     this.#members.hidden = !!ending && !about;
     const picture = pictureOf(client, conversation);
     const drawn = JSON.stringify([kind, title, count, subject, picture]);

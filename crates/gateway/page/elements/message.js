@@ -150,6 +150,8 @@ function sentence(entry, { people }) {
       return t.timeline.unarchived(from);
     case 'transfer':
       return t.timeline.transferred(from, user);
+    case 'retention':
+      return t.retention.event(from, Number(entry.days ?? 0));
     default:
       return `${from}: ${service}`;
   }

@@ -2,7 +2,7 @@ import { button, h, icon } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { isRoom, titleOf } from '../logic/store.js';
 import { fold } from '../logic/text.js';
-import { go } from '../route.js';
+import { go, SEARCH } from '../route.js';
 import { t } from '../settings.js';
 import { openCreation } from './create-channel.js';
 import { form } from './forms.js';
@@ -80,9 +80,35 @@ export function openSwitcher(client) {
   const { shown } = client.store;
   const known = [...channels, ...people].sort((a, b) => +(a.id === shown) - +(b.id === shown) || +!!b.unread - +!!a.unread || b.last - a.last);
   const { nothing, title, search } = t.switcher;
-  pickLive(client, { title, placeholder: search, nothing },
+  /** @param {string} typed @returns {Item[]} */
+  const extra = (typed) => (/^[^#@]/.test(typed) && client.features.offers('search')
+    ? [{ key: 'search', kind: 'search', name: t.search.typed, choose: () => searchFor(client, typed) }] : []);
+  pickLive(client, { title, placeholder: search, nothing, extra },
     () => distinct([...known.map((conversation) => itemOf(client, conversation)), ...channelsOf(client), ...peopleOf(client)]));
   client.people.refresh();
+  client.directory.refresh();
+}
+
+/** @param {Client} client @param {string} query */
+function searchFor(client, query) {
+  client.search.start(query);
+  location.assign(SEARCH);
+}
+
+/** @param {Client} client @param {string} title @param {(user: string) => void} choose */
+export function pickPerson(client, title, choose) {
+  const { nothing, search } = t.people;
+  pickLive(client, { title, placeholder: search, nothing }, () => peopleOf(client).map((item) => ({ ...item, choose: () => choose(item.alias) })));
+  client.people.refresh();
+}
+
+/** @param {Client} client @param {string} title @param {(id: string, title?: string) => void} choose gets a title only for a channel */
+export function pickConversation(client, title, choose) {
+  const list = () => [
+    ...channelsOf(client).map((item) => ({ ...item, choose: () => choose(item.key ?? '', item.name) })),
+    ...client.store.list().people.map((conversation) => ({ ...itemOf(client, conversation), choose: () => choose(conversation.id) })),
+  ];
+  pickLive(client, { title, placeholder: t.search.findConversation, nothing: t.switcher.nothing }, list);
   client.directory.refresh();
 }
 

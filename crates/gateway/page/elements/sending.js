@@ -12,6 +12,7 @@ import { go } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 import { choose, confirm } from './dialog.js';
+import { openSearch } from './search-page.js';
 import { openHelp } from './settings-dialog.js';
 
 /** @typedef {import('./timeline.js').Timeline} Timeline */
@@ -113,6 +114,13 @@ const ACTIONS = {
 
   async help() {
     openHelp();
+    return true;
+  },
+
+  async search({ client }, { rest }) {
+    const { features } = client;
+    if (!features.offers('search')) throw complaint(t.errorText({ reason: features.hasAnswer ? 'upgrade_unfinished' : 'offline' }));
+    openSearch(client, rest.replace(/\s+/g, ' '));
     return true;
   },
 

@@ -9,6 +9,7 @@ import { confirm, openDialog } from './dialog.js';
 import { field, form } from './forms.js';
 import { notificationSettings } from './notification-controls.js';
 import { profileSection } from './profile.js';
+import { retentionSection } from './retention.js';
 import { ssoSection } from './sso.js';
 
 export function openHelp() {
@@ -35,6 +36,7 @@ export function openSettings(client) {
     !me?.sso_only && !me?.bot && passwordForm(client.user),
     client.features.offers('tokens') && h('section', null,
       h('h3', null, t.tokens.title), h('p', { class: 'hint' }, t.tokens.hint), button(t.tokens.open, openTokens, '', { name: 'tokens' })),
+    retentionSection(client),
     h('div', { class: 'buttons' },
       button(t.settings.logoutAll, () => logout(client, '?all'), 'quiet'),
       button(t.settings.logout, () => logout(client, ''))),

@@ -5,6 +5,7 @@ import { t } from '../settings.js';
 import { notificationOffer } from './notification-controls.js';
 import { isEqual } from './page.js';
 import { openChannels, openPeople, openSwitcher } from './pickers.js';
+import { openSearch } from './search-page.js';
 import { openHelp, openSettings } from './settings-dialog.js';
 import { avatar, botTag, drawSymbol, kindOf, pictureOf } from './symbol.js';
 import { View } from './view.js';
@@ -25,6 +26,7 @@ export class Sidebar extends View {
   /** What a phone shows with the conversations, since it has no room beside them. */
   home = h('div', { class: 'home' });
   #self = h('span', { class: 'self' });
+  #search = button([icon('search'), t.search.submit], () => openSearch(this.client), 'jump', { name: 'search', title: `${t.search.title} (${modifier('G')})` });
 
   build() {
     const { client } = this;
@@ -39,7 +41,7 @@ export class Sidebar extends View {
     this.cluster = h('a', { href: CLUSTER, class: 'icon-button', title: cluster, 'aria-label': cluster }, icon('cluster'));
     this.replaceChildren(
       h('h1', null, 'Papo'),
-      button([icon('search'), t.sidebar.jump, h('kbd', null, modifier('K'))], () => openSwitcher(client), 'jump'),
+      h('div', { class: 'finders' }, this.#search, button([t.sidebar.jump, h('kbd', null, modifier('K'))], () => openSwitcher(client), 'jump')),
       h('div', { class: 'scroller' }, h('nav', { 'aria-label': t.sidebar.label },
         this.places,
         h('header', null, h('h2', null, t.sidebar.channels), iconButton('plus', t.sidebar.browse, () => openChannels(client))),
@@ -73,6 +75,7 @@ export class Sidebar extends View {
     this.#draw(this.channels, this.noChannels, this.moreChannels, [...channels.filter(isListed), ...ended.filter(isRoom)], drafts);
     this.#draw(this.people, this.noPeople, this.morePeople, [...people, ...ended.filter((one) => !isRoom(one))], drafts);
     this.classList.toggle('without-conversations', !channels.length && !people.length);
+    this.#search.hidden = !features.offers('search');
     if (this.cluster) this.cluster.hidden = !client.admin;
     if (this.cluster) this.cluster.ariaCurrent = location.hash === CLUSTER ? 'page' : null;
     const [name, picture] = [client.people.label(client.user), client.people.pictureOf(client.user)];

@@ -166,7 +166,8 @@ export class Timeline extends View {
   /** The unfinished edits whose editor is not shown, for example because the message is gone. @returns {[number, string][]} */
   strayEdits() {
     const isLoading = this.feed.loaded !== 'yes' && this.feed.loaded !== 'failed';
-    return isLoading ? [] : [...this.edits.texts].filter(([index]) => index !== this.#editor?.index || !this.#editor.element.isConnected);
+    return isLoading ? [] : [...this.edits.texts]
+      .filter(([index]) => this.edits.isStored(index) && (index !== this.#editor?.index || !this.#editor.element.isConnected));
   }
 
   /** Starts with the message that a link has led to, or with the newest entries, including all unread ones. */
@@ -229,8 +230,9 @@ export class Timeline extends View {
     const { dataset } = this.#intro;
     const isAlone = client.people.hasAnswer && client.people.active().length === 1;
     const offer = !isRoom(conversation) || !conversation.joined ? '' : isAlone ? 'invite' : client.may(conversation, 'invite') ? 'add' : '';
-    if (dataset.kind === kind && dataset.label === label && dataset.offer === offer) return;
-    Object.assign(dataset, { kind, label, offer });
+    const days = client.retention.daysOf(conversation);
+    if (dataset.kind === kind && dataset.label === label && dataset.offer === offer && dataset.days === String(days)) return;
+    Object.assign(dataset, { kind, label, offer, days });
     if (failure) {
       const text = failure.reason === 'no_such_channel' ? t.timeline.gone : t.errorText(failure);
       this.#intro.replaceChildren(h('p', null, text), button(t.retry, () => this.#retry()));
@@ -245,7 +247,7 @@ export class Timeline extends View {
       const title = isChannel && !group ? t.timeline.beginChannel(label) : t.timeline.beginPrivate((group ?? [name]).map((user) => client.people.inSentence(user)));
       const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
         : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation, 'invite'));
-      this.#intro.replaceChildren(h('h2', null, title), h('p', null, hint), action);
+      this.#intro.replaceChildren(h('h2', null, title), h('p', null, hint, days > 0 && ` ${t.retention.here(days)}`), action);
     }
   }
 

@@ -4,7 +4,7 @@ import { Drawer } from './drawer.js';
 import { Endings } from './endings.js';
 import { HAPPENINGS } from './entry.js';
 import { Features } from './features.js';
-import { PAGE } from './feed.js';
+import { LARGEST_PAGE, PAGE } from './feed.js';
 import { HeldMessages } from './files/held.js';
 import { Uploads } from './files/uploads.js';
 import { Markers } from './markers.js';
@@ -14,6 +14,8 @@ import { Preferences } from './preferences.js';
 import { Presence } from './presence.js';
 import { Preview } from './preview.js';
 import { Replay } from './replay.js';
+import { Retention } from './retention.js';
+import { Search } from './search.js';
 import { Store } from './store.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
@@ -21,7 +23,6 @@ import { Store } from './store.js';
 /** @typedef {import('./outbox.js').Write} Write */
 /** @typedef {import('./store.js').Conversation} Conversation */
 
-const LARGEST_PAGE = 200;
 /** The number of channels whose details are fetched in parallel. */
 const FEW = 4;
 /** The minimum time between two updates of the page, in milliseconds. */
@@ -95,6 +96,10 @@ export class Client extends EventTarget {
     this.uploads = new Uploads(this, fileTools);
     /** @type {HeldMessages} */
     this.held = new HeldMessages(this);
+    /** @type {Search} */
+    this.search = new Search(this);
+    /** @type {Retention} */
+    this.retention = new Retention(this);
   }
 
   /** Whether the user is an administrator. @returns {boolean} */
@@ -125,6 +130,8 @@ export class Client extends EventTarget {
     this.people.hear(event);
     this.endings.hear(event);
     this.preferences.hear(event);
+    this.search.hear(event);
+    this.retention.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -190,6 +197,7 @@ export class Client extends EventTarget {
     if (!this.markers.hasAnswer) this.markers.refresh();
     this.people.refresh();
     this.directory.refresh();
+    this.retention.refresh();
     this.#discover();
     if (store.shown && store.get(store.shown).may) this.#loadRights(store.shown);
     this.changed();
@@ -337,6 +345,7 @@ export class Client extends EventTarget {
   end() {
     this.connection.stop();
     this.uploads.end();
+    this.search.forget();
     this.#isOver = true;
   }
 
@@ -361,6 +370,7 @@ export class Client extends EventTarget {
         store.panel?.aimAt(found);
       }
       if (before !== store.shown) {
+        this.retention.refresh();
         if (conversation.isChannel) this.loadAbout(id);
         else if (this.people.hasAnswer) this.people.refresh();
         if (conversation.feed.loaded === 'yes') this.#loadRights(id);

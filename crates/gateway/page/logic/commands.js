@@ -17,6 +17,7 @@ const WORDS = {
   leave: 'leave part sair-do-canal',
   subject: 'topic subject assunto',
   invite: 'invite convidar',
+  search: 'search find buscar busca procurar pesquisar',
   help: 'help ajuda ? shortcuts',
   say: 'say dizer',
   secret: 'password senha passwd pass login identify id auth register oper nickserv ns chanserv cs',

@@ -3,8 +3,10 @@ const FIRST = 2;
 const EVERY = 4;
 /** The gateway's refusals that name their cause. */
 export const REFUSALS = ['foreign_origin', 'unknown_host', 'https_required'];
+/** Those that pass, and do not keep anybody from logging in. */
+const CROWDED = ['gateway_full', 'too_many_pages'];
 
-/** @typedef {'offline' | 'websocket_required' | 'foreign_origin' | 'unknown_host' | 'https_required'} Cause */
+/** @typedef {'offline' | 'websocket_required' | 'foreign_origin' | 'unknown_host' | 'https_required' | 'gateway_full' | 'too_many_pages'} Cause */
 
 /** Finds out why WebSockets do not open. Browsers do not say. */
 export class Diagnosis {
@@ -34,7 +36,7 @@ export class Diagnosis {
     this.#isSuspicious = false;
     const reason = await this.#ask();
     if (this.#failures < failures) return;
-    if (REFUSALS.includes(reason)) this.#report(/** @type {Cause} */ (reason));
+    if (REFUSALS.includes(reason) || CROWDED.includes(reason)) this.#report(/** @type {Cause} */ (reason));
     else if (reason !== 'websocket_required' && reason !== 'intercepted') this.#report('offline');
     else if (wasSuspicious) this.#report('websocket_required');
     else this.#isSuspicious = true;

@@ -1,5 +1,14 @@
 import { isSecret } from './commands.js';
 
+/**
+ * The unfinished edits in a conversation and its threads.
+ * @param {import('./drawer.js').Drawer} drawer @param {string} id @returns {{key: string, thread?: number, index: number}[]}
+ */
+export const storedEdits = (drawer, id) => drawer.keys(`draft:${id}\n`).flatMap((key) => {
+  const [, thread, index] = /\n(\d*)\nedit:(\d+)$/.exec(key) ?? [];
+  return index ? { key, thread: Number(thread) || undefined, index: Number(index) } : [];
+});
+
 /** The edits that the user has begun in a feed, and neither saved nor cancelled. They are stored like drafts. */
 export class UnfinishedEdits {
   /** The texts, by the index of their message. @type {Map<number, string>} */
@@ -12,6 +21,11 @@ export class UnfinishedEdits {
     this.#drawer = drawer;
     this.#prefix = `draft:${id}\n${thread ?? ''}\nedit:`;
     this.texts = new Map(drawer.keys(this.#prefix).map((key) => [Number(key.slice(this.#prefix.length)), drawer.get(key) ?? '']));
+  }
+
+  /** Whether an edit is still stored. It is not once its message has expired. @param {number} index @returns {boolean} */
+  isStored(index) {
+    return !!this.#drawer.get(this.#prefix + index);
   }
 
   /** @param {number} index @param {string} [text] without one, the edit is forgotten */

@@ -32,11 +32,12 @@
  * @property {string} [user]
  * @property {string} [subject]
  * @property {string} [title]
+ * @property {number | string} [days]
  * @property {import('./outbox.js').Write} [write]  The user's write that the entry shows in advance.
  */
 
 /** The operations that a conversation shows as a sentence. */
-export const HAPPENINGS = ['subject', 'invite', 'remove', 'rename', 'archive', 'unarchive', 'transfer'];
+export const HAPPENINGS = ['subject', 'invite', 'remove', 'rename', 'archive', 'unarchive', 'transfer', 'retention'];
 
 /** Whether a message has a text or files to show. @param {Entry} entry @returns {boolean} */
 export const hasContent = ({ text, files, write }) => !!(text || files?.length || write?.isHeld);
@@ -50,8 +51,8 @@ export const ofHappening = ({ by: from, ...rest }, reader, asOf) => ({ ...rest, 
 
 /** @param {ChatEvent} event @param {string} reader @returns {Entry} */
 export function ofEvent(event, reader) {
-  const { index, from, timestamp, service, user, subject, title, text, tree, files, mentions, mentions_all, reply_to, link, request_id, bot, color } = event;
-  const rest = service ? { service, user, subject, title } : { text, tree, ...(files && { files }), mentions, mentions_all, reply_to, link, request_id, bot, color };
+  const { index, from, timestamp, service, user, subject, title, days, text, tree, files, mentions, mentions_all, reply_to, link, request_id, bot, color } = event;
+  const rest = service ? { service, user, subject, title, ...(days && { days }) } : { text, tree, ...(files && { files }), mentions, mentions_all, reply_to, link, request_id, bot, color };
   return { index, from, timestamp, own: from === reader, asOf: index, ...rest };
 }
 
@@ -81,12 +82,21 @@ function changesOf({ index, service, replies = 0, reactions, files }, event) {
     case 'pin':
       return { pinned: !event.remove };
     case 'delete':
-      return {
-        deleted: true, text: null, tree: undefined, mentions: undefined, mentions_all: undefined, edited: undefined, pinned: false, reactions: {},
-        ...(files && { files: undefined }),
-      };
+      return erasure(files);
   }
 }
+
+/** @param {Entry['files']} files @returns {Partial<Entry>} */
+const erasure = (files) => ({
+  deleted: true, text: null, tree: undefined, mentions: undefined, mentions_all: undefined, edited: undefined, pinned: false, reactions: {},
+  ...(files && { files: undefined }),
+});
+
+/** Whether an entry is a message from before a time, which is rounded down to milliseconds. @param {Entry} entry @param {number} time */
+export const isOlder = ({ service, timestamp }, time) => !service && Date.parse(timestamp) <= time;
+
+/** What is left of an erased message: a placeholder while it has replies, or else nothing. @param {Entry} entry @returns {Entry[]} */
+export const remainsOf = (entry) => (entry.replies ? [{ ...entry, ...erasure(entry.files) }] : []);
 
 /**
  * @param {Entry['reactions']} reactions @param {string} emoji @param {string} user @param {boolean} isGiven

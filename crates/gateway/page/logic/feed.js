@@ -1,4 +1,4 @@
-import { afterEvent, HAPPENINGS, ofEvent, ofHappening, ofMessage } from './entry.js';
+import { afterEvent, HAPPENINGS, isOlder, ofEvent, ofHappening, ofMessage, remainsOf } from './entry.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').Entry} Entry */
@@ -11,6 +11,7 @@ import { afterEvent, HAPPENINGS, ofEvent, ofHappening, ofMessage } from './entry
 
 /** The number of messages fetched at a time. */
 export const PAGE = 60;
+export const LARGEST_PAGE = 200;
 /** The number of entries that a feed keeps while it is not shown. */
 const AT_REST = 200;
 
@@ -101,6 +102,31 @@ export class Feed {
     this.entries.splice(at, this.entries[at]?.index === event.index ? 1 : 0, ofEvent(event, this.#source.user));
   }
 
+  /** Erases the messages from before a time. @param {number} before */
+  expire(before) {
+    this.entries = this.entries.flatMap((entry) => (!isOlder(entry, before) ? entry : this.pinned ? [] : remainsOf(entry)));
+  }
+
+  /** Asks what is left of the messages from before a time, which may have expired without a signal. @param {number} before @returns {Promise<void>} */
+  async compare(before) {
+    const last = this.entries.findLast((entry) => isOlder(entry, before))?.index;
+    if (!last) return;
+    const request = { thread: this.thread, pinned: this.pinned, before: last + 1, limit: LARGEST_PAGE };
+    const { version } = this;
+    /** @type {ChatEvent | undefined} */
+    const page = await this.#source.fetch(request).catch(({ reason }) =>
+      (reason === 'no_such_message' ? { event: 'messages', index: Infinity, messages: [] } : undefined));
+    if (!page || version !== this.version) return;
+    const present = new Map([page.root ?? [], page.messages].flat().map((message) => [message.index, message]));
+    const first = page.older ? page.messages[0]?.index ?? Infinity : 0;
+    this.entries = this.entries.flatMap((entry) => {
+      const now = present.get(entry.index);
+      if (entry.service || entry.index > last || entry.asOf > page.index || (!now && entry.index < first)) return entry;
+      if (!now) return [];
+      return now.message === null ? remainsOf({ ...entry, replies: now.replies, asOf: page.index }) : entry;
+    });
+  }
+
   /** Keeps only the newest entries, while the feed is not shown. */
   rest() {
     if (this.found) this.aimAt();
@@ -121,8 +147,8 @@ export class Feed {
   }
 
   /** Whether an event is a new entry of this feed. @param {ChatEvent} event @returns {boolean} */
-  #shows({ service, reply_to }) {
-    return service ? !this.thread && HAPPENINGS.includes(service) : (reply_to ?? undefined) === this.thread;
+  #shows({ service, reply_to, expired }) {
+    return service ? !this.thread && HAPPENINGS.includes(service) : !expired && (reply_to ?? undefined) === this.thread;
   }
 
   /** @param {{before?: number, after?: number, around?: number, limit: number}} request @returns {Promise<void>} */

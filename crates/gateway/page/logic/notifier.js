@@ -1,9 +1,9 @@
 import { placeOfAddress, routeTo } from '../route.js';
 import { summaryOf } from './files/display.js';
 import { labelOf } from './store.js';
+import { plainText } from './tree.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
-/** @typedef {import('./entry.js').TextNode} TextNode */
 /** Which message a notification is about, and for whom. Pushes hold the same. @typedef {{route: string, index: number, user: string}} Subject */
 /**
  * The system's notifications.
@@ -23,7 +23,6 @@ const SOON = 700;
 const LATER = 20_000;
 /** The most messages that wait for the servidor's counts. */
 const MOST_WAITING = 1000;
-const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention'];
 
 /** Notifies of messages while the page is open, and closes notifications that are no longer needed. */
 export class Notifier {
@@ -135,15 +134,6 @@ export class Notifier {
 
 /** A message without its formatting, and shortened. @param {ChatEvent} message @returns {string} */
 function bodyOf({ tree, text, files }) {
-  const letters = [...summaryOf(plain(tree ?? []).trim() || text, files).replace(/\n+/g, '\n')];
+  const letters = [...summaryOf(plainText(tree ?? []) || text, files).replace(/\n+/g, '\n')];
   return letters.length > LONGEST ? `${letters.slice(0, LONGEST - 1).join('')}…` : letters.join('');
-}
-
-/** @param {TextNode[]} nodes @returns {string} */
-function plain(nodes) {
-  return nodes.map((node) => {
-    if (typeof node === 'string') return node;
-    const content = node.text ?? plain(node.children ?? []);
-    return INLINE.includes(node.type) ? content : `\n${content}\n`;
-  }).join('');
 }

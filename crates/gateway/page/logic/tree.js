@@ -7,6 +7,7 @@
 const SIGN = /(?<![\p{L}\p{N}_./@])@(?=\S)/gu;
 /** The line below a table's heading: in Markdown, from a database's shell, or of box drawing characters. */
 const RULE = /^(?=.*[-=─━═]{3})(?=.*[|+┼╋╪╬╇])[-=+|:\s\u2500-\u257f]+$/;
+const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention'];
 
 /**
  * Marks the mentions that use a display name, or its first word. The gateway knows only the names of accounts.
@@ -38,4 +39,16 @@ function splitAtNames(text, called) {
 export function isTable(text) {
   const lines = text.split('\n');
   return lines.some((line) => RULE.test(line)) && lines.some((line) => /[|│┃║]/.test(line) && !RULE.test(line));
+}
+
+/** A text without its formatting and its empty lines. @param {TextNode[]} nodes @returns {string} */
+export const plainText = (nodes) => plain(nodes).trim().replace(/\n+/g, '\n');
+
+/** @param {TextNode[]} nodes @returns {string} */
+function plain(nodes) {
+  return nodes.map((node) => {
+    if (typeof node === 'string') return node;
+    const content = node.text ?? plain(node.children ?? []);
+    return INLINE.includes(node.type) ? content : `\n${content}\n`;
+  }).join('');
 }

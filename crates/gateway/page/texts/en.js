@@ -1,5 +1,7 @@
 import files from './files/en.js';
 import notifications from './notifications/en.js';
+import retention from './retention/en.js';
+import search from './search/en.js';
 import sso from './sso/en.js';
 import team from './team/en.js';
 import tokens from './tokens/en.js';
@@ -7,6 +9,7 @@ import tokens from './tokens/en.js';
 /** @param {number} n @param {string} one @param {string} many */
 const count = (n, one, many) => (n === 1 ? `1 ${one}` : `${n.toLocaleString('en')} ${many}`);
 const list = new Intl.ListFormat('en');
+const keepsTrying = 'I keep trying; what you write will be sent afterwards.';
 
 /** What went wrong, and what to do. The keys are the `reason`s of the gateway. @type {Record<string, string>} */
 const errors = {
@@ -44,6 +47,8 @@ const errors = {
   unknown_host: 'The chat does not answer under this name without HTTPS. Its operator must set up HTTPS, or --behind-proxy (docs/proxies.md).',
   https_required: 'This chat needs HTTPS. Open it with https://. If you did, its proxy must send X-Forwarded-Proto (docs/proxies.md).',
   websocket_required: 'The chat answers, but a proxy or firewall blocks its WebSocket. The chat’s operator can fix that (docs/proxies.md).',
+  gateway_full: 'The chat has as many open pages as it can hold.',
+  too_many_pages: 'Too many pages of this chat are open in your network. Closing one helps.',
   intercepted: 'Something other than the chat has answered, such as a proxy or the login page of a network. Reload the page.',
   other: 'That did not work. Try again.',
 };
@@ -56,6 +61,8 @@ export default {
   files,
   notifications,
   sso,
+  search,
+  retention,
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
     if (reason === 'rate_limited') {
       return `Too many attempts. Wait ${retry_after_ms ? count(Math.ceil(retry_after_ms / 1000), 'second', 'seconds') : 'a moment'} and try again.`;
@@ -128,6 +135,8 @@ export default {
     foreign_origin: errors.foreign_origin,
     unknown_host: errors.unknown_host,
     https_required: errors.https_required,
+    gateway_full: `${errors.gateway_full} ${keepsTrying}`,
+    too_many_pages: `${errors.too_many_pages} ${keepsTrying}`,
     connecting: 'Connecting…',
     offline: 'No connection. What you write will be sent when it is back.',
     lost: 'The chat is recovering. What you write will be sent right after.',
@@ -345,6 +354,8 @@ export default {
     title: 'Keyboard shortcuts',
     keys: [
       ['mod K', 'Jump to any conversation'],
+      ['mod G', 'Search all messages'],
+      ['mod F', 'Search this conversation'],
       ['Alt ↑ / Alt ↓', 'Previous or next conversation'],
       ['Alt Shift ↑ / ↓', 'Previous or next one with something new'],
       ['Enter', 'Send'],
@@ -359,6 +370,7 @@ export default {
       ['Esc', 'Cancel the edit, close the panel, or go back to the newest'],
       ['@  #  :', 'Complete a name, a channel or an emoji, with Tab'],
       ['@all  @here', 'Notify all members, or those who are online'],
+      ['/search words', 'Search all messages'],
       ['/msg name text', 'Write to somebody in private'],
       ['/join  /leave', 'Join or leave a channel; also /invite and /topic'],
       ['/say text', 'Send a text that looks like a command'],
@@ -421,6 +433,7 @@ export default {
     role: 'Role',
     lag: 'Lag',
     behind: (n) => (n ? count(n, 'entry', 'entries') : 'up to date'),
+    catchingUp: (percent, left) => `catching up: ${percent}%${left ? `, ${left} left` : ''}`,
     clock: 'Clock',
     disk: 'Disk',
     diskUse: (used, free) => `${used}, ${free} free`,

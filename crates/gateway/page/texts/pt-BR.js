@@ -1,5 +1,7 @@
 import files from './files/pt-BR.js';
 import notifications from './notifications/pt-BR.js';
+import retention from './retention/pt-BR.js';
+import search from './search/pt-BR.js';
 import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
 import tokens from './tokens/pt-BR.js';
@@ -7,6 +9,7 @@ import tokens from './tokens/pt-BR.js';
 /** @param {number} n @param {string} one @param {string} many */
 const count = (n, one, many) => (n === 1 ? `1 ${one}` : `${n.toLocaleString('pt-BR')} ${many}`);
 const list = new Intl.ListFormat('pt-BR');
+const keepsTrying = 'Continuo tentando; o que você escrever é enviado depois.';
 
 /** What went wrong, and what to do. The keys are the `reason`s of the gateway. @type {Record<string, string>} */
 const errors = {
@@ -43,6 +46,8 @@ const errors = {
   unknown_host: 'O chat não atende por este nome sem HTTPS. Quem o opera precisa configurar HTTPS, ou --behind-proxy (docs/proxies.md).',
   https_required: 'Este chat exige HTTPS. Abra-o com https://. Se já abriu, o proxy dele precisa enviar X-Forwarded-Proto (docs/proxies.md).',
   websocket_required: 'O chat responde, mas um proxy ou firewall barra o WebSocket dele. Quem opera o chat pode corrigir isso (docs/proxies.md).',
+  gateway_full: 'O chat está com todas as páginas abertas que consegue atender.',
+  too_many_pages: 'Há páginas demais deste chat abertas na sua rede. Fechar uma ajuda.',
   intercepted: 'Quem respondeu não foi o chat, e sim um proxy ou a página de entrada de uma rede. Recarregue a página.',
   other: 'Não deu certo. Tente de novo.',
 };
@@ -54,6 +59,8 @@ export default {
   files,
   notifications,
   sso,
+  search,
+  retention,
   /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number}} error */
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
     if (reason === 'rate_limited') {
@@ -133,6 +140,8 @@ export default {
     foreign_origin: errors.foreign_origin,
     unknown_host: errors.unknown_host,
     https_required: errors.https_required,
+    gateway_full: `${errors.gateway_full} ${keepsTrying}`,
+    too_many_pages: `${errors.too_many_pages} ${keepsTrying}`,
     connecting: 'Conectando…',
     offline: 'Sem conexão. O que você escrever será enviado quando ela voltar.',
     lost: 'O chat está se recuperando. O que você escrever será enviado em seguida.',
@@ -403,6 +412,8 @@ export default {
     title: 'Atalhos do teclado',
     keys: [
       ['mod K', 'Ir para qualquer conversa'],
+      ['mod G', 'Buscar em todas as mensagens'],
+      ['mod F', 'Buscar nesta conversa'],
       ['Alt ↑ / Alt ↓', 'Conversa anterior ou seguinte'],
       ['Alt Shift ↑ / ↓', 'Conversa anterior ou seguinte com novidades'],
       ['Enter', 'Enviar'],
@@ -417,6 +428,7 @@ export default {
       ['Esc', 'Cancelar a edição, fechar o painel, ou voltar às mais novas'],
       ['@  #  :', 'Completar um nome, um canal ou um emoji, com Tab'],
       ['@todos  @aqui', 'Avisar todos, ou quem está on-line'],
+      ['/buscar palavras', 'Buscar em todas as mensagens'],
       ['/msg nome texto', 'Escrever para alguém em particular'],
       ['/entrar  /sair-do-canal', 'Entrar num canal ou sair dele; também /convidar e /assunto'],
       ['/dizer texto', 'Enviar um texto que parece um comando'],
@@ -486,6 +498,8 @@ export default {
     lag: 'Atraso',
     /** @param {number} n */
     behind: (n) => (n ? count(n, 'registro', 'registros') : 'em dia'),
+    /** @param {number} percent @param {string} left */
+    catchingUp: (percent, left) => `recuperando: ${percent} %${left ? `, mais ${left}` : ''}`,
     clock: 'Relógio',
     disk: 'Disco',
     /** @param {string} used @param {string} free */

@@ -13,7 +13,7 @@ use tower::Layer;
 use super::buffers;
 use super::limits::{Limits, Place};
 
-/// Closes connections of addresses that have too many.
+/// Closes connections of addresses that have too many, and those for which there is no memory.
 #[derive(Clone)]
 pub(super) struct LimitedAcceptor {
     pub(super) limits: Arc<Limits>,
@@ -37,6 +37,9 @@ impl<S> Accept<TcpStream, S> for LimitedAcceptor {
 
 impl LimitedAcceptor {
     fn place(&self, stream: &TcpStream) -> io::Result<Option<Arc<Place>>> {
+        if self.limits.is_overrun() {
+            return Err(io::ErrorKind::ConnectionRefused.into());
+        }
         if self.behind_proxy {
             return Ok(None);
         }

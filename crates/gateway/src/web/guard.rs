@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use axum::extract::{ConnectInfo, Request, State};
 use axum::http::header::{self, HeaderName, HeaderValue};
-use axum::http::{Method, StatusCode};
+use axum::http::{Method, StatusCode, Version};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Redirect, Response};
 use papo_client::{Reason, Refusal};
@@ -15,7 +15,7 @@ use tokio::time::timeout;
 use super::api::{self, Refused};
 use super::forwarded::Forwarded;
 use super::language::Language;
-use super::problems::Problem;
+use super::problems::{Problem, RETRY_SECONDS};
 use super::visit::Visit;
 use super::{CHAT, SESSION, Web};
 
@@ -90,7 +90,11 @@ pub(super) async fn check(
         Some(program) => program_refusal(&web, &request, &visit).map(|refused| program.respond(refused)),
         None => refusal(&web, &request, &visit, visitor.home),
     };
-    let mut response = if let Some(refusal) = refusal {
+    let mut response = if let Some(mut refusal) = refusal {
+        // Otherwise the idle connections of those who were turned away would keep the gateway full.
+        if refusal.status() == StatusCode::SERVICE_UNAVAILABLE && request.version() < Version::HTTP_2 {
+            refusal.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+        }
         refusal
     } else {
         request.extensions_mut().insert(visitor);
@@ -133,11 +137,9 @@ fn program_refusal(web: &Web, request: &Request, visit: &Visit<'_>) -> Option<Re
             "Páginas de outros sites não podem entrar aqui. Não envie o cabeçalho Origin.",
         ))
     } else if web.limits.is_full() {
-        Some(Refused::new(
-            Reason::Unavailable,
-            "The gateway has too many connections. Try again later.",
-            "O gateway tem conexões demais. Tente de novo mais tarde.",
-        ))
+        web.admission.count_refusal();
+        web.problems.report(Problem::GatewayFull, request.headers());
+        Some(Refused::gateway_full())
     } else {
         None
     }
@@ -163,10 +165,8 @@ fn refusal(web: &Web, request: &Request, visit: &Visit<'_>, home: Home) -> Optio
     } else if is_guarded && visit.may_be_rebound() {
         refuse(Problem::UnknownHost)
     } else if web.limits.is_full() {
-        Some(
-            (StatusCode::SERVICE_UNAVAILABLE, [(header::RETRY_AFTER, "10")], "too many connections\n")
-                .into_response(),
-        )
+        web.admission.count_refusal();
+        refuse(Problem::GatewayFull).map(|json| if is_guarded { json } else { full_page() })
     } else if path == SESSION && method != Method::GET && !web.limits.admits_login(home) {
         Some(
             (StatusCode::TOO_MANY_REQUESTS, [(header::RETRY_AFTER, "1")], "too many logins\n")
@@ -175,4 +175,12 @@ fn refusal(web: &Web, request: &Request, visit: &Visit<'_>, home: Home) -> Optio
     } else {
         None
     }
+}
+
+/// What a browser shows if there is no room even to load the page. It reloads by itself.
+fn full_page() -> Response {
+    let text = "O chat tem conexões demais agora. Esta página tenta de novo sozinha.\n\
+                The chat has too many connections right now. This page tries again by itself.\n";
+    let again = [(header::RETRY_AFTER, RETRY_SECONDS), (header::REFRESH, RETRY_SECONDS)];
+    (StatusCode::SERVICE_UNAVAILABLE, again, text).into_response()
 }

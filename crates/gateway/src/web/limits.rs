@@ -27,6 +27,9 @@ const BURST: u32 = 5;
 /// How many times more requests for files are allowed than others. One screen may show a hundred pictures.
 const FILES: u32 = 5;
 
+/// How many connections beyond the limit may wait for their refusal.
+const REFUSING: usize = 256;
+
 /// The limits and their state.
 #[derive(Debug)]
 pub(super) struct Limits {
@@ -65,7 +68,7 @@ pub(super) struct PagePlace {
 
 impl Limits {
     /// Limits the connections to `server`, and those of each address.
-    pub(super) fn new(settings: &GatewaySettings, server: Handle<SocketAddr>) -> Self {
+    pub(super) fn new(settings: &GatewaySettings, connections: usize, server: Handle<SocketAddr>) -> Self {
         let per_address = settings.connections_per_address as usize;
         let limit = |rate| RateLimit::new(rate, rate * BURST);
         let rates = |factor| Rates {
@@ -73,7 +76,7 @@ impl Limits {
             by_address: limit(settings.requests_per_address * factor).map(Buckets::new).map(Mutex::new),
         };
         Self {
-            connections: settings.connections as usize,
+            connections,
             server,
             pages: Arc::default(),
             shares: Mutex::new(Shares::new(Share::of_clients(per_address))),
@@ -87,7 +90,16 @@ impl Limits {
 
     /// Whether there are more connections than allowed.
     pub(super) fn is_full(&self) -> bool {
-        self.server.connection_count() + Arc::strong_count(&self.pages) - 1 > self.connections
+        self.open() > self.connections
+    }
+
+    /// Whether there is not even room to tell a further client to retry later.
+    pub(super) fn is_overrun(&self) -> bool {
+        self.open() > self.connections + REFUSING
+    }
+
+    fn open(&self) -> usize {
+        self.server.connection_count() + Arc::strong_count(&self.pages) - 1
     }
 
     /// Counts a connection. Returns `None` if its address has reached its limit.

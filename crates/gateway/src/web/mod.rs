@@ -1,6 +1,7 @@
 //! The web server: the page's files, sessions, WebSockets, and the API for programs.
 
 mod accept;
+mod admission;
 mod api;
 mod body;
 mod buffers;
@@ -41,6 +42,7 @@ use papo_wire::request::Registration;
 use tokio::sync::watch;
 
 use self::accept::LimitedAcceptor;
+pub(crate) use self::admission::Admission;
 use self::api::Streams;
 pub(crate) use self::api::Transfers;
 use self::limits::Limits;
@@ -68,6 +70,7 @@ struct Web {
     registration: Registration,
     exposure: Exposure,
     problems: Arc<ProblemLog>,
+    admission: Arc<Admission>,
     limits: Arc<Limits>,
     streams: Arc<Streams>,
     transfers: Arc<Transfers>,
@@ -84,6 +87,7 @@ pub(crate) async fn serve(
     settings: &GatewaySettings,
     people: People,
     transfers: Transfers,
+    admission: Admission,
     shutdown: &Shutdown,
     listening: impl FnOnce(),
 ) -> Result<(), Failure> {
@@ -101,7 +105,8 @@ pub(crate) async fn serve(
         registration: settings.registration(),
         exposure: settings.into(),
         problems: Arc::default(),
-        limits: Arc::new(Limits::new(settings, handle.clone())),
+        limits: Arc::new(Limits::new(settings, admission.connections, handle.clone())),
+        admission: Arc::new(admission),
         streams: Arc::new(Streams::new(settings.streams_per_account)),
         transfers: Arc::new(transfers),
         wrong_tokens: Arc::new(hooks::WrongTokens::new()),

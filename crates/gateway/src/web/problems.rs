@@ -1,10 +1,11 @@
-//! Signs of a wrong setup, mostly of a reverse proxy. The page and the log both name the cause.
+//! Signs of a wrong setup, mostly of a reverse proxy, or of limits that are too low. The page and the log both name the cause.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use axum::Json;
+use axum::http::header::RETRY_AFTER;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
 use serde_json::json;
@@ -13,6 +14,8 @@ use serde_json::json;
 const PAUSE: Duration = Duration::from_secs(60);
 /// How many bytes of a header are logged.
 const SHOWN: usize = 100;
+/// When a client that was turned away should come back.
+pub(super) const RETRY_SECONDS: &str = "10";
 
 /// What is wrong with a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, strum::IntoStaticStr)]
@@ -22,6 +25,8 @@ pub(super) enum Problem {
     UnknownHost,
     HttpsRequired,
     WebsocketRequired,
+    GatewayFull,
+    TooManyPages,
     /// Only logged: the request is served.
     UntrustedProxy,
 }
@@ -44,6 +49,10 @@ impl Problem {
                 "this address needs a WebSocket: a reverse proxy must use HTTP/1.1, and pass the headers Upgrade and Connection \
                  (docs/proxies.md)"
             }
+            Self::GatewayFull => {
+                "this gateway has all the connections that it admits: add gateways, or raise its memory limit (or --connections, if set)"
+            }
+            Self::TooManyPages => "too many pages at this address (--connections-per-address)",
             Self::UntrustedProxy => {
                 "a proxy's headers are ignored without --behind-proxy (PAPO_BEHIND_PROXY=true): all its clients share the limits of one \
                  address, and cookies are not marked Secure"
@@ -54,12 +63,13 @@ impl Problem {
 
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
-        let status = if self == Self::WebsocketRequired {
-            StatusCode::UPGRADE_REQUIRED
-        } else {
-            StatusCode::FORBIDDEN
+        let status = match self {
+            Self::WebsocketRequired => StatusCode::UPGRADE_REQUIRED,
+            Self::GatewayFull | Self::TooManyPages => StatusCode::SERVICE_UNAVAILABLE,
+            _ => StatusCode::FORBIDDEN,
         };
-        (status, Json(json!({ "reason": <&str>::from(self), "description": self.description() })))
+        let retry = (status == StatusCode::SERVICE_UNAVAILABLE).then_some([(RETRY_AFTER, RETRY_SECONDS)]);
+        (status, retry, Json(json!({ "reason": <&str>::from(self), "description": self.description() })))
             .into_response()
     }
 }

@@ -12,19 +12,21 @@ use axum::Extension;
 use axum::extract::State;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgrade};
+use axum::http::HeaderMap;
 use axum::http::header::SEC_WEBSOCKET_KEY;
-use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
 use papo_client::{Answer, Event, RequestId, RequestOutcome, Saved, json};
 use papo_service::Bucket;
 use papo_wire::names;
 use serde::Deserialize;
 use serde_json::{Value, json};
+use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{interval, timeout};
 
 use super::compatibility::{Filtered, Understands};
 use super::cookie::{Cookies, Proof};
 use super::guard::Visitor;
+use super::limits::PagePlace;
 use super::problems::Problem;
 use super::relay::Relay;
 use super::{Web, sessions};
@@ -83,6 +85,14 @@ pub(super) async fn open(
     headers: HeaderMap,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Response {
+    // First, so that a probe learns why a WebSocket was refused.
+    let place = match take_place(&web, visitor) {
+        Ok(place) => place,
+        Err(problem) => {
+            web.problems.report(problem, &headers);
+            return problem.into_response();
+        }
+    };
     let Ok(upgrade) = upgrade else {
         // A proxy that drops the upgrade still passes the key. Other requests are probes.
         if headers.contains_key(SEC_WEBSOCKET_KEY) {
@@ -94,9 +104,6 @@ pub(super) async fn open(
         Ok(proof) => proof,
         Err(refused) => return refused.into_response(),
     };
-    let Some(place) = web.limits.take_page_place(visitor.home) else {
-        return (StatusCode::SERVICE_UNAVAILABLE, "too many pages at this address\n").into_response();
-    };
     let upgrade = upgrade.read_buffer_size(BUFFER).write_buffer_size(0);
     upgrade.max_frame_size(REQUEST).max_message_size(REQUEST).on_upgrade(async move |mut socket| {
         let _place = place;
@@ -104,6 +111,11 @@ pub(super) async fn open(
         // If the page has gone, nothing is left to do.
         let _gone = close(&mut socket, end).await;
     })
+}
+
+fn take_place(web: &Web, visitor: Visitor) -> Result<(OwnedSemaphorePermit, PagePlace), Problem> {
+    let admitted = web.admission.admit().ok_or(Problem::GatewayFull)?;
+    Ok((admitted, web.limits.take_page_place(visitor.home).ok_or(Problem::TooManyPages)?))
 }
 
 /// Completes the closing handshake. Otherwise browsers report a failure.

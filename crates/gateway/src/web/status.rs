@@ -27,7 +27,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
         Reason::RateLimited | Reason::Refused(Refusal::TooManyUploads) => StatusCode::TOO_MANY_REQUESTS,
         Reason::Refused(Refusal::BucketFailed) => StatusCode::SERVICE_UNAVAILABLE,
         // `Other` is a refusal of a later release.
-        Reason::Refused(_) | Reason::Ahead | Reason::Other => StatusCode::CONFLICT,
+        Reason::Refused(_) | Reason::Ahead | Reason::Behind | Reason::Other => StatusCode::CONFLICT,
         Reason::IdReused => StatusCode::UNPROCESSABLE_ENTITY,
         Reason::UpgradeUnfinished
         | Reason::NotOrdered

@@ -22,6 +22,7 @@ use papo_core::log::Index;
 use papo_wire::reply::{Reply, SyncPage};
 use papo_wire::request::{Body, Request};
 use serde_json::{Value, json};
+use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{Instant, sleep_until};
 
 use super::Refused;
@@ -31,6 +32,7 @@ use crate::people::Person;
 use crate::web::Web;
 use crate::web::guard::Visitor;
 use crate::web::language::Language;
+use crate::web::problems::Problem;
 
 const LAST_EVENT_ID: &str = "last-event-id";
 
@@ -48,6 +50,7 @@ struct Feed {
     language: Language,
     person: Person,
     _place: Arc<()>,
+    _admitted: OwnedSemaphorePermit,
     position: Position,
     /// The highest index that the next read must reflect.
     seen: Index,
@@ -71,6 +74,10 @@ pub(super) async fn open(web: &Web, visitor: Visitor, headers: &HeaderMap) -> Re
     let last = last_position(headers);
     let now = prove(&web.people, bearer, None).await?;
     let last = last?;
+    let admitted = web.admission.admit().ok_or_else(|| {
+        web.problems.report(Problem::GatewayFull, headers);
+        Refused::gateway_full()
+    })?;
     let mut person = web.people.join(false);
     let (user, cluster, logged_in) = log_in(&mut person, bearer).await?;
     let own = last.filter(|last| last.cluster == cluster);
@@ -81,6 +88,7 @@ pub(super) async fn open(web: &Web, visitor: Visitor, headers: &HeaderMap) -> Re
         language: Language::of(headers),
         person,
         _place: web.streams.take_place(&user)?,
+        _admitted: admitted,
         position,
         seen: logged_in.max(position.index),
         noticed: 0,

@@ -55,6 +55,14 @@ impl Refused {
         )
     }
 
+    pub(in crate::web) fn gateway_full() -> Self {
+        Self::new(
+            Reason::Unavailable,
+            "The gateway has too many connections. Try again later.",
+            "O gateway tem conexões demais. Tente de novo mais tarde.",
+        )
+    }
+
     pub(super) fn invalid_bearer() -> Self {
         Self::new(
             Reason::InvalidSession,

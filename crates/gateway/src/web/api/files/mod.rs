@@ -34,6 +34,7 @@ pub(super) use self::upload::PART_BYTES;
 use super::Refused;
 use super::credentials::bearer;
 use crate::GatewaySettings;
+use crate::capacity::Capacity;
 use crate::web::cookie::Cookies;
 use crate::web::guard::Visitor;
 use crate::web::language::Language;
@@ -71,6 +72,7 @@ impl Transfers {
     pub(crate) fn start(
         context: &ZmqContext,
         settings: &GatewaySettings,
+        capacity: Capacity,
     ) -> Result<(Self, [Events; 2]), StartError> {
         let (context, brokers) = (context.sibling(), ClientSettings::new(&settings.broker, &[]));
         let (up, up_events) = Client::start(&context, &brokers)?;
@@ -80,9 +82,9 @@ impl Transfers {
             down,
             chunks_up: Arc::new(Semaphore::new(CHUNKS_UP)),
             chunks_down: Arc::new(Semaphore::new(CHUNKS_DOWN)),
-            uploads: Places::new(64),
-            downloads: Places::new(256),
-            previews: Places::new(64),
+            uploads: Places::new(capacity.uploads),
+            downloads: Places::new(capacity.downloads),
+            previews: Places::new(capacity.previews),
             stall: settings.transfer_timeout,
         };
         Ok((transfers, [up_events, down_events]))

@@ -1,0 +1,83 @@
+/** Shows after how many days messages are erased, and lets administrators and a channel's owner change that. */
+import { button, h } from '../dom.js';
+import { DAY, MOST_DAYS } from '../logic/retention.js';
+import { labelOf } from '../logic/store.js';
+import { t } from '../settings.js';
+import { confirm, openDialog } from './dialog.js';
+import { field, form } from './forms.js';
+import { setText } from './page.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../logic/store.js').Conversation} Conversation */
+
+/** What the field offers while no age is set. */
+const SUGGESTED_DAYS = 365;
+
+const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'long', timeStyle: 'short' });
+
+class RetentionSection extends View {
+  #text = h('p', { class: 'hint' });
+  #change = button(t.retention.change, () => openRetention(this.client, this.#channel), '', { name: 'retention' });
+  #channel;
+
+  /** @param {Conversation} [channel] */
+  constructor(channel) {
+    super();
+    this.#channel = channel;
+  }
+
+  build() {
+    this.replaceChildren(h('h3', null, t.retention.title), this.#text, this.#change);
+    this.client.retention.refresh();
+  }
+
+  update() {
+    const [{ client }, channel] = [this, this.#channel];
+    const { retention } = client;
+    this.hidden = !retention.hasAnswer;
+    this.#change.hidden = !(channel ? client.may(channel, 'retention') : retention.maySet);
+    if (!channel) return setText(this.#text, t.retention.ofChat(retention.days));
+    const [days, own] = [retention.daysOf(channel), retention.ownDaysOf(channel)];
+    setText(this.#text, days === own ? t.retention.here(days) : `${t.retention.here(days)} ${t.retention.byChat}`);
+  }
+}
+
+customElements.define('papo-retention', RetentionSection);
+
+/** @param {Client} client @param {Conversation} [channel] without one, it is about the whole chat @returns {HTMLElement} */
+export const retentionSection = (client, channel) => Object.assign(new RetentionSection(channel), { client });
+
+/** @param {Client} client @param {Conversation} [channel] */
+function openRetention(client, channel) {
+  const { retention } = client;
+  const texts = t.retention;
+  const present = channel ? retention.ownDaysOf(channel) : retention.days;
+  const input = h('input', { name: 'days', type: 'number', inputMode: 'numeric', min: 1, max: MOST_DAYS, required: true, value: present || SUGGESTED_DAYS });
+  const age = field(texts.days, input);
+  const showAge = () => (age.hidden = input.disabled = !erases.checked);
+  const [keeps, erases] = ['keep', 'erase'].map((value) =>
+    h('input', { type: 'radio', name: 'retention', value, checked: (value === 'erase') === present > 0, onchange: showAge }));
+  const save = async () => {
+    const days = erases.checked ? input.valueAsNumber : 0;
+    if (days && days !== present && !(await confirmErasing(days, channel))) return;
+    await retention.set(days, channel);
+    dialog.close();
+  };
+  const ofChat = channel ? retention.days : 0;
+  const dialog = openDialog({ title: channel ? texts.titleOf(labelOf(channel)) : texts.titleOfChat, kind: 'small' }, form(save,
+    h('p', null, channel ? texts.explainChannel : texts.explainChat),
+    h('div', { class: 'choices', role: 'radiogroup', 'aria-label': texts.title },
+      h('label', { class: 'check' }, keeps, ofChat ? texts.likeChat(ofChat) : texts.keep), h('label', { class: 'check' }, erases, texts.erase)),
+    age,
+    ofChat > 0 && h('p', { class: 'hint' }, texts.shorter),
+    h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), h('button', { class: 'primary' }, t.save))));
+  showAge();
+}
+
+/** @param {number} days @param {Conversation} [channel] @returns {Promise<boolean>} */
+const confirmErasing = (days, channel) => confirm({
+  title: t.retention.confirmTitle(days),
+  text: t.retention.confirmText(channel && labelOf(channel), moment.format(Date.now() - days * DAY), days),
+  action: t.retention.confirmAction,
+});

@@ -1,0 +1,53 @@
+/** One result of a search. */
+import { h, icon } from '../dom.js';
+import { excerptOf, splitAtMatches } from '../logic/highlights.js';
+import { isRoom, titleOf } from '../logic/store.js';
+import { plainText } from '../logic/tree.js';
+import { addressOfMessage } from '../route.js';
+import { t } from '../settings.js';
+import { avatar, botTag, drawSymbol, kindOf } from './symbol.js';
+
+/** @typedef {import('../logic/highlights.js').Part} Part */
+/** @typedef {ReturnType<typeof rowOf>} Row */
+
+const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+
+/** All that a hit shows, as plain data. @param {import('../logic/client.js').Client} client @param {import('../logic/search.js').Hit} hit */
+export function rowOf(client, hit) {
+  const { index, id, link = '', title, from, bot, timestamp, text, tree, files = [], highlights, reply_to } = hit;
+  const { people, store } = client;
+  const conversation = store.get(id);
+  // The page follows the names of only the user's own channels.
+  const name = (!conversation.joined && title) || titleOf(conversation);
+  const place = isRoom(conversation) ? name : t.search.privateWith(name);
+  const kind = conversation.isChannel ? kindOf(client, conversation) : 'people';
+  const picture = people.hasAccount(hit) ? people.pictureOf(from) : undefined;
+  return {
+    index, id, link, place, kind, author: people.author(hit), picture, bot, timestamp, isReply: !!reply_to, text: text ?? '', tree, highlights,
+    files: files.map(({ name }) => name),
+  };
+}
+
+/** The text without its formatting, unless that would hide a match, as in a link's address. @param {Row} row @returns {Part[]} */
+function partsOf({ text, tree, highlights }) {
+  const plain = plainText(tree ?? []);
+  const hidesMatch = highlights.some((piece) => text.includes(piece) && !plain.includes(piece));
+  return excerptOf(splitAtMatches(hidesMatch ? text : plain || text, highlights));
+}
+
+/** @param {Part[]} parts */
+const drawParts = (parts) => parts.map(({ text, isMatch }) => (isMatch ? h('mark', null, text) : text));
+
+/** @param {Row} row @param {() => void} onclick @returns {HTMLElement} */
+export function drawHit(row, onclick) {
+  const { index, link, place, kind, author, picture, bot, timestamp, isReply, text, files, highlights } = row;
+  return h('li', null, h('a', { href: addressOfMessage(link), 'data-index': index, onclick },
+    h('span', { class: 'place hint' }, drawSymbol(kind, place), h('span', { class: 'name', dir: 'auto' }, place),
+      isReply && h('span', { class: 'in-thread' }, icon('thread'), t.search.inThread)),
+    bot ? drawSymbol('bot', author, picture) : avatar(author, picture),
+    h('div', null,
+      h('div', { class: 'head' }, h('strong', { class: 'name', dir: 'auto' }, author), bot && botTag('bot'),
+        h('time', { dateTime: timestamp }, moment.format(new Date(timestamp)))),
+      text && h('p', { class: 'words', dir: 'auto' }, drawParts(partsOf(row))),
+      files.map((name) => h('p', { class: 'attached' }, icon('clip'), h('span', { dir: 'auto' }, drawParts(splitAtMatches(name, highlights))))))));
+}

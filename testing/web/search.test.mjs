@@ -1,0 +1,112 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { commandIn } from '../../crates/gateway/page/logic/commands.js';
+import { nameFilter } from '../../crates/gateway/page/logic/filters.js';
+import { excerptOf, splitAtMatches } from '../../crates/gateway/page/logic/highlights.js';
+import { Session, VERSION_2 } from './session.mjs';
+import { Clock, Shelf } from './stand-ins.mjs';
+
+const marked = (parts) => parts.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('');
+
+test('only whole words are highlighted, and characters of scripts without spaces', () => {
+  for (const [text, pieces, expected] of [
+    ['casa, casamento e a casa', ['casa'], '[casa], casamento e a [casa]'],
+    ['ata_final-batata.pdf', ['ata'], '[ata]_final-batata.pdf'],
+    ['e\u0301pica pica', ['pica'], 'e\u0301pica [pica]'],
+    ['我在北京用Rust写', ['北京', 'Rust'], '我在[北京]用[Rust]写'],
+    ['bom dia bom', ['bom dia', 'dia bom', ''], '[bom dia bom]'],
+    ['a.*b (x) a🎉', ['.*', '(x)', '🎉'], 'a[.*]b [(x)] a[🎉]'],
+    ['', ['a'], ''],
+  ]) assert.equal(marked(splitAtMatches(text, pieces)), expected);
+});
+
+test('splitting loses nothing, and an excerpt is short, shows the first match and cuts no character', () => {
+  // It seeds `Math.random`.
+  new Clock();
+  const pick = (items) => items[Math.floor(Math.random() * items.length)];
+  const noise = () => Array.from({ length: pick([0, 3, 100, 700]) }, () => pick(['a', ' ', '😀', '北', '\n', '\u0301'])).join('');
+  for (let round = 0; round < 200; round++) {
+    const text = `${noise()} alvo ${noise()}`;
+    const parts = splitAtMatches(text, ['alvo']);
+    assert.equal(parts.map(({ text }) => text).join(''), text);
+    const excerpt = marked(excerptOf(parts));
+    assert.ok(excerpt.includes('[alvo]') && [...excerpt].length < 330 && !/\p{Cs}/u.test(excerpt), excerpt);
+  }
+});
+
+test('filters quote the names that need it, and /search is a command in both languages', () => {
+  assert.deepEqual(['ana', 'Ana Lima', 'o "Zé"'].map((name) => nameFilter('de', '@', name)), ['de:@ana', 'de:"@Ana Lima"', 'de:"@o  Zé"']);
+  for (const word of ['/search', '/buscar']) assert.deepEqual(commandIn(`${word} a/b*`), { kind: 'search', word, rest: 'a/b*' });
+});
+
+const hit = (index, keys) => ({ index, channel: 'geral', user: 'bia', message: `bolo ${index}`, timestamp: '2026-01-01T00:00:00Z', highlights: ['bolo'], ...keys });
+const page = (indexes, keys) => ({ index: 100, messages: indexes.map((index) => hit(index)), more: false, ...keys });
+const happened = (index, service, target, keys) => ({ event: 'happened', channel: 'geral', from: 'bia', index, service, target, ...keys });
+const shown = ({ client }) => client.search.hits.map(({ index }) => index);
+
+async function searching(shelf) {
+  const session = await Session.open({ ...VERSION_2, services: [...VERSION_2.services, 'search'] }, shelf);
+  session.client.search.watch(true);
+  session.client.search.start('bolo');
+  return session;
+}
+
+test('a search goes on through short pages, and only the last query counts', async () => {
+  const session = await searching();
+  const { search } = session.client;
+  search.start(' bolo\ud800 quente ');
+  await session.answer('search', page([99]));
+  assert.deepEqual([shown(session), search.isLoading], [[], true]);
+  assert.equal((await session.answer('search', page([], { more: true, next: 80 }))).query, 'bolo quente');
+  assert.equal((await session.answer('search', page([70], { more: true, next: 60 }))).before, 80);
+  await session.answer('search', page([50]));
+  assert.deepEqual([shown(session), search.isLoading, search.hasMore], [[70, 50], false, false]);
+});
+
+test('hits follow deletions and edits, also those that overtake the answer', async () => {
+  const session = await searching();
+  session.gateway.tell(happened(101, 'delete', 40));
+  await session.answer('search', page([40, 30, 20, 10]));
+  assert.deepEqual(shown(session), [30, 20, 10]);
+  session.gateway.tell(happened(102, 'edit', 30, { message: 'torta' }), happened(103, 'edit', 20, { message: 'bolo de milho' }));
+  assert.deepEqual(session.client.search.hits.map(({ text }) => text), ['torta', 'bolo de milho', 'bolo 10']);
+  // The first check began before the second edit.
+  await session.answer('search', page([20, 10], { index: 102 }));
+  assert.deepEqual(session.client.search.hits.map(({ text }) => text), ['bolo de milho', 'bolo 10']);
+  await session.answer('search', page([20, 10], { index: 103 }));
+  assert.equal(session.open('search').length, 0);
+  session.gateway.tell({ event: 'left', channel: 'geral' });
+  assert.deepEqual(shown(session), []);
+});
+
+test('hits in a channel that sends no events are checked while they are on the screen, and the list does not grow by that', async () => {
+  const session = await searching();
+  const { search } = session.client;
+  const outside = (from, count) => Array.from({ length: count }, (_, n) => hit(from - n, { channel: 'alheio' }));
+  await session.answer('search', page([], { messages: outside(90, 20), more: true, next: 71 }));
+  await session.wait(10_000);
+  await session.answer('search', page([], { messages: outside(89, 50), more: true, next: 40 }));
+  assert.deepEqual([shown(session).length, shown(session)[0], search.hasMore], [19, 89, true]);
+  search.watch(false);
+  await session.wait(30_000);
+  assert.equal(session.open('search').length, 0);
+  search.loadMore();
+  assert.equal(session.open('search')[0].before, 71);
+});
+
+test('a search that failed can be repeated, and its words are neither stored nor kept after the session', async () => {
+  const shelf = new Shelf();
+  const session = await searching(shelf);
+  const { search } = session.client;
+  await session.answer('search', { event: 'answer', outcome: 'failed', reason: 'unavailable' });
+  assert.equal(search.failure.reason, 'unavailable');
+  search.loadMore();
+  await session.answer('search', page([10], { indexing: 40 }));
+  await session.wait(3000);
+  await session.answer('search', page([10, 5]));
+  assert.deepEqual([shown(session), search.failure, search.indexing], [[10, 5], undefined, undefined]);
+  assert.ok(shelf.length > 0);
+  for (let n = 0; n < shelf.length; n++) assert.doesNotMatch(shelf.getItem(shelf.key(n)), /bolo/);
+  session.client.end();
+  assert.deepEqual([search.query, search.hits], ['', []]);
+});

@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { pick } from '../attaching.mjs';
+import { inspect } from '../inspect.mjs';
+import { eventually, go, LANGUAGES, logIn, logOutBy, PHONE, request, say } from '../people.mjs';
+import { act, arrive, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
+
+const FIELD = 'papo-search input';
+const hit = (text) => `.hits a:has-text("${text}")`;
+
+/** Waits until the page shows exactly these texts of something. @param {object} page @param {string} selector @param {string[]} expected */
+const shows = (page, selector, expected) => eventually(async () => assert.deepEqual(await page.locator(selector).allTextContents(), expected));
+
+/** @param {object} page @param {string} query */
+async function search(page, query) {
+  await page.fill(FIELD, query);
+  await page.press(FIELD, 'Enter');
+}
+
+test('search with the keyboard: pages, filters, a hit in its thread, the way back, and changes meanwhile', async (context) => {
+  const t = LANGUAGES.en;
+  const [page, other] = [await arrive(context, 'Sue', { locale: 'en' }), await arrive(context, 'Téo Reis')];
+  const channel = 'feira livre';
+  await meet(channel, other, page);
+  await say(other, 'Quem traz a **Jabuticaba**? <b>Não</b> a jabuticabeira');
+  await act(other, message('Quem traz'), 'reply');
+  await reply(other, 'Eu trago jabuticaba madura');
+  await other.waitForSelector(message('madura', PANEL));
+  await request(page, Array.from({ length: 21 }, (_, n) => ({ service: 'publish', channel, message: `jabuticaba ${n}` })));
+  await request(other, [{ service: 'message', dst: 'Sue', message: 'Guardei JABUTICABA para você' }]);
+  await page.waitForSelector('papo-sidebar a.unread:has-text("Téo")');
+
+  await page.keyboard.press('Control+g');
+  await page.waitForSelector(`${FIELD}:focus`);
+  await inspect(page, 'search-help-en-wide');
+  await search(page, 'jabuticabá');
+  await shows(page, '.outcome', [t.search.found(20, true)]);
+  await page.waitForSelector('.hits li:first-child:has-text("Conversation with Téo Reis") mark:text-is("JABUTICABA")');
+  await page.click('[name=more]');
+  await shows(page, '.outcome', [t.search.found(24, false)]);
+  await shows(page, '.hits li:last-child .words', ['Quem traz a Jabuticaba? <b>Não</b> a jabuticabeira']);
+  await shows(page, '.hits li:last-child mark', ['Jabuticaba']);
+
+  await page.click('.filters [name=from]');
+  await page.click('[role=option]:has-text("Téo Reis")');
+  await shows(page, '.outcome', [t.search.found(3, false)]);
+  assert.equal(await page.inputValue(FIELD), 'jabuticabá from:"@Téo Reis" ');
+  await inspect(page, 'search-en-wide');
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await page.waitForSelector(`${PANEL} .found:has-text("madura")`);
+  await page.waitForSelector(`${MAIN} .found:has-text("Quem traz")`);
+  await inspect(page, 'search-context-en-wide');
+  await page.goBack();
+  await page.waitForSelector(`${hit('madura')}:focus`);
+
+  await act(other, message('madura', PANEL), 'edit');
+  await other.fill('.editor textarea', 'Eu trago pitanga');
+  await other.click('.editor .primary');
+  await act(other, message('Quem traz'), 'delete');
+  await other.click('dialog .danger');
+  await shows(page, '.hits .words', ['Guardei JABUTICABA para você']);
+
+  await page.keyboard.press('Escape');
+  await page.waitForSelector(`h1[title="${channel}"]`);
+  await page.keyboard.press('Control+f');
+  await page.waitForSelector(`${FIELD}:focus`);
+  await page.keyboard.type('pitanga');
+  await page.keyboard.press('Enter');
+  await shows(page, '.hits .words', ['Eu trago pitanga']);
+  assert.equal(await page.inputValue(FIELD), `in:"#${channel}" pitanga`);
+
+  // Nothing that the browser keeps has the words.
+  const kept = () => page.evaluate(() => JSON.stringify([location.href, document.title, history.state, { ...localStorage }, { ...sessionStorage }]));
+  assert.doesNotMatch(await kept(), /pitanga/);
+  await page.click(`[title="${t.sidebar.settings}"]`);
+  await logOutBy(page, `dialog :text-is("${t.settings.logout}")`);
+  await logIn(page, 'Sue');
+  await page.click('papo-sidebar [name=search]');
+  await page.waitForSelector('.syntax');
+  assert.equal(await page.inputValue(FIELD), '');
+});
+
+test('search on a phone: /buscar, file names, and what it says when it finds nothing', async (context) => {
+  const t = LANGUAGES['pt-BR'];
+  const page = await arrive(context, 'Ubirajara', PHONE);
+  let [isOffline, indexing, socket] = [false, false];
+  await page.routeWebSocket('**/chat', (opened) => {
+    if (isOffline) return opened.close();
+    socket = opened;
+    opened.connectToServer().onMessage((text) => opened.send(indexing ? text.replace('"event":"search"', '$&,"indexing":42') : text));
+  });
+  await page.reload();
+  await meet('contas', page);
+  await pick(page, { 'Orçamento-tapioca.txt': Buffer.from('dez reais') });
+  await page.waitForSelector('papo-composer :text("Orçamento-tapioca")');
+  await say(page, `${'Uma conversa bem comprida. '.repeat(30)}我们在北京吃 tapioca. ${'E continua. '.repeat(40)}`);
+  await page.waitForSelector(`${message('北京')} a.file`);
+
+  await say(page, '/buscar orcamento 北京');
+  await shows(page, '.hits mark', ['北京', 'Orçamento']);
+  await inspect(page, 'search-pt-phone');
+  await page.tap('.hits a');
+  await page.waitForSelector('.found:has-text("北京")');
+  await inspect(page, 'search-context-pt-phone');
+  assert.equal(await page.inputValue('textarea'), '');
+  await page.tap('papo-results-bar a');
+  await page.waitForSelector(hit('北京'));
+
+  await search(page, 'tapioca de:zzz');
+  await shows(page, '.outcome', [t.search.unknown(['de:zzz'])]);
+  await search(page, 'tapioca" OR (');
+  await shows(page, '.outcome', [t.search.nothing('tapioca" OR (')]);
+  await inspect(page, 'search-nothing-pt-phone');
+
+  isOffline = indexing = true;
+  await socket.close();
+  await search(page, 'tapioca');
+  await shows(page, '.outcome', [t.search.offline]);
+  isOffline = false;
+  await shows(page, '.hits mark', ['tapioca', 'tapioca']);
+  await shows(page, 'papo-search .warning', [t.search.indexing(42)]);
+  await page.tap('.filters [name=before]');
+  await page.fill('dialog input', '2020-01-01');
+  await page.tap('dialog .primary');
+  await shows(page, '.outcome', [t.search.nothingYet('tapioca antes:2020-01-01')]);
+
+  await go(page, '#/');
+  await page.tap('papo-sidebar [name=search]');
+  await page.waitForSelector('.outcome:has-text("2020")');
+});
