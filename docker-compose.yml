@@ -97,6 +97,9 @@ services:
       <<: *environment
       # For `docker compose exec broker papo …`, which reaches everything from here.
       PAPO_FROM: servidor:5570
+      PAPO_MESSAGE_RESERVE: ${PAPO_MESSAGE_RESERVE:-}
+    # `papo import` keeps its temporary files in /var/tmp. Otherwise they would take the broker's memory.
+    volumes: ["keys:/keys:ro", "scratch:/var/tmp"]
     stop_grace_period: 5s
     deploy: *small
 
@@ -234,7 +237,7 @@ services:
       PAPO_KEYS: /keys/operators.yaml
       PAPO_LOG_FORMAT: ${PAPO_LOG_FORMAT:-human}
     # PAPO_BACKUP_DIR may name a folder of the host that belongs to user 10001. `down -v` leaves that alone.
-    volumes: ["keys:/keys:ro", "${PAPO_BACKUP_DIR:-backups}:/backups"]
+    volumes: ["keys:/keys:ro", "${PAPO_BACKUP_DIR:-backups}:/backups", "scratch:/var/tmp"]
     healthcheck:
       test: [CMD, papo, backup, "${PAPO_BACKUP_TO:-/backups}", "--check-age=${PAPO_BACKUP_MAX_AGE:-26h}"]
       interval: 1m
@@ -252,5 +255,6 @@ volumes:
   keys:
   client-keys:
   gateway-keys:
+  scratch:
   servidor:
   cliente:

@@ -230,7 +230,7 @@ gateway:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. 5000 open pages need 300 MiB
+  # -- What its container needs, and may take. It admits only the open pages that the limit holds: 1700 in 128Mi, 5000 in 340Mi
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 128Mi }

@@ -6,8 +6,8 @@
 use std::fmt::Display;
 use std::io;
 use std::net::{SocketAddr, ToSocketAddrs};
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{slice, thread};
 
 use papo_service::Failure;
 use papo_transport::{HostPort, Kind, Net, SocketId, SocketOptions, ZmqContext, ZmqNet};
@@ -88,21 +88,17 @@ impl Client {
 
     /// Sends a request and returns the reply, which may be a refusal. A missing key is an error, so that an import stops there.
     pub(crate) fn reply(&mut self, request: &Request) -> Result<Reply, Failure> {
-        let payload = request.encode();
-        let deadline = Instant::now() + self.limit;
-        while let Some(left) = deadline.checked_duration_since(Instant::now()) {
-            let Some(answer) = self.exchange(payload.clone(), left.min(SILENCE))? else { continue };
-            let reply = Reply::decode(&answer).map_err(|error| self.failed(&error))?;
-            if reply.answer.as_ref().is_err_and(|refused| refused.is_key_required()) {
-                return Err(self.failed(&KEY_REQUIRED));
-            }
-            let may_change = reply.answer.as_ref().is_err_and(|refused| refused.reason.is_worth_a_retry());
-            if !may_change || Instant::now() + PAUSE >= deadline {
-                return Ok(reply);
-            }
-            thread::sleep(PAUSE);
+        ask_together(slice::from_mut(self), slice::from_ref(request)).remove(0)
+    }
+
+    /// The reply to what was sent, or `None` if nothing has come until then.
+    fn await_reply(&mut self, until: Instant) -> Result<Option<Reply>, Failure> {
+        let Some(answer) = self.receive(until) else { return Ok(None) };
+        let reply = Reply::decode(&answer).map_err(|error| self.failed(&error))?;
+        if reply.answer.as_ref().is_err_and(|refused| refused.is_key_required()) {
+            return Err(self.failed(&KEY_REQUIRED));
         }
-        Err(self.failed(&format_args!("no answer within {:?}{}", self.limit, self.hint)))
+        Ok(Some(reply))
     }
 
     fn failed(&self, why: &dyn Display) -> Failure {
@@ -111,20 +107,29 @@ impl Client {
 
     /// Sends a payload and returns the response, or `None` after `limit`. In that case the next request goes to the next address.
     pub(crate) fn exchange(&mut self, payload: Vec<u8>, limit: Duration) -> Result<Option<Vec<u8>>, Failure> {
+        self.send(payload)?;
+        Ok(self.receive(Instant::now() + limit))
+    }
+
+    fn send(&mut self, payload: Vec<u8>) -> Result<(), Failure> {
         let socket = self.connected()?;
-        self.net.send(socket, vec![payload])?;
-        let deadline = Instant::now() + limit;
-        let mut ready = Vec::new();
-        while let Some(left) = deadline.checked_duration_since(Instant::now()) {
+        Ok(self.net.send(socket, vec![payload])?)
+    }
+
+    fn receive(&mut self, until: Instant) -> Option<Vec<u8>> {
+        let socket = self.socket?;
+        loop {
+            // Also after the time is up: the answer may have come while this process was paused.
             if let Some(frames) = self.net.receive(socket) {
-                return Ok(Some(frames.concat()));
+                return Some(frames.concat());
             }
-            self.net.wait(Some(left), &mut ready);
+            let Some(left) = until.checked_duration_since(Instant::now()) else { break };
+            self.net.wait(Some(left), &mut Vec::new());
         }
         self.net.close_after(socket, Duration::ZERO);
         self.socket = None;
         self.addresses.rotate_left(1);
-        Ok(None)
+        None
     }
 
     fn connected(&mut self) -> Result<SocketId, Failure> {
@@ -136,6 +141,40 @@ impl Client {
         self.socket = Some(socket);
         Ok(socket)
     }
+}
+
+/// Sends each request with its client, all at once, and repeats those that get no answer or fail temporarily.
+fn ask_together(clients: &mut [Client], requests: &[Request]) -> Vec<Result<Reply, Failure>> {
+    let began = Instant::now();
+    let mut results: Vec<Option<Result<Reply, Failure>>> = requests.iter().map(|_| None).collect();
+    assert!(requests.len() <= clients.len(), "each request has a client");
+    while results.iter().any(Option::is_none) {
+        for ((client, request), result) in clients.iter_mut().zip(requests).zip(&mut results) {
+            if result.is_none() {
+                *result = client.send(request.encode()).err().map(Err);
+            }
+        }
+        let (silent_at, mut is_turned_away) = (Instant::now() + SILENCE, false);
+        for (client, result) in clients.iter_mut().zip(&mut results).filter(|(_, result)| result.is_none()) {
+            let deadline = began + client.limit;
+            let may_change =
+                |reply: &Reply| reply.answer.as_ref().is_err_and(|it| it.reason.is_worth_a_retry());
+            *result = match client.await_reply(silent_at.min(deadline)).transpose() {
+                Some(Ok(reply)) if may_change(&reply) && Instant::now() + PAUSE < deadline => {
+                    is_turned_away = true;
+                    None
+                }
+                None if Instant::now() >= deadline => Some(Err(
+                    client.failed(&format_args!("no answer within {:?}{}", client.limit, client.hint))
+                )),
+                result => result,
+            };
+        }
+        if is_turned_away {
+            thread::sleep(PAUSE);
+        }
+    }
+    results.into_iter().flatten().collect()
 }
 
 /// A chat that takes several requests at a time.
@@ -163,15 +202,10 @@ impl Chat for Vec<Client> {
     }
 
     fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>> {
-        thread::scope(|scope| {
-            let mut pairs = self.iter_mut().zip(requests);
-            let own = pairs.next();
-            let others: Vec<_> =
-                pairs.map(|(client, request)| scope.spawn(move || client.reply(&request))).collect();
-            let others =
-                others.into_iter().map(|thread| thread.join().expect("a panic has ended the process"));
-            own.map(|(client, request)| client.reply(&request)).into_iter().chain(others).collect()
-        })
+        let replies = ask_together(self, &requests);
+        // Brokers limit the rate of each connection, so all take their turn.
+        self.rotate_left(requests.len());
+        replies
     }
 }
 

@@ -17,7 +17,7 @@ use papo_transport::HostPort;
 
 use crate::export::downloads::write_files;
 use crate::export::{Stream, connect, write_records};
-use crate::import::{self, Contents, Inspection, Stored};
+use crate::import::{self, Inspection, Overlap, Stored};
 use crate::s3::Bucket;
 use destination::{Destination, Draft};
 
@@ -111,11 +111,15 @@ fn back_up(boot: &Boot<Backup>, to: &Destination) -> Result<(), Failure> {
     let (keep, began) = (usize::from(*keep), Timestamp::now());
     let (name, failed) = (began.strftime(NAME).to_string(), |error| to.failed("", &error));
     let mut out = Stream(Stoppable(to.begin(&name)?, &boot.shutdown));
-    let (mut chat, mut contents) = (connect(&boot.context, broker, *timeout)?, Contents::default());
+    let (mut chat, mut last) = (connect(&boot.context, broker, *timeout)?, last_backup(to)?);
     let end = write_records(&mut chat, &mut out, !no_files, &failed, |record, provenance| {
-        contents.add(record, provenance);
+        if let Some((_, overlap)) = &mut last {
+            overlap.see(record, provenance);
+        }
     })?;
-    require_same_chat(contents, to)?;
+    if let Some((name, overlap)) = last {
+        require_same_chat(&overlap, &to.show(&name))?;
+    }
     if let Some(bytes) = end.file_bytes {
         // Otherwise a lower --keep would not help on a full disk.
         remove_oldest(to, began, keep)?;
@@ -150,28 +154,32 @@ fn remove_oldest(to: &Destination, began: Timestamp, keep: usize) -> Result<(), 
     others.skip(keep).try_for_each(|(_, name)| to.remove(name))
 }
 
-/// Fails if the `new` backup lacks most of the last one.
-fn require_same_chat(mut new: Contents, to: &Destination) -> Result<(), Failure> {
+/// The backup with which a new one is compared, and its name.
+fn last_backup(to: &Destination) -> Result<Option<(String, Overlap)>, Failure> {
     for (_, name) in past_backups(to)?.into_iter().rev() {
-        let ((records, with_files), last) = (new.missing_of(&to.read(&name)?.into())?, to.show(&name));
-        if records.is_most() {
-            return Err(Failure::failed(format!(
-                "no backup was made: the chat lacks {} of the {} accounts and messages in {last}. It has lost \
-                 data, or is another chat. Restore that backup; or, if this is intended, move the backups into another folder",
-                records.missing, records.total
-            )));
-        }
-        if with_files.is_most() {
-            return Err(Failure::failed(format!(
-                "no backup was made: the chat lacks the files of {} of the {} messages that have files in {last}. Restore \
-                 that backup into an empty chat; or, if this is intended, move the backups into another folder",
-                with_files.missing, with_files.total
-            )));
-        }
+        let overlap = Overlap::with(to.read(&name)?.into())?;
         // A backup that was damaged since says nothing about the chat.
-        if records.total > 0 || verify(to, &name).is_ok() {
-            break;
+        if !overlap.is_empty() || verify(to, &name).is_ok() {
+            return Ok(Some((name, overlap)));
         }
+    }
+    Ok(None)
+}
+
+/// Fails if the new backup lacks most of the `last` one.
+fn require_same_chat(overlap: &Overlap, last: &str) -> Result<(), Failure> {
+    let (records, with_files) = overlap.missing()?;
+    if records.is_most() {
+        return Err(Failure::failed(format!(
+            "no backup was made: the chat lacks {records} accounts and messages in {last}. It has lost \
+             data, or is another chat. Restore that backup; or, if this is intended, move the backups into another folder"
+        )));
+    }
+    if with_files.is_most() {
+        return Err(Failure::failed(format!(
+            "no backup was made: the chat lacks the files of {with_files} messages that have files in {last}. Restore \
+             that backup into an empty chat; or, if this is intended, move the backups into another folder"
+        )));
     }
     Ok(())
 }

@@ -33,6 +33,7 @@ use papo_wire::request::{Body, Request};
 use serde::Serialize;
 
 use crate::ask::{Chat, Client};
+use crate::stage::Stage;
 use downloads::{files_in, write_files};
 use file_lines::FileCount;
 use format::{End, Sink, Writer};
@@ -52,6 +53,8 @@ const CONNECTIONS: usize = 4;
 ///
 /// The files contain everything up to one index of the log, in its order. Exports from different servidores are
 /// identical once all have applied the same entries. Deleted texts and files are left out. `papo import` reads the files.
+///
+/// Progress is shown on standard error.
 ///
 /// A stream needs no disk space in the pod: kubectl exec papo-servidor-0 -- papo export - > chat.jsonl
 #[derive(clap::Parser)]
@@ -168,7 +171,7 @@ pub(crate) fn write_records(
     // Read markers wait minutes for the log. A chat that cannot write them now is backed up without the last ones.
     let seen = chat.reply(Request::new(Body::read(SaveMarkersNow {}))).map_or(0, |saved| saved.index);
     let (mut writer, mut file_bytes) = (Writer::new(sink), None);
-    let upto = each_record(chat, seen, |record, provenance| {
+    let upto = each_record(chat, seen, "exporting", |record, provenance| {
         if with_files && !files_in(&record.operation).is_empty() {
             *file_bytes.get_or_insert(0) += record.files().map(|file| file.size).sum::<u64>();
         }
@@ -193,29 +196,31 @@ impl<W: Write> Sink for Stream<W> {
 pub(crate) fn each_record(
     chat: &mut impl Chat,
     seen: u64,
+    what: &'static str,
     mut take: impl FnMut(&Record, Option<&Provenance>) -> Result<(), Failure>,
 ) -> Result<u64, Failure> {
-    let mut pages = Pages::new(seen);
+    let (mut pages, mut stage) = (Pages::new(0, seen), Stage::new(what, "entries"));
     while let Some(ExportPage { entries, provenance, .. }) = pages.next(chat)? {
         entries.iter().enumerate().try_for_each(|(at, record)| take(record, provenance.get(at)))?;
+        stage.reached(pages.after, Some(pages.seen));
     }
     Ok(pages.after)
 }
 
-/// Reads the log from its start, at least up to `seen`.
-struct Pages {
+/// Reads the log after an index, at least up to `seen`.
+pub(crate) struct Pages {
     /// The records up to this index have been read.
-    after: u64,
+    pub(crate) after: u64,
     seen: u64,
     has_more: bool,
 }
 
 impl Pages {
-    const fn new(seen: u64) -> Self {
-        Self { after: 0, seen, has_more: true }
+    pub(crate) const fn new(after: u64, seen: u64) -> Self {
+        Self { after, seen, has_more: true }
     }
 
-    fn next(&mut self, chat: &mut impl Chat) -> Result<Option<ExportPage>, Failure> {
+    pub(crate) fn next(&mut self, chat: &mut impl Chat) -> Result<Option<ExportPage>, Failure> {
         let Self { after, seen, has_more } = *self;
         if !has_more {
             return Ok(None);

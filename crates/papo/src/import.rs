@@ -3,7 +3,7 @@
 //! Backups are [restored](restore). Of the old system, users and channels come first, then messages, many at a time ([`order`] decides what may run in parallel). Records
 //! that are not valid here are adapted ([`fit`]). Each record has a request id derived from its content ([`id`]), and
 //! records that the cluster already has are not sent again. So an import can be repeated, after a crash or years later,
-//! and each record is imported once.
+//! and each record is imported once ([`sender`]). What grows with the number of records is kept on the disk ([`scratch`]).
 
 mod archive;
 mod attachments;
@@ -15,6 +15,8 @@ mod names;
 mod order;
 mod overlap;
 mod restore;
+mod scratch;
+mod sender;
 mod shape;
 mod source;
 mod spool;
@@ -23,7 +25,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fmt;
-use std::io::{IsTerminal, stderr, stdout};
+use std::io::{stderr, stdout};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -31,22 +33,25 @@ use std::time::Duration;
 use papo_bucket::S3Settings;
 use papo_core::chat::Refusal;
 use papo_core::log::Index;
-use papo_service::{Boot, Failure, Settings, print_line};
+use papo_service::{Boot, Failure, MessageReserve, Settings, print_line};
 use papo_transport::HostPort;
-use papo_wire::reply::{Answer, Failure as Refused, Reason, Reply};
+use papo_wire::reply::{Answer, Failure as Refused, Reason};
 use papo_wire::request::{Body, Request};
 
 use crate::ask::{Chat, Client};
 use crate::export::{CHANNELS, MESSAGES, OTHERS, REST, USERS};
+use crate::stage::{Stage, note};
 use crate::{backup, s3};
 pub(crate) use archive::{Inspection, verify};
-use files::{Item, SourceLocation};
-use fit::{Fitting, Import};
+use files::{Item, Items, SourceLocation};
+use fit::Fitting;
 use id::Ids;
 use known::Known;
 use order::{Groups, Waiting};
-pub(crate) use overlap::Contents;
+pub(crate) use overlap::Overlap;
 use restore::{Original, Restore};
+use sender::{Sender, Sent};
+use shape::Old;
 pub(crate) use source::{Source, Stored};
 
 /// Restores a backup, or imports users.json, channels.json and messages.jsonl of the old system
@@ -66,7 +71,9 @@ pub(crate) use source::{Source, Stored};
 /// On Kubernetes: kubectl exec -i papo-servidor-0 -- papo import - < chat.jsonl
 ///
 /// An import can be repeated: nothing is imported twice. The messages of each person and of each conversation keep
-/// their order; with --in-flight 1 all records do.
+/// their order; with --in-flight 1 all records do. Progress is shown on standard error.
+///
+/// Temporary files go to the first writable one of $TMPDIR, $PAPO_DATA and /var/tmp, and have no name.
 ///
 /// Exit codes: 0 everything is in the cluster, 1 some records are not (each is printed), 64 usage, 78 configuration.
 #[derive(clap::Parser)]
@@ -89,6 +96,8 @@ struct ImportSettings {
     /// Timeout for each record, including retries
     #[arg(long, value_name = "TIME", default_value = "60s", value_parser = papo_service::duration)]
     timeout: Duration,
+    #[command(flatten)]
+    reserve: MessageReserve,
     #[command(flatten)]
     s3: S3Settings,
 }
@@ -124,7 +133,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
-    let ImportSettings { dir, check, scope, broker, in_flight, timeout, s3 } = boot.settings;
+    let ImportSettings { dir, check, scope, broker, in_flight, timeout, reserve, s3 } = boot.settings;
     let source = match s3::address(dir.as_os_str())? {
         Some(address) => backup::in_bucket(address, &s3)?.into(),
         None => Source::open(&dir)?,
@@ -143,7 +152,7 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
         );
         return Ok(());
     }
-    let inspection = inspect(&source, scope)?;
+    let inspection = inspect(&source, scope, reserve)?;
     if let (true, Err(damage)) = (inspection.is_backup(), inspection.require_whole()) {
         if !scope.partial {
             let advice =
@@ -185,10 +194,10 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
 }
 
 /// Checks what is going to be restored.
-fn inspect(source: &Source, scope: Scope) -> Result<Inspection, Failure> {
+fn inspect(source: &Source, scope: Scope, reserve: MessageReserve) -> Result<Inspection, Failure> {
     let mut inspection = archive::inspect(source)?;
     if !scope.no_files {
-        inspection.check_files(source, source.keep_files())?;
+        inspection.check_files(source, source.keep_files(reserve))?;
     }
     Ok(inspection)
 }
@@ -208,9 +217,9 @@ fn take_all(
     scope: Scope,
     tallies: &BTreeMap<&str, Tally>,
 ) -> Result<Vec<String>, Failure> {
-    let known = Known::read(chat)?;
+    let mut sender = Sender::new(Known::read(chat, inspection.is_backup())?);
     if inspection.is_backup() {
-        let mut restore = Restore::plan(source, inspection, &known)?;
+        let mut restore = Restore::plan(source, inspection, &mut sender)?;
         if restore.pending().is_none() || can_restore(chat)? {
             let pieces = if scope.no_files { None } else { inspection.pieces(source)? };
             restore.run(chat, tallies, pieces, scope.partial)?;
@@ -229,22 +238,19 @@ fn take_all(
             ));
         }
     }
-    let (mut ids, mut fitting) = (Ids::default(), Fitting::default());
+    let stage = Stage::new("importing", "records").with_total(inspection.records);
+    let mut importer = Importer { sender, ids: Ids::default(), fitting: Fitting::default(), stage };
     for file in files_of(source).into_iter().filter(|file| *file != REST) {
         let items = match source {
             Source::Stream(_, stored) => Some(files::stream(file, stored.read()?)),
             Source::Directory(dir) => files::open(dir, file)?,
         };
-        take(
-            items.into_iter().flatten().flat_map(|item| fitting.fit(item)),
-            chat,
-            &known,
-            &mut ids,
-            &tallies[file],
-        )?;
+        if let Some(items) = items {
+            importer.take(items, chat, &tallies[file])?;
+        }
     }
     source.require_read().map_err(|failure| stopped("import", &failure))?;
-    Ok(fitting.names.changed().to_vec())
+    Ok(importer.fitting.names.changed().to_vec())
 }
 
 fn can_restore(chat: &mut impl Chat) -> Result<bool, Failure> {
@@ -255,38 +261,51 @@ fn can_restore(chat: &mut impl Chat) -> Result<bool, Failure> {
     Ok(matches!(status, Answer::Status(status) if status.cluster_version >= 2))
 }
 
-/// Imports the records of one file. Fails if the cluster does not answer.
-fn take(
-    items: impl Iterator<Item = Item<Import>>,
-    chat: &mut impl Chat,
-    known: &Known,
-    ids: &mut Ids,
-    tally: &Tally,
-) -> Result<(), Failure> {
-    let waiting = items.filter_map(|Item { place, record }| match record {
-        Ok(import) => {
-            let id = ids.next(&import);
-            if known.find(id, import.time, import.clock).is_some() {
-                tally.count(place, Ok(false));
-                return None;
+/// Imports the records of another system.
+struct Importer {
+    sender: Sender,
+    ids: Ids,
+    fitting: Fitting,
+    stage: Stage,
+}
+
+impl Importer {
+    /// Imports the records of one file. Fails if the cluster does not answer.
+    fn take(&mut self, items: Items<Old>, chat: &mut impl Chat, tally: &Tally) -> Result<(), Failure> {
+        let mut groups = Groups::new(chat.in_flight());
+        for item in items {
+            if item.record.is_ok() {
+                self.stage.advance();
             }
-            Some(Waiting { place, id, import, original: Original::default() })
+            for Item { place, record } in self.fitting.fit(item) {
+                let import = match record {
+                    Ok(import) => import,
+                    Err(why) => {
+                        tally.count(place, Err(why));
+                        continue;
+                    }
+                };
+                let id = self.ids.next(&import)?;
+                match self.sender.known.find(id, import.time, import.clock)? {
+                    Some(_) => tally.count(place, Ok(false)),
+                    None => groups.push(Waiting { place, id, import, original: Original::default() }),
+                }
+                while let Some(group) = groups.pop_if_full() {
+                    self.send(chat, &group, tally)?;
+                }
+            }
         }
-        Err(why) => {
-            tally.count(place, Err(why));
-            None
-        }
-    });
-    for group in Groups::new(waiting, chat.in_flight()) {
-        let requests = group
-            .into_iter()
-            .map(|Waiting { place, id, import, .. }| (place, import.request(id.to_string())));
-        let (places, requests): (Vec<_>, Vec<_>) = requests.unzip();
-        for (place, reply) in places.into_iter().zip(chat.replies(requests)) {
-            tally.count(place, outcome(reply.map_err(|failure| stopped(place, &failure))?, known.last));
-        }
+        std::iter::from_fn(|| groups.pop()).try_for_each(|group| self.send(chat, &group, tally))
     }
-    Ok(())
+
+    fn send(&mut self, chat: &mut impl Chat, group: &[Waiting], tally: &Tally) -> Result<(), Failure> {
+        let results = self.sender.send(chat, group, |it| it.import.clone().request(it.id.to_string()))?;
+        for (Waiting { place, .. }, sent) in group.iter().zip(results) {
+            let sent = sent.map_err(|failure| stopped(place, &failure))?;
+            tally.count(*place, outcome(sent, self.sender.known.last));
+        }
+        Ok(())
+    }
 }
 
 fn stopped(place: impl fmt::Display, why: &dyn fmt::Display) -> Failure {
@@ -295,9 +314,9 @@ fn stopped(place: impl fmt::Display, why: &dyn fmt::Display) -> Failure {
 
 /// Returns whether the record was imported now (true) or earlier (false), or why it was refused. `last` is the index of the last
 /// record before the import.
-fn outcome(reply: Reply, last: Index) -> Result<bool, String> {
-    match reply.answer {
-        Ok(_) => Ok(reply.index > last),
+fn outcome(sent: Sent, last: Index) -> Result<bool, String> {
+    match sent {
+        Ok(index) => Ok(index > last),
         Err(Refused { reason: Reason::Refused(Refusal::UserExists | Refusal::ChannelExists), .. }) => {
             Ok(false)
         }
@@ -310,21 +329,17 @@ impl Tally {
         self.taken.get() + self.present.get() + self.failed.get()
     }
 
-    /// Counts a record, prints why it was not imported, and shows the progress on a terminal.
+    /// Counts a record, and prints why it was not imported.
     fn count(&self, place: SourceLocation, taken: Result<bool, String>) {
         let count = match taken {
             Ok(true) => &self.taken,
             Ok(false) => &self.present,
             Err(why) => {
-                print_line(stderr(), format_args!("{place}: {why}"));
+                note(format_args!("{place}: {why}"));
                 &self.failed
             }
         };
         count.update(|count| count + 1);
-        let total = self.total();
-        if total.is_multiple_of(1000) && stderr().is_terminal() {
-            eprint!("\r{}: {total} ...", place.file);
-        }
     }
 }
 

@@ -13,9 +13,12 @@ mod keys;
 mod local;
 mod logout;
 mod members;
+mod operator;
 #[cfg(feature = "all")]
 mod others;
+mod retention;
 mod s3;
+mod stage;
 mod status;
 mod tokens;
 mod upgrade;
@@ -29,7 +32,7 @@ use papo_service::Exit;
 /// A subcommand: its name, its description, and its `main`, which receives the remaining arguments.
 type Program = (&'static str, &'static str, fn(Vec<OsString>) -> ExitCode);
 
-const PROGRAMS: [Program; 18] = [
+const PROGRAMS: [Program; 19] = [
     ("local", "Run the whole system here, and the client in this terminal", local::run),
     ("status", "Show the servidores, the coordinator, and how far each is", status::run),
     ("members", "Show the members; admit, dismiss and replace servidores", members::run),
@@ -40,6 +43,7 @@ const PROGRAMS: [Program; 18] = [
     ("hook", "Create a webhook that posts to a channel", tokens::hook),
     ("tokens", "List tokens and webhooks", tokens::list),
     ("revoke", "End a token or a webhook", tokens::revoke),
+    ("retention", "Show or set the age at which messages and files are erased", retention::run),
     ("export", "Write the users, channels, messages and files to a folder or a stream", export::run),
     ("import", "Import such a backup, or the files of the old system, into a cluster", import::run),
     ("backup", "Write a verified backup into a folder or a bucket, and remove the oldest", backup::run),

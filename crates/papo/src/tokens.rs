@@ -6,32 +6,15 @@
 use std::ffi::OsString;
 use std::io::{Write, stderr, stdout};
 use std::process::ExitCode;
-use std::time::Duration;
 
 use papo_core::chat::operation::{CreateBot, CreateHook, CreateToken, OperationReply, RevokeToken};
 use papo_core::chat::query::{QueryReply, TokenInfo, TokenList, Tokens};
 use papo_core::chat::{HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest};
-use papo_core::log::Index;
 use papo_service::{Boot, Failure, Settings, columns, print_line};
-use papo_transport::{HostPort, ZmqContext};
-use papo_wire::check::{self, BadPart, Origin};
-use papo_wire::limits::NAME_LETTERS;
-use papo_wire::reply::{Answer, Reason};
-use papo_wire::request::{Body, Request};
-use uuid::Uuid;
+use papo_wire::reply::Answer;
+use papo_wire::request::Body;
 
-use crate::ask::Client;
-use crate::members::nearby;
-
-/// Timeout for an answer from the servidores.
-const PATIENCE: Duration = Duration::from_secs(15);
-
-#[derive(clap::Args)]
-struct Servidores {
-    /// Servidores to ask, in turn [default: those on this machine that listen on 5570, or on the ports of `papo local`]
-    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
-    from: Vec<HostPort>,
-}
+use crate::operator::{Operator, Servidores, checked, done, unexpected};
 
 /// Create an account for a program, and print its first token
 ///
@@ -143,17 +126,8 @@ pub(crate) fn token(arguments: Vec<OsString>) -> ExitCode {
 pub(crate) fn hook(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<NewHook>| -> Result<(), Failure> {
         let NewHook { channel, name, servidores } = boot.settings;
-        let mut operator = Operator::new(&boot.context, servidores)?;
-        let mut create = |channel: &str| {
-            operator.send(Body::Write(checked(CreateHook::new(channel.into(), name.as_str().into()))?))
-        };
-        let mut answer = create(&channel)?;
-        // People type the `#` that is shown before every channel, but a name may also begin with one.
-        if let Some(bare) = channel.strip_prefix('#').filter(|bare| !bare.is_empty())
-            && answer == Err(Refusal::NoSuchChannel)
-        {
-            answer = create(bare)?;
-        }
+        let answer = Operator::new(&boot.context, servidores)?
+            .write_in(&channel, |channel| CreateHook::new(channel.into(), name.as_str().into()))?;
         print_secret(done(answer, |refusal| match refusal {
             Refusal::NoSuchChannel | Refusal::Denied => Some(format!(
                 "there is no public channel {channel}. The owner of a private one creates its webhooks, on the page or with /hook"
@@ -197,78 +171,8 @@ pub(crate) fn revoke(arguments: Vec<OsString>) -> ExitCode {
     })
 }
 
-/// Sends an operator's requests, each of which sees the ones before it.
-struct Operator {
-    client: Client,
-    seen: Index,
-}
-
-impl Operator {
-    fn new(context: &ZmqContext, Servidores { from }: Servidores) -> Result<Self, Failure> {
-        let from = if from.is_empty() { nearby() } else { from };
-        Ok(Self { client: Client::new(context, &from, PATIENCE)?, seen: 0 })
-    }
-
-    /// Returns the answer, or the chat's refusal. Other failures are errors.
-    fn send(&mut self, body: Body) -> Result<Result<Answer, Refusal>, Failure> {
-        let random = || body.service().is_write().then(|| Uuid::new_v4().simple().to_string());
-        // The token is derived from `new`, so that a retry gets the same one.
-        let (request_id, new) = (random(), random().map(Into::into));
-        let reply = self.client.reply(&Request { request_id, new, seen: self.seen, ..Request::new(body) })?;
-        self.seen = self.seen.max(reply.index);
-        match reply.answer {
-            Ok(answer) => Ok(Ok(answer)),
-            Err(failure) => match failure.reason {
-                Reason::Refused(refusal) => Ok(Err(refusal)),
-                Reason::UnknownService | Reason::UpgradeUnfinished => Err(Failure::failed(
-                    "bots, tokens and webhooks work once the upgrade is finished: see `papo upgrade`",
-                )),
-                _ => Err(Failure::failed(failure)),
-            },
-        }
-    }
-
-    fn write(
-        &mut self,
-        operation: Operation,
-        explain: impl FnOnce(Refusal) -> Option<String>,
-    ) -> Result<OperationReply, Failure> {
-        done(self.send(Body::Write(operation))?, explain)
-    }
-}
-
-/// The result of an operation. `explain` gives a refusal a better sentence than the general one, if it has one.
-fn done(
-    answer: Result<Answer, Refusal>,
-    explain: impl FnOnce(Refusal) -> Option<String>,
-) -> Result<OperationReply, Failure> {
-    match answer {
-        Ok(Answer::Done(_, done)) => Ok(done),
-        Ok(_) => Err(unexpected()),
-        Err(refusal) => {
-            Err(Failure::failed(explain(refusal).unwrap_or_else(|| refusal.english().to_owned())))
-        }
-    }
-}
-
-fn unexpected() -> Failure {
-    Failure::failed("unexpected answer from the servidor")
-}
-
 fn token_for(bot: &str, label: Option<&str>) -> Result<Operation, Failure> {
     checked(CreateToken::new(label.unwrap_or(bot).into(), Some(bot.into())))
-}
-
-/// Refuses invalid names here, since a servidor explains them only in Portuguese.
-fn checked(operation: impl Into<Operation>) -> Result<Operation, Failure> {
-    let mut operation = operation.into();
-    match check::operation(&mut operation, Origin::Here) {
-        Ok(()) => Ok(operation),
-        Err(BadPart::Key(_)) => {
-            Err(Failure::usage(format!("a label is one line of 1 to {NAME_LETTERS} letters")))
-        }
-        Err(bad) => Err(Failure::usage(bad.to_string())),
-    }
 }
 
 fn print_secret(done: OperationReply) -> Result<(), Failure> {

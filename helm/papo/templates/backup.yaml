@@ -22,11 +22,17 @@ env:
 {{- if .Values.backup.bucket }}
 {{- $s3 := include "papo.s3.ofBackup" . | fromYaml }}
   {{- include "papo.s3.env" $s3 | nindent 2 }}
-{{- with include "papo.s3.volume" $s3 }}
-volumeMounts: [{ name: s3, mountPath: /s3, readOnly: true }]
+volumeMounts:
+  # A restore keeps its tables here. Otherwise they would take memory.
+  - { name: scratch, mountPath: /var/tmp }
+  {{- if include "papo.s3.volume" $s3 }}
+  - { name: s3, mountPath: /s3, readOnly: true }
+  {{- end }}
 volumes:
+  - { name: scratch, emptyDir: {} }
+  {{- with include "papo.s3.volume" $s3 }}
   {{- . | nindent 2 }}
-{{- end }}
+  {{- end }}
 {{- else }}
 volumeMounts: [{ name: backups, mountPath: /backups }]
 volumes: [{ name: backups, persistentVolumeClaim: { claimName: {{ include "papo.backup.claim" . | quote }} } }]

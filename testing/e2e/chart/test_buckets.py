@@ -94,6 +94,7 @@ class Buckets(unittest.TestCase):
         self.assertIs(restore["spec"]["suspend"], True)
         container(backup)["args"] = ["import", "s3://backups/papo"]
         self.assertEqual(template(restore), backup)
+        self.assertIn({"name": "scratch", "mountPath": "/var/tmp"}, container(backup)["volumeMounts"])
 
     def test_backups_keep_their_files_with_values_from_before_files(self):
         self.assertEqual(render("backup.enabled=true,backup.files=null,backup.bucket=null,backup.s3=null"), render("backup.enabled=true"))

@@ -14,6 +14,7 @@ use super::file_lines::{Checksums, FileCount, FileLine, Header, Piece};
 use super::format::{End, Sink};
 use super::{FILES, Pages};
 use crate::ask::Chat;
+use crate::stage::Stage;
 
 /// The files that an operation attaches to a message, or makes a profile picture.
 pub(crate) fn files_in(operation: &Operation) -> Vec<FileId> {
@@ -32,13 +33,11 @@ pub(crate) fn write_files(
     end: &End,
     failed: &impl Fn(io::Error) -> Failure,
 ) -> Result<FileCount, Failure> {
-    if end.file_bytes.is_none() {
-        return Ok(FileCount::default());
-    }
+    let Some(total) = end.file_bytes else { return Ok(FileCount::default()) };
     let checksums = Checksums::new(end.checksum.as_deref().unwrap_or_default());
-    let mut copier =
-        Copier { sink, failed, upto: end.end, checksums, number: 0, count: FileCount::default() };
-    let mut pages = Pages::new(end.end);
+    let (count, stage) = (FileCount::default(), Stage::new("copying files", "MiB"));
+    let mut copier = Copier { sink, failed, upto: end.end, checksums, number: 0, count, total, stage };
+    let mut pages = Pages::new(0, end.end);
     while pages.after < end.end
         && let Some(page) = pages.next(chat)?
     {
@@ -86,6 +85,9 @@ struct Copier<'a, S, F> {
     /// That of the last header.
     number: u64,
     count: FileCount,
+    /// The bytes that were announced.
+    total: u64,
+    stage: Stage,
 }
 
 impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
@@ -136,6 +138,7 @@ impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
                     ));
                 }
                 self.write(Piece::Data(data))?;
+                self.stage.reached((self.count.bytes + copied) >> 20, Some(self.total >> 20));
             }
         }
         self.count.add(size);

@@ -19,8 +19,8 @@ use super::{CHANNELS, MESSAGES, OTHERS, REST, USERS};
 pub(crate) const FORMAT: u32 = 2;
 /// The key of the records that a line carries besides its own. They come before it in the log.
 pub(crate) const ALSO: &str = "also";
-/// The most records that one line carries.
-const MAX_CARRIED: usize = 10_000;
+/// A line carries no more once it has this much. Parsed, it takes about twenty times the memory.
+const MAX_CARRIED_BYTES: usize = 256 << 10;
 
 /// The line after the last record. Without it, an incomplete one would look complete.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
@@ -43,10 +43,13 @@ pub(crate) struct Checksum {
 }
 
 impl Checksum {
-    pub(crate) fn add(&mut self, mut record: Value) {
+    /// Returns the length of the record as JSON.
+    pub(crate) fn add(&mut self, mut record: Value) -> usize {
         record.sort_all_objects();
-        self.hasher.update(&serde_json::to_vec(&record).expect("it is plain data"));
+        let json = serde_json::to_vec(&record).expect("it is plain data");
+        self.hasher.update(&json);
         self.records += 1;
+        json.len()
     }
 
     /// It covers [`End::file_bytes`] too, without which nobody would miss the files.
@@ -102,12 +105,19 @@ pub(crate) struct Writer<'a, S> {
     /// The users seen so far.
     listed: HashSet<String>,
     carried: Vec<Value>,
+    carried_bytes: usize,
     checksum: Checksum,
 }
 
 impl<'a, S: Sink> Writer<'a, S> {
     pub(crate) fn new(sink: &'a mut S) -> Self {
-        Self { sink, listed: HashSet::new(), carried: Vec::new(), checksum: Checksum::default() }
+        Self {
+            sink,
+            listed: HashSet::new(),
+            carried: Vec::new(),
+            carried_bytes: 0,
+            checksum: Checksum::default(),
+        }
     }
 
     pub(crate) fn write(&mut self, record: &Record, provenance: Option<&Provenance>) -> io::Result<()> {
@@ -137,9 +147,9 @@ impl<'a, S: Sink> Writer<'a, S> {
         };
         let value = serde_json::to_value(&line)?;
         let Some(file) = file else {
-            self.checksum.add(value.clone());
+            self.carried_bytes += self.checksum.add(value.clone());
             self.carried.push(value);
-            return if self.carried.len() < MAX_CARRIED { Ok(()) } else { self.carry(REST, ()) };
+            return if self.carried_bytes < MAX_CARRIED_BYTES { Ok(()) } else { self.carry(REST, ()) };
         };
         self.checksum.add(value);
         if S::IS_STREAM { self.carry(file, line) } else { self.sink.line(file, &line) }
@@ -154,6 +164,7 @@ impl<'a, S: Sink> Writer<'a, S> {
     }
 
     fn carry(&mut self, file: &'static str, line: impl Serialize) -> io::Result<()> {
+        self.carried_bytes = 0;
         self.sink.line(file, &Carrier { line, also: std::mem::take(&mut self.carried) })
     }
 

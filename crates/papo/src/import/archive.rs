@@ -16,6 +16,7 @@ use super::source::Source;
 use crate::export::file_lines::{FileCount, Piece};
 use crate::export::format::{ALSO, Checksum, End, FORMAT};
 use crate::export::{CHANNELS, FILES, MESSAGES, OTHERS, REST, USERS};
+use crate::stage::Stage;
 
 /// How many damaged records are named.
 const MAX_NAMED: usize = 10;
@@ -86,7 +87,7 @@ impl Inspection {
             self.damage.push(format!("the backup is incomplete: {FILES} is missing"));
             return Ok(());
         }
-        let mut before = self.files;
+        let (mut before, mut stage) = (self.files, Stage::new("checking files", "MiB"));
         for piece in self.pieces(source)?.into_iter().flatten() {
             match piece {
                 Ok(Piece::File(header)) => {
@@ -97,6 +98,7 @@ impl Inspection {
                 Err(why) if self.damage.len() < MAX_NAMED => self.damage.push(why),
                 _ => {}
             }
+            stage.reached(self.files.bytes >> 20, Some(announced >> 20));
             // Files without bytes take room too.
             if announced.max(self.files.bytes).saturating_add(self.files.files << 8) > room {
                 self.has_unchecked_files = true;
@@ -132,6 +134,7 @@ pub(crate) fn verify(source: &Source) -> Result<Inspection, Failure> {
 /// Checks the records of a source. Fails only if it cannot be read, or is too new.
 pub(super) fn inspect(source: &Source) -> Result<Inspection, Failure> {
     let (mut found, mut checksum) = (Inspection::default(), Checksum::default());
+    let mut stage = Stage::new("checking", "records");
     for Item { place, record } in values(source)? {
         if found.end.is_some() {
             found
@@ -145,6 +148,7 @@ pub(super) fn inspect(source: &Source) -> Result<Inspection, Failure> {
             } else {
                 found.count(place, &value)?;
                 checksum.add(value);
+                stage.advance();
             }
             Ok(())
         });

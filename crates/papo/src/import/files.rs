@@ -8,6 +8,7 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
 use papo_service::Failure;
+use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
 use super::archive::is_end;
@@ -61,19 +62,21 @@ pub(super) fn open(dir: &Path, file: &'static str) -> Result<Option<Items<Old>>,
 /// Reads the records of one file as they are. Returns `None` if the file does not exist.
 pub(super) fn values(dir: &Path, file: &'static str) -> Result<Option<Items<Value>>, Failure> {
     let path = dir.join(file);
-    let opened = match File::open(&path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-        opened => opened,
-    };
-    let items = opened.and_then(|opened| {
-        let text = decoded(BufReader::new(opened))?;
-        match file {
+    let open = || decoded(BufReader::new(File::open(&path)?));
+    let items =
+        open().and_then(|mut text| match file {
+            // The check consumes nothing, so line numbers stay correct.
+            _ if without_mark(text.fill_buf()?).trim_ascii_start().starts_with(b"[") => {
+                if is_document(text)? { list(file, open()?) } else { Ok(lines(file, open()?)) }
+            }
             USERS => document(file, text, "user"),
             CHANNELS => document(file, text, "channel"),
-            _ => messages(file, text),
-        }
-    });
-    items.map(Some).map_err(|error| Failure::failed(format!("{}: {error}", path.display())))
+            _ => Ok(lines(file, text)),
+        });
+    match items {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        items => items.map(Some).map_err(|error| Failure::failed(format!("{}: {error}", path.display()))),
+    }
 }
 
 /// Reads the output of `papo export -`. If the last line is missing or more lines follow it, the last item is an error.
@@ -114,7 +117,7 @@ fn without_mark(text: &[u8]) -> &[u8] {
     text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(text)
 }
 
-/// Reads an array, a map by name, or either of them under a single key. If the file is not one JSON document, it is
+/// Reads a map by name, or such a map or an array under a single key. If the file is not one JSON document, it is
 /// read line by line.
 fn document(file: &'static str, mut reader: Box<dyn BufRead>, key: &'static str) -> io::Result<Items<Value>> {
     let mut text = Vec::new();
@@ -129,11 +132,45 @@ fn document(file: &'static str, mut reader: Box<dyn BufRead>, key: &'static str)
     })))
 }
 
-/// Reads a file of messages: a JSON document if it begins with `[`, otherwise lines. The check consumes nothing, so
-/// line numbers stay correct.
-fn messages(file: &'static str, mut reader: Box<dyn BufRead>) -> io::Result<Items<Value>> {
-    let is_list = without_mark(reader.fill_buf()?).trim_ascii_start().starts_with(b"[");
-    if is_list { document(file, reader, "message") } else { Ok(lines(file, reader)) }
+/// Whether the text is one JSON document. None of it is kept.
+fn is_document(mut reader: Box<dyn BufRead>) -> io::Result<bool> {
+    let head = reader.fill_buf()?;
+    let mark = head.len() - without_mark(head).len();
+    reader.consume(mark);
+    Ok(serde_json::from_reader::<_, IgnoredAny>(BufReader::new(reader)).is_ok())
+}
+
+/// Reads a JSON array that is known to be valid, one entry at a time: it may hold all messages.
+fn list(file: &'static str, mut reader: Box<dyn BufRead>) -> io::Result<Items<Value>> {
+    reader.skip_until(b'[')?;
+    Ok(split(file, Unit::Entry, reader, read_entry))
+}
+
+/// Reads an entry of an array, and consumes the comma or bracket after it. Returns how many bytes it has consumed.
+fn read_entry(reader: &mut dyn BufRead, entry: &mut Vec<u8>) -> io::Result<usize> {
+    let (mut depth, mut is_text, mut is_escaped) = (0_usize, false, false);
+    loop {
+        let buffer = reader.fill_buf()?;
+        let end = buffer.iter().position(|byte| {
+            match byte {
+                _ if is_escaped => is_escaped = false,
+                b'\\' => is_escaped = true,
+                b'"' => is_text = !is_text,
+                _ if is_text => {}
+                b',' | b']' if depth == 0 => return true,
+                b'[' | b'{' => depth += 1,
+                b']' | b'}' => depth = depth.saturating_sub(1),
+                _ => {}
+            }
+            false
+        });
+        let (length, delimiter) = (end.unwrap_or(buffer.len()), usize::from(end.is_some()));
+        entry.extend(&buffer[..length]);
+        reader.consume(length + delimiter);
+        if end.is_some() || length == 0 {
+            return Ok(entry.len() + delimiter);
+        }
+    }
 }
 
 fn entries(document: Value, key: &'static str) -> Vec<Value> {
@@ -167,13 +204,23 @@ fn by_name(key: &'static str, name: String, value: Value) -> Value {
 }
 
 /// Reads one value from each line that is not blank.
-pub(super) fn lines(file: &'static str, mut reader: impl BufRead + 'static) -> Items<Value> {
+pub(super) fn lines(file: &'static str, reader: impl BufRead + 'static) -> Items<Value> {
+    split(file, Unit::Line, reader, |reader, line| reader.read_until(b'\n', line))
+}
+
+/// Reads one value from each part that `read_part` returns, unless that is blank.
+fn split(
+    file: &'static str,
+    unit: Unit,
+    mut reader: impl BufRead + 'static,
+    read_part: fn(&mut dyn BufRead, &mut Vec<u8>) -> io::Result<usize>,
+) -> Items<Value> {
     let mut has_failed = false;
     let lines = std::iter::from_fn(move || {
         let mut line = Vec::new();
         // A reader that has failed may fail for ever.
         let limit = if has_failed { 0 } else { LINE_BYTES };
-        let read = match reader.by_ref().take(limit).read_until(b'\n', &mut line) {
+        let read = match read_part(&mut reader.by_ref().take(limit), &mut line) {
             Ok(0) => return None,
             Ok(bytes) if bytes as u64 == limit => Err(format!("it is longer than {} MiB", limit >> 20)),
             Ok(_) => Ok(utf8(line)),
@@ -188,7 +235,7 @@ pub(super) fn lines(file: &'static str, mut reader: impl BufRead + 'static) -> I
             Ok(line) => serde_json::from_slice(line).map_err(|error| error.to_string()),
             Err(error) => Err(error.clone()),
         };
-        Some(Item { place: SourceLocation { file, unit: Unit::Line, number }, record })
+        Some(Item { place: SourceLocation { file, unit, number }, record })
     }))
 }
 
@@ -246,6 +293,16 @@ mod tests {
         let line = r#"{"user": "ana", "channel": "geral", "message": "oi"}"#;
         assert_eq!(read(MESSAGES, format!("{line}\n\n{line}")), all(&["oi", "oi"]));
         assert_eq!(read(MESSAGES, format!("\n[{line}, {line}]")), all(&["oi", "oi"]));
+    }
+
+    #[test]
+    fn a_list_is_split_outside_of_texts_and_anything_else_is_read_as_lines() {
+        let texts = ["a], \"[b\\", &"{,".repeat(10_000), "}"];
+        let list = texts.map(|text| serde_json::json!({"data": {"user": "ana", "channel": "c", "message": text, "x": [[1], 2]}}));
+        assert_eq!(read(MESSAGES, format!("{:#}\n", serde_json::json!(list))), all(&texts));
+        assert_eq!(read(MESSAGES, format!("[{}, 7]", list[2]))[1], Err("messages.jsonl, entry 2".to_owned()));
+        let log = read(MESSAGES, format!("[INFO] started\n{}", list[2]));
+        assert_eq!(log, [Err("messages.jsonl, line 1".to_owned()), Ok("}".to_owned())]);
     }
 
     #[test]

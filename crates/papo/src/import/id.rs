@@ -1,12 +1,13 @@
 //! Request ids derived from the content of records, so that the same record always has the same id.
 
-use std::collections::HashMap;
 use std::fmt;
 
 use papo_core::clock::{Lamport, WallTime};
+use papo_service::Failure;
 
 use super::archive::Saved;
 use super::fit::Import;
+use super::scratch::Table;
 
 const PREFIX: &str = "import-";
 
@@ -40,6 +41,15 @@ impl Id {
         let micros = u128::from(time.as_nanos().unsigned_abs() / 1000);
         Self(u128::from(clock.get()) << 64 | micros)
     }
+
+    /// Its key in a [`Table`]. It begins with the record's second and clock, because records come in about that order.
+    pub(super) fn key(self, time: WallTime, clock: Lamport) -> [u8; 24] {
+        let mut key = [0; 24];
+        key[..4].copy_from_slice(&((time.as_micros() / 1_000_000) as u32).to_be_bytes());
+        key[4..8].copy_from_slice(&(clock.get() as u32).to_be_bytes());
+        key[8..].copy_from_slice(&self.0.to_be_bytes());
+        key
+    }
 }
 
 impl fmt::Display for Id {
@@ -51,20 +61,20 @@ impl fmt::Display for Id {
 /// Generates ids. Identical records are distinguished by how many came before.
 #[derive(Debug, Default)]
 pub(super) struct Ids {
-    seen: HashMap<Id, u32>,
+    seen: Table,
 }
 
 impl Ids {
-    pub(super) fn next(&mut self, import: &Import) -> Id {
+    pub(super) fn next(&mut self, import: &Import) -> Result<Id, Failure> {
         let content = digest(import, 0);
-        let seen = self.seen.entry(content).or_insert(0);
-        let id = if *seen == 0 { content } else { digest(import, *seen) };
-        *seen += 1;
-        id
+        let key = content.key(import.time, import.clock);
+        let seen = self.seen.get(&key)?.unwrap_or(0);
+        self.seen.set(&key, seen + 1)?;
+        Ok(if seen == 0 { content } else { digest(import, seen) })
     }
 }
 
-fn digest(import: &Import, occurrence: u32) -> Id {
+fn digest(import: &Import, occurrence: u64) -> Id {
     let Import { author, operation, time, clock } = import;
     let author = author.as_ref().map(|name| &name.display);
     Id::of(&(author, operation, time.as_nanos(), clock.get(), occurrence))
@@ -89,7 +99,7 @@ mod tests {
         let records = [said("ana", "geral", 1), said("ana", "geral", 1), said("ana", "geral", 2)];
         let give = || {
             let mut ids = Ids::default();
-            records.iter().map(|record| ids.next(record)).collect::<Vec<_>>()
+            records.iter().map(|record| ids.next(record).expect("there is room")).collect::<Vec<_>>()
         };
         let given = give();
         assert_eq!(given, give());

@@ -1,7 +1,7 @@
-//! What the chat had before the import.
+//! What the chat has already.
 //!
 //! That may be records of earlier imports, and records that were written here, since a backup may return to the chat that
-//! it is from. The servidores themselves remember request ids for a day only.
+//! it is from. The servidores themselves remember request ids for a day at most, and only the latest of imports.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -15,7 +15,9 @@ use papo_service::Failure;
 use papo_wire::names;
 
 use super::archive::Saved;
+use super::fit::Import;
 use super::id::Id;
+use super::scratch::Table;
 use crate::ask::Chat;
 use crate::export::each_record;
 
@@ -29,9 +31,10 @@ pub(super) struct KnownLogin {
 #[derive(Default)]
 pub(super) struct Known {
     /// Imported records by their ids, and all others by [`Id::at`].
-    indices: HashMap<Id, Index>,
+    indices: Table,
     /// By [`Id::at`], the records that were imported under an id of their content, as earlier releases restored backups.
-    imported: HashMap<Id, Index>,
+    imported: Table,
+    /// Without repeated single sign-ons, which grow with the years.
     pub(super) logins: BTreeMap<Index, KnownLogin>,
     /// By the key of each name of a channel, whether no channel of a backup may be merged with it.
     pub(super) channels: HashMap<String, bool>,
@@ -41,27 +44,44 @@ pub(super) struct Known {
     role_changed: HashMap<String, (WallTime, Lamport)>,
     /// The keys of those who are expelled by a decision of this chat. The chat of a backup may have run on without knowing it.
     expelled_here: HashSet<String>,
-    /// The index of its last record.
+    /// The ids of the users of whom `logins` has a single sign-on.
+    signed_on: HashSet<Index>,
+    /// The index of its last record before the import.
     pub(super) last: Index,
 }
 
 impl Known {
-    pub(super) fn read(chat: &mut impl Chat) -> Result<Self, Failure> {
+    /// Reads the whole chat. Only a backup needs `imported`, which is as large as the rest.
+    pub(super) fn read(chat: &mut impl Chat, is_for_backup: bool) -> Result<Self, Failure> {
         let mut known = Self::default();
-        known.last = each_record(chat, 0, |record, provenance| {
+        known.last = each_record(chat, 0, "reading the chat", |record, provenance| {
+            let Record { index, time, clock, .. } = *record;
+            let at = Id::at(time, clock).key(time, clock);
+            if !known.add_ids(record)? {
+                known.indices.set(&at, index)?;
+            } else if is_for_backup && !provenance.is_some_and(|provenance| provenance.restored) {
+                known.imported.set(&at, index)?;
+            }
             known.add(record, provenance);
             Ok(())
         })?;
         Ok(known)
     }
 
-    fn add(&mut self, record: &Record, provenance: Option<&Provenance>) {
-        let (index, at) = (record.index, Id::at(record.time, record.clock));
+    /// Adds what an import may have written. Returns whether the record has the id of an import.
+    pub(super) fn add_ids(&mut self, record: &Record) -> Result<bool, Failure> {
+        let Record { index, time, clock, .. } = *record;
         let id = record.request_id.as_deref().and_then(Id::read);
-        self.indices.insert(id.unwrap_or(at), index);
-        if id.is_some() && !provenance.is_some_and(|provenance| provenance.restored) {
-            self.imported.insert(at, index);
+        let login =
+            matches!(record.operation, Operation::Login(_)).then(|| login_id(&record.from, time, clock));
+        for id in id.into_iter().chain(login) {
+            self.indices.set(&id.key(time, clock), index)?;
         }
+        Ok(id.is_some())
+    }
+
+    fn add(&mut self, record: &Record, provenance: Option<&Provenance>) {
+        let (index, id) = (record.index, record.request_id.as_deref().and_then(Id::read));
         if let Some(user) = changes_access_of(&record.operation, &record.from) {
             let last = self.access_changed.entry(names::key(user)).or_default();
             *last = (record.time, record.clock).max(*last);
@@ -77,12 +97,14 @@ impl Known {
         }
         match &record.operation {
             Operation::Login(Login { grant, .. }) => {
-                self.indices.insert(login_id(&record.from, record.time, record.clock), index);
                 let is_invited = grant.is_some_and(|grant| grant.is_named());
                 self.logins.insert(index, KnownLogin { user: record.from.clone(), is_invited });
             }
             Operation::SingleSignOn(_) => {
-                self.logins.insert(index, KnownLogin { user: record.from.clone(), is_invited: true });
+                let author = provenance.and_then(|provenance| provenance.ids.first());
+                if author.is_none_or(|author| self.signed_on.insert(*author)) {
+                    self.logins.insert(index, KnownLogin { user: record.from.clone(), is_invited: true });
+                }
             }
             Operation::CreateBot(CreateBot { name }) | Operation::CreateHook(CreateHook { name, .. }) => {
                 self.logins.insert(index, KnownLogin { user: name.display().to_owned(), is_invited: true });
@@ -120,20 +142,39 @@ impl Known {
     }
 
     /// The index of the record that was imported under `id`, or written here at that time.
-    pub(super) fn find(&self, id: Id, time: WallTime, clock: Lamport) -> Option<Index> {
-        let written = || self.indices.get(&Id::at(time, clock)).filter(|_| clock.get() > 0);
-        self.indices.get(&id).or_else(written).copied()
+    pub(super) fn find(&self, id: Id, time: WallTime, clock: Lamport) -> Result<Option<Index>, Failure> {
+        self.first_of([Some(id), (clock.get() > 0).then(|| Id::at(time, clock))], time, clock)
+    }
+
+    /// The index of a record that is ready to be sent under `id`, if an import has written it.
+    pub(super) fn find_imported(&self, id: Id, import: &Import) -> Result<Option<Index>, Failure> {
+        let Import { author, operation, time, clock } = import;
+        let user = author.as_ref().filter(|_| matches!(operation, Operation::Login(_)));
+        self.first_of([Some(id), user.map(|user| login_id(&user.display, *time, *clock))], *time, *clock)
     }
 
     /// The index that a record of a backup has here.
-    pub(super) fn find_saved(&self, saved: &Saved) -> Option<Index> {
+    pub(super) fn find_saved(&self, saved: &Saved) -> Result<Option<Index>, Failure> {
         let (time, clock) = (saved.old.time, saved.old.clock);
-        let author =
-            saved.old.author.as_deref().filter(|_| matches!(saved.old.operation, Operation::Login(_)));
-        let login = || self.indices.get(&login_id(author?, time, clock));
-        let imported =
-            || self.imported.get(&Id::at(time, clock)).filter(|_| saved.id.is_none() && clock.get() > 0);
-        self.find(Id::of_saved(saved), time, clock).or_else(|| login().or_else(imported).copied())
+        let user = saved.old.author.as_deref().filter(|_| matches!(saved.old.operation, Operation::Login(_)));
+        let written = (clock.get() > 0).then(|| Id::at(time, clock));
+        let ids = [Some(Id::of_saved(saved)), written, user.map(|user| login_id(user, time, clock))];
+        match (self.first_of(ids, time, clock)?, written) {
+            (None, Some(at)) if saved.id.is_none() => self.imported.get(&at.key(time, clock)),
+            (found, _) => Ok(found),
+        }
+    }
+
+    fn first_of(
+        &self,
+        ids: impl IntoIterator<Item = Option<Id>>,
+        time: WallTime,
+        clock: Lamport,
+    ) -> Result<Option<Index>, Failure> {
+        ids.into_iter()
+            .flatten()
+            .find_map(|id| self.indices.get(&id.key(time, clock)).transpose())
+            .transpose()
     }
 }
 

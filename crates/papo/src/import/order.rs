@@ -6,6 +6,7 @@
 //! the state of the chat is sent alone, and keeps its place. So does one with files, which a backup has in that order.
 
 use std::collections::{HashSet, VecDeque};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use papo_core::chat::operation::Field;
 use papo_core::log::{Name, NameKind};
@@ -27,53 +28,55 @@ pub(super) struct Waiting {
     pub(super) original: Original,
 }
 
-/// Groups the records of `items` into batches of at most `size` that can be sent together.
-pub(super) struct Groups<I> {
-    items: I,
-    waiting: VecDeque<Waiting>,
+/// Groups records into batches of at most `size` that can be sent together.
+pub(super) struct Groups {
+    /// Each with its [`keys`], or `None` if it is sent alone.
+    waiting: VecDeque<(Waiting, Option<Vec<u64>>)>,
     size: usize,
 }
 
-impl<I: Iterator<Item = Waiting>> Groups<I> {
-    pub(super) fn new(items: I, size: usize) -> Self {
-        Self { items, waiting: VecDeque::new(), size }
+impl Groups {
+    pub(super) const fn new(size: usize) -> Self {
+        Self { waiting: VecDeque::new(), size }
     }
-}
 
-impl<I: Iterator<Item = Waiting>> Iterator for Groups<I> {
-    type Item = Vec<Waiting>;
+    pub(super) fn push(&mut self, waiting: Waiting) {
+        let import = &waiting.import;
+        let keys = (!import.changes_state() && !import.has_files()).then(|| keys(import));
+        self.waiting.push_back((waiting, keys));
+    }
 
-    fn next(&mut self) -> Option<Vec<Waiting>> {
+    /// The next batch, once the look-ahead is full.
+    pub(super) fn pop_if_full(&mut self) -> Option<Vec<Waiting>> {
         // With one record at a time, the order is kept.
         let ahead = if self.size == 1 { 1 } else { self.size * LOOK_AHEAD };
-        self.waiting.extend(self.items.by_ref().take(ahead - self.waiting.len()));
-        let (mut group, mut passed) = (Vec::new(), HashSet::new());
-        let barrier = self
-            .waiting
-            .iter()
-            .position(|Waiting { import, .. }| import.changes_state() || import.has_files());
-        if barrier == Some(0) {
-            return self.waiting.pop_front().map(|waiting| vec![waiting]);
-        }
-        let mut behind = self.waiting.split_off(barrier.unwrap_or(self.waiting.len()));
-        for waiting in std::mem::take(&mut self.waiting) {
-            let keys = keys(&waiting.import);
-            let is_free = group.len() < self.size && keys.iter().all(|key| !passed.contains(key));
-            passed.extend(keys);
-            if is_free {
-                group.push(waiting);
-            } else {
-                self.waiting.push_back(waiting);
+        if self.waiting.len() < ahead { None } else { self.pop() }
+    }
+
+    /// The next batch, if any record is left.
+    pub(super) fn pop(&mut self) -> Option<Vec<Waiting>> {
+        let (mut free, mut passed) = (Vec::new(), HashSet::new());
+        for (at, keys) in self.waiting.iter().map_while(|(_, keys)| keys.as_ref()).enumerate() {
+            if keys.iter().all(|key| !passed.contains(key)) {
+                free.push(at);
             }
+            if free.len() == self.size {
+                break;
+            }
+            passed.extend(keys.iter().copied());
         }
-        self.waiting.append(&mut behind);
-        (!group.is_empty()).then_some(group)
+        if free.is_empty() {
+            return self.waiting.pop_front().map(|(alone, _)| vec![alone]);
+        }
+        let group = free.into_iter().enumerate().filter_map(|(taken, at)| self.waiting.remove(at - taken));
+        Some(group.map(|(waiting, _)| waiting).collect())
     }
 }
 
-/// The users and channels that a record refers to.
-fn keys(import: &Import) -> Vec<(NameKind, String)> {
-    let key = |kind, name: &Name| (kind, name.key.clone());
+/// Hashes of the users and channels that a record refers to. A collision only makes a record wait.
+fn keys(import: &Import) -> Vec<u64> {
+    let key =
+        |kind: NameKind, name: &Name| BuildHasherDefault::<DefaultHasher>::new().hash_one((kind, &name.key));
     let mut keys: Vec<_> = import.author.iter().map(|author| key(NameKind::User, author)).collect();
     for part in import.operation.clone().fields_mut() {
         if let Field::NewName(kind, _, name) | Field::ExistingName(kind, _, name) = part {
@@ -92,12 +95,10 @@ mod tests {
     use proptest::prelude::*;
 
     use super::super::files::Unit;
-    use super::super::id::Ids;
     use super::*;
 
     /// The batches for these records. Each record is shown with its number, author and channel.
     fn groups(records: &[(u8, u8)], size: usize) -> Vec<Vec<(usize, String, String)>> {
-        let mut ids = Ids::default();
         let name = |name: String| papo_wire::names::refer(&name).expect("a name");
         let items = records.iter().enumerate().map(|(number, (user, channel))| {
             let channel = name(format!("c{channel}")).into();
@@ -105,13 +106,19 @@ mod tests {
             let (author, clock) = (Some(name(format!("u{user}"))), Lamport::new(0));
             let import = Import { author, operation, time: WallTime::UNIX_EPOCH, clock };
             let place = SourceLocation { file: "messages.jsonl", unit: Unit::Line, number };
-            Waiting { place, id: ids.next(&import), import, original: Original::default() }
+            Waiting { place, id: Id::of(&number), import, original: Original::default() }
         });
         let told = |Waiting { place, .. }: Waiting| {
             let (user, channel) = records[place.number];
             (place.number, format!("u{user}"), format!("c{channel}"))
         };
-        Groups::new(items, size).map(|group| group.into_iter().map(told).collect()).collect()
+        let (mut groups, mut all) = (Groups::new(size), Vec::new());
+        for waiting in items {
+            groups.push(waiting);
+            all.extend(groups.pop_if_full());
+        }
+        all.extend(std::iter::from_fn(|| groups.pop()));
+        all.into_iter().map(|group| group.into_iter().map(told).collect()).collect()
     }
 
     proptest! {

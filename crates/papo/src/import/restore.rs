@@ -8,14 +8,13 @@ mod survey;
 mod tests;
 mod uploads;
 
-use std::cell::RefCell;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use papo_core::chat::operation::{Ban, DeleteAccount, Field, Leave};
 use papo_core::chat::{Operation, Refusal, RestoreStep};
 use papo_core::log::{Index, Name, NameKind, NameRef};
 use papo_service::Failure;
-use papo_wire::reply::{Reason, Reply};
+use papo_wire::reply::Reason;
 use papo_wire::request::{Body, Request};
 
 use super::archive::{self, Inspection, Saved};
@@ -23,11 +22,12 @@ use super::attachments::Pieces;
 use super::files::SourceLocation;
 use super::fit::{Import, introduction};
 use super::id::Id;
-use super::known::Known;
 use super::order::{Groups, Waiting};
+use super::sender::Sender;
 use super::source::Source;
 use super::{Tally, stopped};
 use crate::ask::Chat;
+use crate::stage::Stage;
 use survey::{Party, PartyId, Survey};
 use uploads::Uploads;
 
@@ -50,11 +50,14 @@ pub(super) struct Original {
 /// A backup that was compared with the chat, and can be restored into it.
 pub(super) struct Restore<'a> {
     source: &'a Source,
-    known: &'a Known,
+    sender: &'a mut Sender,
     has_ids: bool,
+    records: u64,
     survey: Survey,
     /// What became of the files.
     files: Option<String>,
+    /// Whether it has brought an age at which messages are erased.
+    has_retention: bool,
 }
 
 impl<'a> Restore<'a> {
@@ -62,10 +65,11 @@ impl<'a> Restore<'a> {
     pub(super) fn plan(
         source: &'a Source,
         inspection: &Inspection,
-        known: &'a Known,
+        sender: &'a mut Sender,
     ) -> Result<Self, Failure> {
-        let has_ids = inspection.has_ids();
-        let survey = Survey::new(archive::records(source)?, has_ids, known);
+        let (has_ids, records, known) = (inspection.has_ids(), inspection.records, &sender.known);
+        let mut stage = Stage::new("comparing with the chat", "records").with_total(records);
+        let survey = Survey::new(archive::records(source)?.inspect(|_| stage.advance()), has_ids, known)?;
         source.require_read()?;
         let clashes = survey.clashes(known);
         if !clashes.is_empty() {
@@ -75,7 +79,7 @@ impl<'a> Restore<'a> {
                 clashes.join("\n")
             )));
         }
-        Ok(Self { source, known, has_ids, survey, files: None })
+        Ok(Self { source, sender, has_ids, records, survey, files: None, has_retention: false })
     }
 
     /// Whether the backup has something that the chat lacks, and whether any of that is private.
@@ -92,78 +96,94 @@ impl<'a> Restore<'a> {
         is_partial: bool,
     ) -> Result<(), Failure> {
         self.reserve_names(chat)?;
-        let source = self.source;
-        let mut uploads = Uploads::new(source, pieces, is_partial, self.known.last);
-        let (known, referenced) = (self.known, std::mem::take(&mut self.survey.referenced));
+        let mut uploads = Uploads::new(self.source, pieces, is_partial, self.sender.known.last);
+        let mut groups = Groups::new(chat.in_flight());
+        let mut stage = Stage::new("importing", "records").with_total(self.records);
+        for saved in archive::records(self.source)? {
+            stage.advance();
+            let (leaving, place) = (self.leaving_after(&saved), saved.place);
+            if let Some(index) = self.sender.known.find_saved(&saved)? {
+                self.arrived(tallies, place, saved.index, index)?;
+            } else if let Some(waiting) = self.translate(saved) {
+                groups.push(waiting);
+            } else {
+                tallies[place.file].obsolete.update(|count| count + 1);
+            }
+            leaving.into_iter().for_each(|waiting| groups.push(waiting));
+            while let Some(group) = groups.pop_if_full() {
+                self.send(chat, tallies, &mut uploads, group)?;
+            }
+        }
+        while let Some(group) = groups.pop() {
+            self.send(chat, tallies, &mut uploads, group)?;
+        }
+        self.source.require_read().map_err(|failure| stopped("import", &failure))?;
+        self.files = uploads.finish()?;
+        self.delete_remaining_accounts(chat)
+    }
+
+    fn arrived(
+        &mut self,
+        tallies: &BTreeMap<&str, Tally>,
+        place: SourceLocation,
+        old: Index,
+        new: Index,
+    ) -> Result<(), Failure> {
+        tallies[place.file].count(place, Ok(new > self.sender.known.last));
+        self.survey.arrived(old, new)
+    }
+
+    /// Sends records with their files, and counts them.
+    fn send(
+        &mut self,
+        chat: &mut impl Chat,
+        tallies: &BTreeMap<&str, Tally>,
+        uploads: &mut Uploads<'_>,
+        unresolved: Vec<Waiting>,
+    ) -> Result<(), Failure> {
+        let (mut group, last) = (Vec::new(), self.sender.known.last);
+        for mut waiting in unresolved {
+            let place = waiting.place;
+            if self.survey.resolve_references(&mut waiting.import.operation)? {
+                group.push(waiting);
+            } else {
+                tallies[place.file]
+                    .count(place, Err("the backup lacks the message that it refers to".to_owned()));
+            }
+        }
+        for Waiting { import, original, .. } in group.iter().filter(|it| it.import.has_files()) {
+            uploads.prepare(chat, original.index, import)?;
+        }
         // An edit needs a key. Without one only its mark is lost, because the message has just arrived with its last text.
         let has_keys = chat.has_keys();
         let is_optional = |operation: &Operation| {
-            !has_keys && matches!(operation, Operation::EditMessage(edit) if edit.target > known.last)
+            !has_keys && matches!(operation, Operation::EditMessage(edit) if edit.target > last)
         };
-        let indices = RefCell::new(HashMap::new());
-        let arrived = |place: SourceLocation, old: Index, new: Index| {
-            if referenced.contains(&old) {
-                indices.borrow_mut().insert(old, new);
+        let results = self.sender.send(chat, &group, |it| request(&it.import, it.id, &it.original))?;
+        for (sent, Waiting { place, import, original, .. }) in results.into_iter().zip(group) {
+            let sent = sent.map_err(|failure| stopped(place, &failure))?;
+            self.has_retention |=
+                matches!(&import.operation, Operation::SetRetention(it) if it.days > 0 && !it.replaced);
+            // The files wait for the next attempt.
+            if !sent.as_ref().is_err_and(|refused| refused.reason.is_worth_a_retry()) {
+                uploads.settle(chat, &import, sent.as_ref().is_ok_and(|index| *index > last))?;
             }
-            tallies[place.file].count(place, Ok(new > known.last));
-        };
-        let waiting = archive::records(self.source)?.flat_map(|saved| {
-            let leaving = self.leaving_after(&saved);
-            let own = match known.find_saved(&saved) {
-                Some(index) => {
-                    arrived(saved.place, saved.index, index);
-                    None
+            match sent {
+                Ok(_) if original.index == 0 => {}
+                Ok(index) => self.arrived(tallies, place, original.index, index)?,
+                // It had left already, or this is the retry of a deletion.
+                Err(refused) if is_gone(&import.operation, refused.reason) => {}
+                // Later records rely on this one: private messages must not go to a stranger's channel of that name.
+                Err(refused) if import.changes_state() || refused.reason.is_worth_a_retry() => {
+                    return Err(stopped(place, &refused));
                 }
-                None => {
-                    let obsolete = &tallies[saved.place.file].obsolete;
-                    let waiting = self.translate(saved);
-                    obsolete.update(|count| count + u64::from(waiting.is_none()));
-                    waiting
+                Err(_) if is_optional(&import.operation) => {
+                    tallies[place.file].obsolete.update(|count| count + 1);
                 }
-            };
-            own.into_iter().chain(leaving)
-        });
-        for mut group in Groups::new(waiting, chat.in_flight()) {
-            group.retain_mut(|Waiting { place, import, .. }| {
-                let is_resolved = resolve_references(&mut import.operation, &indices.borrow());
-                if !is_resolved {
-                    tallies[place.file]
-                        .count(*place, Err("the backup lacks the message that it refers to".to_owned()));
-                }
-                is_resolved
-            });
-            for Waiting { import, original, .. } in group.iter().filter(|it| it.import.has_files()) {
-                uploads.prepare(chat, original.index, import)?;
-            }
-            let requests =
-                group.iter().map(|waiting| request(&waiting.import, waiting.id, &waiting.original));
-            for (reply, Waiting { place, import, original, .. }) in
-                chat.replies(requests.collect()).into_iter().zip(group)
-            {
-                let Reply { answer, index, .. } = reply.map_err(|failure| stopped(place, &failure))?;
-                // The files wait for the next attempt.
-                if !answer.as_ref().is_err_and(|refused| refused.reason.is_worth_a_retry()) {
-                    uploads.settle(chat, &import, answer.is_ok() && index > known.last)?;
-                }
-                match answer {
-                    Ok(_) if original.index == 0 => {}
-                    Ok(_) => arrived(place, original.index, index),
-                    // It had left already, or this is the retry of a deletion.
-                    Err(refused) if is_gone(&import.operation, refused.reason) => {}
-                    // Later records rely on this one: private messages must not go to a stranger's channel of that name.
-                    Err(refused) if import.changes_state() || refused.reason.is_worth_a_retry() => {
-                        return Err(stopped(place, &refused));
-                    }
-                    Err(_) if is_optional(&import.operation) => {
-                        tallies[place.file].obsolete.update(|count| count + 1);
-                    }
-                    Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
-                }
+                Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
             }
         }
-        source.require_read().map_err(|failure| stopped("import", &failure))?;
-        self.files = uploads.finish()?;
-        self.delete_remaining_accounts(chat)
+        Ok(())
     }
 
     /// Users get their ids in the same order as before, because it decides who inherits a channel.
@@ -179,14 +199,14 @@ impl<'a> Restore<'a> {
                     Request { author: Some(party.name.clone()), request_id, ..Request::new(body) },
                 )?;
             }
-            let exists = kind == NameKind::Channel && self.known.channels.contains_key(&party.name.key);
+            let known = &self.sender.known;
+            let exists = kind == NameKind::Channel && known.channels.contains_key(&party.name.key);
             if !party.is_listed && !exists && (party.is_referred_to || party.is_deleted) {
-                let id = Id::of(&("introduce", &party.name.key));
-                require(
-                    chat,
-                    party,
-                    request(&introduction(kind, party.name.clone()), id, &Original::default()),
-                )?;
+                let (id, import) =
+                    (Id::of(&("introduce", &party.name.key)), introduction(kind, party.name.clone()));
+                if kind == NameKind::Channel || known.find_imported(id, &import)?.is_none() {
+                    require(chat, party, request(&import, id, &Original::default()))?;
+                }
             }
         }
         Ok(())
@@ -224,8 +244,8 @@ impl<'a> Restore<'a> {
     /// So the channel passes to somebody who was a member then.
     fn leaving_after(&self, saved: &Saved) -> Vec<Waiting> {
         let (parties, time, clock) = (&self.survey.parties, saved.old.time, saved.old.clock);
-        let last_traces = self.survey.last_seen.iter().filter(|(_, index)| **index == saved.index);
-        let leave = |((channel, user), _): (&(_, _), _)| {
+        let last_traces = self.survey.last_traces.get(&saved.index).into_iter().flatten();
+        let leave = |(channel, user): &(PartyId, PartyId)| {
             let (channel, user): (&Party, &Party) = (&parties[channel], &parties[user]);
             let operation = Leave { channel: channel.name.clone().into() }.into();
             awaits_deletion(user).then(|| Waiting {
@@ -271,6 +291,12 @@ impl<'a> Restore<'a> {
                 users.join(", ")
             ));
         }
+        if self.has_retention {
+            notes.push(
+                "This backup erases old messages (retention). `papo retention` shows what is in force."
+                    .to_owned(),
+            );
+        }
         notes.extend((!self.has_ids).then(|| LACKING.to_owned()));
         notes
     }
@@ -287,12 +313,6 @@ fn is_gone(operation: &Operation, reason: Reason) -> bool {
         (Operation::Leave(_), Reason::Refused(Refusal::NoSuchChannel))
             | (Operation::DeleteAccount(_), Reason::Refused(Refusal::NoSuchUser))
     )
-}
-
-/// Replaces indices of the backup by those here. Returns false if one is unknown.
-fn resolve_references(operation: &mut Operation, indices: &HashMap<Index, Index>) -> bool {
-    let mut references = operation.handler_mut().references_mut().into_iter();
-    references.all(|index| indices.get(index).map(|new| *index = *new).is_some())
 }
 
 fn request(import: &Import, id: Id, original: &Original) -> Request {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::bufread::MultiGzDecoder;
-use papo_service::Failure;
+use papo_service::{Failure, MessageReserve};
 
 use super::spool::{Mode, Spool};
 use crate::export::STREAM;
@@ -73,10 +73,10 @@ impl Source {
     }
 
     /// Call it after the records. Returns how many bytes of files can be read twice.
-    pub(super) fn keep_files(&self) -> u64 {
+    pub(super) fn keep_files(&self, reserve: MessageReserve) -> u64 {
         let room = self.with_spool(|spool| {
             spool.mode = Mode::Keep;
-            spool.room_for_files()
+            spool.room_for_files(reserve)
         });
         room.unwrap_or(u64::MAX)
     }

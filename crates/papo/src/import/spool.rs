@@ -6,12 +6,13 @@ use std::os::unix::fs::FileExt;
 
 use flate2::Compression;
 use flate2::read::{DeflateDecoder, DeflateEncoder};
+use papo_service::MessageReserve;
+
+use super::scratch::folders;
 
 const BLOCK_BYTES: u64 = 256 << 10;
 /// Files of this size are kept anywhere, even in memory.
 const SMALL: u64 = 16 << 20;
-/// The most that a servidor reserves for messages by default.
-const MAX_RESERVE: u64 = 4 << 30;
 
 /// The pipe is read only as far as somebody asks. Each block is kept after its length, and whether it is compressed.
 pub(super) struct Spool {
@@ -37,11 +38,9 @@ pub(super) enum Mode {
 }
 
 impl Spool {
-    /// Uses the first writable folder, or else memory. `/tmp` is not tried, because a pod that fills it is evicted.
+    /// Uses the first writable folder, or else memory.
     pub(super) fn new(input: impl Read + 'static) -> Self {
-        let mut folders =
-            ["TMPDIR", "PAPO_DATA"].into_iter().filter_map(std::env::var_os).chain(["/var/tmp".into()]);
-        Self::with(input, folders.find_map(|folder| tempfile::tempfile_in(folder).ok()))
+        Self::with(input, folders().find_map(|folder| tempfile::tempfile_in(folder).ok()))
     }
 
     pub(super) fn with(input: impl Read + 'static, file: Option<File>) -> Self {
@@ -49,11 +48,10 @@ impl Spool {
     }
 
     /// How many bytes of files may be kept. The disk may be a servidor's, which needs room for the same files and for messages.
-    pub(super) fn room_for_files(&self) -> u64 {
+    pub(super) fn room_for_files(&self, reserve: MessageReserve) -> u64 {
         let disk = self.file.as_ref().and_then(|file| rustix::fs::fstatvfs(file).ok());
         let spare = disk.map_or(0, |disk| {
-            let reserve = (disk.f_blocks * disk.f_frsize / 4).min(MAX_RESERVE);
-            (disk.f_bavail * disk.f_frsize).saturating_sub(reserve)
+            (disk.f_bavail * disk.f_frsize).saturating_sub(reserve.of(disk.f_blocks * disk.f_frsize))
         });
         SMALL.max(spare / 3)
     }
@@ -118,5 +116,18 @@ impl Spool {
             DeflateDecoder::new(packed.as_slice()).read_to_end(&mut block)?;
         }
         Ok((block, next))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn files_are_not_kept_in_the_reserve_that_the_operator_has_set() {
+        let spool = Spool::with(io::empty(), tempfile::tempfile().ok());
+        let room = |bytes| spool.room_for_files(MessageReserve { message_reserve: Some(bytes) });
+        assert!(room(0) > SMALL, "the disk is full");
+        assert_eq!(room(u64::MAX), SMALL);
     }
 }

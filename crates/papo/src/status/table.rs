@@ -2,7 +2,7 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use papo_service::columns;
+use papo_service::{Progress, columns, span};
 use papo_wire::reply::Status;
 
 use super::{Overview, Row};
@@ -18,6 +18,7 @@ pub(super) fn render(overview: &Overview, now: SystemTime) -> String {
     let mut lines = vec![HEADINGS.map(str::to_owned)];
     lines.extend(overview.servidores.iter().map(|row| cells(row, furthest.unwrap_or(0))));
     text.push_str(&columns(lines));
+    text.extend(overview.servidores.iter().filter_map(|row| catching_up(row.status.as_ref()?)));
     if let Some(notice) =
         upgrade::notice(overview.cluster_version, overview.supported_version, upgrade::FINISH)
     {
@@ -30,6 +31,12 @@ pub(super) fn render(overview: &Overview, now: SystemTime) -> String {
         text.push('\n');
     }
     text
+}
+
+fn catching_up(status: &Status) -> Option<String> {
+    let (done, total, rate) = (status.applied, status.catch_up_to?, status.catch_up_rate.unwrap_or(0) as f64);
+    let progress = Progress { unit: "entries", done, total: Some(total), rate };
+    Some(format!("\n{} is catching up: {progress}\n", status.name))
 }
 
 fn headline(overview: &Overview, now: SystemTime) -> String {
@@ -102,16 +109,6 @@ fn bytes(bytes: u64) -> String {
         format!("{value:.1} {}", UNITS[unit])
     } else {
         format!("{value:.0} {}", UNITS[unit])
-    }
-}
-
-fn span(span: Duration) -> String {
-    let seconds = span.as_secs();
-    match seconds {
-        0..60 => format!("{:.1} s", span.as_secs_f64()),
-        60..3600 => format!("{} min", seconds / 60),
-        3600..86_400 => format!("{} h {} min", seconds / 3600, seconds % 3600 / 60),
-        _ => format!("{} d {} h", seconds / 86_400, seconds % 86_400 / 3600),
     }
 }
 

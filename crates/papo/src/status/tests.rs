@@ -151,3 +151,13 @@ fn only_an_unfinished_upgrade_is_mentioned() {
         assert_eq!(text.contains("papo upgrade finish"), is_unfinished, "{versions:?}: {text}");
     }
 }
+
+#[test]
+fn a_servidor_that_catches_up_shows_its_progress() {
+    let learner = status("servidor-1", Role::Learner, 250_000, 250_000, &[]);
+    let learner = Status { catch_up_to: Some(1_000_000), catch_up_rate: Some(5000), ..learner };
+    let overview = found(vec![learner, status("servidor-3", Role::Coordinator, 1_000_000, 1_000_000, &[])]);
+    let text = table::render(&overview.overview(), SystemTime::now());
+    let line = "servidor-1 is catching up: 250000 of 1000000 entries (25 %), 5000 a second, 2 min left";
+    assert!(text.contains(line) && text.matches("catching up").count() == 1, "{text}");
+}

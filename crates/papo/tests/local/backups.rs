@@ -1,6 +1,8 @@
 //! `papo backup`, and what may be restored without a key.
 
-use std::io::Write;
+use std::io::{BufRead, BufReader, Write};
+use std::process::Stdio;
+use std::sync::mpsc;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -169,4 +171,32 @@ fn a_pipe_is_read_like_a_file_and_other_archives_are_named() {
     ] {
         assert!(check(bytes).contains(&format!("packed with {name}: unpack it first")), "{name}");
     }
+}
+
+#[test]
+fn a_long_step_shows_its_progress_without_a_terminal_and_only_on_standard_error() {
+    let mut check = Command::new(env!("CARGO_BIN_EXE_papo"));
+    check
+        .args(["import", "--check", "-"])
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
+    let mut check = check.spawn().expect("it starts");
+    let (mut input, errors) = (check.stdin.take().expect("a pipe"), check.stderr.take().expect("a pipe"));
+    let (send, lines) = mpsc::channel();
+    std::thread::spawn(move || {
+        BufReader::new(errors).lines().map_while(Result::ok).try_for_each(|line| send.send(line))
+    });
+    let (records, mut sent) =
+        ("{\"user\":\"ana\",\"channel\":\"geral\",\"message\":\"oi\"}\n".repeat(1000), 0);
+    let line = until("progress is shown", PATIENCE, || {
+        input.write_all(records.as_bytes()).expect("it reads");
+        sent += 1000;
+        lines.try_recv().ok()
+    });
+    assert!(line.starts_with("checking: ") && line.ends_with(" a second"), "{line:?}");
+    input.write_all(b"{\"end\":1}\n").expect("it reads");
+    drop(input);
+    let output = check.wait_with_output().expect("it ends");
+    assert_eq!(String::from_utf8_lossy(&output.stdout), format!("the backup is whole: {sent} records\n"));
 }

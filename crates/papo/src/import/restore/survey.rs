@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use papo_core::chat::operation::{Ban, CreateChannel, Field, Login, SetPassword};
 use papo_core::chat::{Operation, Reservation};
 use papo_core::log::{Index, Name, NameKind};
+use papo_service::Failure;
 use papo_wire::names;
 
 use crate::import::archive::Saved;
 use crate::import::known::Known;
 use crate::import::names::Names;
+use crate::import::scratch::Table;
 
 /// A user or a channel of a backup.
 #[derive(Debug, Default)]
@@ -53,26 +55,56 @@ pub(super) struct Survey {
     /// Ids for a backup that has none, in the order in which names appear.
     numbers: HashMap<(NameKind, String), Index>,
     pub(super) parties: BTreeMap<PartyId, Party>,
-    /// The indices to which records refer.
-    pub(super) referenced: HashSet<Index>,
+    /// The indices to which records refer, each with its index here, or 0 until its record has arrived.
+    referenced: Table,
     /// The records about access that a later decision in the chat has replaced.
     pub(super) outdated: HashSet<Index>,
     /// For each private channel and deleted account, the last record that names both.
-    pub(super) last_seen: BTreeMap<(PartyId, PartyId), Index>,
+    last_seen: BTreeMap<(PartyId, PartyId), Index>,
+    /// The same by index.
+    pub(super) last_traces: HashMap<Index, Vec<(PartyId, PartyId)>>,
     /// For each channel, the parties of its records that the chat lacks. They are pending unless the backup deletes it.
     pending_in: BTreeMap<PartyId, BTreeSet<PartyId>>,
     pub(super) names: Names,
 }
 
 impl Survey {
-    pub(super) fn new(records: impl Iterator<Item = Saved>, has_ids: bool, known: &Known) -> Self {
+    pub(super) fn new(
+        records: impl Iterator<Item = Saved>,
+        has_ids: bool,
+        known: &Known,
+    ) -> Result<Self, Failure> {
         let mut survey = Self { has_ids, ..Self::default() };
-        records.for_each(|saved| survey.add(saved, known));
+        for mut saved in records {
+            for index in saved.old.operation.handler_mut().references_mut() {
+                survey.referenced.set(&index.to_be_bytes(), 0)?;
+            }
+            let here = known.find_saved(&saved)?;
+            survey.add(saved, here, known);
+        }
+        for (pair, index) in std::mem::take(&mut survey.last_seen) {
+            survey.last_traces.entry(index).or_default().push(pair);
+        }
         for id in std::mem::take(&mut survey.pending_in).into_values().flatten() {
             survey.party(id).is_pending = true;
         }
         survey.assign_names(known);
-        survey
+        Ok(survey)
+    }
+
+    /// Notes the index that a record of the backup has here, if others refer to it.
+    pub(super) fn arrived(&mut self, old: Index, new: Index) -> Result<(), Failure> {
+        let key = old.to_be_bytes();
+        if self.referenced.get(&key)?.is_some() { self.referenced.set(&key, new) } else { Ok(()) }
+    }
+
+    /// Replaces indices of the backup by those here. Returns false if one is unknown.
+    pub(super) fn resolve_references(&self, operation: &mut Operation) -> Result<bool, Failure> {
+        for index in operation.handler_mut().references_mut() {
+            let Some(new @ 1..) = self.referenced.get(&index.to_be_bytes())? else { return Ok(false) };
+            *index = new;
+        }
+        Ok(true)
     }
 
     /// The author of a record, and the users and channels that its operation names.
@@ -110,14 +142,12 @@ impl Survey {
         self.parties.entry(id).or_default()
     }
 
-    fn add(&mut self, mut saved: Saved, known: &Known) {
+    /// `here` is the index that the record has in the chat.
+    fn add(&mut self, mut saved: Saved, here: Option<Index>, known: &Known) {
         let (author, named) = self.identify(&mut saved);
-        let references = saved.old.operation.handler_mut().references_mut();
-        self.referenced.extend(references.into_iter().map(|index| *index));
         if self.is_void(&saved.old.operation) {
             return;
         }
-        let here = known.find_saved(&saved);
         let Some(subject) = named.first().copied().or(author) else { return };
         // Only for an account that the chat has from the same backups: another of that name is a clash.
         if here.is_none() && !self.party(subject).known_at.is_empty() && known.is_outdated(&saved) {
@@ -163,6 +193,9 @@ impl Survey {
             }
             Operation::CreateBot(_) | Operation::SingleSignOn(_) => {
                 (subject.is_listed, subject.has_password) = (true, true);
+                let is_needed =
+                    |index: &Index| subject.known_at.is_empty() || known.logins.contains_key(index);
+                let here = here.filter(is_needed);
                 subject.known_at.extend(here);
                 true
             }

@@ -1,6 +1,7 @@
 mod chat;
 mod files;
 mod meanwhile;
+mod retention;
 
 use std::io::Write;
 use std::path::Path;
@@ -35,7 +36,7 @@ fn import(chat: &mut MemoryChat, source: &Source) -> Result<String, String> {
 
 fn import_with(chat: &mut MemoryChat, source: &Source, scope: Scope) -> Result<String, String> {
     let tallies = files_of(source).into_iter().map(|file| (file, Tally::default())).collect();
-    let notes = inspect(source, scope).and_then(|inspection| {
+    let notes = inspect(source, scope, Default::default()).and_then(|inspection| {
         if !scope.partial {
             inspection.require_whole()?;
         }

@@ -13,7 +13,7 @@ use papo_core::log::{Index, NameKind, RequestId};
 use papo_fuzz::chat::{CHANNELS, USERS};
 use papo_fuzz::samples::{self, name};
 use papo_service::Failure;
-use papo_wire::reply::{Answer, ExportPage, Failure as Refused, Reply, Status};
+use papo_wire::reply::{Answer, ExportPage, Failure as Refused, Reason, Reply, Status};
 use papo_wire::request::{Body, Request};
 use serde_json::{Value, json};
 
@@ -30,6 +30,10 @@ pub(super) struct MemoryChat {
     pub(super) during_export: Option<(usize, Meanwhile)>,
     /// This happens after so many reads of files.
     pub(super) during_downloads: Option<(usize, Meanwhile)>,
+    /// After so many records another import brings this whole stream, and its request ids are forgotten.
+    pub(super) during_import: Option<(usize, Vec<u8>)>,
+    /// The request ids before this index are forgotten early.
+    remembered_from: Index,
 }
 
 impl Deref for MemoryChat {
@@ -56,6 +60,8 @@ impl MemoryChat {
             answers_left: usize::MAX,
             during_export: None,
             during_downloads: None,
+            during_import: None,
+            remembered_from: 0,
         }
     }
 
@@ -254,7 +260,20 @@ impl MemoryChat {
     fn answer(&mut self, request: &Request) -> Reply {
         let mut request = Request::decode(&request.encode()).expect("it is a request");
         request.body.operation_mut().into_iter().for_each(call_it_a_picture);
+        match self.during_import.take_if(|_| request.known.is_some()) {
+            Some((0, bytes)) => {
+                super::import(self, &super::stream(bytes)).expect("the other import succeeds");
+                self.forget_requests();
+                self.remembered_from = self.state.last_applied() + 1;
+            }
+            Some((records, bytes)) => self.during_import = Some((records - 1, bytes)),
+            None => {}
+        }
         let (service, mut index) = (request.service(), self.state.last_applied());
+        if request.known.is_some_and(|known| known + 1 < self.remembered_from) {
+            let answer = Err(Refused::new(service, Reason::Behind));
+            return Reply { time: self.time, clock: Lamport::new(index), index, answer };
+        }
         let answer = match request.body {
             Body::Status => Ok(Answer::Status(Box::new(Status {
                 cluster_version: self.state.cluster_version(),

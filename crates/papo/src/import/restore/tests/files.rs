@@ -12,7 +12,7 @@ use papo_core::log::Payload;
 use super::*;
 use crate::import::overlap::Loss;
 use crate::import::spool::Spool;
-use crate::import::{Contents, archive, verify};
+use crate::import::{Overlap, archive, verify};
 
 const PARTIAL: Scope = Scope { partial: true, no_files: false };
 const NO_FILES: Scope = Scope { partial: false, no_files: true };
@@ -249,13 +249,14 @@ fn files_can_be_left_out_and_the_guard_notices_a_chat_that_lacks_them() {
         .expect("it is exported");
     let (with, without) = (stream(exported(&mut original)), stream(without));
     let lost = |chat: &mut MemoryChat, last: &Source| {
-        let mut contents = Contents::default();
-        export::each_record(chat, 0, |record, provenance| {
-            contents.add(record, provenance);
+        let Source::Stream(_, last) = last else { unreachable!() };
+        let mut overlap = Overlap::with(last.clone().into()).expect("it is read");
+        export::each_record(chat, 0, "reading", |record, provenance| {
+            overlap.see(record, provenance);
             Ok(())
         })
         .expect("it is read");
-        let (records, with_files) = contents.missing_of(last).expect("it is read");
+        let (records, with_files) = overlap.missing().expect("it is read");
         assert_eq!(records.missing, 0);
         with_files
     };
@@ -263,11 +264,11 @@ fn files_can_be_left_out_and_the_guard_notices_a_chat_that_lacks_them() {
         let mut restored = MemoryChat::new();
         assert!(import_with(&mut restored, backup, scope).expect("it is restored").contains("3 left out"));
         assert_eq!((files(&restored), restored.messages().len()), (0, 3));
-        assert_eq!(lost(&mut restored, &with), Loss { missing: 2, total: 2 });
+        assert_eq!(lost(&mut restored, &with), Loss { missing: 2, total: 2, is_estimate: false });
         assert_eq!(lost(&mut restored, &without), Loss::default());
     }
     delete_private_message(&mut original);
-    assert_eq!(lost(&mut original, &with), Loss { missing: 0, total: 2 });
+    assert_eq!(lost(&mut original, &with), Loss { missing: 0, total: 2, is_estimate: false });
 }
 
 #[test]

@@ -110,3 +110,41 @@ fn markers_that_have_advanced_since_the_backup_are_not_imported_again() {
     import(&mut chat, &stream(older)).expect("it is imported");
     assert_eq!(chat.state.last_applied(), before);
 }
+
+#[test]
+fn an_import_that_another_overtakes_doubles_nothing_although_the_ids_are_forgotten() {
+    let mut original = team();
+    for user in ["ana", "bia", "caio"] {
+        let said = original.must(user, "publish", json!({"channel": "geral", "message": "oi"}));
+        original.must("caio", "publish", json!({"channel": "geral", "message": "oi", "reply_to": said}));
+        original.must(user, "message", json!({"dst": "dora", "message": "oi"}));
+    }
+    // Equal records without a time differ only by their place.
+    let line =
+        |number: usize| json!({"user": USERS[number % 3], "channel": USERS[number % 2], "message": "oi"});
+    let old: String = (0..16).map(line).chain([json!({"end": 1})]).map(|line| format!("{line}\n")).collect();
+    for bytes in [exported(&mut original), old.into_bytes()] {
+        let mut alone = MemoryChat::new();
+        import(&mut alone, &stream(&bytes)).expect("it is imported");
+        for records in 0..16 {
+            let mut chat = MemoryChat::new();
+            chat.during_import = Some((records, bytes.clone()));
+            import(&mut chat, &stream(&bytes)).expect("it is imported");
+            assert!(chat.during_import.is_none(), "the other import has not run");
+            assert_eq!(chat.records().count(), alone.records().count(), "after {records} records");
+        }
+    }
+}
+
+#[test]
+fn a_long_run_of_deleted_messages_is_split_into_lines_that_fit_into_memory() {
+    let mut original = team();
+    for _ in 0..1000 {
+        let said = original.must("caio", "publish", json!({"channel": "geral", "message": "oi"}));
+        original.must("caio", "delete", json!({"target": said}));
+    }
+    let backup = exported(&mut original);
+    let longest = backup.split(|byte| *byte == b'\n').map(<[u8]>::len).max();
+    assert!(backup.len() > 300_000 && longest < Some(270_000), "{longest:?} of {}", backup.len());
+    crate::import::verify(&stream(backup)).and_then(|found| found.require_whole()).expect("it is whole");
+}

@@ -1,0 +1,113 @@
+//! Requests that only an operator may make. They go to a servidor directly, which requires an operator's key.
+
+use std::time::Duration;
+
+use papo_core::chat::operation::OperationReply;
+use papo_core::chat::{Operation, Refusal};
+use papo_core::log::Index;
+use papo_service::Failure;
+use papo_transport::{HostPort, ZmqContext};
+use papo_wire::check::{self, BadPart, Origin};
+use papo_wire::limits::NAME_LETTERS;
+use papo_wire::reply::{Answer, Reason};
+use papo_wire::request::{Body, Request};
+use uuid::Uuid;
+
+use crate::ask::Client;
+use crate::members::nearby;
+
+/// Timeout for an answer from the servidores.
+const PATIENCE: Duration = Duration::from_secs(15);
+
+#[derive(clap::Args)]
+pub(crate) struct Servidores {
+    /// Servidores to ask, in turn [default: those on this machine that listen on 5570, or on the ports of `papo local`]
+    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
+    from: Vec<HostPort>,
+}
+
+/// Sends an operator's requests, each of which sees the ones before it.
+pub(crate) struct Operator {
+    client: Client,
+    seen: Index,
+}
+
+impl Operator {
+    pub(crate) fn new(context: &ZmqContext, Servidores { from }: Servidores) -> Result<Self, Failure> {
+        let from = if from.is_empty() { nearby() } else { from };
+        Ok(Self { client: Client::new(context, &from, PATIENCE)?, seen: 0 })
+    }
+
+    /// Returns the answer, or the chat's refusal. Other failures are errors.
+    pub(crate) fn send(&mut self, body: Body) -> Result<Result<Answer, Refusal>, Failure> {
+        let random = || body.service().is_write().then(|| Uuid::new_v4().simple().to_string());
+        // The token is derived from `new`, so that a retry gets the same one.
+        let (request_id, new) = (random(), random().map(Into::into));
+        let reply = self.client.reply(&Request { request_id, new, seen: self.seen, ..Request::new(body) })?;
+        self.seen = self.seen.max(reply.index);
+        match reply.answer {
+            Ok(answer) => Ok(Ok(answer)),
+            Err(failure) => match failure.reason {
+                Reason::Refused(refusal) => Ok(Err(refusal)),
+                Reason::UnknownService | Reason::UpgradeUnfinished => {
+                    Err(Failure::failed("this works once the upgrade is finished: see `papo upgrade`"))
+                }
+                _ => Err(Failure::failed(failure)),
+            },
+        }
+    }
+
+    /// Sends an operation for a channel. People type the `#` that is shown before every channel, but a name may also begin
+    /// with one.
+    pub(crate) fn write_in<O: Into<Operation>>(
+        &mut self,
+        channel: &str,
+        operation: impl Fn(&str) -> O,
+    ) -> Result<Result<Answer, Refusal>, Failure> {
+        let answer = self.send(Body::Write(checked(operation(channel))?))?;
+        match channel.strip_prefix('#').filter(|bare| !bare.is_empty()) {
+            Some(bare) if answer == Err(Refusal::NoSuchChannel) => {
+                self.send(Body::Write(checked(operation(bare))?))
+            }
+            _ => Ok(answer),
+        }
+    }
+
+    pub(crate) fn write(
+        &mut self,
+        operation: Operation,
+        explain: impl FnOnce(Refusal) -> Option<String>,
+    ) -> Result<OperationReply, Failure> {
+        done(self.send(Body::Write(operation))?, explain)
+    }
+}
+
+/// The result of an operation. `explain` gives a refusal a better sentence than the general one, if it has one.
+pub(crate) fn done(
+    answer: Result<Answer, Refusal>,
+    explain: impl FnOnce(Refusal) -> Option<String>,
+) -> Result<OperationReply, Failure> {
+    match answer {
+        Ok(Answer::Done(_, done)) => Ok(done),
+        Ok(_) => Err(unexpected()),
+        Err(refusal) => {
+            Err(Failure::failed(explain(refusal).unwrap_or_else(|| refusal.english().to_owned())))
+        }
+    }
+}
+
+pub(crate) fn unexpected() -> Failure {
+    Failure::failed("unexpected answer from the servidor")
+}
+
+/// Refuses invalid names here, since a servidor explains them only in Portuguese.
+pub(crate) fn checked(operation: impl Into<Operation>) -> Result<Operation, Failure> {
+    let mut operation = operation.into();
+    match check::operation(&mut operation, Origin::Here) {
+        Ok(()) => Ok(operation),
+        Err(BadPart::Key(_)) => {
+            Err(Failure::usage(format!("a label is one line of 1 to {NAME_LETTERS} letters")))
+        }
+        Err(bad) => Err(Failure::usage(bad.to_string())),
+    }
+}
