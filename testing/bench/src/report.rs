@@ -165,8 +165,11 @@ impl Report {
         for Search { kind, p50_ms, slowest_ms, hits, requests } in &self.search {
             writeln!(f, "{kind:<39}  {p50_ms:>6.1}  {slowest_ms:>7.1}  {hits:>4.0}  {requests:>8}")?;
         }
-        if let Some(Retention { messages, seconds, rate }) = self.retention {
-            writeln!(f, "\nretention erased {messages} messages in {seconds:.1} s: {rate:.0} a second")?;
+        if let Some(Retention { entries, seconds, rate }) = self.retention {
+            writeln!(
+                f,
+                "\nretention erased {entries} messages, edits and reactions in {seconds:.1} s: {rate:.0} a second"
+            )?;
         }
         if let Some(peaks) = &self.peaks {
             let recent = self.starts.map_or(0, |starts| starts.busy.recent);

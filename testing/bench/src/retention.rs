@@ -18,11 +18,11 @@ const MOST: f64 = 0.9;
 /// The results for retention.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub(crate) struct Retention {
-    /// The messages that were erased.
-    pub(crate) messages: f64,
+    /// The messages, edits and reactions that were erased.
+    pub(crate) entries: f64,
     /// The time from the request until then.
     pub(crate) seconds: f64,
-    /// Messages per second.
+    /// Entries per second.
     pub(crate) rate: f64,
 }
 
@@ -38,12 +38,12 @@ pub(crate) fn measure(chat: &mut OldChat, bench: &Bench) -> Result<Retention, Fa
     if !answer.as_ref().is_some_and(papo_kit::PlainReply::is_ok) {
         return Err(Failure::failed(format!("`retention` failed: {answer:?}")));
     }
-    let mut messages = 0.0;
+    let mut entries = 0.0;
     bench.until("the old messages are erased", patience(expiring), || {
-        messages =
+        entries =
             metric(system.http_port(&coordinator), "papo_servidor_expired_messages_total").unwrap_or(0.0);
-        Ok(messages >= MOST * expiring as f64)
+        Ok(entries >= MOST * expiring as f64)
     })?;
     let seconds = began.elapsed().as_secs_f64();
-    Ok(Retention { messages, seconds, rate: messages / seconds })
+    Ok(Retention { entries, seconds, rate: entries / seconds })
 }
