@@ -66,7 +66,7 @@ impl Bucket {
             move |result| match result {
                 Ok(_) => tracing::info!(bucket = %address, "the bucket for files answers"),
                 Err(error) => {
-                    tracing::warn!(bucket = %address, %error, "the bucket for files cannot be used")
+                    tracing::warn!(bucket = %address, %error, "the bucket for files cannot be used");
                 }
             },
         );

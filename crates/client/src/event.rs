@@ -47,6 +47,7 @@ impl std::fmt::Display for RequestId {
 
 /// An event of a session. Events arrive in the order in which they happened.
 #[derive(Clone, Debug, PartialEq)]
+#[allow(clippy::large_enum_variant, reason = "most events are records, and programs match on them")]
 pub enum Event {
     /// The chat answers, for the first time or again after [`Event::Lost`].
     Connected,

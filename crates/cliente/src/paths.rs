@@ -31,7 +31,7 @@ fn split_word(line: &str) -> (String, &str) {
             (None, c) if is_gap(c) => break,
             (None, '\\') => word.extend(chars.next()),
             (Some('"'), '\\') if chars.as_str().starts_with(['"', '\\', '$', '`']) => {
-                word.extend(chars.next())
+                word.extend(chars.next());
             }
             (_, c) => word.push(c),
         }

@@ -35,11 +35,11 @@ impl Bucket {
         };
         match action {
             BucketAction::Put { key, bytes } => {
-                self.bucket.put(folder, key, bytes, move |put| done(put.map(|()| Vec::new())))
+                self.bucket.put(folder, key, bytes, move |put| done(put.map(|()| Vec::new())));
             }
             BucketAction::Get { key } => self.bucket.get(folder, key, done),
             BucketAction::Remove => {
-                self.bucket.remove(folder, move |removed| done(removed.map(|()| Vec::new())))
+                self.bucket.remove(folder, move |removed| done(removed.map(|()| Vec::new())));
             }
         }
     }

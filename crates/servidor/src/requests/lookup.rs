@@ -137,7 +137,7 @@ impl Lookup {
                 reply,
             ),
             Read::Chunk(at) => {
-                views.tables(move |tables| Found::Chunk(at, read_chunk(tables, at.entry)), reply)
+                views.tables(move |tables| Found::Chunk(at, read_chunk(tables, at.entry)), reply);
             }
             Read::Target { index, operation, author } => views.tables(
                 move |tables| {

@@ -38,6 +38,10 @@ pub struct Reply {
 
 /// The answer to a successful request.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "most answers are `Done`, and a box would cost each an allocation"
+)]
 pub enum Answer {
     /// The operation took effect.
     Done(Service, OperationReply),

@@ -86,11 +86,8 @@ impl Person {
 
     /// For requests and answers with bytes.
     fn call(&mut self, body: Body, id: String) -> Result<Answer, &'static str> {
-        let request = Request {
-            session: Some(self.session.clone().into()),
-            request_id: Some(id),
-            ..Request::new(body)
-        };
+        let request =
+            Request { session: Some(self.session.clone()), request_id: Some(id), ..Request::new(body) };
         let answer = until("the request is answered for good", PATIENCE, || {
             let reply = Reply::decode(&self.asker.ask(&request, Duration::from_secs(8))?).expect("a reply");
             Some(reply.answer).filter(|answer| !answer.as_ref().is_err_and(|it| it.reason.is_worth_a_retry()))

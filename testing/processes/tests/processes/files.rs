@@ -318,7 +318,7 @@ fn broken_and_stalled_transfers_end() {
     let hasty = Gateway::start(&cluster, "hasty", &["--transfer-timeout=1s", "--connections=1"]);
     let (ana, bytes) = (patient.session("ana"), content(4 << 20));
     let wait_until_used = |is_used| {
-        until("the quota follows", PATIENCE, || ((used(&patient, &ana) > 0) == is_used).then_some(()))
+        until("the quota follows", PATIENCE, || ((used(&patient, &ana) > 0) == is_used).then_some(()));
     };
     let mut broken = begin(&patient, &ana, bytes.len(), &[]);
     broken.write_all(&bytes[..PART]).expect("it reads");

@@ -134,9 +134,9 @@ fn a_chunk_that_is_not_the_next_is_refused_and_erased() {
 #[test]
 fn every_way_of_ending_erases_name_and_bytes() {
     let ways: [fn(&mut MemoryChat, FileId); 6] = [
-        |chat, file| drop(chat.must("ana", "cancel_upload", json!({"file": file}))),
+        |chat, file| _ = chat.must("ana", "cancel_upload", json!({"file": file})),
         |chat, _| upkeep(chat, FileUpkeep::Expire(chat.state.time().shifted(1))),
-        |chat, _| drop(chat.must("ana", "forget", json!({}))),
+        |chat, _| _ = chat.must("ana", "forget", json!({})),
         |chat, file| {
             chat.must("ana", "avatar", json!({"file": file}));
             assert_eq!(readers(chat, file), USERS);

@@ -64,7 +64,7 @@ impl<B> ClientRequests<B> {
         }
         let Some((bytes, disk)) = self.own_room(chat).zip(self.about.disk.last()) else { return };
         let tolerance =
-            (self.files.settings.reserve(disk) / TOLERANCE).max(bytes / 100).min(1 << 30).max(1 << 20);
+            (self.files.settings.reserve(disk) / TOLERANCE).max(bytes / 100).clamp(1 << 20, 1 << 30);
         if told.is_none_or(|told| told.abs_diff(bytes) > tolerance) {
             let room = Payload::Files(FileUpkeep::Room { name: name.clone(), bytes });
             self.files.upkeep.telling_room = Some(self.submit(now, replica, None, room));

@@ -126,7 +126,7 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
         if !self.files.has_bucket {
-            self.bucket_failures.happened("bucket", &"a file is in a bucket, and --files-bucket is not set");
+            self.bucket_failures.happened("bucket", "a file is in a bucket, and --files-bucket is not set");
         }
         let file = self.pending.get(&token)?.request.body.file();
         let is_ended = file.is_some_and(|file| replica.chat().file_info(file).is_none());
