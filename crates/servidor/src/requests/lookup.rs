@@ -169,7 +169,7 @@ impl Lookup {
                 reply,
             ),
             Read::Chunk(at) => {
-                views.tables(move |tables| Found::Chunk(at, read_chunk(tables, at.entry)), reply)
+                views.tables(move |tables| Found::Chunk(at, read_chunk(tables, at.entry)), reply);
             }
             Read::Import(earlier) => views.tables(move |tables| Found::Import(earlier.find(tables)), reply),
             Read::Target { index, operation, author } => views.tables(
