@@ -18,10 +18,10 @@ use tempfile::TempDir;
 use crate::support::{self, Started, append, ask, entry, open, scan, sized_entry};
 
 /// A small file system.
-struct Disk(TempDir);
+pub(crate) struct Disk(TempDir);
 
 impl Disk {
-    fn mount(size: &str) -> Self {
+    pub(crate) fn mount(size: &str) -> Self {
         let dir = tempfile::tempdir().unwrap();
         let options = format!("size={size}");
         let mounted = mount(&["-t", "tmpfs", "-o", &options, "tmpfs"], dir.path());
@@ -37,7 +37,7 @@ impl Disk {
         assert!(mount(&["--options-mode=ignore", "-o", &format!("remount,{option}")], self.path()));
     }
 
-    fn path(&self) -> &Path {
+    pub(crate) fn path(&self) -> &Path {
         self.0.path()
     }
 

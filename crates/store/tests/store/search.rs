@@ -17,6 +17,7 @@ use papo_fuzz::samples::TIME;
 use serde_json::json;
 use tempfile::TempDir;
 
+use crate::disk::Disk;
 use crate::support::{Started, ask, open, set_aside, wait_until};
 
 const SOON: Duration = Duration::from_secs(1);
@@ -33,7 +34,11 @@ struct Mirror {
 
 impl Mirror {
     fn new(erase_within: Duration) -> Self {
-        let (mut chat, dir) = (MemoryChat::new(TIME), tempfile::tempdir().unwrap());
+        Self::inside(&std::env::temp_dir(), erase_within)
+    }
+
+    fn inside(place: &Path, erase_within: Duration) -> Self {
+        let (mut chat, dir) = (MemoryChat::new(TIME), tempfile::tempdir_in(place).unwrap());
         for user in USERS {
             chat.must(user, "login", json!({"hash": "$argon2id$"}));
         }
@@ -170,8 +175,7 @@ fn numbers_in(dir: &Path) -> BTreeSet<usize> {
 }
 
 /// With 1500 indexed messages. Returns the first one, which has `word(0)`.
-fn filled(erase_within: Duration, text: &str) -> (Mirror, Index) {
-    let mut mirror = Mirror::new(erase_within);
+fn filled(mut mirror: Mirror, text: &str) -> (Mirror, Index) {
     let said: Vec<_> =
         (0..1500).map(|number| mirror.say("geral", &format!("{text} {}", word(number)))).collect();
     mirror.follow(true);
@@ -215,7 +219,7 @@ fn no_file_keeps_a_deleted_or_replaced_word_of_20_000() {
 
 #[test]
 fn an_outdated_segment_changes_no_result_and_is_replaced_after_a_restart() {
-    let (mut mirror, first) = filled(NEVER, "oi");
+    let (mut mirror, first) = filled(Mirror::new(NEVER), "oi");
     mirror.chat.must("ana", "delete", json!({"target": first}));
     mirror.chat.must("ana", "edit", json!({"target": first + 1, "message": "novo"}));
     mirror.follow(true);
@@ -234,7 +238,7 @@ fn an_outdated_segment_changes_no_result_and_is_replaced_after_a_restart() {
 
 #[test]
 fn the_index_forgets_a_purged_channel_even_before_the_log_has() {
-    let (mut mirror, _) = filled(SOON, "oi");
+    let (mut mirror, _) = filled(Mirror::new(SOON), "oi");
     mirror.say("cofre", &word(7777));
     mirror.chat.must("ana", "delete_channel", json!({"channel": "geral"}));
     mirror.chat.purge();
@@ -246,6 +250,22 @@ fn the_index_forgets_a_purged_channel_even_before_the_log_has() {
 }
 
 #[test]
+fn without_room_for_its_replacement_an_outdated_segment_is_deleted() {
+    let disk = Disk::mount("64m");
+    let (mut mirror, first) = filled(Mirror::inside(disk.path(), SOON), "oi");
+    let (folder, filler) = (mirror.dir.path().join("search"), disk.path().join("filler"));
+    fs::write(&filler, vec![1; 40 << 20]).unwrap();
+    mirror.chat.must("ana", "delete", json!({"target": first}));
+    mirror.follow(true);
+    wait_until("the segment is gone", || files(&folder).is_empty());
+    assert_eq!(mirror.search("bia", &word(1)).0, [first + 1]);
+
+    fs::remove_file(filler).unwrap();
+    mirror.wait_until_it_finds(&word(1), &[first + 1]);
+    assert_eq!(numbers_in(&folder).first(), Some(&1));
+}
+
+#[test]
 fn a_lost_damaged_or_foreign_index_changes_no_result_and_is_built_again() {
     fn each_file(folder: &Path, change: impl Fn(&mut Vec<u8>)) {
         for file in files(folder) {
@@ -254,7 +274,8 @@ fn a_lost_damaged_or_foreign_index_changes_no_result_and_is_built_again() {
             fs::write(file, bytes).unwrap();
         }
     }
-    let ((mut mirror, first), (other, _)) = (filled(SOON, "nosso"), filled(SOON, "alheio"));
+    let ((mut mirror, first), (other, _)) =
+        (filled(Mirror::new(SOON), "nosso"), filled(Mirror::new(SOON), "alheio"));
     let foreign = other.dir.path().join("search");
     let faults: [&dyn Fn(&Path); 7] = [
         &|folder| fs::remove_dir_all(folder).unwrap(),
