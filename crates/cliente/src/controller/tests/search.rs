@@ -37,7 +37,7 @@ fn hits_are_marked_continued_and_opened() {
     harness.answer(found(vec![hit(40, "Casa de casamento", "Casa"), private], Some(30)));
     let lines = [
         "^a #obras bia: «Casa» de casamento",
-        "^b bia → ana: (1 arquivo: /baixar ^b)",
+        "^b bia → você: (1 arquivo: /baixar ^b)",
         "      📎 «casa».pdf (0 B)",
         "* para ver um resultado na conversa: /abrir ^a; os mais antigos: /buscar mais",
     ];
@@ -65,7 +65,7 @@ fn hits_have_a_colour_for_people_and_keys_for_programs() {
         harness.enter("/search \"more\" 北京");
         assert_eq!(searches(&harness), [json!(["\"more\" 北京", null])]);
         harness.answer(found(vec![hit(40, "**我在北京**\x1b", "北京")], None));
-        harness.print(&format).concat()
+        harness.print(&format).pop().expect("the hits come last")
     };
     let text = Text { paint: Paint::new(true, |_| None), zone: jiff::tz::TimeZone::UTC, terminal: true };
     let shown = printed(OutputFormat::Text(text));

@@ -20,6 +20,8 @@ pub(in crate::chat) struct Parsed<'a> {
     pub(in crate::chat) authors: Vec<Named<'a>>,
     pub(in crate::chat) conversations: Vec<Named<'a>>,
     pub(in crate::chat) times: Range<WallTime>,
+    /// Whether it has a filter. One with a far date leaves `times` as they are.
+    has_filter: bool,
 }
 
 /// A filter that names a person or a channel.
@@ -34,21 +36,25 @@ pub(in crate::chat) struct Named<'a> {
 
 impl<'a> Parsed<'a> {
     pub(in crate::chat) fn new(query: &'a str, calendar: Calendar) -> Self {
-        let mut parsed =
-            Self { phrases: Vec::new(), authors: Vec::new(), conversations: Vec::new(), times: ALWAYS };
+        let mut parsed = Self {
+            phrases: Vec::new(),
+            authors: Vec::new(),
+            conversations: Vec::new(),
+            times: ALWAYS,
+            has_filter: false,
+        };
         let mut rest = query.trim_start();
         while !rest.is_empty() {
-            rest = parsed.filter(rest, calendar).unwrap_or_else(|| parsed.phrase(rest)).trim_start();
+            let after_filter = parsed.filter(rest, calendar);
+            parsed.has_filter |= after_filter.is_some();
+            rest = after_filter.unwrap_or_else(|| parsed.phrase(rest)).trim_start();
         }
         parsed
     }
 
     /// Whether it asks for nothing.
     pub(in crate::chat) fn is_empty(&self) -> bool {
-        self.phrases.is_empty()
-            && self.authors.is_empty()
-            && self.conversations.is_empty()
-            && self.times == ALWAYS
+        self.phrases.is_empty() && !self.has_filter
     }
 
     /// Takes a filter from the beginning of the text, and returns the rest.

@@ -7,7 +7,7 @@ use crate::log::{Index, Name};
 
 /// Returns the filters that name nothing as the error. A channel that the reader may not read is nothing.
 pub(super) fn resolve(chat: &ChatState, reader: Index, parsed: Parsed<'_>) -> Result<Criteria, Vec<String>> {
-    let Parsed { phrases, authors: from, conversations, times } = parsed;
+    let Parsed { phrases, authors: from, conversations, times, .. } = parsed;
     let directory = Directory { chat, reader };
     let (mut authors, mut channels, mut partners, mut unknown) =
         (Vec::new(), Vec::new(), Vec::new(), Vec::new());
