@@ -53,6 +53,7 @@ pub(crate) fn measure(bench: &Bench) -> Result<Files, Failure> {
     let size = bench.settings.file_size;
     let mut system = system::start_with(
         bench,
+        3,
         &[format!("--max-file-size={size}MiB"), "--account-file-quota=0".to_owned()],
     )?;
     let mut gateway = Gateway::start(&system, "gateway", &[]);

@@ -10,7 +10,7 @@ use papo_store::{Store, StoreEvent, StoreThreads};
 use serde::{Deserialize, Serialize};
 
 use crate::Bench;
-use crate::generator::{CONVERSATIONS, Generator, PAGE, Team, disk_of};
+use crate::generator::{Generator, PAGE, Team, disk_of};
 
 /// A day in nanoseconds.
 pub(crate) const DAY: i64 = 24 * 3600 * 1_000_000_000;
@@ -42,9 +42,10 @@ pub(crate) struct History {
 pub(crate) fn create(bench: &Bench, data: &Path, messages: u64) -> Result<History, Failure> {
     let pages = (messages / 5_000).clamp(1, PAGES_WITH_REACTIONS);
     let unread = (messages / 10_000).clamp(1, UNREAD);
-    let messages = messages.max(pages * PAGE + unread * CONVERSATIONS);
     let begin = wall_time().shifted(-SPAN - 2 * DAY);
     let (team, founding) = Team::found(bench.settings.team(), begin);
+    let all_unread = unread * team.conversations();
+    let messages = messages.max(pages * PAGE + all_unread);
     // The last message may get a reply, which must not be in the future.
     let step = SPAN / (messages.cast_signed() + 1);
     let mut generator = Generator::after(founding.last().expect("it is founded"), &team, step);
@@ -56,7 +57,7 @@ pub(crate) fn create(bench: &Bench, data: &Path, messages: u64) -> Result<Histor
     let mut after_pages = Vec::new();
     for page in 1..=pages {
         after_pages.push(generator.page_with_reactions());
-        while generator.messages < (messages - unread * CONVERSATIONS) * page / pages {
+        while generator.messages < (messages - all_unread) * page / pages {
             generator.talk();
             disk.keep_up(bench, &mut generator)?;
         }

@@ -18,13 +18,13 @@ use papo_wire::names;
 use crate::system::CHANNEL;
 use crate::words::{sentence, zipf};
 
-/// The channels of the reader whose unread messages are counted.
-pub(crate) const CONVERSATIONS: u64 = 200;
+/// The most channels of the reader whose unread messages are counted.
+const CONVERSATIONS: usize = 200;
 /// The messages of a page.
 pub(crate) const PAGE: u64 = 50;
 /// Each message of a page with reactions gets these, from one person each.
 const REACTIONS: [&str; 3] = ["👍", "👍", "🎉"];
-/// How many channels each person joins.
+/// The most channels that a person joins. Small teams have fewer of these too, so that short runs stay short.
 const JOINS: usize = 10;
 const READER: &str = "leitora";
 
@@ -53,7 +53,7 @@ pub(crate) struct Team {
     people: Vec<Index>,
     channels: Vec<Index>,
     conversations: Vec<Index>,
-    /// The session of somebody who writes nothing, and is a member of [`CONVERSATIONS`] channels.
+    /// The session of somebody who writes nothing, and is a member of the `conversations`.
     pub(crate) session: String,
 }
 
@@ -76,7 +76,7 @@ impl Team {
         let channels =
             (0..size).map(|rank| log.act(&person(rank), create(&channel(rank), is_private(rank)))).collect();
         let mut random = Rng::with_seed(1);
-        for member in 0..size * JOINS {
+        for member in 0..size * JOINS.min(size / 10) {
             let rank = zipf(&mut random, size);
             if !is_private(rank) {
                 log.act(&person(member % size), join(&channel(rank)));
@@ -89,9 +89,14 @@ impl Team {
             log.act(READER, join(&channel));
             id
         };
-        let conversations = (0..CONVERSATIONS).map(conversation).collect();
+        let conversations = (0..CONVERSATIONS.min(size)).map(conversation).collect();
         let session = log.chat.sign_session(&name(READER), time, 1).expect("the reader has an account");
         (Self { people, channels, conversations, session }, log.entries)
+    }
+
+    /// The number of the reader's channels.
+    pub(crate) const fn conversations(&self) -> u64 {
+        self.conversations.len() as u64
     }
 }
 

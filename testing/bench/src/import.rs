@@ -10,7 +10,7 @@ use papo_service::Failure;
 use serde::Serialize;
 
 use crate::footprint::{self, Memory};
-use crate::old_chat::{OldChat, patience};
+use crate::old_chat::{MAJORITY, OldChat, patience};
 use crate::{Bench, system};
 
 /// How much longer than a replay of the same entries a tool may take.
@@ -38,12 +38,13 @@ pub(crate) fn measure(bench: &Bench, messages: u64) -> Result<Import, Failure> {
     let mut chat = OldChat::open(bench, messages)?;
     let messages = chat.history.messages;
     // A majority is enough for reading, and needs less disk.
-    chat.system.expect_members(&["servidor-1", "servidor-2"]);
+    chat.system.expect_members(&MAJORITY);
     chat.start(bench)?;
     let export = run(&chat.system, bench, "export", backup.path(), messages)?;
     drop(chat);
 
-    let mut system = system::start_with(bench, &[footprint::servidor_limit()?])?;
+    let servidores = if bench.settings.two_disks { 2 } else { 3 };
+    let mut system = system::start_with(bench, servidores, &[footprint::servidor_limit()?])?;
     let import = run(&system, bench, "import", backup.path(), messages)?;
     Ok(Import { messages, export, import, memory: footprint::of_servidores(&mut system)? })
 }

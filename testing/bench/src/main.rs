@@ -181,7 +181,6 @@ fn measure_old_chat(bench: &Bench, report: &mut Report) -> Result<(), Failure> {
         let busy = restart::measure(&mut chat, bench, settings.recent())?;
         report.starts = Some(Starts { short, long, busy });
     }
-    chat.system.wait_until_whole();
     chat.wait_for_indexes(bench)?;
     if searches {
         report.search = search::measure(&chat, bench)?;
@@ -189,6 +188,7 @@ fn measure_old_chat(bench: &Bench, report: &mut Report) -> Result<(), Failure> {
     if reads {
         report.history = Some(reads::history(&chat, bench)?);
         report.messages = Some(reads::messages(&chat, bench)?);
+        report.conversations = chat.team.conversations();
         report.unread = Some(reads::unread(&chat, bench)?);
         report.memory = Some(footprint::memory(&mut chat.system)?);
     }

@@ -20,10 +20,10 @@ use crate::{Bench, restart, system};
 
 /// The servidor whose disk is copied.
 const FIRST: &str = "servidor-1";
+/// Enough servidores for the chat to work.
+pub(crate) const MAJORITY: [&str; 2] = [FIRST, "servidor-2"];
 /// The folder of the search index in a data directory.
 const INDEX: &str = "search";
-/// A complete index lacks fewer entries than this: searches read the end of the log itself.
-const UNINDEXED: f64 = 512.0;
 /// How long a servidor may take to read or to index a million entries.
 const PER_MILLION: Duration = Duration::from_secs(300);
 
@@ -63,7 +63,10 @@ struct Preparation {
 impl OldChat {
     /// Makes the disk of the first servidor, or copies a kept one.
     pub(crate) fn open(bench: &Bench, messages: u64) -> Result<Self, Failure> {
-        let mut system = system::lay_out(bench, &[footprint::servidor_limit()?]);
+        let mut system = system::lay_out(bench, 3, &[footprint::servidor_limit()?]);
+        if bench.settings.two_disks {
+            system.expect_members(&MAJORITY);
+        }
         let own = system.data(FIRST);
         let (history, storage) = match &bench.settings.keep {
             None => {
@@ -213,7 +216,7 @@ fn wait_for_index(system: &mut Cluster, bench: &Bench, name: &str, last: Index) 
     bench.until(&format!("{name} has a complete search index"), patience(last), || {
         system::require_running(system, name)?;
         let indexed = metric(system.http_port(name), "papo_servidor_search_indexed");
-        Ok(indexed.is_some_and(|indexed| indexed + UNINDEXED > last as f64))
+        Ok(indexed.is_some_and(|indexed| indexed >= last as f64))
     })
 }
 

@@ -13,7 +13,7 @@ use serde::Serialize;
 use crate::Bench;
 use crate::clients::{Measurement, run};
 use crate::connection::Server;
-use crate::generator::{CONVERSATIONS, PAGE};
+use crate::generator::PAGE;
 use crate::old_chat::OldChat;
 use crate::system::CHANNEL;
 
@@ -62,7 +62,8 @@ pub(crate) fn unread(chat: &OldChat, bench: &Bench) -> Result<Reads, Failure> {
     let request = |_| Request { session: Some(team.session.clone()), ..Request::new(Body::read(Unread {})) };
     let is_right = |answer| {
         let Answer::Read(QueryReply::Unread(counts)) = answer else { return false };
-        counts.conversations.iter().filter(|it| it.unread == history.unread).count() as u64 == CONVERSATIONS
+        counts.conversations.iter().filter(|it| it.unread == history.unread).count() as u64
+            == team.conversations()
     };
     measure(system, bench, history.unread, request, is_right)
 }

@@ -12,7 +12,6 @@ use crate::echo::EchoLimit;
 use crate::files::Files;
 use crate::flood::Flood;
 use crate::footprint::{self, Memory};
-use crate::generator::CONVERSATIONS;
 use crate::history::CatchUp;
 use crate::import::Import;
 use crate::old_chat::Storage;
@@ -41,6 +40,8 @@ pub(crate) struct Report {
     pub(crate) history: Option<Reads>,
     pub(crate) messages: Option<Reads>,
     pub(crate) unread: Option<Reads>,
+    /// The conversations whose unread messages were counted.
+    pub(crate) conversations: u64,
     /// The memory of each service with the long history, in MiB.
     pub(crate) memory: Option<BTreeMap<String, f64>>,
     pub(crate) outages: Vec<Outage>,
@@ -116,7 +117,8 @@ impl fmt::Display for Report {
         if let Some(Reads { messages, p50_ms, p99_ms }) = self.unread {
             writeln!(
                 f,
-                "unread counts of {CONVERSATIONS} conversations with {messages} each: p50 {p50_ms:.2} ms, p99 {p99_ms:.2} ms"
+                "unread counts of {} conversations with {messages} each: p50 {p50_ms:.2} ms, p99 {p99_ms:.2} ms",
+                self.conversations
             )?;
         }
         if let Some(catch_up) = &self.catch_up {

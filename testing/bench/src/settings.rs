@@ -35,6 +35,9 @@ pub(crate) struct BenchSettings {
     /// Keep generated histories in DIR, and use those that are there
     #[arg(long, value_name = "DIR")]
     pub(crate) keep: Option<PathBuf>,
+    /// Run two servidores instead of three with the histories and for the import, which needs less disk
+    #[arg(long)]
+    pub(crate) two_disks: bool,
     /// Open pages at one gateway; 0 skips this measurement
     #[arg(long, value_name = "N", default_value_t = 5_000)]
     pub(crate) pages: usize,
@@ -120,6 +123,12 @@ impl Settings for BenchSettings {
         }
         if self.duration.is_zero() {
             mistakes.push(Mistake::new("duration", "must be longer than 0"));
+        }
+        if self.two_disks && (self.only.is_all() || self.only.only_catch_up) {
+            mistakes.push(Mistake::new(
+                "two-disks",
+                "catching up needs three: choose other parts with --only-...",
+            ));
         }
         if !self.dir.is_dir() {
             mistakes.push(Mistake::new("dir", format!("{} is not a directory", self.dir.display())));

@@ -16,21 +16,21 @@ const PATIENCE: Duration = Duration::from_secs(10);
 
 /// Starts three servidores, a broker and a proxy on the measured disk, and creates the [`CHANNEL`].
 pub(crate) fn start(bench: &Bench) -> Result<Cluster, Failure> {
-    start_with(bench, &[])
+    start_with(bench, 3, &[])
 }
 
-/// Like [`start`], with further arguments for the servidores.
-pub(crate) fn start_with(bench: &Bench, arguments: &[String]) -> Result<Cluster, Failure> {
+/// Like [`start`], with this many servidores, and further arguments for them.
+pub(crate) fn start_with(bench: &Bench, servidores: u8, arguments: &[String]) -> Result<Cluster, Failure> {
     bench.go_on()?;
-    let mut cluster = lay_out(bench, arguments);
+    let mut cluster = lay_out(bench, servidores, arguments);
     cluster.start_all();
     cluster.wait_until_whole();
     with_channel(cluster)
 }
 
 /// Returns the system of [`start_with`], with nothing started.
-pub(crate) fn lay_out(bench: &Bench, arguments: &[String]) -> Cluster {
-    let shape = Shape { brokers: 1, proxies: 1, ..Shape::default() };
+pub(crate) fn lay_out(bench: &Bench, servidores: u8, arguments: &[String]) -> Cluster {
+    let shape = Shape { servidores, brokers: 1, proxies: 1, ..Shape::default() };
     let mut cluster = Cluster::lay_out(shape, &bench.settings.dir, &|_, _, port| local(port));
     for servidor in shape.servidores() {
         cluster.process(&servidor).add_arguments(arguments);
