@@ -16,8 +16,6 @@ use crate::operator::{Operator, Servidores, checked, done, unexpected};
 ///
 /// Nothing is erased unless an age is set. The age of the whole chat covers private conversations too. If a channel has one of
 /// its own, the shorter applies. Messages that are older already are erased at once, so make a backup first.
-///
-/// Examples: papo retention | papo retention 365 --yes | papo retention 30 alerts --yes | papo retention off alerts
 #[derive(clap::Parser)]
 #[command(name = "papo retention", version)]
 struct Retention {

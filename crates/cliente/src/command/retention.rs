@@ -11,7 +11,7 @@ const OFF: [&str; 4] = ["off", "desligar", "desligada", "nunca"];
 const EVERYTHING: Both = Both("tudo", "everything");
 
 pub(super) const OF_CHANNEL: Command = Command {
-    words: &["retencao", "retention"],
+    words: &["retencao", "retention", "retenção"],
     service: Some("retention"),
     usage: Both("[DIAS|desligar]", "[DAYS|off]"),
     help: Both(
@@ -35,7 +35,7 @@ pub(super) const OF_CHANNEL: Command = Command {
 };
 
 pub(super) const OF_CHAT: Command = Command {
-    words: &["retencao-do-chat", "chat-retention"],
+    words: &["retencao-do-chat", "chat-retention", "retenção-do-chat"],
     service: Some("retention"),
     usage: Both("[DIAS|desligar]", "[DAYS|off]"),
     help: Both(

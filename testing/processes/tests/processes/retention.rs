@@ -118,6 +118,7 @@ fn old_texts_and_files_leave_all_disks_and_young_ones_stay() {
     cluster.process(&emptied).kill9();
     cluster.wipe_data(&emptied);
     cluster.process(&emptied).start();
+    until("it has a disk again", PATIENCE, || cluster.status(&emptied));
     wait_for_disk(&cluster, &emptied, &gone, &YOUNG);
     let mut reader = cluster.plain_client(&emptied);
     let history = until("it has all", PATIENCE, || {
