@@ -3,6 +3,8 @@
 //! Under load, waking the views' thread for every few records would be most of the cost of indexing. So records gather here for
 //! a moment. They are flushed before every read.
 
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use papo_core::chat::ViewUpdate;
@@ -16,6 +18,10 @@ const PATIENCE: Duration = Duration::from_millis(50);
 /// This many records are flushed at once.
 const MANY: usize = 2048;
 
+/// With more erasures than this in their queue, the views are behind. That happens while a servidor catches up on the work of
+/// retention, which they do more slowly than the log.
+const MAX_ERASURES: usize = 8192;
+
 /// The views, and the records that they do not have yet.
 #[derive(Debug)]
 pub(crate) struct Indexing {
@@ -24,11 +30,13 @@ pub(crate) struct Indexing {
     applied: Index,
     since: Option<Instant>,
     erase_within: Duration,
+    /// The erasures that the views have been given and have not indexed yet.
+    erasures: Arc<AtomicUsize>,
 }
 
 impl Indexing {
     pub(crate) fn new(views: Views, erase_within: Duration) -> Self {
-        Self { views, updates: Vec::new(), applied: 0, since: None, erase_within }
+        Self { views, updates: Vec::new(), applied: 0, since: None, erase_within, erasures: Arc::default() }
     }
 
     /// Adds the records of all accepted entries up to `applied`.
@@ -67,12 +75,24 @@ impl Indexing {
 
     /// Returns when [`Indexing::turn`] must be called next, if ever.
     pub(crate) fn deadline(&self) -> Option<Instant> {
-        self.since.map(|since| since + PATIENCE)
+        self.since.or_else(|| self.is_behind().then(Instant::now)).map(|since| since + PATIENCE)
+    }
+
+    /// Whether no more entries should be applied for now, because the queue of the views would fill the memory.
+    pub(crate) fn is_behind(&self) -> bool {
+        self.erasures.load(Ordering::Relaxed) > MAX_ERASURES
     }
 
     fn flush(&mut self) {
-        if self.since.take().is_some() {
-            self.views.index(std::mem::take(&mut self.updates), self.applied);
+        if self.since.take().is_none() {
+            return;
+        }
+        let count: usize = self.updates.iter().map(|update| update.erases.len()).sum();
+        self.views.index(std::mem::take(&mut self.updates), self.applied);
+        if count > 0 {
+            let erasures = Arc::clone(&self.erasures);
+            erasures.fetch_add(count, Ordering::Relaxed);
+            self.views.tables(|_| (), move |_| _ = erasures.fetch_sub(count, Ordering::Relaxed));
         }
     }
 }

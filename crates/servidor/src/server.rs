@@ -14,7 +14,7 @@ use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 use papo_core::log::ClusterId;
-use papo_core::replica::{Availability, Input, Message, Replica};
+use papo_core::replica::{Availability, Input, Message, Replica, WriteId};
 use papo_core::voters::DiskId;
 use papo_push::Outcomes;
 use papo_service::{Boot, Clock, Failure, LogLimiter, Shutdown};
@@ -53,6 +53,8 @@ pub(crate) struct Server<N> {
     // Fields are dropped in this order: the views may wait for a last write.
     indexing: Indexing,
     snapshots: Snapshots,
+    /// The last durable write, if the core has not been told of it.
+    durable: Option<WriteId>,
     reader: ReaderThread,
     writer: Writer,
     links: Links,
@@ -155,6 +157,7 @@ impl<N: Net> Server<N> {
             replica,
             indexing: Indexing::new(views, settings.search_erase_within),
             snapshots: Snapshots::new(snapshots, settings.snapshot_entries, snapshot),
+            durable: None,
             reader,
             writer,
             links,
@@ -273,14 +276,13 @@ impl<N: Net> Server<N> {
     }
 
     fn take_store_events(&mut self) -> Result<(), Failure> {
-        let mut durable = None;
         while let Ok(event) = self.store_events.try_recv() {
             match event {
                 StoreEvent::Durable { up_to, took } => {
                     self.metrics.disk_wrote(took);
                     self.probes.stored(up_to);
                     self.snapshots.stored(up_to);
-                    durable = Some(up_to);
+                    self.durable = Some(up_to);
                 }
                 StoreEvent::Stalled { error } => {
                     tracing::error!(error, "the disk is full: nothing is acknowledged until there is room");
@@ -295,7 +297,8 @@ impl<N: Net> Server<N> {
                 StoreEvent::Failed { error, kind } => return Err(disk_failed(&error, kind)),
             }
         }
-        if let Some(id) = durable {
+        // The core applies only what is durable, so this makes it wait for the views.
+        if let Some(id) = self.durable.take_if(|_| !self.indexing.is_behind()) {
             self.replica.handle(self.clocks.now(), Input::Durable(id));
         }
         Ok(())

@@ -19,6 +19,8 @@ pub(crate) struct Snapshots {
     entries: u32,
     /// The index of the last one.
     last: Index,
+    /// The erasures since then. A start repeats them, so each counts like an entry.
+    erasures: u64,
     not_before: Instant,
     /// The last write that was queued, and the last that is durable.
     queued: WriteId,
@@ -29,11 +31,24 @@ pub(crate) struct Snapshots {
 
 impl Snapshots {
     pub(crate) fn new(store: papo_store::Snapshots, entries: u32, last: Index) -> Self {
-        Self { store, entries, last, not_before: Instant::now(), queued: 0, durable: 0, waiting: None }
+        Self {
+            store,
+            entries,
+            last,
+            erasures: 0,
+            not_before: Instant::now(),
+            queued: 0,
+            durable: 0,
+            waiting: None,
+        }
     }
 
     pub(crate) const fn wrote(&mut self, id: WriteId) {
         self.queued = id;
+    }
+
+    pub(crate) const fn erased(&mut self) {
+        self.erasures += 1;
     }
 
     pub(crate) const fn stored(&mut self, id: WriteId) {
@@ -43,11 +58,11 @@ impl Snapshots {
     /// Call it when all outputs of the replica are carried out.
     pub(crate) fn turn(&mut self, replica: &Replica, indexing: &mut Indexing) {
         let applied = replica.chat().last_applied();
-        if applied >= self.last + Index::from(self.entries) && self.waiting.is_none() {
+        if applied + self.erasures >= self.last + Index::from(self.entries) && self.waiting.is_none() {
             let began = Instant::now();
             if began >= self.not_before {
                 self.waiting = replica.snapshot().map(|snapshot| (snapshot, self.queued));
-                self.last = applied;
+                (self.last, self.erasures) = (applied, 0);
                 self.not_before =
                     began + (began.elapsed() * PAUSE_FACTOR).max(PAUSE_PER_ENTRY * self.entries);
             }

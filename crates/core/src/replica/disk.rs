@@ -8,6 +8,9 @@ use crate::log::{DiskWrite, Epoch, Index};
 use crate::replica::WriteId;
 use crate::voters::ServerName;
 
+/// How many writes may wait for the disk. Only erasures become so many: one entry can ask for hundreds.
+const MAX_QUEUED: usize = 8192;
+
 /// A vote that becomes effective once it is durable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct PendingVote {
@@ -96,6 +99,11 @@ impl DiskQueue {
     /// Whether the disk is full, or the oldest write has taken longer than `timeout`.
     pub(super) fn is_unavailable(&self, now: Instant, timeout: Duration) -> bool {
         self.is_full || self.queue.front().is_some_and(|queued| now.duration_since(queued.since) > timeout)
+    }
+
+    /// Whether so many writes wait that no more entries are applied or taken, because memory is limited.
+    pub(super) fn is_crowded(&self) -> bool {
+        self.queue.len() >= MAX_QUEUED
     }
 
     /// Whether every write is durable.

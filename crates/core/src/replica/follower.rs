@@ -344,6 +344,8 @@ impl SharedState {
     pub(super) fn has_disk_backlog(&self) -> bool {
         let (last, durable) = (self.log.last().index, self.durable_index());
         // Durable entries do not count: refusing more would not help to commit them.
-        last - durable > MAX_UNAPPLIED || (durable < last && self.log.bytes_in_memory() > MAX_LOG_BYTES * 2)
+        last - durable > MAX_UNAPPLIED
+            || (durable < last && self.log.bytes_in_memory() > MAX_LOG_BYTES * 2)
+            || self.disk.is_crowded()
     }
 }

@@ -64,7 +64,7 @@ impl Replica {
         if shared.chat.last_applied() >= apply_up_to {
             return;
         }
-        while shared.chat.last_applied() < apply_up_to {
+        while shared.chat.last_applied() < apply_up_to && !shared.disk.is_crowded() {
             let next = shared.chat.last_applied() + 1;
             let entry =
                 std::sync::Arc::clone(shared.log.get(next).expect("what is not applied is in memory"));
@@ -74,10 +74,11 @@ impl Replica {
             }
             shared.on_applied(now, applied);
         }
-        shared.log.evict_applied(apply_up_to);
+        let applied = shared.chat.last_applied();
+        shared.log.evict_applied(applied);
         // Update the views before answering reads. Otherwise a client could read less than it has seen.
         shared.update_views();
-        let answers = shared.requests.complete_reads(apply_up_to);
+        let answers = shared.requests.complete_reads(applied);
         shared.answer_all(answers);
         if let RoleState::Coordinator(coordinator) = &self.role {
             coordinator.publish(shared);

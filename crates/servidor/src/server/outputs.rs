@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use papo_core::log::DiskWrite;
 use papo_core::replica::{FETCH_BYTES, Input, Message, Notice, Output, StepDownReason};
 use papo_store::ReadError;
 use papo_transport::{Net, SocketId};
@@ -46,6 +47,9 @@ impl<N: Net> Server<N> {
             Output::Persist { id, write } => {
                 self.probes.wrote(id);
                 self.snapshots.wrote(id);
+                if matches!(write, DiskWrite::Erase(_)) {
+                    self.snapshots.erased();
+                }
                 self.writer.submit(id, write);
             }
             Output::ReadLog { read, from, count } => self.read_log(read, from, count),

@@ -192,7 +192,7 @@ impl Disk {
     }
 
     /// Returns the number of entries that wait to become durable.
-    pub(super) fn backlog(&self) -> usize {
+    pub fn backlog(&self) -> usize {
         let entries = |(_, write): &(WriteId, DiskWrite)| match write {
             DiskWrite::Append { entries, .. } => entries.len(),
             _ => 1,

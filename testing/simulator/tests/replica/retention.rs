@@ -1,7 +1,7 @@
 //! Retention while clocks are wrong, coordinators die and disks are lost.
 
-use papo_core::chat::Operation;
 use papo_core::chat::operation::{CreateChannel, SendMessage, SendToChannel, SetRetention};
+use papo_core::chat::{Expiry, Operation};
 use papo_core::log::{Index, Payload};
 use papo_fuzz::samples::name;
 use papo_simulator::cluster::Cluster;
@@ -119,4 +119,32 @@ fn an_idle_chat_erases_on_time_although_its_coordinator_dies_midway_with_its_dis
     cluster.pass(20 * S);
     assert_eq!(cluster.reference_log.last(), last, "while nothing is due, nothing is logged");
     (0..3).for_each(|node| cluster.check_erased(node));
+}
+
+/// A sweep of millions is a few megabytes of entries, and would be a gigabyte of queued erasures.
+#[test]
+fn a_servidor_that_missed_a_long_sweep_erases_a_part_at_a_time() {
+    let mut cluster = chat(43);
+    let said = write(&mut cluster, "ana", SendToChannel::new(name("geral").into(), "oi".into()));
+    let setting = write(&mut cluster, "", SetRetention::new(None, 1));
+    cluster.settle();
+    let coordinator = cluster.coordinator().expect("it has settled");
+    let away = (coordinator + 1) % 3;
+    pass_days(&mut cluster, 2);
+    cluster.crash(away);
+    cluster.pass(5 * S);
+    for number in 0..30 {
+        let expiry = Expiry { setting, refused: vec![said; 1000], ..Expiry::default() };
+        let token =
+            cluster.write(coordinator, "", &format!("e{number}"), Payload::Expire(Box::new(expiry)), 5 * S);
+        cluster.carried_out(token);
+    }
+    cluster.start(away);
+    let most = std::cell::Cell::new(0);
+    cluster.until("it has caught up", 60 * S, |cluster| {
+        most.set(most.get().max(cluster.nodes[away].disk.backlog()));
+        cluster.is_settled()
+    });
+    assert!((8_000..10_000).contains(&most.get()), "{most:?}");
+    assert_eq!(texts_on(&cluster, away), 0);
 }
