@@ -230,7 +230,7 @@ gateway:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. It admits only the open pages that the limit holds: 1700 in 128Mi, 5000 in 340Mi
+  # -- What its container needs, and may take. It admits only the open pages that the limit holds: 1400 in 128Mi, 5000 in 360Mi
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 128Mi }

@@ -3,8 +3,8 @@
 const KIB: u64 = 1024;
 const MIB: u64 = 1024 * KIB;
 
-/// What a gateway needs however few use it: the program, its clients, and the chunks of files on their way.
-const FIXED: u64 = 20 * MIB;
+/// What a gateway needs however few use it: the program, its threads' heaps, and the chunks of files on their way.
+const FIXED: u64 = 40 * MIB;
 /// An open page or event stream, with its socket in the kernel and its share of the spare connections.
 const PAGE: u64 = 56 * KIB;
 /// What a page needs besides if the gateway itself ends TLS.
@@ -55,7 +55,7 @@ mod tests {
 
     #[test]
     fn everything_at_once_fits_the_memory() {
-        for (memory, has_tls) in (25..2048).flat_map(|mib| [(mib * MIB, false), (mib * MIB, true)]) {
+        for (memory, has_tls) in (45..2048).flat_map(|mib| [(mib * MIB, false), (mib * MIB, true)]) {
             let Capacity { pages, connections, uploads, downloads, previews } = Capacity::of(memory, has_tls);
             let page = PAGE + u64::from(has_tls) * TLS;
             let needed = FIXED + pages as u64 * page + (uploads + downloads + previews) as u64 * TRANSFER;
@@ -66,8 +66,8 @@ mod tests {
 
     #[test]
     fn the_documented_figures_hold() {
-        assert_eq!(Capacity::of(128 * MIB, false).pages / 100, 17);
-        assert!(Capacity::of(340 * MIB, false).pages >= 5000);
+        assert_eq!(Capacity::of(128 * MIB, false).pages / 100, 14);
+        assert!(Capacity::of(360 * MIB, false).pages >= 5000);
         let large = Capacity::of(u64::MAX, false);
         assert_eq!((large.pages, large.uploads, large.downloads, large.previews), (10_000, 64, 256, 64));
     }
