@@ -18,10 +18,10 @@ async function chooseAge(page, days) {
 
 test('an owner sets an age after a confirmation: members see it, and old messages leave their pages', async (context) => {
   const [en, pt, channel] = [LANGUAGES.en, LANGUAGES['pt-BR'], 'gaveta'];
-  const [owner, member] = [await arrive(context, 'Vera', { locale: 'en' }), await arrive(context, 'Wil', PHONE)];
+  const [owner, member] = [await arrive(context, 'Vilma', { locale: 'en' }), await arrive(context, 'Wolney', PHONE)];
   await meet(channel, owner, member);
   await importMessages([['Senha antiga', 50], ['Pergunta antiga', 40], ['Recado novo', 2]]
-    .map(([message, days]) => ({ user: 'Wil', channel, message, timestamp: daysAgo(days) })));
+    .map(([message, days]) => ({ user: 'Wolney', channel, message, timestamp: daysAgo(days) })));
   await act(owner, message('Pergunta antiga'), 'reply');
   await reply(owner, 'Resposta nova');
   await owner.waitForSelector(message('Resposta nova', PANEL));
@@ -42,7 +42,7 @@ test('an owner sets an age after a confirmation: members see it, and old message
   await owner.click('dialog .buttons .danger');
   await owner.waitForSelector(`papo-retention :text-is("${en.retention.here(30)}")`);
 
-  await member.waitForSelector(`.event:text-is("${pt.retention.event('Vera', 30)}")`);
+  await member.waitForSelector(`.event:text-is("${pt.retention.event('Vilma', 30)}")`);
   await member.waitForSelector(`.subject:text-is("${pt.retention.brief(30)}")`);
   await member.waitForSelector('article:has(.deleted) .replies');
   await owner.waitForSelector(`${PANEL} .deleted`);

@@ -19,7 +19,7 @@ async function search(page, query) {
 
 test('search with the keyboard: pages, filters, a hit in its thread, the way back, and changes meanwhile', async (context) => {
   const t = LANGUAGES.en;
-  const [page, other] = [await arrive(context, 'Sue', { locale: 'en' }), await arrive(context, 'Téo Reis')];
+  const [page, other] = [await arrive(context, 'Sue', { locale: 'en' }), await arrive(context, 'Túlio Reis')];
   const channel = 'feira livre';
   await meet(channel, other, page);
   await say(other, 'Quem traz a **Jabuticaba**? <b>Não</b> a jabuticabeira');
@@ -28,23 +28,23 @@ test('search with the keyboard: pages, filters, a hit in its thread, the way bac
   await other.waitForSelector(message('madura', PANEL));
   await request(page, Array.from({ length: 21 }, (_, n) => ({ service: 'publish', channel, message: `jabuticaba ${n}` })));
   await request(other, [{ service: 'message', dst: 'Sue', message: 'Guardei JABUTICABA para você' }]);
-  await page.waitForSelector('papo-sidebar a.unread:has-text("Téo")');
+  await page.waitForSelector('papo-sidebar a.unread:has-text("Túlio")');
 
   await page.keyboard.press('Control+g');
   await page.waitForSelector(`${FIELD}:focus`);
   await inspect(page, 'search-help-en-wide');
   await search(page, 'jabuticabá');
   await shows(page, '.outcome', [t.search.found(20, true)]);
-  await page.waitForSelector('.hits li:first-child:has-text("Conversation with Téo Reis") mark:text-is("JABUTICABA")');
+  await page.waitForSelector('.hits li:first-child:has-text("Conversation with Túlio Reis") mark:text-is("JABUTICABA")');
   await page.click('[name=more]');
   await shows(page, '.outcome', [t.search.found(24, false)]);
   await shows(page, '.hits li:last-child .words', ['Quem traz a Jabuticaba? <b>Não</b> a jabuticabeira']);
   await shows(page, '.hits li:last-child mark', ['Jabuticaba']);
 
   await page.click('.filters [name=from]');
-  await page.click('[role=option]:has-text("Téo Reis")');
+  await page.click('[role=option]:has-text("Túlio Reis")');
   await shows(page, '.outcome', [t.search.found(3, false)]);
-  assert.equal(await page.inputValue(FIELD), 'jabuticabá from:"@Téo Reis" ');
+  assert.equal(await page.inputValue(FIELD), 'jabuticabá from:"@Túlio Reis" ');
   await inspect(page, 'search-en-wide');
   for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await page.waitForSelector(`${PANEL} .found:has-text("madura")`);
@@ -82,7 +82,7 @@ test('search with the keyboard: pages, filters, a hit in its thread, the way bac
 
 test('search on a phone: /buscar, file names, and what it says when it finds nothing', async (context) => {
   const t = LANGUAGES['pt-BR'];
-  const page = await arrive(context, 'Ubirajara', PHONE);
+  const page = await arrive(context, 'Umbelino', PHONE);
   let [isOffline, indexing, socket] = [false, false];
   await page.routeWebSocket('**/chat', (opened) => {
     if (isOffline) return opened.close();

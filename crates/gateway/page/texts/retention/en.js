@@ -5,7 +5,7 @@ const age = (days) => (days === 1 ? '1 day' : `${days.toLocaleString('en')} days
 export default {
   title: 'Message retention',
   change: 'Change retention',
-  brief: (days) => `Messages are erased after ${age(days)}`,
+  brief: (days) => `Kept for ${age(days)}`,
   here: (days) => (days ? `Messages and files here are erased after ${age(days)}.` : 'Messages and files here are kept for ever.'),
   byChat: 'That applies to the whole chat.',
   ofChat: (days) => (days ? `In the whole chat, messages and files are erased after ${age(days)}.`

@@ -4,7 +4,7 @@ const age = (days) => (days === 1 ? '1 dia' : `${days.toLocaleString('pt-BR')} d
 export default {
   title: 'Retenção de mensagens',
   change: 'Mudar a retenção',
-  brief: (/** @type {number} */ days) => `Mensagens somem após ${age(days)}`,
+  brief: (/** @type {number} */ days) => `Retenção: ${age(days)}`,
   here: (/** @type {number} */ days) =>
     (days ? `Aqui, mensagens e arquivos são apagados após ${age(days)}.` : 'Aqui, mensagens e arquivos ficam guardados para sempre.'),
   byChat: 'Isso vale para o chat inteiro.',
