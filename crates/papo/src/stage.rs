@@ -14,24 +14,17 @@ const ERASE_LINE: &str = "\r\x1b[K";
 
 pub(crate) struct Stage {
     what: &'static str,
-    meter: Meter,
-    due: Instant,
+    unit: &'static str,
+    /// With the time of the next report. It starts with the first step, so that preparations do not count as a low rate.
+    meter: Option<(Meter, Instant)>,
     done: u64,
     total: Option<u64>,
     is_shown: bool,
 }
 
 impl Stage {
-    pub(crate) fn new(what: &'static str, unit: &'static str) -> Self {
-        let now = Instant::now();
-        Self {
-            what,
-            meter: Meter::new(unit, now, 0),
-            due: now + SILENCE,
-            done: 0,
-            total: None,
-            is_shown: false,
-        }
+    pub(crate) const fn new(what: &'static str, unit: &'static str) -> Self {
+        Self { what, unit, meter: None, done: 0, total: None, is_shown: false }
     }
 
     pub(crate) fn with_total(mut self, total: u64) -> Self {
@@ -47,30 +40,27 @@ impl Stage {
     pub(crate) fn reached(&mut self, done: u64, total: Option<u64>) {
         (self.done, self.total) = (done, total);
         let now = Instant::now();
-        if now < self.due {
+        let (meter, due) = self.meter.get_or_insert((Meter::new(self.unit, now, done), now + SILENCE));
+        if now < *due {
             return;
         }
         self.is_shown = true;
-        let line = self.line(now);
+        let line = format!("{}: {}", self.what, meter.read(now, done, total));
         if stderr().is_terminal() {
-            self.due = now + ON_TERMINAL;
+            *due = now + ON_TERMINAL;
             // Wrapping is off meanwhile, or a narrow terminal would scroll.
             let _nobody = write!(stderr(), "{ERASE_LINE}\x1b[?7l{line}\x1b[?7h");
         } else {
-            self.due = now + IN_LOGS;
+            *due = now + IN_LOGS;
             print_line(stderr(), line);
         }
-    }
-
-    fn line(&mut self, now: Instant) -> String {
-        format!("{}: {}", self.what, self.meter.read(now, self.done, self.total))
     }
 }
 
 impl Drop for Stage {
     fn drop(&mut self) {
-        if self.is_shown {
-            note(self.line(Instant::now()));
+        if let (Some((meter, _)), true) = (&mut self.meter, self.is_shown) {
+            note(format_args!("{}: {}", self.what, meter.read(Instant::now(), self.done, self.total)));
         }
     }
 }
