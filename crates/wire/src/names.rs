@@ -142,9 +142,15 @@ pub fn refer(text: &str) -> Result<Name, NameError> {
 
 /// Returns the key of a name, which is equal for names that look or read alike.
 pub fn key(name: &str) -> String {
-    if name.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ') {
-        return name.to_ascii_lowercase();
-    }
+    if name.chars().all(is_plain) { name.to_ascii_lowercase() } else { fold(name) }
+}
+
+/// Whether folding at most makes the character lower case. That is true of most Portuguese names.
+const fn is_plain(c: char) -> bool {
+    c.is_ascii_graphic() || matches!(c, ' ' | 'à'..='ö' | 'ø'..='ÿ')
+}
+
+fn fold(name: &str) -> String {
     let folded = name.nfd().default_case_fold().nfkc().default_case_fold().filter(|c| !is_ignorable(*c));
     let mut key = String::with_capacity(name.len());
     for c in folded {
@@ -263,3 +269,16 @@ const fn is_ignorable(c: char) -> bool {
 
 #[cfg(test)]
 mod tests;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_short_way_to_a_key_gives_that_of_the_long_way() {
+        let plain = || (' '..='\u{17f}').filter(|c| is_plain(*c));
+        for name in plain().flat_map(|one| plain().map(move |other| String::from_iter([one, other]))) {
+            assert_eq!(key(&name), fold(&name));
+        }
+    }
+}

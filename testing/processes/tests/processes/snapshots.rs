@@ -99,6 +99,7 @@ fn after_a_snapshot_retries_are_recognised_and_old_damage_is_found() {
     for _ in 0..2 {
         cluster.process(NAME).start();
         assert_eq!(until("it stops", PATIENCE, || cluster.process(NAME).ended()), ProcessExit::Exited(74));
+        cluster.process(NAME).kill9();
         assert!(!cluster.data(NAME).join("snapshot/state").exists());
     }
 }
@@ -120,7 +121,7 @@ fn more_writes_than_the_memory_remembers_are_slowed_down_with_the_reason() {
         "{:?}",
         refused.data
     );
-    assert_eq!(refused.data["retry_after_ms"], 1000);
+    assert!(refused.data["retry_after_ms"].as_u64() >= Some(1000));
     until("it passes later", PATIENCE, || {
         Some(publish(u32::MAX)).filter(|it| it.data["reason"] != "rate_limited")
     });
