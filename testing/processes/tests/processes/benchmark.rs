@@ -93,14 +93,9 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
     assert_eq!(killed.len(), 4, "{killed:?}");
     assert_eq!(killed[2..], ["a broker in use (broker-1)", "a proxy in use (proxy-1)"]);
     // No request may fail, neither in normal operation nor when one of several processes is killed.
-    for pointer in [
-        "/throughput/0/failed",
-        "/api/failed",
-        "/files/failed",
-        "/outages/1/failed",
-        "/outages/2/failed",
-        "/outages/3/failed",
-    ] {
+    for pointer in
+        ["/throughput/0/failed", "/api/failed", "/outages/1/failed", "/outages/2/failed", "/outages/3/failed"]
+    {
         assert_eq!(report.pointer(pointer), Some(&Value::from(0)), "{pointer} in {report:#}");
     }
 

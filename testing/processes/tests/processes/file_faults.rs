@@ -267,6 +267,7 @@ fn an_emptied_servidor_gets_a_file_that_is_damaged_at_the_coordinator() {
     cluster.process(&emptied).kill9();
     cluster.wipe_data(&emptied);
     cluster.process(&emptied).start();
+    until("it has opened its disk", PATIENCE, || cluster.status(&emptied));
     until("it has the file", PATIENCE, || telling(&cluster.data(&emptied), &[WORD]).pop());
     cluster.wait_until_whole();
 }
