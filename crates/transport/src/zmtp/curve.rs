@@ -1,6 +1,6 @@
 use std::sync::Arc;
 
-use crypto_box::aead::Aead;
+use crypto_box::aead::{Aead, AeadInPlace};
 use crypto_box::{PublicKey, SalsaBox, SecretKey};
 
 use super::door::Door;
@@ -8,7 +8,8 @@ use super::frame::{self, Violation, command_body};
 use super::mechanism::{Plain, Side, Step};
 
 /// How much longer a sealed frame is than its content: command name, nonce, authentication, flags.
-pub(super) const OVERHEAD: usize = MESSAGE.len() + 8 + 16 + 1;
+pub(super) const OVERHEAD: usize = MESSAGE.len() + 8 + TAG + 1;
+const TAG: usize = 16;
 
 const MESSAGE: &[u8] = b"\x07MESSAGE";
 const MORE: u8 = 1;
@@ -129,9 +130,10 @@ impl Curve {
         self.count(&sealed[..8])?;
         let Stage::Open(shared) = &self.stage else { return Err(Violation("message before the handshake")) };
         let content = open(shared, b"CurveZMQMESSAGEC", sealed);
-        let content = content.ok_or(Violation("message cannot be opened"))?;
-        let (flags, body) = content.split_first().ok_or(Violation("message without flags"))?;
-        Ok(Plain { more: flags & MORE != 0, command: flags & COMMAND != 0, body: body.to_vec() })
+        let mut body = content.ok_or(Violation("message cannot be opened"))?;
+        let flags = *body.first().ok_or(Violation("message without flags"))?;
+        body.remove(0);
+        Ok(Plain { more: flags & MORE != 0, command: flags & COMMAND != 0, body })
     }
 
     pub(super) fn seal_message(&mut self, frames: &[Vec<u8>]) -> Vec<u8> {
@@ -139,22 +141,30 @@ impl Curve {
         let mut bytes = Vec::with_capacity(frames.iter().map(|frame| frame.len() + OVERHEAD + 9).sum());
         for (at, body) in frames.iter().enumerate() {
             let flags = if at < last { MORE } else { 0 };
-            frame::push(&mut bytes, 0, &self.seal(flags, body));
+            self.push_sealed(&mut bytes, flags, body);
         }
         bytes
     }
 
     pub(super) fn seal_command(&mut self, body: &[u8]) -> Vec<u8> {
         let mut bytes = Vec::new();
-        frame::push(&mut bytes, 0, &self.seal(COMMAND, body));
+        self.push_sealed(&mut bytes, COMMAND, body);
         bytes
     }
 
-    fn seal(&mut self, flags: u8, body: &[u8]) -> Vec<u8> {
-        let nonce = self.next_nonce();
+    /// Appends a frame, and seals it in place: the chunks of files are too large to copy several times.
+    fn push_sealed(&mut self, bytes: &mut Vec<u8>, flags: u8, body: &[u8]) {
+        let short = self.next_nonce();
         let Stage::Open(shared) = &self.stage else { panic!("sealed before the handshake was over") };
-        let sealed = seal(shared, b"CurveZMQMESSAGES", &nonce, &[&[flags], body].concat());
-        [MESSAGE, &sealed].concat()
+        frame::push_header(bytes, 0, OVERHEAD + body.len());
+        bytes.extend(MESSAGE.iter().chain(&short));
+        let start = bytes.len();
+        bytes.extend([0; TAG].into_iter().chain([flags]));
+        bytes.extend_from_slice(body);
+        let (tag, content) = bytes[start..].split_at_mut(TAG);
+        let sealed =
+            shared.encrypt_in_place_detached(&nonce(b"CurveZMQMESSAGES", &short).into(), &[], content);
+        tag.copy_from_slice(&sealed.expect("sealing fails only beyond any length that fits in memory"));
     }
 
     /// Refuses a message that was sent before: a replay.
@@ -175,16 +185,24 @@ impl Curve {
 
 /// Returns `short nonce + box`, for a long nonce that begins with `prefix`.
 fn seal(shared: &SalsaBox, prefix: &[u8], short: &[u8], content: &[u8]) -> Vec<u8> {
-    let nonce: [u8; 24] = array(&[prefix, short].concat());
-    let sealed = shared.encrypt(&nonce.into(), content);
+    let sealed = shared.encrypt(&nonce(prefix, short).into(), content);
     [short, &sealed.expect("sealing fails only beyond any length that fits in memory")].concat()
 }
 
 /// Returns the content of `short nonce + box`, or `None` if it is too short or was not sealed by the other side.
 fn open(shared: &SalsaBox, prefix: &[u8], sealed: &[u8]) -> Option<Vec<u8>> {
     let (short, sealed) = sealed.split_at_checked(24 - prefix.len())?;
-    let nonce: [u8; 24] = array(&[prefix, short].concat());
-    shared.decrypt(&nonce.into(), sealed).ok()
+    let (tag, sealed) = sealed.split_first_chunk::<TAG>()?;
+    let mut content = sealed.to_vec();
+    shared.decrypt_in_place_detached(&nonce(prefix, short).into(), &[], &mut content, tag.into()).ok()?;
+    Some(content)
+}
+
+fn nonce(prefix: &[u8], short: &[u8]) -> [u8; 24] {
+    let mut nonce = [0; 24];
+    nonce[..prefix.len()].copy_from_slice(prefix);
+    nonce[prefix.len()..].copy_from_slice(short);
+    nonce
 }
 
 fn array<const N: usize>(bytes: &[u8]) -> [u8; N] {

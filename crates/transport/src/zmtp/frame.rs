@@ -64,14 +64,19 @@ pub(super) fn command(body: &[u8]) -> Vec<u8> {
 
 /// Appends one frame.
 pub(super) fn push(bytes: &mut Vec<u8>, flags: u8, body: &[u8]) {
-    match u8::try_from(body.len()) {
+    push_header(bytes, flags, body.len());
+    bytes.extend(body);
+}
+
+/// Appends the beginning of a frame whose body has this length.
+pub(super) fn push_header(bytes: &mut Vec<u8>, flags: u8, length: usize) {
+    match u8::try_from(length) {
         Ok(length) => bytes.extend([flags, length]),
         Err(_) => {
             bytes.push(flags | LONG);
-            bytes.extend((body.len() as u64).to_be_bytes());
+            bytes.extend((length as u64).to_be_bytes());
         }
     }
-    bytes.extend(body);
 }
 
 /// Splits the body of a command into its name and the rest.
