@@ -231,7 +231,7 @@ impl<B> ClientRequests<B> {
             }
             _ => true,
         };
-        let is_slowed = is_granted && !self.budget.admits(now.instant, replica.chat(), &request);
+        let is_slowed = is_granted && !self.budget.admits(now.instant, replica.chat(), &request, &fallback);
         self.pending.insert(token, Pending::new(origin, request, fallback, deadline));
         if is_slowed {
             return self.slow_down(now, replica, token);

@@ -78,7 +78,7 @@ impl Store {
     /// is dropped.
     ///
     /// This checks that the tables are there, intact and of a known version, and that the log does not end before the point known to be
-    /// durable. [`LogReader::scan`] from 1, which a start needs anyway, checks the content.
+    /// durable. [`LogReader::scan`] checks the content. With a snapshot, the structure is left to [`LogReader::check_structure`].
     ///
     /// # Errors
     /// See [`OpenError`]. Existing files are not changed.

@@ -85,6 +85,11 @@ impl Names {
         self.spellings.values_mut().filter(|known| **known == id).for_each(|known| *known = of);
     }
 
+    /// About how many bytes of memory they take.
+    pub(super) fn memory(&self) -> u64 {
+        self.by_id.len() as u64 * 200
+    }
+
     /// Frees a name. A later user of the name gets another id.
     pub(super) fn release_name(&mut self, id: Index) {
         self.by_id.remove(&id);

@@ -313,9 +313,14 @@ impl ChatState {
         self.dedup_table.imports_remembered_from()
     }
 
-    /// About how many bytes of memory the state takes for what grows with the history: files, edits and deletions.
+    /// About how many bytes of memory the names of users and channels take.
+    pub fn name_memory(&self) -> u64 {
+        self.users.memory() + self.channels.memory()
+    }
+
+    /// About how many bytes of memory the state takes for what grows with the history: names, files, edits and deletions.
     pub fn history_memory(&self) -> u64 {
-        self.file_memory() + self.revisions.memory() + self.textless.memory()
+        self.name_memory() + self.file_memory() + self.revisions.memory() + self.textless.memory()
     }
 
     /// The password of that user, if the name has one.

@@ -5,12 +5,14 @@
 
 use std::time::Duration;
 
+use papo_access::Received;
 use papo_core::chat::ChatState;
 use papo_core::clock::{Instant, Now};
+use papo_core::log::{NameKind, RequestId};
 use papo_core::replica::{Replica, RequestToken};
 use papo_service::{Bucket, Buckets, LogLimiter, LogLine, RateLimit};
 use papo_wire::reply::Failure;
-use papo_wire::request::{Body, Request};
+use papo_wire::request::Body;
 
 use super::{ClientRequests, Outgoing, Pending};
 
@@ -20,6 +22,9 @@ const BASE_BYTES: u64 = 80 << 20;
 const ID_BYTES: u64 = 36;
 /// However small the limit is, there is room for one id in each of this many bytes.
 const LEAST_SHARE: u64 = 1024;
+/// Names may take this part of the memory, and at least that many bytes.
+const NAME_SHARE: u64 = 8;
+const LEAST_NAME_BYTES: u64 = 1 << 20;
 /// How long an id is remembered at most.
 const REMEMBERED: Duration = Duration::from_hours(25);
 /// What one author may take of the slow rate, so that others still get through.
@@ -59,15 +64,31 @@ impl Budget {
         self.authors.take(now, author) && self.all.take(now, RateLimit::per_second(rate.max(1), BURST))
     }
 
-    /// Counts a request. Returns false if it must wait.
-    pub(super) fn admits(&mut self, now: Instant, chat: &ChatState, request: &Request) -> bool {
+    /// Counts a request. Returns false if it must wait. `fallback` is its id if it has none.
+    pub(super) fn admits(
+        &mut self,
+        now: Instant,
+        chat: &ChatState,
+        request: &Received,
+        fallback: &RequestId,
+    ) -> bool {
+        let (ids, history) = (chat.request_ids(), chat.history_memory());
+        let has_room_for_names = chat.name_memory() < (self.memory / NAME_SHARE).max(LEAST_NAME_BYTES);
+        if !request.service().is_write() || has_room_for_names && ids < self.threshold(history) {
+            return true;
+        }
+        let user = request.author.as_ref().map_or(Some(0), |author| chat.id_of(NameKind::User, author));
+        // A name is never forgotten, even if its write is refused.
+        if user.is_none() && !has_room_for_names {
+            return false;
+        }
         // The ids of imports have a bound of their own.
         let is_import =
             matches!(request.body, Body::Import { .. } | Body::Restore(_)) && chat.cluster_version() >= 2;
-        let author = request.author.as_ref().map_or("", |author| &author.key);
-        !request.service().is_write()
-            || is_import
-            || self.take(now, author, chat.request_ids(), chat.history_memory())
+        let is_retry = user.is_some_and(|user| request.earlier_verdict_of(chat, user, fallback).is_some());
+        // Anybody can claim a name, and would use up the share of its owner.
+        let proven = request.author.as_ref().filter(|_| request.authenticated_user.is_some());
+        is_import || is_retry || self.take(now, proven.map_or("", |author| &author.key), ids, history)
     }
 }
 

@@ -68,6 +68,11 @@ fn after_a_snapshot_retries_are_recognised_and_old_damage_is_found() {
     ask(&mut client, "channel", &json!({"session": session, "channel": "tesouraria", "request_id": "canal"}));
     let said = |id: &str, text| json!({"session": session, "channel": "tesouraria", "message": text, "request_id": id});
     let first = ask(&mut client, "publish", &said("1", "a primeira mensagem")).index();
+    let deleted = ask(&mut client, "publish", &said("2", "um engano")).index();
+    assert!(
+        ask(&mut client, "delete", &json!({"session": session, "target": deleted, "request_id": "3"}))
+            .is_ok()
+    );
     // A snapshot is stored a moment after it is taken, so the third new one was taken after the message.
     for round in 0..3 {
         let path = state(&cluster, NAME);
@@ -84,6 +89,7 @@ fn after_a_snapshot_retries_are_recognised_and_old_damage_is_found() {
     cluster.process(NAME).start();
     cluster.wait_until_whole();
     assert!(has_logged(&cluster, NAME, FROM_SNAPSHOT));
+    assert_eq!(telling(&cluster.data(NAME), &["um engano"]), [""; 0]);
 
     assert_eq!(ask(&mut client, "publish", &said("1", "a primeira mensagem")).index(), first);
     assert_eq!(ask(&mut client, "publish", &said("1", "outro texto")).data["reason"], "id_reused");
@@ -125,6 +131,7 @@ fn more_writes_than_the_memory_remembers_are_slowed_down_with_the_reason() {
     until("it passes later", PATIENCE, || {
         Some(publish(u32::MAX)).filter(|it| it.data["reason"] != "rate_limited")
     });
+    assert!((0..30).all(|_| publish(0).reason() == "no_such_channel"), "a retry takes no memory");
     let number = |name| metric(cluster.http_port("servidor-1"), name);
     until("the metrics show it", PATIENCE, || {
         (number("papo_servidor_request_ids")? >= number("papo_servidor_request_id_threshold")?).then_some(())
