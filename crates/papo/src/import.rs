@@ -111,6 +111,9 @@ struct Scope {
     /// Leave out the files that people have sent, and profile pictures. A later import does not add them
     #[arg(long)]
     no_files: bool,
+    /// Leave out the ages at which the chat and its channels erase messages. A later import does not add them
+    #[arg(long)]
+    no_retention: bool,
 }
 
 impl Settings for ImportSettings {}
@@ -222,7 +225,7 @@ fn take_all(
         let mut restore = Restore::plan(source, inspection, &mut sender)?;
         if restore.pending().is_none() || can_restore(chat)? {
             let pieces = if scope.no_files { None } else { inspection.pieces(source)? };
-            restore.run(chat, tallies, pieces, scope.partial)?;
+            restore.run(chat, tallies, pieces, scope)?;
             return Ok(restore.notes());
         }
         if restore.pending() == Some(true) {

@@ -42,6 +42,9 @@ pub enum BadPart {
     /// An age is longer than allowed.
     #[error("`days` is a number of days from 1 to {}, or 0 to erase nothing", SetRetention::MAX_DAYS)]
     Days,
+    /// An age is for a channel and for the whole chat, or for neither.
+    #[error("give either `channel`, or `whole_chat` as true")]
+    RetentionTarget,
     /// A key is missing, or has a value that cannot be used.
     #[error("{0} is missing or not valid")]
     Key(&'static str),
@@ -58,7 +61,7 @@ impl BadPart {
             Self::FileName => "file_name",
             Self::TooManyFiles => "too_many_files",
             Self::Days => "days",
-            Self::Key(_) => "key",
+            Self::RetentionTarget | Self::Key(_) => "key",
         }
     }
 
@@ -77,6 +80,7 @@ impl BadPart {
                     SetRetention::MAX_DAYS
                 )
             }
+            Self::RetentionTarget => "Informe ou `channel`, ou `whole_chat` como true.".to_owned(),
             Self::Key(key) => format!("O campo {key} falta ou não é válido."),
         }
     }
@@ -148,6 +152,12 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         }
         Operation::SetRetention(setting) if setting.days > SetRetention::MAX_DAYS => {
             return Err(BadPart::Days);
+        }
+        // Unknown keys are ignored, so a mistyped `channel` would otherwise erase everywhere.
+        Operation::SetRetention(setting)
+            if origin == Origin::Here && setting.whole_chat == setting.channel.is_some() =>
+        {
+            return Err(BadPart::RetentionTarget);
         }
         Operation::SetRetention(setting) => setting.replaced &= origin == Origin::Backup,
         Operation::SetProfile(profile) => *profile = self::profile(profile, origin)?,

@@ -31,7 +31,8 @@ pub(crate) fn measure(chat: &mut OldChat, bench: &Bench) -> Result<Retention, Fa
     let OldChat { system, history, .. } = chat;
     let expiring = bench.settings.short_history();
     let newest = history.begin.shifted(SPAN / history.messages.cast_signed() * expiring.cast_signed());
-    let request = json!({"days": wall_time().nanos_after(newest) / DAY, "request_id": "retention"});
+    let request =
+        json!({"days": wall_time().nanos_after(newest) / DAY, "whole_chat": true, "request_id": "retention"});
     let coordinator = system.coordinator();
     let began = Instant::now();
     let answer = system.plain_client(&coordinator).ask("retention", &request, PATIENCE);

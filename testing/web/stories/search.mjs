@@ -108,6 +108,8 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
 
   await search(page, 'tapioca de:zzz');
   await shows(page, '.outcome', [t.search.unknown(['de:zzz'])]);
+  await search(page, 'tapioca antes:30/02/2026');
+  await shows(page, '.outcome', [t.search.badDates(['antes:30/02/2026'])]);
   await search(page, 'tapioca" OR (');
   await shows(page, '.outcome', [t.search.nothing('tapioca" OR (')]);
   await inspect(page, 'search-nothing-pt-phone');

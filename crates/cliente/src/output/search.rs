@@ -11,6 +11,16 @@ use crate::language::say;
 
 impl Writer<'_> {
     pub(super) fn hits(&self, page: &SearchPage, is_older: bool) -> String {
+        let is_date = |filter: &&String| {
+            ["before", "after", "antes", "depois"].iter().any(|key| filter.to_lowercase().starts_with(key))
+        };
+        if let Some(filter) = page.unknown.iter().find(is_date) {
+            let filter = clean::line(filter);
+            return self.remark(&say!(
+                "não há data em {filter} (escreva-a como 31/12/2026)",
+                "there is no date in {filter} (write it like 2026-12-31)"
+            ));
+        }
         if !page.unknown.is_empty() {
             let filters = clean::line(&page.unknown.join(" "));
             return self.remark(&say!(

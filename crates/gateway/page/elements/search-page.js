@@ -129,6 +129,8 @@ export class SearchPage extends View {
     if (isLoading && connection.state !== 'online') return t.search.offline;
     if (hits.length) return t.search.found(hits.length, hasMore);
     if (isLoading) return t.search.searching;
+    const dates = unknown.filter((filter) => /^(before|after|antes|depois)/i.test(filter));
+    if (dates.length) return t.search.badDates(dates.map(isolate));
     if (unknown.length) return t.search.unknown(unknown.map(isolate));
     return (hasMore || indexing !== undefined ? t.search.nothingYet : t.search.nothing)(isolate(query));
   }

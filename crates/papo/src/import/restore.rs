@@ -25,7 +25,7 @@ use super::id::Id;
 use super::order::{Groups, Waiting};
 use super::sender::Sender;
 use super::source::Source;
-use super::{Tally, stopped};
+use super::{Scope, Tally, stopped};
 use crate::ask::Chat;
 use crate::stage::Stage;
 use survey::{Party, PartyId, Survey};
@@ -93,14 +93,17 @@ impl<'a> Restore<'a> {
         chat: &mut impl Chat,
         tallies: &BTreeMap<&str, Tally>,
         pieces: Option<Pieces>,
-        is_partial: bool,
+        scope: Scope,
     ) -> Result<(), Failure> {
         self.reserve_names(chat)?;
-        let mut uploads = Uploads::new(self.source, pieces, is_partial, self.sender.known.last);
+        let mut uploads = Uploads::new(self.source, pieces, scope.partial, self.sender.known.last);
         let mut groups = Groups::new(chat.in_flight());
         let mut stage = Stage::new("importing", "records").with_total(self.records);
-        for saved in archive::records(self.source)? {
+        for mut saved in archive::records(self.source)? {
             stage.advance();
+            if let Operation::SetRetention(setting) = &mut saved.old.operation {
+                setting.replaced |= scope.no_retention;
+            }
             let (leaving, place) = (self.leaving_after(&saved), saved.place);
             if let Some(index) = self.sender.known.find_saved(&saved)? {
                 self.arrived(tallies, place, saved.index, index)?;

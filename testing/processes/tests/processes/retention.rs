@@ -84,7 +84,18 @@ fn old_texts_and_files_leave_all_disks_and_young_ones_stay() {
             "{refused:?}"
         );
     }
-    assert_eq!(call("retention", json!({"days": 1})).refusal(), (403, "denied"));
+    for (slip, key) in [
+        (json!({"chanel": "obras", "days": 1}), "`whole_chat`"),
+        (json!({"channel": null, "days": 1}), "`whole_chat`"),
+        (json!({"whole_chat": false, "days": 1}), "`whole_chat`"),
+        (json!({"channel": "obras", "whole_chat": true, "days": 1}), "`whole_chat`"),
+        (json!({"channel": "obras", "day": 30}), "`days`"),
+    ] {
+        let refused = call("retention", slip);
+        assert_eq!(refused.refusal(), (400, "bad_request"), "{refused:?}");
+        assert!(refused.body["description"].as_str().is_some_and(|why| why.contains(key)), "{refused:?}");
+    }
+    assert_eq!(call("retention", json!({"whole_chat": true, "days": 1})).refusal(), (403, "denied"));
     for (arguments, why) in [
         (&["365"][..], "Add --yes"),
         (&["0", "--yes"], "from 1 to"),

@@ -75,6 +75,15 @@ fn hits_have_a_colour_for_people_and_keys_for_programs() {
 }
 
 #[test]
+fn a_mistyped_date_is_explained() {
+    let mut harness = Harness::in_geral(false);
+    harness.enter("/search Depois:12/31/2026");
+    let page = SearchPage { unknown: vec!["Depois:12/31/2026".to_owned()], ..Default::default() };
+    harness.answer(Answer::Read(QueryReply::Search(page.into())));
+    assert_eq!(harness.lines(), ["* não há data em Depois:12/31/2026 (escreva-a como 31/12/2026)"]);
+}
+
+#[test]
 fn an_unknown_name_in_a_filter_is_explained() {
     let mut harness = Harness::in_geral(false);
     harness.enter("/search from:zed");

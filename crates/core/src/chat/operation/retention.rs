@@ -11,13 +11,15 @@ use crate::log::{Index, NameKind, NameRef};
 /// If both a channel and the whole chat have an age, the shorter one applies.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetRetention {
-    /// The channel, which the author moderates. Without it the age is that of the whole chat, including private
-    /// conversations, and the author is an administrator.
+    /// The channel, which the author moderates. A request has either this or `whole_chat`.
     pub channel: Option<NameRef>,
     /// The age in days. 0 turns it off.
-    #[serde(default)]
     #[schemars(range(max = 36_500))]
     pub days: u32,
+    /// Whether the age is that of the whole chat, including private conversations. The author is an administrator.
+    // Always written, because the log stores fields by position.
+    #[serde(default)]
+    pub whole_chat: bool,
     /// Whether a later setting has replaced it. Only backups say so: a restore must not erase by an age that has ended.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schemars(skip)]
@@ -30,7 +32,7 @@ impl SetRetention {
 
     /// The request for a channel, or for the whole chat.
     pub const fn new(channel: Option<NameRef>, days: u32) -> Self {
-        Self { channel, days, replaced: false }
+        Self { whole_chat: channel.is_none(), channel, days, replaced: false }
     }
 
     /// Reads an age as people type it: `90` or `90d`. Other units are refused, and so is 0, which could mean "keep nothing".

@@ -44,7 +44,7 @@ pub struct SearchPage {
     /// The percentage of the history that is indexed, while searches are slow for that reason.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub indexing: Option<u8>,
-    /// The filters that name nobody and no conversation that the asker can see, as typed. Then nothing is found.
+    /// The filters that name no date, or nobody and no conversation that the asker can see, as typed. Then nothing is found.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unknown: Vec<String>,
 }

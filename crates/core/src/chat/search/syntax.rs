@@ -20,6 +20,8 @@ pub(in crate::chat) struct Parsed<'a> {
     pub(in crate::chat) authors: Vec<Named<'a>>,
     pub(in crate::chat) conversations: Vec<Named<'a>>,
     pub(in crate::chat) times: Range<WallTime>,
+    /// The date filters that name no date, as typed.
+    pub(in crate::chat) bad_dates: Vec<&'a str>,
     /// Whether it has a filter. One with a far date leaves `times` as they are.
     has_filter: bool,
 }
@@ -41,6 +43,7 @@ impl<'a> Parsed<'a> {
             authors: Vec::new(),
             conversations: Vec::new(),
             times: ALWAYS,
+            bad_dates: Vec::new(),
             has_filter: false,
         };
         let mut rest = query.trim_start();
@@ -71,12 +74,15 @@ impl<'a> Parsed<'a> {
             _ if name.is_empty() => return None,
             "from" | "de" => &mut self.authors,
             "in" | "em" => &mut self.conversations,
-            "before" | "antes" => {
-                self.times.end = self.times.end.min(calendar.period(name)?.start);
-                return Some(rest);
-            }
-            "after" | "depois" => {
-                self.times.start = self.times.start.max(calendar.period(name)?.end);
+            key @ ("before" | "antes" | "after" | "depois") => {
+                match calendar.period(name) {
+                    Some(period) if matches!(key, "before" | "antes") => {
+                        self.times.end = self.times.end.min(period.start)
+                    }
+                    Some(period) => self.times.start = self.times.start.max(period.end),
+                    None if self.bad_dates.len() < MAX_NAMES => self.bad_dates.push(named.typed),
+                    None => {}
+                }
                 return Some(rest);
             }
             _ => return None,

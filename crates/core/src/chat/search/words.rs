@@ -1,7 +1,7 @@
 //! Splits texts into words, and folds their case, accents and width.
 //!
 //! Chinese, Japanese, Korean and Thai do not mark where a word ends. Each of their characters counts as a word, and what a
-//! person types is searched as a phrase of them. Each emoji is a word too.
+//! person types is searched as a phrase of them. Each emoji is a word too, and its `:shortcode:` is the same word.
 
 use std::ops::Range;
 
@@ -9,9 +9,10 @@ use caseless::Caseless;
 use unicode_normalization::UnicodeNormalization;
 use unicode_properties::{GeneralCategory, GeneralCategoryGroup, UnicodeGeneralCategory};
 
-/// Differs between builds that may split or fold a text differently. Raise the first number when the rules here change.
+/// Differs between builds that may split or fold a text differently. Raise the first number when the rules here, or the
+/// shortcodes, change.
 pub const WORDS_VERSION: [u64; 4] = [
-    1,
+    2,
     unicode_normalization::UNICODE_VERSION.0 as u64,
     unicode_properties::UNICODE_VERSION.0,
     caseless::UNICODE_VERSION.0,
@@ -62,16 +63,21 @@ impl Words {
     pub fn of(text: &str) -> Self {
         let (folded, bounds) = (String::with_capacity(text.len()), Vec::with_capacity(text.len() / 4));
         let mut words = Self { folded, bounds, open: None };
+        let mut shortcode_end = 0;
         for (at, c) in text.char_indices() {
-            let span = at..at + c.len_utf8();
-            if c.is_ascii() {
-                words.push(c.to_ascii_lowercase(), class(c), span);
-            } else if stands_alone(c) {
-                words.push(c, Class::Single, span);
+            if at < shortcode_end {
+                continue;
+            }
+            // `main.rs:100:` and `a::b::c` have no shortcode.
+            if c == ':'
+                && !text[shortcode_end..at].ends_with(|c: char| c.is_alphanumeric() || c == ':')
+                && let Some((emoji, length)) = shortcode(&text[at..])
+            {
+                shortcode_end = at + length;
+                words.open = None;
+                emoji.chars().for_each(|c| words.fold(c, at..shortcode_end));
             } else {
-                for c in std::iter::once(c).nfkd().default_case_fold().flat_map(without_stroke) {
-                    words.push(c, class(c), span.clone());
-                }
+                words.fold(c, at..at + c.len_utf8());
             }
         }
         words
@@ -86,6 +92,18 @@ impl Words {
     /// All words, in order.
     pub fn iter(&self) -> impl Iterator<Item = Word<'_>> {
         (0..).map_while(|position| self.get(position))
+    }
+
+    fn fold(&mut self, c: char, span: Range<usize>) {
+        if c.is_ascii() {
+            self.push(c.to_ascii_lowercase(), class(c), span);
+        } else if stands_alone(c) {
+            self.push(c, Class::Single, span);
+        } else {
+            for c in std::iter::once(c).nfkd().default_case_fold().flat_map(without_stroke) {
+                self.push(c, class(c), span.clone());
+            }
+        }
     }
 
     fn push(&mut self, c: char, class: Class, span: Range<usize>) {
@@ -105,6 +123,13 @@ impl Words {
             _ => self.open = None,
         }
     }
+}
+
+/// The emoji of the `:shortcode:` that the text begins with, and the length of that.
+fn shortcode(text: &str) -> Option<(&'static str, usize)> {
+    let (name, rest) = text.strip_prefix(':')?.split_once(':')?;
+    let emoji = emojis::get_by_shortcode(name).filter(|_| !rest.starts_with(char::is_alphanumeric))?;
+    Some((emoji.as_str(), name.len() + 2))
 }
 
 /// Symbols and lone Korean letters. Decomposed, `™` and `ㅠ` would become part of the word before them.

@@ -153,7 +153,7 @@ fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
     for (whose, right, target) in &tried {
         let keys = json!({
             "channel": place["channel"].as_str().unwrap_or("nenhum"), "dst": place["with"], "user": "zeca",
-            "message": "oi", "title": "livre", "emoji": "👍", "target": target, "reply_to": target,
+            "message": "oi", "title": "livre", "emoji": "👍", "target": target, "reply_to": target, "days": 0,
         });
         let service = if matches!(*right, "post" | "reply") { post } else { right };
         let outcome =

@@ -50,8 +50,12 @@ fn words_are_found_in_any_spelling_and_highlighted_as_written() {
         ("한국", "하", none.clone()),
         ("ฉันรักภาษาไทยมาก", "ภาษาไทย", json!(["ภาษาไทย"])),
         ("feito👍🏽", "👍", json!(["👍🏽"])),
+        ("feito **:tada::+1:**", "🎉 👍", json!([":tada:", ":+1:"])),
+        ("feito 🎉 ❤️", ":tada: :heart:", json!(["🎉", "❤️"])),
+        ("main.rs:100: e :100:5", "💯", none.clone()),
+        ("a::b::c", "b", json!(["b"])),
         ("this AND that, NEAR(x)", "and NEAR( -x ^that", json!(["AND", "NEAR", "x", "that"])),
-        ("de: Ana, before:logo", "de: ana before:logo", json!(["de", "Ana", "before:logo"])),
+        ("de: Ana, before:logo", "de: ana \"before:logo\"", json!(["de", "Ana", "before:logo"])),
         ("???", "???", none.clone()),
         ("nada", "", none),
     ] {
@@ -85,6 +89,7 @@ fn filters_name_people_and_conversations_in_both_languages() {
         ("de:\"caio souza\"", vec![of_caio]),
         ("from:@\"jose lima\"", vec![of_jose]),
         ("from:jose", vec![of_jose]),
+        ("from:jose from:ana from:\"caio souza\" in:gerál", vec![of_jose, of_caio, of_ana]),
         ("de:eu", vec![note, secret]),
         ("in:@ana", vec![private]),
         ("in:ana in:cofre", vec![private, secret]),
@@ -120,11 +125,14 @@ fn dates_leave_out_the_period_that_they_name_in_the_askers_zone() {
         ("after:11/2025", 0, vec![]),
         ("after:0001 before:9999-12-31", 0, vec![fifth, fourth, third]),
         ("after:9999", 0, vec![]),
-        ("before:2026-02-30", 0, vec![]),
     ] {
         let page = chat.ask("bia", "search", json!({"query": query, "utc_offset": utc_offset})).unwrap();
         assert_eq!(indices(&page["messages"]), expected, "{query}");
     }
+    assert_eq!(
+        search(&mut chat, "bia", "oi before:2026-02-30 after:2025-10 depois:12/31/2026"),
+        json!({"messages": [], "more": false, "unknown": ["before:2026-02-30", "depois:12/31/2026"]})
+    );
     assert_eq!(
         Search { utc_offset: Some(1441), ..Search::default() }.check(),
         Err(BadKey::Range("utc_offset"))

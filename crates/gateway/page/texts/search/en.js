@@ -18,6 +18,7 @@ export default {
   nothingYet: (query) => `Nothing found for “${query}” so far.`,
   unknown: (filters) =>
     `No person or conversation that you can see fits ${list.format(filters.map((filter) => `“${filter}”`))}. Check the name, or choose it with the buttons above.`,
+  badDates: (filters) => `There is no date in ${list.format(filters.map((filter) => `“${filter}”`))}. Write it like 2026-12-31.`,
   indexing: (percent) => `The search index is still being built (${percent}%). Until then, finding old messages takes longer.`,
   offline: 'No connection. The search goes on as soon as it is back.',
   failed: 'The search failed.',

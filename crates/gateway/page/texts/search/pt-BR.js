@@ -18,6 +18,7 @@ export default {
   nothingYet: (/** @type {string} */ query) => `Nada encontrado para “${query}” até aqui.`,
   unknown: (/** @type {string[]} */ filters) =>
     `Não há pessoa nem conversa sua para ${list.format(filters.map((filter) => `“${filter}”`))}. Confira o nome, ou escolha-o nos botões acima.`,
+  badDates: (/** @type {string[]} */ filters) => `Não há data em ${list.format(filters.map((filter) => `“${filter}”`))}. Escreva-a como 31/12/2026.`,
   indexing: (/** @type {number} */ percent) => `O índice da busca ainda está sendo montado (${percent} %). Até lá, buscar mensagens antigas demora mais.`,
   offline: 'Sem conexão. A busca continua assim que ela voltar.',
   failed: 'A busca falhou.',

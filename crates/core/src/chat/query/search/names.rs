@@ -5,25 +5,20 @@ use crate::chat::search::{Criteria, Scope, Words};
 use crate::chat::{ChatState, ConversationId};
 use crate::log::{Index, Name};
 
-/// Returns the filters that name nothing as the error. A channel that the reader may not read is nothing.
+/// Returns the filters that name nothing, or no date, as the error. A channel that the reader may not read is nothing.
 pub(super) fn resolve(chat: &ChatState, reader: Index, parsed: Parsed<'_>) -> Result<Criteria, Vec<String>> {
-    let Parsed { phrases, authors: from, conversations, times, .. } = parsed;
+    let Parsed { phrases, authors: from, conversations, times, bad_dates, .. } = parsed;
     let directory = Directory { chat, reader };
-    let (mut authors, mut channels, mut partners, mut unknown) =
-        (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-    for named in from {
-        let people = directory.people(named);
-        unknown.extend(people.is_empty().then(|| named.typed.to_owned()));
-        authors.extend(people);
-    }
-    for &named in &conversations {
-        let found = if named.sigil == Some('@') { Vec::new() } else { directory.channels(named.name) };
-        let people =
-            if found.is_empty() && named.sigil != Some('#') { directory.people(named) } else { Vec::new() };
-        unknown.extend((found.is_empty() && people.is_empty()).then(|| named.typed.to_owned()));
-        channels.extend(found);
-        partners.extend(people);
-    }
+    let found = directory.channels(conversations.iter().map(|it| (it.sigil != Some('@')).then_some(*it)));
+    let others = conversations.iter().zip(&found);
+    let others = directory
+        .people(others.map(|(it, found)| (found.is_empty() && it.sigil != Some('#')).then_some(*it)));
+    let authors = directory.people(from.iter().copied().map(Some));
+    let nobody = from.iter().zip(&authors).filter(|(_, people)| people.is_empty()).map(|(it, _)| it.typed);
+    let nowhere = (0..conversations.len()).filter(|at| found[*at].is_empty() && others[*at].is_empty());
+    let nowhere = nowhere.map(|at| conversations[at].typed);
+    let unknown: Vec<String> = nobody.chain(nowhere).chain(bad_dates).map(str::to_owned).collect();
+    let (mut authors, mut channels, mut partners) = (authors.concat(), found.concat(), others.concat());
     if !unknown.is_empty() {
         return Err(unknown);
     }
@@ -48,40 +43,76 @@ impl Directory<'_> {
         self.chat.channels.listed().filter(|channel| self.chat.may_read(Some(self.reader), *channel))
     }
 
-    /// The channel with this name, or else those whose names differ only in accents and punctuation.
-    fn channels(&self, name: &str) -> Vec<Index> {
+    /// For each filter, the channel with its name, or else those whose names differ only in accents and punctuation.
+    fn channels<'q>(&self, filters: impl Iterator<Item = Option<Named<'q>>>) -> Vec<Vec<Index>> {
         let chat = self.chat;
         let is_open = |channel: &Index| chat.may_open(self.reader, ConversationId::Channel(*channel));
-        if let Some(channel) = chat.channels.find(&exactly(name)).filter(is_open) {
-            return vec![channel];
-        }
-        let typed = Words::of(name);
-        let is_meant = |channel: &Index| {
-            let mut names = [chat.channels.display(*channel)].into_iter().chain(chat.title(*channel));
-            names.any(|name| further_words(name, &typed) == Some(0))
-        };
-        self.readable().filter(is_meant).collect()
+        let exact = |named: Named<'q>| chat.channels.find(&exactly(named.name)).filter(is_open);
+        let names = self.readable().flat_map(move |channel| {
+            let names = [chat.channels.display(channel)].into_iter().chain(chat.title(channel));
+            names.map(move |name| (channel, name))
+        });
+        look_up(filters, exact, names).into_iter().map(|it| it.whole).collect()
     }
 
-    /// The account with this name, or else the people whose name or display name has these words, or else begins with them.
-    fn people(&self, Named { sigil, name, .. }: Named<'_>) -> Vec<Index> {
-        let (chat, exact) = (self.chat, exactly(name));
-        let account = chat.users.find_listed(&exact);
-        if matches!(exact.key.as_str(), "me" | "eu") && (sigil.is_none() || account.is_none()) {
-            return vec![self.reader];
-        }
-        if let Some(account) = account {
-            return vec![account];
-        }
-        let typed = Words::of(name);
-        let fitting = chat.users.listed().filter_map(|user| {
+    /// For each filter, the account with its name, or else the people whose name or display name has its words, or else
+    /// begins with them.
+    fn people<'q>(&self, filters: impl Iterator<Item = Option<Named<'q>>>) -> Vec<Vec<Index>> {
+        let chat = self.chat;
+        let exact = |named: Named<'q>| {
+            let name = exactly(named.name);
+            let account = chat.users.find_listed(&name);
+            let is_reader =
+                matches!(name.key.as_str(), "me" | "eu") && (named.sigil.is_none() || account.is_none());
+            if is_reader { Some(self.reader) } else { account }
+        };
+        let names = chat.users.listed().flat_map(move |user| {
             let names = [chat.users.display(user)].into_iter().chain(chat.display_name(user));
-            Some((user, names.filter_map(|name| further_words(name, &typed)).min()? == 0))
+            names.map(move |name| (user, name))
         });
-        let (whole, partial): (Vec<_>, Vec<_>) = fitting.partition(|(_, is_whole)| *is_whole);
-        let best = if whole.is_empty() { partial } else { whole };
-        best.into_iter().map(|(user, _)| user).collect()
+        let best = |it: Matches| if it.whole.is_empty() { it.partial } else { it.whole };
+        look_up(filters, exact, names).into_iter().map(best).collect()
     }
+}
+
+/// Whose names have the words of a filter, and whose only begin with them.
+struct Matches {
+    whole: Vec<Index>,
+    partial: Vec<Index>,
+}
+
+/// Returns the matches of each filter; `None` has none. Writes wait meanwhile, so no name is folded more than once.
+fn look_up<'q, 'n>(
+    filters: impl Iterator<Item = Option<Named<'q>>>,
+    exact: impl Fn(Named<'q>) -> Option<Index>,
+    names: impl Iterator<Item = (Index, &'n str)>,
+) -> Vec<Matches> {
+    let (mut matches, mut inexact) = (Vec::<Matches>::new(), Vec::<(usize, u8, Words)>::new());
+    for (at, filter) in filters.enumerate() {
+        let found = filter.and_then(&exact);
+        matches.push(Matches { whole: found.into_iter().collect(), partial: Vec::new() });
+        if let (Some(named), None) = (filter, found) {
+            let typed = Words::of(named.name);
+            let initial = typed.get(0).map(|word| word.folded.as_bytes()[0]);
+            inexact.extend(initial.map(|initial| (at, initial, typed)));
+        }
+    }
+    if inexact.is_empty() {
+        return matches;
+    }
+    for (id, name) in names {
+        // Spares folding nearly all names in Latin letters.
+        let first = name.bytes().next().filter(u8::is_ascii_alphanumeric).map(|it| it.to_ascii_lowercase());
+        let mut words = None;
+        for (at, _, typed) in inexact.iter().filter(|it| first.is_none_or(|first| first == it.1)) {
+            match further_words(words.get_or_insert_with(|| Words::of(name)), typed) {
+                Some(0) => matches[*at].whole.push(id),
+                Some(_) => matches[*at].partial.push(id),
+                None => {}
+            }
+        }
+    }
+    matches
 }
 
 /// The key is right for most names. The others are found by their words.
@@ -90,14 +121,7 @@ fn exactly(name: &str) -> Name {
 }
 
 /// How many words of a name follow the typed ones; `None` if it does not begin with them.
-fn further_words(name: &str, typed: &Words) -> Option<usize> {
-    // Spares folding nearly all names of a large chat.
-    let initial = typed.get(0)?.folded.as_bytes()[0];
-    if name.bytes().next().is_some_and(|it| it.is_ascii_alphanumeric() && it.to_ascii_lowercase() != initial)
-    {
-        return None;
-    }
-    let name = Words::of(name);
+fn further_words(name: &Words, typed: &Words) -> Option<usize> {
     let mut words = name.iter();
     typed
         .iter()

@@ -14,8 +14,8 @@ use crate::import::overlap::Loss;
 use crate::import::spool::Spool;
 use crate::import::{Overlap, archive, verify};
 
-const PARTIAL: Scope = Scope { partial: true, no_files: false };
-const NO_FILES: Scope = Scope { partial: false, no_files: true };
+const PARTIAL: Scope = Scope { partial: true, no_files: false, no_retention: false };
+const NO_FILES: Scope = Scope { partial: false, no_files: true, no_retention: false };
 
 fn upload(chat: &mut MemoryChat, user: &str, name: &str, size: usize) -> FileId {
     let bytes: Vec<u8> = (size..2 * size).map(|at| (at % 251) as u8).collect();

@@ -80,13 +80,26 @@ fn an_age_that_had_ended_is_never_in_force_during_a_restore() {
 }
 
 #[test]
+fn a_restore_without_retention_brings_back_what_has_expired_since() {
+    let mut original = team();
+    original.must("ana", "retention", json!({"days": 50, "whole_chat": true}));
+    original.must("bia", "retention", json!({"days": 30, "channel": "cofre"}));
+    let (backup, mut restored) = (stream(exported(&mut original)), later(&original, 60));
+    for scope in [Scope { no_retention: true, ..Scope::default() }, Scope::default()] {
+        import_with(&mut restored, &backup, scope).expect("it is restored");
+        restored.expire();
+        assert_eq!(texts(&restored), ["segredo"]);
+    }
+}
+
+#[test]
 fn a_backup_overrules_no_later_decision_and_erases_nothing_of_another_chat() {
     let mut original = team();
     original.must("ana", "retention", json!({"days": 30}));
     let backup = stream(exported(&mut original));
 
     let mut decided = later(&original, 100);
-    let off = Operation::read("retention", json!({})).expect("its keys").expect("an operation");
+    let off = Operation::read("retention", json!({"days": 0})).expect("its keys").expect("an operation");
     decided.append(None, false, None, off.into()).expect("an operator may");
     let mut older = later(&original, 0);
     older.must("eva", "login", json!({}));
