@@ -50,7 +50,7 @@ impl BucketSettings {
 /// How to reach an S3 server.
 #[derive(Clone, Debug, Default, clap::Args)]
 pub struct S3Settings {
-    /// The S3 server, as in https://s3.example.com or http://garage:3900 [default: AWS_ENDPOINT_URL, or Amazon's]
+    /// The address of the S3 server, with http or https [default: AWS_ENDPOINT_URL, or Amazon's]
     #[arg(long, value_name = "URL", value_parser = endpoint)]
     s3_endpoint: Option<String>,
     /// The bucket's region [default: AWS_REGION, or us-east-1]
