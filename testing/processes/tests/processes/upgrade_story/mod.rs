@@ -211,9 +211,12 @@ fn request(cluster: &Cluster, service: &str, data: &Value) -> PlainReply {
 /// Returns the files that hold data. SQLite creates an empty WAL and its index (`-shm`) even if it only reads.
 fn files(directory: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
     let paths = fs::read_dir(directory).expect("a directory").map(|entry| entry.expect("an entry").path());
+    let (folders, paths): (Vec<_>, Vec<_>) = paths.partition(|path| path.is_dir());
     paths
+        .into_iter()
         .filter(|path| !path.to_string_lossy().ends_with("-shm"))
         .map(|path| (path.clone(), fs::read(path).expect("a file")))
         .filter(|(_, bytes)| !bytes.is_empty())
+        .chain(folders.iter().flat_map(|folder| files(folder)))
         .collect()
 }
