@@ -211,3 +211,11 @@ proptest! {
         prop_assert_eq!(key(&text), whole);
     }
 }
+
+#[test]
+fn the_short_way_to_a_key_gives_that_of_the_long_way() {
+    let plain = || (' '..='\u{17f}').filter(|c| is_plain(*c));
+    for name in plain().flat_map(|one| plain().map(move |other| String::from_iter([one, other]))) {
+        assert_eq!(key(&name), fold(&name));
+    }
+}
