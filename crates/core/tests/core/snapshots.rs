@@ -128,10 +128,10 @@ fn a_snapshot_after_any_operation_holds_no_name_text_or_hash_and_gives_the_same_
     {
         match field {
             Field::Text(_, text) | Field::NewName(_, _, NameRef::New(text)) => {
-                erasable.extend(text.as_str().map(str::to_owned))
+                erasable.extend(text.as_str().map(str::to_owned));
             }
             Field::Hash(hash) => {
-                erasable.extend(hash.as_ref().and_then(|hash| hash.as_str()).map(str::to_owned))
+                erasable.extend(hash.as_ref().and_then(|hash| hash.as_str()).map(str::to_owned));
             }
             _ => {}
         }

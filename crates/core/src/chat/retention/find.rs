@@ -97,7 +97,7 @@ impl SweepReadDone {
             |timeline| Some((timeline, RowKind::of(tables.get(List::Timeline(timeline), entry.index)?)));
         match timeline_of(entry).and_then(row) {
             None if entry.holds(ErasableData::Text(entry.index)) => {
-                self.due.push((None, (entry.index, None)))
+                self.due.push((None, (entry.index, None)));
             }
             // A deleted root has no text, and the state must go on refusing replies to it.
             None | Some((_, RowKind::DeletedRoot)) => {}

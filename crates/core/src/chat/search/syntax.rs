@@ -77,7 +77,7 @@ impl<'a> Parsed<'a> {
             key @ ("before" | "antes" | "after" | "depois") => {
                 match calendar.period(name) {
                     Some(period) if matches!(key, "before" | "antes") => {
-                        self.times.end = self.times.end.min(period.start)
+                        self.times.end = self.times.end.min(period.start);
                     }
                     Some(period) => self.times.start = self.times.start.max(period.end),
                     None if self.bad_dates.len() < MAX_NAMES => self.bad_dates.push(named.typed),
