@@ -124,13 +124,11 @@ impl Stream {
             let is_due = index <= page.upto && covers(page, topic) || index > end && !page.more;
             is_replaced || is_due
         });
-        // Whatever is later than a lost record was written after the restore.
+        // Whatever is later than a lost record was written after the restore. The last record before that is the last one known to be
+        // unchanged: an index after it may now hold something that no page shows, such as an election.
         let lost_at = lost.map(|(_, (_, time))| *time).min()?;
-        Some(
-            records()
-                .find(|record| is_later(record, lost_at))
-                .map_or(page.upto, |new| new.index.saturating_sub(1)),
-        )
+        let unchanged = records().take_while(|record| !is_later(record, lost_at));
+        Some(unchanged.last().map_or(self.complete, |record| record.index))
     }
 
     /// Whether a delivered record cannot be of the history that was shown.

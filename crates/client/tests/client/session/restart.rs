@@ -137,7 +137,7 @@ fn a_delivery_of_another_history_reveals_a_restore() {
         harness.clear();
         harness.deliver(rewritten(index), 11);
         harness.answer_last(20, page(20, vec![in_channel(11, "geral"), rewritten(index)], geral()));
-        assert_eq!(harness.events[0], Event::Restored { upto: index - 1 });
+        assert_eq!(harness.events[0], Event::Restored { upto: 11 }, "14 is gone");
         assert_eq!(harness.shown(), [index]);
     }
 }
@@ -151,7 +151,7 @@ fn a_later_process_notices_that_delivered_messages_are_gone() {
         harness.ask("login", Ask::Login { user, saved, password: None, invitation: None, register: true });
         harness.answer_last(end, welcome("token"));
         harness.answer_last(end, page(end, vec![in_channel(11, "geral")], geral()));
-        assert!(harness.events.contains(&Event::Restored { upto: end }), "{:?}", harness.events);
+        assert!(harness.events.contains(&Event::Restored { upto: 11 }), "{:?}", harness.events);
         harness.deliver(rewritten(end + 1), 11);
         assert_eq!(harness.shown(), [end + 1]);
     }
