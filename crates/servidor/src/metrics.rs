@@ -144,7 +144,7 @@ impl Metrics {
             file_room: metrics
                 .gauge("file_room_bytes", "Bytes that files may still take on the fullest disk"),
             damaged_chunks: metrics
-                .counter("damaged_chunks", "Downloads that found a damaged chunk on this disk"),
+                .counter("damaged_chunks", "Reads that found a damaged chunk on this disk"),
             expired: metrics.counter(
                 "expired_messages",
                 "Messages, edits and reactions that retention erased while it coordinated",
@@ -228,11 +228,10 @@ impl Metrics {
 
     /// `room` is the total size of the files for which every disk has room.
     pub(crate) fn show_files(&self, usage: FileUsage, room: u64) {
-        let signed = |number| i64::try_from(number).unwrap_or(i64::MAX);
-        self.files.set(signed(usage.files));
-        self.file_bytes.get_or_create(&[("place", "disks")]).set(signed(usage.on_disks));
-        self.file_bytes.get_or_create(&[("place", "bucket")]).set(signed(usage.in_bucket));
-        self.file_room.set(signed(room.saturating_sub(usage.on_disks)));
+        self.files.set(int(usage.files));
+        self.file_bytes.get_or_create(&[("place", "disks")]).set(int(usage.on_disks));
+        self.file_bytes.get_or_create(&[("place", "bucket")]).set(int(usage.in_bucket));
+        self.file_room.set(int(room.saturating_sub(usage.on_disks)));
     }
 
     pub(crate) fn show_catch_up(&self, progress: Option<papo_service::Progress>) {
@@ -242,12 +241,12 @@ impl Metrics {
         self.catch_up_seconds.set(time.map_or(f64::NAN, |time| time.as_secs_f64()));
     }
 
-    /// Updates the metrics from a status.
     pub(crate) fn show_request_ids(&self, ids: u64, threshold: u64) {
         self.request_ids.set(int(ids));
         self.request_id_threshold.set(int(threshold));
     }
 
+    /// Updates the metrics from a status.
     pub(crate) fn show(&self, status: &Status) {
         self.shows_role(status.role);
         self.coordinator_known.set(i64::from(status.coordinator.is_some()));

@@ -20,6 +20,15 @@ pub const FETCH_ENTRIES: usize = 2048;
 pub const FETCH_BYTES: usize = 512 << 10;
 /// How long a servidor that could not read an entry leaves the leadership to others.
 const AFTER_DAMAGE: Duration = Duration::from_mins(1);
+/// How soon it offers the leadership again, if it still coordinates or does so again. The pause doubles up to [`AFTER_DAMAGE`].
+const FIRST_PAUSE: Duration = Duration::from_secs(1);
+
+/// The latest offer of leadership because an entry could not be read.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct DamageOffer {
+    at: Instant,
+    pause: Duration,
+}
 
 impl Follower {
     /// Fetches the entries after `match_index` from the coordinator, unless a recent request may still be
@@ -84,9 +93,11 @@ impl Replica {
         shared.finish_retry(read, &entries);
         if let RoleState::Coordinator(coordinator) = &mut self.role
             && entries.is_empty()
-            // All copies may be damaged, and each transfer makes writes wait.
-            && now.instant >= shared.may_request_leadership_at
+            // An offer may fail, or go to a disk that was just emptied. But all copies may be damaged, and each transfer makes writes wait.
+            && shared.damage_offer.is_none_or(|last| now.instant >= last.at + last.pause)
         {
+            let pause = shared.damage_offer.map_or(FIRST_PAUSE, |last| AFTER_DAMAGE.min(last.pause * 2));
+            shared.damage_offer = Some(DamageOffer { at: now.instant, pause });
             shared.may_request_leadership_at = now.instant + AFTER_DAMAGE;
             coordinator.transfer_to_best(shared, now);
         }

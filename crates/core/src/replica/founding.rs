@@ -139,6 +139,7 @@ impl Recovery {
             requests: Requests::with_limits(settings.limits),
             last_contact: None,
             may_request_leadership_at: now.instant,
+            damage_offer: None,
             views_updated_to: chat.last_applied(),
             founding: Founding {
                 incarnation,

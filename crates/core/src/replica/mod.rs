@@ -177,6 +177,7 @@ struct SharedState {
     /// higher epoch).
     last_contact: Option<Instant>,
     may_request_leadership_at: Instant,
+    damage_offer: Option<fetching::DamageOffer>,
     stopping: bool,
     founding: Founding,
 

@@ -260,6 +260,8 @@ fn an_emptied_servidor_gets_a_file_that_is_damaged_at_the_coordinator() {
     ana.publish("geral", file);
     // The newest entries are sent from memory.
     ana.upload("depois.bin", &vec![0; 5 * MIB]).expect("there is room");
+    // With one copy damaged and one emptied, the third must be there.
+    cluster.assert_alike();
     let (coordinator, emptied) = (cluster.coordinator(), cluster.follower());
     let chunk = telling(&cluster.data(&coordinator).join("files"), &[WORD]).pop().expect("it is on the disk");
     fs::write(chunk, vec![0; bytes.len()]).expect("it is ours");

@@ -2,7 +2,7 @@
 
 use papo_core::chat::CLUSTER_VERSION;
 use papo_core::log::{Index, Payload};
-use papo_core::replica::{Input, Message, Output};
+use papo_core::replica::{Ack, Input, Message, Notice, Output, Status};
 
 use crate::alone::{Alone, entry, newcomer, voter};
 
@@ -52,6 +52,25 @@ fn repeated_fetches_do_not_restart_a_slow_disk_read() {
     alone.handle(Input::LogRead { read, entries: Vec::new() });
     alone.receive(Message::Fetch { epoch, after: 5 });
     assert_eq!(reads(&alone).len(), 3);
+}
+
+#[test]
+fn a_coordinator_that_cannot_read_repeats_its_offer_ever_more_slowly() {
+    let mut alone = coordinating_over(3 * ENTRIES);
+    alone.hear(CLUSTER_VERSION, Some(Index::MAX));
+    alone.outputs.clear();
+    // For 20 seconds, the successor follows and fetches, but does not campaign.
+    for _ in 0..200 {
+        let Status { epoch, last, .. } = alone.status();
+        let heartbeat_sent_at = alone.now.instant.as_nanos();
+        alone.receive(Message::Ack(Ack { epoch, match_index: last, heartbeat_sent_at }));
+        alone.receive(Message::Fetch { epoch, after: 2 });
+        let read = reads(&alone).pop().expect("it is not in memory");
+        alone.handle(Input::LogRead { read, entries: Vec::new() });
+        alone.pass();
+    }
+    let is_offer = |output: &&Output| matches!(output, Output::Notice(Notice::TransfersLeadership(_)));
+    assert_eq!(alone.outputs.iter().filter(is_offer).count(), 5, "after 0, 1, 3, 7 and 15 seconds");
 }
 
 /// The reads that it requested from its disk.
