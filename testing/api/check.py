@@ -13,6 +13,7 @@ import tempfile
 import time
 import urllib.error
 import urllib.request
+import uuid
 from pathlib import Path
 
 import jsonschema
@@ -57,9 +58,17 @@ def document():
 def call(service, bearer=None, **data):
     """Makes a request that must succeed, and checks it and its reply against their schemas."""
     headers = {"Authorization": f"Bearer {bearer}"} if bearer else {}
+    headers["Idempotency-Key"] = uuid.uuid4().hex
     request = urllib.request.Request(f"{URL}/api/v1/{service}", json.dumps(data).encode(), headers)
-    with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
-        reply = json.load(answer)
+    deadline, reply = time.monotonic() + PATIENCE, None
+    while reply is None:
+        try:
+            with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
+                reply = json.load(answer)
+        except urllib.error.HTTPError as error:
+            if error.code != 503 or time.monotonic() > deadline:
+                raise
+            time.sleep(0.2)
     operation = document()["paths"][f"/api/v1/{service}"]["post"]
     for value, part in (data, operation["requestBody"]), (reply, operation["responses"]["200"]):
         schema = {**part["content"]["application/json"]["schema"], "components": document()["components"]}
@@ -133,7 +142,9 @@ def check_conversations(session, other):
         call("react", session, target=root, emoji="👍")
         call("pin", session, target=root)
         call("unread", session)
-        assert call("search", session, query="oi from:bia", limit=1)["messages"][0]["index"] == root
+        # A servidor that stalls cuts its page short.
+        hits = until("a page has a hit", lambda: call("search", session, query="oi from:bia", limit=1)["messages"])
+        assert hits[0]["index"] == root
         call("messages", session, **where, thread=root)
         call("delete", other, target=reply)
         call("read", session, **where, upto=root)

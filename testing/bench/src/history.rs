@@ -78,7 +78,9 @@ fn learn(system: &mut Cluster, bench: &Bench, name: &str, entries: u64) -> Resul
     system.process(name).start();
     bench.until("the empty servidor is a voter again", patience(entries), || {
         require_running(system, name)?;
-        Ok(system.status(name).is_some_and(|s| s.applied >= entries && s.role == Role::Follower))
+        // With the highest rank, it may take over between two looks.
+        let votes = |role| matches!(role, Role::Follower | Role::Coordinator);
+        Ok(system.status(name).is_some_and(|s| s.applied >= entries && votes(s.role)))
     })?;
     Ok(start.elapsed().as_secs_f64())
 }

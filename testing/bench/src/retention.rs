@@ -2,7 +2,6 @@
 
 use std::time::Instant;
 
-use papo_kit::cluster::PATIENCE;
 use papo_kit::metric;
 use papo_service::{Failure, wall_time};
 use serde::Serialize;
@@ -35,14 +34,15 @@ pub(crate) fn measure(chat: &mut OldChat, bench: &Bench) -> Result<Retention, Fa
         json!({"days": wall_time().nanos_after(newest) / DAY, "whole_chat": true, "request_id": "retention"});
     let coordinator = system.coordinator();
     let began = Instant::now();
-    let answer = system.plain_client(&coordinator).ask("retention", &request, PATIENCE);
-    if !answer.as_ref().is_some_and(papo_kit::PlainReply::is_ok) {
+    let answer = system.plain_client(&coordinator).settle("retention", &request);
+    if !answer.is_ok() {
         return Err(Failure::failed(format!("`retention` failed: {answer:?}")));
     }
     let mut entries = 0.0;
     bench.until("the old messages are erased", patience(expiring), || {
-        entries =
-            metric(system.http_port(&coordinator), "papo_servidor_expired_messages_total").unwrap_or(0.0);
+        // Each counts what it has erased while it coordinated.
+        let erased = |name: &String| metric(system.http_port(name), "papo_servidor_expired_messages_total");
+        entries = system.servidores().iter().filter_map(erased).sum();
         Ok(entries >= MOST * expiring as f64)
     })?;
     let seconds = began.elapsed().as_secs_f64();

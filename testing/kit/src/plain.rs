@@ -1,12 +1,26 @@
 //! Speaks the protocol of old clients: MessagePack maps over REQ and SUB sockets, without Papo's client library.
 
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use papo_transport::ZmqContext;
 use serde_json::{Value, json};
 
-use crate::Asker;
-use crate::cluster::local;
+use crate::cluster::{PATIENCE, local};
+use crate::{Asker, until};
+
+/// A broker answers everything within 5 s, if only with an error.
+const ANSWER: Duration = Duration::from_secs(8);
+
+/// Returns the keys of a request with a new id, unless they have one.
+pub(crate) fn with_request_id(data: &Value) -> Value {
+    static NEXT: AtomicU64 = AtomicU64::new(0);
+    let mut data = data.clone();
+    if data["request_id"].is_null() {
+        data["request_id"] = format!("test-{}", NEXT.fetch_add(1, Ordering::Relaxed)).into();
+    }
+    data
+}
 
 /// Sends requests to a port of this machine, for tests.
 pub struct PlainClient(Asker);
@@ -41,6 +55,19 @@ impl PlainClient {
     pub fn ask(&mut self, service: &str, data: &Value, limit: Duration) -> Option<PlainReply> {
         let request = rmp_serde::to_vec_named(&json!({"service": service, "data": data}));
         self.ask_raw(&request.expect("JSON can be written as MessagePack"), limit)
+    }
+
+    /// Repeats a request under one id while the chat is unavailable, and returns its outcome.
+    ///
+    /// # Panics
+    /// If there is none within [`PATIENCE`].
+    #[track_caller]
+    pub fn settle(&mut self, service: &str, data: &Value) -> PlainReply {
+        let data = with_request_id(data);
+        until(&format!("`{service}` has an outcome"), PATIENCE, || {
+            self.ask(service, &data, ANSWER)
+                .filter(|reply| !["unknown", "not_ordered", "unavailable"].contains(&reply.reason()))
+        })
     }
 
     /// Sends these bytes as the request.

@@ -81,25 +81,25 @@ fn papo_local_converts_by_itself_and_old_tokens_and_keys_work() {
 
     let token = &frozen_json("tokens.json")["bruno"];
     let bruno = json!({"user": "bruno", "session": token, "since": 0, "seen": 31});
-    assert_eq!(local.ask("login", &bruno).data["session"], *token);
-    assert_eq!(local.ask("sync", &bruno).data["channels"], json!(["geral"]));
+    assert_eq!(local.settle("login", &bruno).data["session"], *token);
+    assert_eq!(local.settle("sync", &bruno).data["channels"], json!(["geral"]));
     for user in ["bruno", "dora"] {
         for id in ["i0", "another"] {
             assert_eq!(
-                local.ask("login", &json!({"user": user, "request_id": id})).data["reason"],
+                local.settle("login", &json!({"user": user, "request_id": id})).data["reason"],
                 "user_exists"
             );
         }
     }
     let record = json!({"kind": "user", "user": "eva"});
-    assert!(local.ask("import", &json!({"request_id": "eva", "record": record})).is_ok());
-    let set = local.ask("password", &json!({"user": "bruno", "session": token, "new": "uma senha longa"}));
+    assert!(local.settle("import", &json!({"request_id": "eva", "record": record})).is_ok());
+    let set = local.settle("password", &json!({"user": "bruno", "session": token, "new": "uma senha longa"}));
     assert!(set.is_ok(), "{set:?}");
     let late = json!({"user": "bruno", "session": token, "since": 0, "seen": set.data["index"]});
-    assert_eq!(local.ask("sync", &late).data["reason"], "invalid_session");
+    assert_eq!(local.settle("sync", &late).data["reason"], "invalid_session");
 
     let all = json!(["servidor-1", "servidor-2", "servidor-3"]);
-    assert_eq!(local.ask("status", &json!({})).data["wanted"], all);
+    assert_eq!(local.settle("status", &json!({})).data["wanted"], all);
     let shown = |command: &str, place: &str| {
         until("all is well", PATIENCE, || {
             let output = papo(&[command, place, &local.keys(), "--json"]);
@@ -107,7 +107,9 @@ fn papo_local_converts_by_itself_and_old_tokens_and_keys_work() {
         })
     };
     assert_eq!(shown("status", &local.broker())["servidores"][0]["wanted"], all);
-    let reply = servidor(1).ask("members", &json!({}), PATIENCE).unwrap().data;
+    let reply = until("no election is going on", PATIENCE, || {
+        Some(servidor(1).ask("members", &json!({}), PATIENCE)?.data).filter(|it| it["seats"].is_array())
+    });
     let report = shown("members", &format!("--from=127.0.0.1:{}", local.lowest + 25));
     for (members, list) in [(reply, "seats"), (report, "servidores")] {
         let first = &members[list][0];

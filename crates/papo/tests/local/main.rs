@@ -94,6 +94,12 @@ impl Local {
         asker.ask(service, data, PATIENCE).unwrap_or_else(|| panic!("no answer to {service}"))
     }
 
+    /// Unlike [`Local::ask`], it gives the request an id, and outlasts an outage.
+    #[track_caller]
+    fn settle(&self, service: &str, data: &Value) -> PlainReply {
+        PlainClient::new(self.lowest + 2).settle(service, data)
+    }
+
     fn pid(&self, name: &str) -> Option<u32> {
         let text = fs::read(self.data.join("processes.json")).ok()?;
         let processes: Vec<Value> = serde_json::from_slice(&text).expect("JSON, always whole");
@@ -154,17 +160,18 @@ fn read_markers_survive_a_restart() {
     let mut local = Local::new(&home, lowest_port(), &[]);
     local.start();
     let [ana, bia] =
-        ["ana", "bia"].map(|user| local.ask("login", &json!({"user": user})).data["session"].clone());
+        ["ana", "bia"].map(|user| local.settle("login", &json!({"user": user})).data["session"].clone());
     // Without help, markers are saved only if the coordinator happens to stop before the others.
     for _ in 0..3 {
-        let sent = local.ask("message", &json!({"session": bia, "dst": "ana", "message": "oi"}));
+        let sent = local.settle("message", &json!({"session": bia, "dst": "ana", "message": "oi"}));
         let index = &sent.data["index"];
-        let read = local.ask("read", &json!({"session": ana, "with": "bia", "upto": index, "seen": index}));
+        let read =
+            local.settle("read", &json!({"session": ana, "with": "bia", "upto": index, "seen": index}));
         assert!(read.is_ok(), "{read:?}");
         local.stop();
         local.start();
         until("the marker is there", PATIENCE, || {
-            let unread = local.ask("unread", &json!({"session": ana}));
+            let unread = local.settle("unread", &json!({"session": ana}));
             (unread.data["conversations"][0]["upto"] == *index).then_some(())
         });
     }

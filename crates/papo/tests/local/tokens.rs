@@ -22,9 +22,9 @@ fn an_operator_lets_programs_in_and_out_again() {
     let mut local = Local::new(&home, lowest_port(), &[]);
     local.start();
     let ana =
-        local.ask("login", &json!({"user": "ana", "password": "a good password"})).data["session"].clone();
-    assert!(local.ask("channel", &json!({"session": ana, "channel": "geral"})).is_ok());
-    let private = local.ask("channel", &json!({"session": ana, "channel": "cofre", "private": true}));
+        local.settle("login", &json!({"user": "ana", "password": "a good password"})).data["session"].clone();
+    assert!(local.settle("channel", &json!({"session": ana, "channel": "geral"})).is_ok());
+    let private = local.settle("channel", &json!({"session": ana, "channel": "cofre", "private": true}));
     until("the servidor has the channels", PATIENCE, || {
         tool(&local, &["hook", "geral", "early"]).status.success().then_some(())
     });
@@ -33,8 +33,9 @@ fn an_operator_lets_programs_in_and_out_again() {
     let first = printed(&local, &["bot", "deploy"]);
     let second = printed(&local, &["token", "deploy", "staging"]);
     let hook = printed(&local, &["hook", "#geral", "alerts"]);
-    let post =
-        |token: &str| local.ask("publish", &json!({"session": token, "channel": "geral", "message": "oi"}));
+    let post = |token: &str| {
+        local.settle("publish", &json!({"session": token, "channel": "geral", "message": "oi"}))
+    };
     for token in [&first, &second, &hook] {
         until("the token works", PATIENCE, || post(token).is_ok().then_some(()));
     }

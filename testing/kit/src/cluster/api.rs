@@ -7,6 +7,8 @@ use std::time::Instant;
 use serde_json::{Value, json};
 
 use super::{Gateway, PATIENCE, local};
+use crate::plain::with_request_id;
+use crate::until;
 
 /// An answer of the API.
 #[derive(Debug)]
@@ -62,12 +64,15 @@ impl Gateway {
         ApiAnswer::read(head, rest)
     }
 
-    /// Requests a service with a bearer.
+    /// Requests a service with a bearer, and repeats that under one id while the chat is unavailable.
     pub fn call(&self, bearer: &str, service: &str, data: &Value) -> ApiAnswer {
-        self.call_with(bearer, service, &[], data)
+        let data = with_request_id(data);
+        until(&format!("`{service}` has an outcome"), PATIENCE, || {
+            Some(self.call_with(bearer, service, &[], &data)).filter(|answer| answer.status != 503)
+        })
     }
 
-    /// Like [`Gateway::call`], with further headers.
+    /// Requests a service once, with a bearer and further headers.
     pub fn call_with(&self, bearer: &str, service: &str, headers: &[&str], data: &Value) -> ApiAnswer {
         let bearer = format!("authorization: Bearer {bearer}");
         let headers = [&[bearer.as_str()], headers].concat();
@@ -102,8 +107,9 @@ impl Gateway {
     /// Logs in or registers with the password `um bom segredo`, and returns the session.
     #[track_caller]
     pub fn session(&self, user: &str) -> String {
-        let login = json!({ "user": user, "password": "um bom segredo" }).to_string();
-        let done = self.send("POST /api/v1/login", &[], login.as_bytes()).ok();
+        let login = json!({ "user": user, "password": "um bom segredo" });
+        // A login with a password ignores the bearer.
+        let done = self.call("none", "login", &login).ok();
         done["session"].as_str().expect("a login has one").to_owned()
     }
 

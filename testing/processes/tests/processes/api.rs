@@ -185,7 +185,7 @@ fn a_request_takes_effect_once_whatever_fails() {
     // A frozen broker still has the first attempt when the gateway repeats it at the other one.
     for (broker, text) in [("broker-1", "sem chave 1"), ("broker-2", "sem chave 2")] {
         cluster.process(broker).stop();
-        one.call(&ana, "publish", &json!({ "channel": "geral", "message": text })).ok();
+        one.call_with(&ana, "publish", &[], &json!({ "channel": "geral", "message": text })).ok();
         cluster.process(broker).cont();
     }
 

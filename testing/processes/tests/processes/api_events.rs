@@ -15,15 +15,12 @@ fn open(gateway: &Gateway, bearer: &str, last_id: Option<&str>) -> EventStream {
     stream
 }
 
-/// Publishes in a channel, or writes to the bot if that is named. Retries outlast a slow election.
+/// Publishes in a channel, or writes to the bot if that is named.
 #[track_caller]
 fn say(gateway: &Gateway, bearer: &str, to: &str, text: &str) -> Value {
     let service = if to == "robô" { "message" } else { "publish" };
     let data = json!({ "channel": to, "dst": to, "message": text, "request_id": text });
-    until("it is stored", PATIENCE, || {
-        Some(gateway.call(bearer, service, &data)).filter(|it| it.status != 503)
-    })
-    .ok()
+    gateway.call(bearer, service, &data).ok()
 }
 
 #[test]
@@ -39,7 +36,8 @@ fn a_stream_continues_at_another_gateway_without_gaps_or_repeats() {
     }
     channel(&bot, "join", "um");
     say(&second, &ana, "um", "antes do fluxo");
-    channel(&bot, "join", "dois");
+    // A gateway knows only of the writes that went through it, so its stream could otherwise begin earlier.
+    first.call(&bot, "join", &json!({ "channel": "dois" })).ok();
     let mut stream = open(&first, &bot, None);
     let mut sent = Vec::new();
     let mut talk = |places: &[&str], count| {
@@ -90,8 +88,15 @@ fn a_stream_has_everything_that_its_account_receives_until_the_token_is_revoked(
     assert_eq!(stream.event("edit")["message"], "duas\n\nlinhas");
     gateway.call(&bot, "message", &json!({ "dst": "ana", "message": "minha" })).ok();
     assert_eq!(stream.texts(1), ["minha"]);
-    gateway.call(&ana, "typing", &json!({ "with": "robô" })).ok();
-    assert_eq!(stream.event("typing")["user"], "ana");
+    // A signal may be lost. The message after it cannot, and ends the wait.
+    let mut rounds = 0..;
+    let typing = until("the signal arrives", PATIENCE, || {
+        gateway.call(&ana, "typing", &json!({ "with": "robô" })).ok();
+        say(&gateway, &ana, "robô", &format!("digitei {:?}", rounds.next()));
+        let events = std::iter::from_fn(|| stream.read()).take_while(|event| event.name != "message");
+        events.filter(|event| event.name == "typing").last()
+    });
+    assert_eq!(typing.data["user"], "ana");
 
     let id = stream.last_id.clone();
     for damaged in ["7", "nada", &id[..id.len() - 1], &format!("1{id}")] {

@@ -11,7 +11,6 @@ use papo_core::chat::{CHUNK_BYTES, FileId};
 use papo_kit::cluster::{Cluster, PATIENCE, Shape, beside, local, mortal};
 use papo_kit::s3::S3;
 use papo_kit::{Asker, PlainClient, until};
-use papo_processes::ask;
 use papo_wire::reply::{Answer, Reply};
 use papo_wire::request::{Body, Request};
 use serde_json::{Value, json};
@@ -67,7 +66,7 @@ impl Person {
     fn new(cluster: &Cluster, user: &str) -> Self {
         let port = cluster.port("broker-1");
         let mut plain = PlainClient::new(port);
-        let login = ask(&mut plain, "login", &json!({"user": user, "password": "uma senha comprida"}));
+        let login = plain.settle("login", &json!({"user": user, "password": "uma senha comprida"}));
         let session = login.data["session"].as_str().unwrap_or_else(|| panic!("{login:?}")).to_owned();
         Self {
             plain,
@@ -79,7 +78,7 @@ impl Person {
     #[track_caller]
     fn must(&mut self, service: &str, mut keys: Value) -> Value {
         keys["session"] = json!(self.session);
-        let reply = ask(&mut self.plain, service, &keys);
+        let reply = self.plain.settle(service, &keys);
         assert!(reply.is_ok(), "{reply:?}");
         reply.data
     }

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use papo_kit::cluster::{Cluster, PATIENCE};
 use papo_kit::{Listener, PlainClient, PlainReply, until};
-use papo_processes::ask;
 use serde_json::{Value, json};
 
 use crate::deleting::telling;
@@ -21,13 +20,13 @@ pub(crate) struct Device {
 impl Device {
     pub(crate) fn new(cluster: &Cluster, user: &str) -> Self {
         let mut client = PlainClient::new(cluster.port("broker-1"));
-        let login = ask(&mut client, "login", &json!({"user": user, "password": "um bom segredo"})).data;
+        let login = client.settle("login", &json!({"user": user, "password": "um bom segredo"})).data;
         Self { client, login }
     }
 
     pub(crate) fn tries(&mut self, service: &str, mut data: Value) -> PlainReply {
         data["session"] = self.login["session"].clone();
-        ask(&mut self.client, service, &data)
+        self.client.settle(service, &data)
     }
 
     #[track_caller]
@@ -88,13 +87,13 @@ fn an_edit_erases_the_earlier_text_and_every_read_shows_the_present_one() {
         let mut direct = cluster.plain_client(&servidor);
         let keys = json!({"channel": "obras", "since": 0, "session": bia.login["session"]});
         until("it has the reply", PATIENCE, || {
-            (ask(&mut direct, "sync", &keys).data["upto"].as_u64() >= reply.as_u64()).then_some(())
+            (direct.settle("sync", &keys).data["upto"].as_u64() >= reply.as_u64()).then_some(())
         });
         for service in ["history", "sync", "messages"] {
-            let first = &ask(&mut direct, service, &keys).data["messages"][0];
+            let first = &direct.settle(service, &keys).data["messages"][0];
             assert_eq!((&first["index"], &first["message"]), (&root, &json!("pronto, @Bia")), "{service}");
         }
-        let page = ask(&mut direct, "messages", &keys).data;
+        let page = direct.settle("messages", &keys).data;
         let shown = |key: &str| page["messages"][0][key].clone();
         assert_eq!(
             ["reactions", "replies", "mentions"].map(shown),
@@ -145,7 +144,8 @@ fn a_renamed_channel_keeps_its_old_name_and_a_deleted_one_leaves_no_word() {
         let listener = Listener::new(cluster.port("proxy-1"), &[topic]);
         let (_, heard) = until("a subscriber of either name hears it", PATIENCE, || {
             ana.say(other, "tijolo");
-            listener.next(SOON)
+            // A slow proxy may still forward the rename.
+            listener.next(SOON).filter(|(_, data)| data["message"].is_string())
         });
         assert_eq!((&heard["channel"], &heard["message"]), (&json!(topic), &json!("tijolo")));
     }
@@ -166,7 +166,7 @@ fn a_renamed_channel_keeps_its_old_name_and_a_deleted_one_leaves_no_word() {
     );
 
     let away = cluster.follower();
-    assert!(!telling(&cluster.data(&away), &["tijolo"]).is_empty());
+    until("it has the texts", PATIENCE, || telling(&cluster.data(&away), &["tijolo"]).pop());
     cluster.process(&away).kill9();
     let deleted = ana.must("delete_channel", json!({"channel": "reforma"}))["index"].take();
     let gone = bia.tries("messages", json!({"channel": "obras", "seen": deleted}));

@@ -10,7 +10,7 @@ use papo_client::{Answer, Failure, Operation, Refusal, RequestId};
 use papo_core::chat::{CHUNK_BYTES, FileId};
 use papo_kit::cluster::{Cluster, PATIENCE, ProcessExit, local};
 use papo_kit::{Asker, PlainClient, Verdict, Volume, metric, until};
-use papo_processes::{Load, ask};
+use papo_processes::Load;
 use papo_wire::reply::Reply;
 use papo_wire::request::{Body, Request};
 use serde_json::{Value, json};
@@ -32,7 +32,7 @@ struct Ana {
 impl Ana {
     fn enter(cluster: &Cluster) -> Self {
         let mut plain = PlainClient::new(cluster.port("broker-1"));
-        let login = ask(&mut plain, "login", &json!({"user": "ana", "request_id": "login"}));
+        let login = plain.settle("login", &json!({"user": "ana", "request_id": "login"}));
         let session = login.data["session"].as_str().expect("a session").to_owned();
         let mut ana = Self { asker: asker(cluster, "broker-1"), plain, session, seen: login.index() };
         for channel in ["geral", "antigo"] {
@@ -88,7 +88,7 @@ fn lines(word: &str, size: usize) -> Vec<u8> {
     bytes
 }
 
-/// Downloads a file from the servidor itself, once it has applied the log up to `seen`.
+/// Downloads a file from the servidor itself, once it has applied the log up to `seen`. During an election it refuses.
 fn copy_at(
     cluster: &Cluster,
     servidor: &str,
@@ -147,7 +147,9 @@ fn files_are_equal_everywhere_after_a_killed_coordinator_and_a_replaced_disk() {
     let report = cluster.audit(&[load.finish()]);
     assert!(report.verdict == Verdict::Pass && report.files.kept > 0 && report.files.erased > 0, "{report}");
     for servidor in cluster.servidores() {
-        let copy = copy_at(&cluster, &servidor, file, bytes.len(), ana.seen).expect("it has the file");
+        let copy = until("it serves the file", PATIENCE, || {
+            copy_at(&cluster, &servidor, file, bytes.len(), ana.seen).ok()
+        });
         assert!(copy == bytes, "{servidor} has other bytes");
     }
 }
@@ -193,7 +195,7 @@ fn erased_files_leave_neither_bytes_nor_names_on_any_disk_even_after_an_absence(
     cluster.process(&away).start();
     cluster.wait_until_whole();
     wait_until_erased(&cluster.data(&away));
-    let storage = ask(&mut ana.plain, "storage", &json!({"session": ana.session, "seen": ana.seen}));
+    let storage = ana.plain.settle("storage", &json!({"session": ana.session, "seen": ana.seen}));
     assert_eq!(storage.data["chat_used"], KEPT.len(), "{storage:?}");
     cluster.assert_alike();
 }
@@ -218,10 +220,13 @@ fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
     let mut ana = Ana::enter(&cluster);
     // Servidores tell of their room once the chat has a file.
     ana.upload("primeiro.txt", b"oi").expect("there is room");
-    until("the coordinator knows the smallest disk", PATIENCE, || {
-        metric(cluster.http_port(&coordinator), "papo_servidor_file_room_bytes")
-            .filter(|room| *room < SMALLEST as f64)
-    });
+    for servidor in cluster.servidores() {
+        // Any of them may come to coordinate. The metric is 0 until the own disk is measured.
+        until("it knows the smallest disk", PATIENCE, || {
+            metric(cluster.http_port(&servidor), "papo_servidor_file_room_bytes")
+                .filter(|room| (1.0..SMALLEST as f64).contains(room))
+        });
+    }
     let is_no_room =
         |error| matches!(error, TransferError::Chat(failure) if failure.reason == Refusal::NoRoom.into());
     assert!(ana.upload("grande.txt", &vec![0; SMALLEST]).is_err_and(is_no_room));
@@ -283,7 +288,10 @@ fn a_damaged_chunk_is_never_served() {
     let file = ana.upload("contrato.txt", &bytes).expect("there is room");
     ana.publish("geral", file);
     let damaged = cluster.follower();
-    assert!(copy_at(&cluster, &damaged, file, bytes.len(), ana.seen).is_ok_and(|copy| copy == bytes));
+    let copy = until("it serves the file", PATIENCE, || {
+        copy_at(&cluster, &damaged, file, bytes.len(), ana.seen).ok()
+    });
+    assert!(copy == bytes, "it has other bytes");
 
     let chunk = telling(&cluster.data(&damaged).join("files"), &[WORD]).pop().expect("it is on the disk");
     let mut stored = fs::read(&chunk).expect("it is ours");

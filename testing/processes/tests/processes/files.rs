@@ -7,7 +7,6 @@ use std::thread;
 use papo_core::chat::CHUNK_BYTES;
 use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, PATIENCE, Shape, local};
 use papo_kit::{PlainClient, until};
-use papo_processes::ask;
 use serde_json::{Value, json};
 
 use crate::api::small_cluster;
@@ -404,7 +403,7 @@ fn older_clients_and_pages_see_a_name_and_a_link() {
     let live = old.event("message");
     let last = json!({ "service": "history", "channel": "geral", "limit": 1 });
     old.say(&last);
-    let plain = ask(&mut PlainClient::new(cluster.port("broker-1")), "history", &last).data;
+    let plain = PlainClient::new(cluster.port("broker-1")).settle("history", &last).data;
     for text in
         [&live["text"], &old.event("history")["messages"][0]["text"], &plain["messages"][0]["message"]]
     {

@@ -273,7 +273,8 @@ fn a_page_learns_without_asking_again_that_somebody_came_online_at_another_gatew
     ana.say(&json!({ "service": "presence", "users": ["bia"] }));
     assert_eq!(ana.event("presence")["online"], json!([]));
     bia.say(&json!({ "service": "presence", "users": ["ana"] }));
-    assert_eq!(bia.event("presence")["online"], json!(["ana"]));
+    // A new coordinator learns of ana only when her gateway repeats her request.
+    until("bia sees ana", PATIENCE, || (bia.event("presence")["online"] == json!(["ana"])).then_some(()));
     assert_eq!(ana.event("presence")["online"], json!(["bia"]));
 }
 

@@ -6,7 +6,6 @@ use std::net::TcpStream;
 
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, local};
 use papo_kit::{HttpResponse, PlainClient, get, until};
-use papo_processes::ask;
 use serde_json::{Value, json};
 
 const HELLO: &str = r#"{"text": "hello"}"#;
@@ -26,7 +25,7 @@ impl Chat {
         let gateway = Gateway::start(&cluster, "gateway", arguments);
         let mut client = cluster.plain_client("broker-1");
         let login = json!({ "user": "ana", "password": "um bom segredo", "request_id": "login" });
-        let session = ask(&mut client, "login", &login).data["session"].clone();
+        let session = client.settle("login", &login).data["session"].clone();
         let mut chat = Self { gateway, client, session, cluster };
         chat.ask("channel", json!({ "channel": "alerts" }));
         chat
@@ -35,10 +34,7 @@ impl Chat {
     #[track_caller]
     fn ask(&mut self, service: &str, mut data: Value) -> Value {
         (data["user"], data["session"]) = ("ana".into(), self.session.clone());
-        let reply = until(&format!("`{service}` is settled"), PATIENCE, || {
-            Some(ask(&mut self.client, service, &data))
-                .filter(|reply| !["not_ordered", "unavailable"].contains(&reply.reason()))
-        });
+        let reply = self.client.settle(service, &data);
         assert_eq!(reply.reason(), "", "{service}: {}", reply.data);
         reply.data
     }

@@ -6,10 +6,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use papo_kit::cluster::{Cluster, PATIENCE, Shape, beside, local};
-use papo_kit::{Terminal, until};
+use papo_kit::{PlainClient, Terminal, until};
 use serde_json::{Value, json};
-
-use crate::accounts::Person;
 
 fn frozen(file: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../releases/2ec15c8").join(file)
@@ -85,11 +83,15 @@ fn everybody_logs_in_and_sees_what_the_release_showed() {
     let mut cluster = on_old_disks();
     cluster.start_all();
     cluster.wait_until_whole();
-    let mut person = Person::new(&cluster);
+    let mut client = PlainClient::new(cluster.port("broker-1"));
     let logins: BTreeMap<String, Value> = serde_json::from_str(&read("logins.json")).expect("JSON");
     let mut sessions = BTreeMap::new();
     for (user, login) in &logins {
-        let session = login["password"].as_str().map(|password| json!(person.enter(user, password)));
+        let session = login["password"].as_str().map(|password| {
+            let mut reply = client.settle("login", &json!({ "user": user, "password": password }));
+            assert!(reply.data["session"].is_string(), "{user}: {reply:?}");
+            reply.data["session"].take()
+        });
         sessions.insert(user.as_str(), session.unwrap_or_else(|| login["session"].clone()));
     }
     for line in read("answers.jsonl").lines() {
@@ -97,19 +99,19 @@ fn everybody_logs_in_and_sees_what_the_release_showed() {
         let [user, service] = ["user", "service"].map(|key| old[key].as_str().expect("a text"));
         let mut data = old["data"].clone();
         data["session"] = sessions[user].clone();
-        let answer = with_keys_of(&old["answer"], &person.ask(service, &data));
+        let answer = with_keys_of(&old["answer"], &client.settle(service, &data).data);
         assert_eq!(answer, old["answer"], "{user} asks for {service} {}", old["data"]);
     }
 
     for (user, password) in [("eva", "senha de eva"), ("bia", "primeira senha"), ("davi", "senha de davi")] {
-        let answer = person.ask("login", &json!({ "user": user, "password": password }));
+        let answer = client.settle("login", &json!({ "user": user, "password": password })).data;
         assert_eq!(answer["reason"], "wrong_password", "{user}: {answer}");
     }
     for (user, session) in &sessions {
-        let answer = person.ask("invitation", &json!({ "session": session }));
+        let answer = client.settle("invitation", &json!({ "session": session })).data;
         assert_eq!(answer["invitation"].is_string(), ["ana", "João"].contains(user), "{user}: {answer}");
         let publish = json!({ "session": session, "channel": "geral", "message": "ainda aqui" });
-        assert_eq!(person.refusal("publish", &publish), "", "{user}");
+        assert_eq!(client.settle("publish", &publish).description(), "", "{user}");
     }
     // No audit: it knows neither imported clocks nor logins that replace a password.
     let digests: Vec<_> = cluster.read_back().digests.into_iter().map(|state| state.digest).collect();

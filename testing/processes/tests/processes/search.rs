@@ -21,13 +21,16 @@ fn words_that_were_deleted_just_before_a_crash_leave_the_index_after_it() {
     let gateway = Gateway::start(&cluster, "gateway", &[]);
     let (ana, bia) = (gateway.session("ana"), gateway.session("bia"));
     let search = |bearer: &str, query: &str| {
-        let page = gateway.call(bearer, "search", &json!({ "query": query })).ok();
-        page["messages"]
-            .as_array()
-            .expect("a list")
-            .iter()
-            .map(|hit| hit["index"].clone())
-            .collect::<Vec<Value>>()
+        let (mut keys, mut hits) = (json!({ "query": query }), Vec::new());
+        // A servidor that stalls cuts its page short.
+        loop {
+            let page = gateway.call(bearer, "search", &keys).ok();
+            hits.extend(page["messages"].as_array().expect("a list").iter().map(|hit| hit["index"].clone()));
+            if page["more"] != true {
+                return hits;
+            }
+            keys["before"] = page["next"].clone();
+        }
     };
     gateway.call(&ana, "channel", &json!({"channel": "cofre", "private": true})).ok();
     let say = |text: &str, files: Value| {

@@ -2,7 +2,6 @@
 
 use papo_kit::PlainClient;
 use papo_kit::cluster::{Cluster, Gateway};
-use papo_processes::ask;
 use papo_service::keys;
 use papo_transport::ZmqContext;
 use serde_json::{Value, json};
@@ -25,7 +24,7 @@ fn only_a_gateways_key_asserts_an_identity() {
     let assert_refused = |subject: &str| {
         for (name, context) in [("nobody", ZmqContext::new()), ("clients", with(keys::CLIENTS))] {
             // The same id as the gateway's request, whose answer must not be repeated to others.
-            let answer = ask(&mut client(&context), "sso_login", &identity(subject, "first"));
+            let answer = client(&context).settle("sso_login", &identity(subject, "first"));
             assert_eq!(
                 (answer.reason(), &answer.data["session"]),
                 ("denied", &Value::Null),
@@ -35,7 +34,7 @@ fn only_a_gateways_key_asserts_an_identity() {
     };
 
     assert_refused("1");
-    let entered = ask(&mut client(&with(keys::GATEWAYS)), "sso_login", &identity("1", "first"));
+    let entered = client(&with(keys::GATEWAYS)).settle("sso_login", &identity("1", "first"));
     assert_eq!(
         (&entered.data["user"], &entered.data["registered"]),
         (&json!("ana"), &json!(true)),
@@ -53,6 +52,6 @@ fn only_a_gateways_key_asserts_an_identity() {
     let bearer =
         format!("authorization: Bearer {}\r\n", entered.data["session"].as_str().expect("a session"));
     assert_eq!(gateway.ask("POST", "/api/v1/sso_login", &bearer, &identity("2", "third")).status, 404);
-    let unknown = ask(&mut client(&with(keys::GATEWAYS)), "sso_login", &identity("2", "fourth"));
+    let unknown = client(&with(keys::GATEWAYS)).settle("sso_login", &identity("2", "fourth"));
     assert_eq!(unknown.reason(), "user_exists", "the identity is still new, and its name is taken");
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use papo_kit::cluster::{Cluster, PATIENCE, ProcessExit, Shape, local};
 use papo_kit::{PlainClient, metric, until};
-use papo_processes::{Load, ask};
+use papo_processes::Load;
 use serde_json::json;
 
 use crate::deleting::telling;
@@ -64,14 +64,13 @@ fn after_a_snapshot_retries_are_recognised_and_old_damage_is_found() {
     let mut cluster = cluster_with(1, "--snapshot-entries=1");
     let mut client = PlainClient::new(cluster.port("broker-1"));
     let login = json!({"user": "Anastácia", "password": "uma senha comprida", "request_id": "login"});
-    let session = ask(&mut client, "login", &login).data["session"].clone();
-    ask(&mut client, "channel", &json!({"session": session, "channel": "tesouraria", "request_id": "canal"}));
+    let session = client.settle("login", &login).data["session"].clone();
+    client.settle("channel", &json!({"session": session, "channel": "tesouraria", "request_id": "canal"}));
     let said = |id: &str, text| json!({"session": session, "channel": "tesouraria", "message": text, "request_id": id});
-    let first = ask(&mut client, "publish", &said("1", "a primeira mensagem")).index();
-    let deleted = ask(&mut client, "publish", &said("2", "um engano")).index();
+    let first = client.settle("publish", &said("1", "a primeira mensagem")).index();
+    let deleted = client.settle("publish", &said("2", "um engano")).index();
     assert!(
-        ask(&mut client, "delete", &json!({"session": session, "target": deleted, "request_id": "3"}))
-            .is_ok()
+        client.settle("delete", &json!({"session": session, "target": deleted, "request_id": "3"})).is_ok()
     );
     // A snapshot is stored a moment after it is taken, so the third new one was taken after the message.
     for round in 0..3 {
@@ -79,7 +78,7 @@ fn after_a_snapshot_retries_are_recognised_and_old_damage_is_found() {
         let before = fs::read(&path).ok();
         let mut ids = 0..;
         until("a new snapshot", PATIENCE, || {
-            ask(&mut client, "publish", &said(&format!("{round}-{:?}", ids.next()), "outra"));
+            client.settle("publish", &said(&format!("{round}-{:?}", ids.next()), "outra"));
             (fs::read(&path).ok() != before).then_some(())
         });
     }
@@ -91,9 +90,9 @@ fn after_a_snapshot_retries_are_recognised_and_old_damage_is_found() {
     assert!(has_logged(&cluster, NAME, FROM_SNAPSHOT));
     assert_eq!(telling(&cluster.data(NAME), &["um engano"]), [""; 0]);
 
-    assert_eq!(ask(&mut client, "publish", &said("1", "a primeira mensagem")).index(), first);
-    assert_eq!(ask(&mut client, "publish", &said("1", "outro texto")).data["reason"], "id_reused");
-    assert!(ask(&mut client, "login", &login).data["session"].is_string());
+    assert_eq!(client.settle("publish", &said("1", "a primeira mensagem")).index(), first);
+    assert_eq!(client.settle("publish", &said("1", "outro texto")).data["reason"], "id_reused");
+    assert!(client.settle("login", &login).data["session"].is_string());
 
     assert_eq!(cluster.process(NAME).terminate(), ProcessExit::Exited(0));
     let path = cluster.data(NAME).join("log.db");
@@ -116,7 +115,7 @@ fn more_writes_than_the_memory_remembers_are_slowed_down_with_the_reason() {
     let mut client = PlainClient::new(cluster.port("broker-1"));
     let mut publish = |id: u32| {
         let data = json!({"user": "ana", "channel": "nenhum", "message": "oi", "request_id": id.to_string()});
-        ask(&mut client, "publish", &data)
+        client.settle("publish", &data)
     };
     let mut ids = 0..;
     let refused = until("a write is slowed down", PATIENCE, || {

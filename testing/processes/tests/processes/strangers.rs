@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use papo_kit::cluster::{Cluster, Process, REFERENCIA, beside, free_port, mortal};
 use papo_kit::{PlainClient, until};
-use papo_processes::ask;
 use papo_service::keys;
 use papo_transport::ZmqContext;
 use serde_json::json;
@@ -114,7 +113,7 @@ fn assert_key_is_needed(cluster: &Cluster) {
         let mut client = PlainClient::with(&context, cluster.port("broker-1"));
         let import = json!({ "record": { "service": "channel", "channel": name }, "request_id": name });
         for (service, data) in [("export", json!({})), ("import", import)] {
-            let told = ask(&mut client, service, &data);
+            let told = client.settle(service, &data);
             let has_key = matches!(name, "operators" | "services");
             assert_eq!((told.is_ok(), told.data["denied"] == true), (has_key, !has_key), "{name}: {told:?}");
         }
@@ -125,10 +124,10 @@ fn assert_key_is_needed(cluster: &Cluster) {
 fn a_password_closes_export_and_import_for_good() {
     let cluster = Cluster::start();
     let mut ana = PlainClient::new(cluster.port("broker-1"));
-    assert!(ask(&mut ana, "export", &json!({})).is_ok());
-    let login = ask(&mut ana, "login", &json!({ "user": "ana", "password": "um bom segredo" }));
+    assert!(ana.settle("export", &json!({})).is_ok());
+    let login = ana.settle("login", &json!({ "user": "ana", "password": "um bom segredo" }));
     assert_key_is_needed(&cluster);
-    assert!(ask(&mut ana, "forget", &json!({ "by": "ana", "session": login.data["session"] })).is_ok());
+    assert!(ana.settle("forget", &json!({ "by": "ana", "session": login.data["session"] })).is_ok());
     assert_key_is_needed(&cluster);
 }
 
@@ -136,11 +135,11 @@ fn a_password_closes_export_and_import_for_good() {
 fn a_private_channel_closes_export_and_import() {
     let cluster = Cluster::start();
     let mut ana = PlainClient::new(cluster.port("broker-1"));
-    let login = ask(&mut ana, "login", &json!({ "user": "ana" }));
-    assert!(ask(&mut ana, "export", &json!({})).is_ok());
+    let login = ana.settle("login", &json!({ "user": "ana" }));
+    assert!(ana.settle("export", &json!({})).is_ok());
     let channel =
         json!({ "user": "ana", "session": login.data["session"], "channel": "sala", "private": true });
-    assert!(ask(&mut ana, "channel", &channel).is_ok());
+    assert!(ana.settle("channel", &channel).is_ok());
     assert_key_is_needed(&cluster);
 }
 
@@ -159,9 +158,9 @@ fn a_backup_with_passwords_is_not_imported_without_a_key() {
     let mut stranger = PlainClient::new(broker);
     let record = json!({ "service": "channel", "user": "eva", "channel": "sala", "private": true });
     assert_eq!(
-        ask(&mut stranger, "import", &json!({ "record": record, "request_id": "1" })).data["denied"],
+        stranger.settle("import", &json!({ "record": record, "request_id": "1" })).data["denied"],
         true
     );
-    assert!(ask(&mut stranger, "export", &json!({})).is_ok(), "nothing private was imported");
-    assert!(!ask(&mut stranger, "invitation", &json!({ "admin": true })).is_ok());
+    assert!(stranger.settle("export", &json!({})).is_ok(), "nothing private was imported");
+    assert!(!stranger.settle("invitation", &json!({ "admin": true })).is_ok());
 }
