@@ -137,10 +137,13 @@ impl Coordinator {
         entry
     }
 
-    /// Broadcasts the entries appended since the last round of `poll_output`, and the commit index if it has
-    /// changed.
+    /// Broadcasts the entries appended since the last round of `poll_output`, with the commit index.
+    ///
+    /// The commit index gets a batch of its own only when it reaches the end of the log. Until then another
+    /// batch or commit follows. If the disks stall instead, the next heartbeat carries it.
     pub(super) fn broadcast_new_entries(&mut self, shared: &mut SharedState) {
-        while self.sent.index < shared.log.last().index || self.broadcast_commit != shared.commit {
+        let last = shared.log.last().index;
+        while self.sent.index < last || (shared.commit == last && self.broadcast_commit < last) {
             let previous = self.sent;
             let entries = shared.log.slice(previous.index + 1, BATCH_ENTRIES, super::fetching::FETCH_BYTES);
             let entries = entries.expect("what was not broadcast yet is in memory");

@@ -1,6 +1,7 @@
 //! The beginning of an epoch, from the candidate's side: whose votes count, whose log is taken over, whose
 //! acknowledgements commit entries, and what is published. The test plays the two other voters.
 
+mod commit_index;
 mod competing;
 mod far_behind;
 mod harness;
