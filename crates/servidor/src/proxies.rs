@@ -4,18 +4,20 @@
 //! before it is connected. For the same reason a new process holds its publications back until the proxies have had time to
 //! connect, since it may become coordinator before that.
 
+mod outbox;
+
 use std::time::{Duration, Instant};
 
 use papo_core::chat::{ConversationTopic, Delivery, Signal};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Epoch, Index};
 use papo_service::Failure;
-use papo_transport::{
-    Change, FanOut, Frames, HostPort, Kind, Net, Resolver, SocketId, SocketOptions, TargetId,
-};
+use papo_transport::{Change, FanOut, HostPort, Kind, Net, Resolver, SocketId, SocketOptions, TargetId};
 use papo_wire::publication::{Announcement, Publication, Tip};
 use papo_wire::stamp::Stamp;
 use papo_wire::topic::Topic;
+
+use self::outbox::Outbox;
 
 /// How long connecting to a proxy may take once its address is known. If it takes longer, publications are lost, and our
 /// clients fetch them.
@@ -33,10 +35,7 @@ pub(crate) struct Proxies {
     targets: Vec<TargetId>,
     socket: SocketId,
     links: FanOut,
-    /// When to publish what was held back.
-    opens: Instant,
-    /// Publications held back until then; `None` afterwards.
-    kept: Option<Vec<Frames>>,
+    outbox: Outbox,
     /// The epoch that was announced last, and when that was first done.
     announced: Option<(Epoch, WallTime)>,
 }
@@ -55,8 +54,7 @@ impl Proxies {
             targets,
             socket,
             links: FanOut::new(socket),
-            opens: Instant::now() + UNKNOWN,
-            kept: Some(Vec::new()),
+            outbox: Outbox::new(Instant::now() + UNKNOWN),
             announced: None,
         })
     }
@@ -71,7 +69,7 @@ impl Proxies {
         }
         if !change.added.is_empty() {
             tracing::info!(proxies = ?change.added, "connecting");
-            self.opens = self.opens.min(Instant::now() + CONNECTING);
+            self.outbox.opens = self.outbox.opens.min(Instant::now() + CONNECTING);
         }
         true
     }
@@ -84,22 +82,25 @@ impl Proxies {
                 tracing::warn!(%error, "cannot connect to a proxy");
             }
         }
-        self.opens = Instant::now() + CONNECTING;
-        self.kept.get_or_insert_default();
+        self.outbox.opens = Instant::now() + CONNECTING;
     }
 
     /// Returns when [`Proxies::turn`] must be called, if publications are held back.
     pub(crate) fn deadline(&self) -> Option<Instant> {
-        self.kept.as_ref().map(|_| self.opens)
+        self.outbox.deadline()
     }
 
-    /// Publishes what was held back, if it is time.
-    pub(crate) fn turn(&mut self, net: &mut impl Net) {
-        if self.deadline().is_some_and(|opens| Instant::now() >= opens) {
-            for frames in self.kept.take().into_iter().flatten() {
-                let _ = net.send(self.socket, frames);
-            }
+    /// Sends the publications that are due. If `more_follow`, they may wait a moment for those.
+    pub(crate) fn turn(&mut self, net: &mut impl Net, more_follow: bool) {
+        for frames in self.outbox.take(Instant::now(), more_follow) {
+            // PUB drops what it cannot send. Subscribers notice by the previous index, and by tips.
+            let _ = net.send(self.socket, frames);
         }
+    }
+
+    /// Sends all publications, unless the proxies are still being connected.
+    pub(crate) fn flush(&mut self, net: &mut impl Net) {
+        self.turn(net, false);
     }
 
     /// Publishes a change in the chat to everyone it concerns.
@@ -145,13 +146,9 @@ impl Proxies {
     fn send(&mut self, net: &mut impl Net, publication: &Publication, stamp: Stamp) {
         let (topic, payload) = publication.encode();
         debug_assert!(Topic::parse(&topic).is_some(), "everything published has a topic of the system");
-        let frames = vec![topic, payload, stamp.encode()];
-        match &mut self.kept {
-            Some(kept) => kept.push(frames),
-            None => {
-                // PUB drops what it cannot send. Subscribers notice by the previous index, and by tips.
-                let _ = net.send(self.socket, frames);
-            }
+        self.outbox.push(vec![topic, payload, stamp.encode()]);
+        if self.outbox.is_full() {
+            self.flush(net);
         }
     }
 }

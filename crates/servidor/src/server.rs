@@ -250,6 +250,7 @@ impl<N: Net> Server<N> {
         self.handle_outputs();
         self.push();
         self.keep_up();
+        self.proxies.turn(&mut self.net, self.replica.has_unapplied());
         if let Some(failure) = self.contradiction.take() {
             return Err(failure);
         }
@@ -258,7 +259,6 @@ impl<N: Net> Server<N> {
         self.indexing.turn();
         self.brokers.turn(&mut self.net, &self.replica);
         self.register();
-        self.proxies.turn(&mut self.net);
         self.greet_newcomers();
         self.review();
         Ok(())

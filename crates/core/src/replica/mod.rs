@@ -289,6 +289,11 @@ impl Replica {
         shared.stopping && shared.requests.len() == 0 && !coordinates_for_others && shared.disk.idle()
     }
 
+    /// Whether the log has entries that are not applied yet.
+    pub fn has_unapplied(&self) -> bool {
+        self.shared.chat.last_applied() < self.shared.log.last().index
+    }
+
     /// The agreed time, by this servidor's estimate.
     pub fn agreed_time(&self, now: Now) -> WallTime {
         self.shared.clock.now(now)

@@ -35,6 +35,10 @@ impl<N: Net> Server<N> {
     fn handle_output(&mut self, output: Output) {
         match output {
             Output::Send { to, message } => {
+                // These say what is published, and a successor would not publish that again.
+                if matches!(message, Message::Heartbeat(_) | Message::VoteGranted(_)) {
+                    self.proxies.flush(&mut self.net);
+                }
                 if !self.links.send(&mut self.net, &to, &self.header.bytes, &message) {
                     self.metrics.unsent.inc();
                 }
