@@ -12,8 +12,12 @@ use papo_core::chat::query::Query;
 use papo_core::log::Index;
 use papo_store::Views;
 
-/// How long a record may wait here. Reads never wait for it.
+/// How long a record may wait here while clients read. A read waits until the records before it are indexed, so they must be few.
 const PATIENCE: Duration = Duration::from_millis(50);
+
+/// How long it may wait once nobody has read for [`UNREAD_AFTER`]. Larger transactions cost less for each record.
+const UNREAD_PATIENCE: Duration = Duration::from_millis(250);
+const UNREAD_AFTER: Duration = Duration::from_secs(5);
 
 /// This many records are flushed at once.
 const MANY: usize = 2048;
@@ -28,7 +32,9 @@ pub(crate) struct Indexing {
     views: Views,
     updates: Vec<ViewUpdate>,
     applied: Index,
-    since: Option<Instant>,
+    /// When to flush, if there is something to flush.
+    due: Option<Instant>,
+    read_at: Option<Instant>,
     erase_within: Duration,
     /// The erasures that the views have been given and have not indexed yet.
     erasures: Arc<AtomicUsize>,
@@ -36,14 +42,15 @@ pub(crate) struct Indexing {
 
 impl Indexing {
     pub(crate) fn new(views: Views, erase_within: Duration) -> Self {
-        Self { views, updates: Vec::new(), applied: 0, since: None, erase_within, erasures: Arc::default() }
+        let (updates, erasures) = Default::default();
+        Self { views, updates, applied: 0, due: None, read_at: None, erase_within, erasures }
     }
 
     /// Adds the records of all accepted entries up to `applied`.
     pub(crate) fn add(&mut self, mut updates: Vec<ViewUpdate>, applied: Index) {
         self.updates.append(&mut updates);
         self.applied = applied;
-        self.since.get_or_insert_with(Instant::now);
+        self.due.get_or_insert_with(|| due(Instant::now(), self.read_at));
         if self.updates.len() >= MANY {
             self.flush();
         }
@@ -53,6 +60,12 @@ impl Indexing {
     pub(crate) fn views(&mut self) -> &Views {
         self.flush();
         &self.views
+    }
+
+    /// Like [`Indexing::views`], for a request that waits. More such reads are likely to follow.
+    pub(crate) fn views_for_request(&mut self) -> &Views {
+        self.read_at = Some(Instant::now());
+        self.views()
     }
 
     /// Starts the search index once the cluster offers search: an earlier release would not erase words from it. Returns how many
@@ -68,14 +81,16 @@ impl Indexing {
 
     /// Flushes records that have waited long enough.
     pub(crate) fn turn(&mut self) {
-        if self.since.is_some_and(|since| since.elapsed() >= PATIENCE) {
+        if self.due.is_some_and(|due| Instant::now() >= due) {
             self.flush();
         }
     }
 
     /// Returns when [`Indexing::turn`] must be called next, if ever.
     pub(crate) fn deadline(&self) -> Option<Instant> {
-        self.since.or_else(|| self.is_behind().then(Instant::now)).map(|since| since + PATIENCE)
+        // Nothing wakes the servidor when the views have caught up.
+        let check = self.is_behind().then(|| Instant::now() + PATIENCE);
+        self.due.into_iter().chain(check).min()
     }
 
     /// Whether no more entries should be applied for now, because the queue of the views would fill the memory.
@@ -84,7 +99,7 @@ impl Indexing {
     }
 
     fn flush(&mut self) {
-        if self.since.take().is_none() {
+        if self.due.take().is_none() {
             return;
         }
         let count: usize = self.updates.iter().map(|update| update.erases.len()).sum();
@@ -100,5 +115,25 @@ impl Indexing {
 impl Drop for Indexing {
     fn drop(&mut self) {
         self.flush();
+    }
+}
+
+/// Returns when to flush a record that arrives `now`.
+fn due(now: Instant, read_at: Option<Instant>) -> Instant {
+    let is_read = read_at.is_some_and(|at| now < at + UNREAD_AFTER);
+    now + if is_read { PATIENCE } else { UNREAD_PATIENCE }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn records_gather_longer_only_while_nobody_reads() {
+        let read_at = Instant::now();
+        let (soon, late) = (read_at + UNREAD_AFTER / 2, read_at + UNREAD_AFTER);
+        assert_eq!(due(soon, None), soon + UNREAD_PATIENCE);
+        assert_eq!(due(soon, Some(read_at)), soon + PATIENCE);
+        assert_eq!(due(late, Some(read_at)), late + UNREAD_PATIENCE);
     }
 }

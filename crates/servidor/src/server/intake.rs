@@ -153,7 +153,7 @@ impl<N: Net> Server<N> {
             Job::Hash(hashing) => hasher.give(hashing),
             Job::Read(lookup) => {
                 let (done, waker) = (done.clone(), net.waker());
-                lookup.run(indexing.views(), move |found| {
+                lookup.run(indexing.views_for_request(), move |found| {
                     // The receiver outlives the views.
                     if done.send(JobDone::Read(found)).is_ok() {
                         waker.wake();
