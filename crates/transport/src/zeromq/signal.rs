@@ -38,8 +38,8 @@ impl Signal {
     /// Resets the flag. The byte is read before the flag is cleared. In the other order, a wake in between would set
     /// the flag and lose its byte, and no later wake would be noticed.
     pub(super) fn clear(&self) {
-        let mut bytes = [0; 16];
-        while matches!((&self.receiver).read(&mut bytes), Ok(n) if n > 0) {}
+        // The flag lets only one byte in. If the read fails, the next poll reports the byte again.
+        let _ = (&self.receiver).read(&mut [0; 16]);
         self.shared.woken.swap(false, Ordering::AcqRel);
     }
 }

@@ -44,6 +44,8 @@ const MOST_AHEAD: usize = 10_000;
 const MOST_BYTES_AHEAD: usize = 16 << 20;
 /// Bytes read from one peer before the others get their turn.
 const READ_BUDGET: usize = 64 * 1024;
+/// Bytes read with one system call.
+const READ_BUFFER: usize = 16 * 1024;
 /// After this many sent messages the queues are flushed, without waiting for the next [`Connections::drive`].
 const FLUSH_AFTER: usize = 64;
 /// The first token of a peer. Lower ones belong to listeners.
@@ -57,6 +59,7 @@ pub(crate) struct Connections {
     options: SocketOptions,
     poll: Poll,
     events: Events,
+    buffer: Vec<u8>,
     listeners: Vec<Listener>,
     peers: HashMap<Token, Peer>,
     next_peer: usize,
@@ -104,6 +107,7 @@ impl Connections {
             options,
             poll: Poll::new()?,
             events: Events::with_capacity(256),
+            buffer: vec![0; READ_BUFFER],
             listeners: Vec::new(),
             peers: HashMap::new(),
             next_peer: FIRST_PEER,
@@ -174,6 +178,7 @@ impl Connections {
                     if event.is_writable() && peer.unblock() {
                         self.unflushed.push(event.token());
                     }
+                    peer.has_ended |= event.is_read_closed() || event.is_error();
                     if event.is_readable() {
                         readable.push(event.token());
                     }
@@ -192,8 +197,10 @@ impl Connections {
         // Polling also reports peers that are waiting already. Sending often must not earn more turns.
         let mut waiting = HashSet::with_capacity(readable.len());
         readable.retain(|token| waiting.insert(*token));
+        let mut buffer = std::mem::take(&mut self.buffer);
         // Peers that the others left no room come first in the next turn.
-        readable.retain(|token| !self.read(*token));
+        readable.retain(|token| !self.read(*token, &mut buffer));
+        self.buffer = buffer;
         readable.append(&mut self.unread);
         self.unread = readable;
         self.expire_handshakes(now);
@@ -342,11 +349,10 @@ impl Connections {
     }
 
     /// Reads from a peer until nothing is left or its turn is over. Returns false if the owner is too far behind to begin.
-    fn read(&mut self, token: Token) -> bool {
+    fn read(&mut self, token: Token, buffer: &mut [u8]) -> bool {
         if !self.reads_on() {
             return false;
         }
-        let mut buffer = [0; 16 * 1024];
         let mut budget = READ_BUDGET;
         loop {
             let reads_on = budget > 0 && self.reads_on();
@@ -355,11 +361,16 @@ impl Connections {
                 self.unread.push(token);
                 return true;
             }
-            match peer.stream.read(&mut buffer) {
+            match peer.stream.read(buffer) {
                 Ok(0) => self.drop_peer(token, &"closed"),
                 Ok(read) => {
+                    // A short read has taken all bytes, and polling reports what comes later.
+                    let is_drained = read < buffer.len() && !peer.has_ended;
                     budget = budget.saturating_sub(read);
                     self.take(token, &buffer[..read]);
+                    if is_drained {
+                        return true;
+                    }
                 }
                 Err(error) if error.kind() == io::ErrorKind::WouldBlock => return true,
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
@@ -455,5 +466,24 @@ mod tests {
             connections.drive();
         }
         assert_eq!(connections.unread.len(), 1);
+    }
+
+    #[test]
+    fn an_end_that_arrives_with_the_last_bytes_is_noticed() {
+        let mut connections = Connections::new(Side::Router, SocketOptions::default()).unwrap();
+        let address = connections.bind(([127, 0, 0, 1], 0).into(), Door::open()).unwrap();
+        let mut peer = std::net::TcpStream::connect(address).unwrap();
+        // Nothing is read until polling has reported both the first byte of a greeting and the end.
+        connections.arrived_bytes = MOST_BYTES_AHEAD;
+        peer.write_all(&[0xff]).unwrap();
+        peer.shutdown(std::net::Shutdown::Write).unwrap();
+        let began = Instant::now();
+        while !connections.peers.values().any(|peer| peer.has_ended) {
+            assert!(began.elapsed() < HANDSHAKE, "polling reports the end");
+            connections.drive();
+        }
+        connections.arrived_bytes = 0;
+        connections.drive();
+        assert_eq!((connections.peers.len(), connections.garbage), (0, 0));
     }
 }

@@ -47,6 +47,8 @@ pub(super) struct Peer {
     missing: bool,
     /// Whether nothing is read from it for a while.
     pub(super) paused: bool,
+    /// Whether polling has reported the end of the connection. It does so only once.
+    pub(super) has_ended: bool,
 }
 
 impl Peer {
@@ -67,6 +69,7 @@ impl Peer {
             listed: false,
             missing: false,
             paused: false,
+            has_ended: false,
         }
     }
 
