@@ -2,7 +2,7 @@ use std::fmt;
 
 use papo_core::chat::Operation;
 use papo_core::chat::operation::{SaveMarkers, UploadChunk};
-use papo_core::chat::query::{Download, Query, QueryReply};
+use papo_core::chat::query::{DescribeFile, Download, Query, QueryReply, Storage};
 
 /// A service that clients can request, by its name on the wire: an [operation](Operation) of the chat, a read, or an import.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -36,6 +36,10 @@ impl Service {
     pub const CHUNK: Self = Self(UploadChunk::WIRE_NAME);
     /// Reads bytes of a file.
     pub const DOWNLOAD: Self = Self(Download::WIRE_NAME);
+    /// Describes a file.
+    pub const FILE: Self = Self(DescribeFile::WIRE_NAME);
+    /// Reports the limits of files, and how much they take.
+    pub const STORAGE: Self = Self(Storage::WIRE_NAME);
     /// The services that concern the cluster or an operator, and write nothing.
     const OTHER_READS: [Self; 4] = [Self::STATUS, Self::EXPORT, Self::INVITATION, Self::FEATURES];
 

@@ -18,6 +18,7 @@
 mod connections;
 mod counters;
 mod hearing;
+mod kind;
 mod links;
 mod placing;
 mod policy;
@@ -40,6 +41,7 @@ pub use policy::Policy;
 pub use refusal::Refusal;
 
 use connections::Connections;
+use kind::Kind;
 use links::{LinkState, Links};
 use reply_path::{BadFrames, ReplyPath};
 use requests::{Key, Requests, TryState};
@@ -174,8 +176,9 @@ impl Dispatcher {
             Err(BadFrames::Answerable(path)) => return self.refuse(now, path, &[], Refusal::Malformed),
             Err(BadFrames::Nameless) => return self.counters.drop(Dropped::Nameless),
         };
-        match self.admit(now.instant, &path, &payload) {
-            Ok(()) => self.accept(now.instant, path, payload),
+        let kind = Kind::of(&payload);
+        match self.admit(now.instant, &path, &payload, kind) {
+            Ok(()) => self.accept(now.instant, path, payload, kind),
             Err(why) => self.refuse(now, path, &payload, why),
         }
     }

@@ -5,6 +5,7 @@ use papo_transport::{is_trusted, is_unlimited};
 use papo_wire::envelope::{Dispatch, ToServidor, Trust};
 use tracing::debug;
 
+use super::kind::Kind;
 use super::links::{LinkId, Room};
 use super::refusal::Refusal;
 use super::reply_path::ReplyPath;
@@ -17,15 +18,21 @@ const CHUNK_COST: usize = 2048;
 const MOST_DOWNLOADS: usize = 96;
 
 impl Dispatcher {
-    pub(super) fn admit(&mut self, now: Instant, path: &ReplyPath, payload: &[u8]) -> Result<(), Refusal> {
+    pub(super) fn admit(
+        &mut self,
+        now: Instant,
+        path: &ReplyPath,
+        payload: &[u8],
+        kind: Kind,
+    ) -> Result<(), Refusal> {
         let is_large = payload.len() > self.policy.most_payload;
-        let is_chunk = is_large && super::refusal::is_chunk(payload);
+        let is_chunk = is_large && kind == Kind::Chunk;
         let bytes = if is_chunk { CHUNK_COST } else { payload.len().min(self.policy.most_payload) };
         let rate = self.policy.rate.filter(|_| !is_unlimited(path.connection()));
         if !self.connections.admit(now, path.connection(), bytes, rate) {
             return Err(Refusal::TooFast);
         }
-        if self.requests.downloads() >= MOST_DOWNLOADS && super::refusal::is_download(payload) {
+        if self.requests.downloads() >= MOST_DOWNLOADS && kind == Kind::Download {
             return Err(Refusal::Overloaded);
         }
         if is_large && !is_chunk {
@@ -42,8 +49,8 @@ impl Dispatcher {
         if full { Err(Refusal::Overloaded) } else { Ok(()) }
     }
 
-    pub(super) fn accept(&mut self, now: Instant, path: ReplyPath, payload: Vec<u8>) {
-        let key = self.requests.open(now, path, payload);
+    pub(super) fn accept(&mut self, now: Instant, path: ReplyPath, payload: Vec<u8>, kind: Kind) {
+        let key = self.requests.open(now, path, payload, kind);
         self.deadlines.set(now, key);
         let request = self.requests.get(key).expect("it was just opened");
         if request.writes {
@@ -58,7 +65,8 @@ impl Dispatcher {
             return self.place_behind(now, key, before);
         }
         let request = self.requests.get(key).expect("only open requests are placed");
-        let usual = if request.writes || request.is_live { self.links.coordinator() } else { None };
+        let usual =
+            if request.writes || request.kind == Kind::Live { self.links.coordinator() } else { None };
         let usual = usual.filter(|link| self.links.takes(now, *link) && !request.excludes(*link));
         let excluded = |link| request.excludes(link);
         let chosen = usual.or_else(|| self.links.choose(now, Room::Any, excluded));

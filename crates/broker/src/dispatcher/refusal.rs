@@ -53,32 +53,6 @@ impl Refusal {
     }
 }
 
-/// Returns whether a request with this payload may change the log. Unknown services count as writes, since a newer servidor may
-/// know them.
-pub(crate) fn may_write(payload: &[u8]) -> bool {
-    match service_of(payload) {
-        Ok(service) => service.is_write(),
-        Err(bad) => Failure::from(&bad).reason == Reason::UnknownService,
-    }
-}
-
-/// Returns whether a request with this payload is about read markers or presence, or about the state of files: a browser that
-/// asks for a picture cannot say what it has seen.
-pub(crate) fn is_live(payload: &[u8]) -> bool {
-    service_of(payload)
-        .is_ok_and(|service| service.is_live() || matches!(service.as_str(), "file" | "storage"))
-}
-
-/// Returns whether this payload may be longer than others, because it carries a chunk of a file.
-pub(crate) fn is_chunk(payload: &[u8]) -> bool {
-    matches!(service_of(payload), Ok(Service::CHUNK | Service::RESTORE))
-}
-
-/// Returns whether the answer carries a chunk of a file.
-pub(crate) fn is_download(payload: &[u8]) -> bool {
-    service_of(payload).is_ok_and(|service| service.as_str() == "download")
-}
-
 /// Returns whether the answer may take long because of a password.
 pub(crate) fn may_hash(payload: &[u8]) -> bool {
     service_of(payload).is_ok_and(Service::may_hash)

@@ -2,8 +2,8 @@ use papo_core::clock::Instant;
 use papo_core::log::Index;
 use papo_wire::envelope::Ticket;
 
+use super::kind::Kind;
 use super::links::LinkId;
-use super::refusal;
 use super::reply_path::ReplyPath;
 
 /// The low bits of a ticket are the slot of its request; the others are a counter.
@@ -50,9 +50,7 @@ pub(crate) struct OpenRequest {
     pub(crate) payload: Vec<u8>,
     /// Whether the request may change the log.
     pub(crate) writes: bool,
-    /// Whether it reads or changes what only the coordinator knows outside the log.
-    pub(crate) is_live: bool,
-    is_download: bool,
+    pub(crate) kind: Kind,
     pub(crate) arrived: Instant,
     /// The lowest index that its answer must reflect.
     pub(crate) seen: Index,
@@ -169,18 +167,14 @@ impl Requests {
     }
 
     /// Adds a request. The caller keeps the number of requests below [`MOST_REQUESTS`].
-    pub(crate) fn open(&mut self, now: Instant, path: ReplyPath, payload: Vec<u8>) -> Key {
+    pub(crate) fn open(&mut self, now: Instant, path: ReplyPath, payload: Vec<u8>, kind: Kind) -> Key {
         self.counter += 1;
         self.bytes += cost(&path, &payload);
-        let writes = refusal::may_write(&payload);
-        let is_live = !writes && refusal::is_live(&payload);
-        let is_download = !writes && !is_live && refusal::is_download(&payload);
-        self.downloads += usize::from(is_download);
+        self.downloads += usize::from(kind == Kind::Download);
         let request = OpenRequest {
             path,
-            is_download,
-            writes,
-            is_live,
+            writes: kind.may_write(),
+            kind,
             payload,
             arrived: now,
             seen: 0,
@@ -228,7 +222,7 @@ impl Requests {
         self.free.push(key.slot);
         let request = self.slots[key.slot as usize].take()?;
         self.bytes -= request.cost();
-        self.downloads -= usize::from(request.is_download);
+        self.downloads -= usize::from(request.kind == Kind::Download);
         Some(request)
     }
 

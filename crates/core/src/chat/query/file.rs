@@ -38,6 +38,11 @@ impl DescribeFile {
     }
 }
 
+impl DescribeFile {
+    /// Its name on the wire.
+    pub const WIRE_NAME: &str = "file";
+}
+
 impl QueryHandler for DescribeFile {
     fn audience(&self) -> Audience<'_> {
         if self.backup { Audience::Backups } else { Audience::Authenticated }

@@ -29,6 +29,11 @@ pub struct StorageInfo {
     pub max_files: usize,
 }
 
+impl Storage {
+    /// Its name on the wire.
+    pub const WIRE_NAME: &str = "storage";
+}
+
 impl QueryHandler for Storage {
     fn audience(&self) -> Audience<'_> {
         Audience::Authenticated

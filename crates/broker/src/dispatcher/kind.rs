@@ -1,0 +1,37 @@
+use papo_wire::Service;
+use papo_wire::reply::{Failure, Reason};
+use papo_wire::request::service_of;
+
+/// What a broker must know of a request to admit and place it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Kind {
+    /// It may change the log. Unknown services count as writes, since a newer servidor may know them.
+    Write,
+    /// A write that may be longer than others, because it carries a chunk of a file.
+    Chunk,
+    /// A read for the coordinator. It is about read markers or presence, or about the state of files: a browser that asks for a
+    /// picture cannot say what it has seen.
+    Live,
+    /// A read whose answer carries a chunk of a file.
+    Download,
+    /// Any other read, or a malformed request.
+    Read,
+}
+
+impl Kind {
+    pub(crate) fn of(payload: &[u8]) -> Self {
+        match service_of(payload) {
+            Ok(Service::CHUNK | Service::RESTORE) => Self::Chunk,
+            Ok(Service::DOWNLOAD) => Self::Download,
+            Ok(Service::FILE | Service::STORAGE) => Self::Live,
+            Ok(service) if service.is_write() => Self::Write,
+            Ok(service) if service.is_live() => Self::Live,
+            Err(bad) if Failure::from(&bad).reason == Reason::UnknownService => Self::Write,
+            Ok(_) | Err(_) => Self::Read,
+        }
+    }
+
+    pub(crate) const fn may_write(self) -> bool {
+        matches!(self, Self::Write | Self::Chunk)
+    }
+}
