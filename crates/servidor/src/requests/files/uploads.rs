@@ -24,6 +24,15 @@ impl<B> ClientRequests<B> {
         replica: &mut Replica,
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
+        match self.pending.get_mut(&token)?.request.body.operation_mut() {
+            Some(Operation::StartUpload(_) | Operation::UploadChunk(_)) => {
+                self.admit_upload(now, replica, token)
+            }
+            _ => self.order(now, replica, token),
+        }
+    }
+
+    fn admit_upload(&mut self, now: Now, replica: &mut Replica, token: RequestToken) -> Option<Outgoing<B>> {
         let (chat, room) = (replica.chat(), self.own_room(replica.chat()).unwrap_or(u64::MAX));
         let Pending { request, fallback, .. } = self.pending.get_mut(&token)?;
         let author = request.author.as_ref().and_then(|author| chat.id_of(NameKind::User, author));
@@ -41,7 +50,7 @@ impl<B> ClientRequests<B> {
             Some(Operation::UploadChunk(chunk)) => {
                 (chat.check_chunk(user, chunk, room).map(drop), Some((chunk.file, chunk.offset)))
             }
-            _ => return self.order(now, replica, token),
+            _ => unreachable!("only uploads and chunks come here"),
         };
         // A retry must not be refused for what its first attempt has done.
         let is_retry = request.earlier_verdict_of(chat, user, fallback).is_some();
