@@ -113,7 +113,7 @@ impl ChatState {
 
     /// The hash of the request that an applied entry holds.
     pub fn content_hash_of(&self, entry: &Entry) -> ContentHash {
-        self.content_hash(&mut self.with_names(&entry.payload, entry.index))
+        self.content_hash(&mut self.with_names(entry.payload.clone(), entry.index))
     }
 
     /// The hash of a request that holds [names](ChatState::with_names), as far as it is the same for all its attempts.

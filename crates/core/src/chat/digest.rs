@@ -20,7 +20,8 @@ impl HistoryDigest {
     pub(super) fn extend(self, entry: &Entry, outcome: Outcome, is_retry: bool) -> Self {
         let mut entry = entry.clone();
         entry.take_plaintexts();
-        let mut bytes = self.0.to_vec();
+        let mut bytes = Vec::with_capacity(256);
+        bytes.extend(self.0);
         bytes.push(outcome.code() | u8::from(is_retry) << 7);
         rmp_serde::encode::write(&mut bytes, &entry).expect("an entry is plain data");
         Self(hash(&bytes))

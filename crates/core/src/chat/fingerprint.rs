@@ -1,5 +1,6 @@
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
+use std::io::Write;
 
 use serde::{Deserialize, Serialize};
 
@@ -17,9 +18,18 @@ pub struct RequestKey(u128);
 impl RequestKey {
     /// The key of the request `id`, whose author claims the name with the key `author`.
     pub fn of(author: &str, id: &RequestId) -> Self {
+        Self::of_written(format_args!("{author}"), id)
+    }
+
+    /// Every write needs several keys at each servidor, so a key takes only one allocation.
+    fn of_written(author: fmt::Arguments<'_>, id: &RequestId) -> Self {
+        const PREFIX: usize = size_of::<u64>();
+        let mut bytes = Vec::with_capacity(128);
+        bytes.extend([0; PREFIX]);
+        bytes.write_fmt(author).expect("writing to memory does not fail");
         // The length prefix keeps author and id apart.
-        let mut bytes = (author.len() as u64).to_le_bytes().to_vec();
-        bytes.extend(author.as_bytes());
+        let length = (bytes.len() - PREFIX) as u64;
+        bytes[..PREFIX].copy_from_slice(&length.to_le_bytes());
         match id {
             RequestId::Client(id) => {
                 bytes.push(0);
@@ -41,7 +51,7 @@ impl RequestKey {
     /// The key of the request `id` of the user with that id, whatever the user's name is now. Names contain
     /// no colon, so these keys are never those of [`RequestKey::of`].
     pub fn of_user(user: Index, id: &RequestId) -> Self {
-        Self::of(&format!(":{user}"), id)
+        Self::of_written(format_args!(":{user}"), id)
     }
 
     pub(super) const fn bits(self) -> u128 {

@@ -264,7 +264,8 @@ impl ChatState {
             _ => None,
         };
         let from = self.users.display(entry.author.id(entry.index)).to_owned();
-        let mut operation = self.with_names(&entry.payload, entry.index).operation()?.clone();
+        let mut operation = entry.payload.operation()?.clone();
+        self.put_names(&mut operation, entry.index);
         if let Some(extensions) = operation.extensions_mut() {
             self.describe_files(entry.index, &mut extensions.files);
         } else if let Operation::SetRetention(setting) = &mut operation {
@@ -275,10 +276,15 @@ impl ChatState {
 
     /// Returns the payload of the entry `index` with names instead of ids. In a request, which holds names
     /// already, each becomes the [canonical name](ChatState::canonical_name).
-    pub(crate) fn with_names(&self, payload: &Payload, index: Index) -> Payload {
-        let mut payload = payload.clone();
-        let fields = payload.operation_mut().map(Operation::fields_mut).unwrap_or_default();
-        for field in fields {
+    pub(crate) fn with_names(&self, mut payload: Payload, index: Index) -> Payload {
+        if let Some(operation) = payload.operation_mut() {
+            self.put_names(operation, index);
+        }
+        payload
+    }
+
+    fn put_names(&self, operation: &mut Operation, index: Index) {
+        for field in operation.fields_mut() {
             if let Field::ExistingName(kind, _, name) | Field::NewName(kind, _, name) = field {
                 *name = match name {
                     NameRef::ByName(name) => self.canonical_name(kind, name).into(),
@@ -287,7 +293,6 @@ impl ChatState {
                 };
             }
         }
-        payload
     }
 
     /// Returns a name with the spellings that the log has of it, if the name is in use. The servidor that

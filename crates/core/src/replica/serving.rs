@@ -115,7 +115,7 @@ impl SharedState {
         }
         // Use the spelling in the log, so that the write is found again when it is applied.
         write.author = write.author.map(|name| self.chat.canonical_name(NameKind::User, &name));
-        write.payload = self.chat.with_names(&write.payload, 0);
+        write.payload = self.chat.with_names(write.payload, 0);
         let (key, content_hash) = (write.key(), self.chat.content_hash(&mut write.payload));
         if let Some(recorded) = write.recorded_outcome(&self.chat) {
             return self.answer_retry(

@@ -41,6 +41,14 @@ fn hashes_are_the_same_in_every_release() {
 }
 
 #[test]
+fn the_key_of_a_user_is_that_of_a_colon_and_the_id() {
+    for (user, author) in [(0, ":0"), (10, ":10"), (u64::MAX, ":18446744073709551615")] {
+        let id = RequestId::Client("1".repeat(200));
+        assert_eq!(RequestKey::of_user(user, &id), RequestKey::of(author, &id));
+    }
+}
+
+#[test]
 fn author_and_id_do_not_run_into_each_other() {
     let key = |author: &str, id: &str| RequestKey::of(author, &RequestId::Client(id.to_owned()));
     assert_ne!(key("an", "a1"), key("ana", "1"));
