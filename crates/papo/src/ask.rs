@@ -9,10 +9,12 @@ use std::net::{SocketAddr, ToSocketAddrs};
 use std::time::{Duration, Instant};
 use std::{slice, thread};
 
+use papo_core::log::Index;
 use papo_service::Failure;
 use papo_transport::{HostPort, Kind, Net, SocketId, SocketOptions, ZmqContext, ZmqNet};
 use papo_wire::reply::{Answer, Reply};
 use papo_wire::request::Request;
+use papo_wire::series;
 
 /// How long to wait for a broker. It answers every request within five seconds, if only with an error.
 const SILENCE: Duration = Duration::from_secs(6);
@@ -187,6 +189,9 @@ pub(crate) trait Chat {
     /// Sends requests, which may take effect in any order, and returns the reply to each.
     fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>>;
 
+    /// Tries once to import records in this order, and returns what the reply to that [`series`] says, if one comes.
+    fn series(&mut self, requests: &[Request]) -> Result<Vec<Index>, Failure>;
+
     fn reply(&mut self, request: Request) -> Result<Reply, Failure> {
         self.replies(vec![request]).remove(0)
     }
@@ -206,6 +211,13 @@ impl Chat for Vec<Client> {
         // Brokers limit the rate of each connection, so all take their turn.
         self.rotate_left(requests.len());
         replies
+    }
+
+    fn series(&mut self, requests: &[Request]) -> Result<Vec<Index>, Failure> {
+        self.rotate_left(1);
+        let client = &mut self[0];
+        let reply = client.exchange(series::encode(requests), SILENCE.min(client.limit))?;
+        Ok(reply.as_deref().map(series::decode_reply).unwrap_or_default())
     }
 }
 

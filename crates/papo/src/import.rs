@@ -220,10 +220,12 @@ fn take_all(
     scope: Scope,
     tallies: &BTreeMap<&str, Tally>,
 ) -> Result<Vec<String>, Failure> {
-    let mut sender = Sender::new(Known::read(chat, inspection.is_backup())?);
+    let known = Known::read(chat, inspection.is_backup())?;
+    let is_upgraded = is_upgraded(chat)?;
+    let mut sender = Sender::new(known, is_upgraded);
     if inspection.is_backup() {
         let mut restore = Restore::plan(source, inspection, &mut sender)?;
-        if restore.pending().is_none() || can_restore(chat)? {
+        if restore.pending().is_none() || is_upgraded {
             let pieces = if scope.no_files { None } else { inspection.pieces(source)? };
             restore.run(chat, tallies, pieces, scope)?;
             return Ok(restore.notes());
@@ -256,7 +258,8 @@ fn take_all(
     Ok(importer.fitting.names.changed().to_vec())
 }
 
-fn can_restore(chat: &mut impl Chat) -> Result<bool, Failure> {
+/// Whether the chat can restore backups, and takes series of records.
+fn is_upgraded(chat: &mut impl Chat) -> Result<bool, Failure> {
     let status = chat
         .reply(Request::new(Body::Status))?
         .answer
@@ -275,7 +278,7 @@ struct Importer {
 impl Importer {
     /// Imports the records of one file. Fails if the cluster does not answer.
     fn take(&mut self, items: Items<Old>, chat: &mut impl Chat, tally: &Tally) -> Result<(), Failure> {
-        let mut groups = Groups::new(chat.in_flight());
+        let mut groups = Groups::new(chat.in_flight(), self.sender.keeps_order);
         for item in items {
             if item.record.is_ok() {
                 self.stage.advance();

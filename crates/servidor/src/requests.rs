@@ -18,6 +18,7 @@ mod passwords;
 mod queue;
 mod reads;
 mod salts;
+mod series;
 mod subscriptions;
 mod upkeep;
 
@@ -120,6 +121,7 @@ pub struct ClientRequests<B> {
     pending: HashMap<RequestToken, Pending<B>>,
     /// Operators that wait until their change of the members is committed.
     changes: HashMap<RequestToken, members::PendingChange>,
+    series: series::Waiting<B>,
     next: RequestToken,
     clock: Lamport,
     about: About,
@@ -160,6 +162,7 @@ impl<B> ClientRequests<B> {
         Self {
             pending,
             changes,
+            series: series::Waiting::new(),
             next: 1,
             clock: Lamport::default(),
             about,
@@ -196,13 +199,14 @@ impl<B> ClientRequests<B> {
         let origin = Origin::Broker { broker, ticket: dispatch.ticket };
         let mut request = match Request::decode(payload) {
             Ok(request) => Received(request),
-            Err(bad) => return Some(self.refuse(now, replica, origin, &bad)),
+            Err(bad) => {
+                return match papo_wire::series::decode(payload) {
+                    Some(requests) => self.order_series(now, replica, origin, &dispatch, &requests),
+                    None => Some(self.refuse(now, replica, origin, &bad)),
+                };
+            }
         };
-        let sender = match dispatch.trust {
-            Trust::None | Trust::Gateway => Sender::Client,
-            Trust::OpenMode => Sender::OpenClient,
-            Trust::Key => Sender::Trusted,
-        };
+        let sender = sender_of(dispatch.trust);
         let registration = if request.register { self.registration } else { Registration::Closed };
         request.access = Access { sender, registration, is_gateway: dispatch.trust == Trust::Gateway };
         if request.lacks_key(replica.chat()) {
@@ -254,6 +258,9 @@ impl<B> ClientRequests<B> {
     ) -> Option<Outgoing<B>> {
         if let Some(asked) = self.changes.remove(&token) {
             return Some(self.told_about_members(now, replica, asked, &verdict.into()));
+        }
+        if let Some(answer) = self.series_decided(now, replica, token, verdict) {
+            return Some(answer);
         }
         self.upkeep_decided(now, token, verdict);
         if let Verdict::Readable = verdict {
@@ -394,6 +401,14 @@ impl<B> ClientRequests<B> {
     /// Sets the progress of catching up, for `status`.
     pub(crate) fn know_catch_up(&mut self, progress: Option<papo_service::Progress>) {
         self.about.catch_up = progress;
+    }
+}
+
+const fn sender_of(trust: Trust) -> Sender {
+    match trust {
+        Trust::None | Trust::Gateway => Sender::Client,
+        Trust::OpenMode => Sender::OpenClient,
+        Trust::Key => Sender::Trusted,
     }
 }
 

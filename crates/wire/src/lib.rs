@@ -10,6 +10,7 @@
 //! Read in this order:
 //!
 //! * [`request`] and [`reply`]: what clients and the chat exchange.
+//! * [`series`]: many imported records in one request.
 //! * [`publication`] and [`topic`]: what subscribers receive.
 //! * [`envelope`]: how brokers and servidores pass requests on.
 //! * [`stamp`]: how the proxy knows what it has already forwarded.
@@ -35,6 +36,7 @@ pub mod reply;
 pub mod request;
 pub mod schema;
 mod secret;
+pub mod series;
 mod service;
 pub mod stamp;
 pub mod text;

@@ -1,15 +1,16 @@
 //! Decides which records can be sent at the same time.
 //!
-//! Records sent together may arrive in any order. So only one record is in flight for each user and channel, and later
-//! ones may overtake those that wait for it. This keeps the order of each person's records and of each conversation.
-//! Records without a common user or channel may change places, within the look-ahead. A record that changes
+//! The records of each person and of each conversation keep their order. A record that refers to another waits until that has
+//! its index here, and later ones without a common user or channel may overtake it, within the look-ahead. If the chat
+//! does not keep the order of a batch, only one record is in flight for each user and channel. A record that changes
 //! the state of the chat is sent alone, and keeps its place. So does one with files, which a backup has in that order.
 
 use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
+use papo_core::chat::Operation;
 use papo_core::chat::operation::Field;
-use papo_core::log::{Name, NameKind};
+use papo_core::log::{Index, Name, NameKind};
 
 use super::files::SourceLocation;
 use super::fit::Import;
@@ -28,22 +29,40 @@ pub(super) struct Waiting {
     pub(super) original: Original,
 }
 
+/// Which earlier records a record must follow.
+enum Follows {
+    /// All, and it is sent alone.
+    Alone,
+    /// All, but it can be in their batch.
+    All,
+    /// Those that have one of these [`keys`].
+    Keys(Vec<u64>),
+}
+
 /// Groups records into batches of at most `size` that can be sent together.
 pub(super) struct Groups {
-    /// Each with its [`keys`], or `None` if it is sent alone.
-    waiting: VecDeque<(Waiting, Option<Vec<u64>>)>,
+    /// Each with the indices in the backup to which it refers.
+    waiting: VecDeque<(Waiting, Follows, Vec<Index>)>,
     size: usize,
+    /// Whether the records of a batch take effect in their order.
+    keeps_order: bool,
 }
 
 impl Groups {
-    pub(super) const fn new(size: usize) -> Self {
-        Self { waiting: VecDeque::new(), size }
+    pub(super) const fn new(size: usize, keeps_order: bool) -> Self {
+        Self { waiting: VecDeque::new(), size, keeps_order }
     }
 
-    pub(super) fn push(&mut self, waiting: Waiting) {
-        let import = &waiting.import;
-        let keys = (!import.changes_state() && !import.has_files()).then(|| keys(import));
-        self.waiting.push_back((waiting, keys));
+    pub(super) fn push(&mut self, mut waiting: Waiting) {
+        let import = &mut waiting.import;
+        let follows = match import.operation {
+            // A backup may have nearly as many of these as messages, and no later record relies on them.
+            Operation::SaveMarkers(_) if self.keeps_order => Follows::All,
+            _ if import.changes_state() || import.has_files() => Follows::Alone,
+            _ => Follows::Keys(keys(import)),
+        };
+        let references = import.operation.handler_mut().references_mut().into_iter().map(|it| *it).collect();
+        self.waiting.push_back((waiting, follows, references));
     }
 
     /// The next batch, once the look-ahead is full.
@@ -55,21 +74,30 @@ impl Groups {
 
     /// The next batch, if any record is left.
     pub(super) fn pop(&mut self) -> Option<Vec<Waiting>> {
-        let (mut free, mut passed) = (Vec::new(), HashSet::new());
-        for (at, keys) in self.waiting.iter().map_while(|(_, keys)| keys.as_ref()).enumerate() {
-            if keys.iter().all(|key| !passed.contains(key)) {
-                free.push(at);
+        let (mut free, mut held, mut unsent) = (Vec::new(), HashSet::new(), HashSet::new());
+        for (at, (waiting, follows, references)) in self.waiting.iter().enumerate() {
+            let is_resolved = references.iter().all(|index| !unsent.contains(index));
+            match follows {
+                Follows::All if is_resolved && free.len() == at => free.push(at),
+                Follows::All | Follows::Alone => break,
+                Follows::Keys(keys) => {
+                    let is_free = is_resolved && keys.iter().all(|key| !held.contains(key));
+                    free.extend(is_free.then_some(at));
+                    if !is_free || !self.keeps_order {
+                        held.extend(keys.iter().copied());
+                    }
+                }
             }
             if free.len() == self.size {
                 break;
             }
-            passed.extend(keys.iter().copied());
+            unsent.insert(waiting.original.index);
         }
         if free.is_empty() {
-            return self.waiting.pop_front().map(|(alone, _)| vec![alone]);
+            return self.waiting.pop_front().map(|(alone, ..)| vec![alone]);
         }
         let group = free.into_iter().enumerate().filter_map(|(taken, at)| self.waiting.remove(at - taken));
-        Some(group.map(|(waiting, _)| waiting).collect())
+        Some(group.map(|(waiting, ..)| waiting).collect())
     }
 }
 
@@ -90,69 +118,80 @@ fn keys(import: &Import) -> Vec<u64> {
 mod tests {
     use std::collections::BTreeMap;
 
-    use papo_core::chat::operation::SendToChannel;
+    use papo_core::chat::operation::{Extensions, SaveMarkers, SendToChannel};
     use papo_core::clock::{Lamport, WallTime};
     use proptest::prelude::*;
 
     use super::super::files::Unit;
     use super::*;
 
-    /// The batches for these records. Each record is shown with its number, author and channel.
-    fn groups(records: &[(u8, u8)], size: usize) -> Vec<Vec<(usize, String, String)>> {
+    /// The author and the channel of a message, and how many records before it the one is that it answers, or 0.
+    type Said = (u8, u8, usize);
+    /// This author stands for a batch of read markers.
+    const MARKERS: u8 = 9;
+
+    /// The batches for these records, which are shown by their positions.
+    fn groups(records: &[Said], size: usize, keeps_order: bool) -> Vec<Vec<usize>> {
         let name = |name: String| papo_wire::names::refer(&name).expect("a name");
-        let items = records.iter().enumerate().map(|(number, (user, channel))| {
-            let channel = name(format!("c{channel}")).into();
-            let operation = SendToChannel::new(channel, number.to_string().as_str().into()).into();
+        let items = records.iter().enumerate().map(|(number, &(user, channel, back))| {
+            let mut message = SendToChannel::new(name(format!("c{channel}")).into(), "oi".into());
+            if (1..=number).contains(&back) {
+                message.extensions = Extensions::reply((number + 1 - back) as Index);
+            }
+            let operation = if user == MARKERS { SaveMarkers::default().into() } else { message.into() };
             let (author, clock) = (Some(name(format!("u{user}"))), Lamport::new(0));
             let import = Import { author, operation, time: WallTime::UNIX_EPOCH, clock };
             let place = SourceLocation { file: "messages.jsonl", unit: Unit::Line, number };
-            Waiting { place, id: Id::of(&number), import, original: Original::default() }
+            let mut original = Original::default();
+            original.index = number as Index + 1;
+            Waiting { place, id: Id::of(&number), import, original }
         });
-        let told = |Waiting { place, .. }: Waiting| {
-            let (user, channel) = records[place.number];
-            (place.number, format!("u{user}"), format!("c{channel}"))
-        };
-        let (mut groups, mut all) = (Groups::new(size), Vec::new());
+        let (mut groups, mut all) = (Groups::new(size, keeps_order), Vec::new());
         for waiting in items {
             groups.push(waiting);
             all.extend(groups.pop_if_full());
         }
         all.extend(std::iter::from_fn(|| groups.pop()));
-        all.into_iter().map(|group| group.into_iter().map(told).collect()).collect()
+        all.into_iter().map(|group| group.into_iter().map(|it| it.place.number).collect()).collect()
     }
 
     proptest! {
         #[test]
-        fn authors_and_conversations_keep_their_order(
-            records in proptest::collection::vec((0..5_u8, 0..4_u8), 0..80),
+        fn authors_and_conversations_keep_their_order_and_replies_wait(
+            records in proptest::collection::vec((0..5_u8, 0..4_u8, 0..4_usize), 0..80),
             size in 1..20_usize,
+            keeps_order: bool,
         ) {
-            let mut last: BTreeMap<String, (usize, usize)> = BTreeMap::new();
-            let mut count = 0;
-            for (at, group) in groups(&records, size).into_iter().enumerate() {
+            let (mut last, mut sent_in) = (BTreeMap::new(), BTreeMap::new());
+            for (at, group) in groups(&records, size, keeps_order).into_iter().enumerate() {
                 prop_assert!(group.len() <= size);
-                for (number, user, channel) in group {
-                    count += 1;
-                    for key in [user, channel] {
+                for number in group {
+                    let (user, channel, back) = records[number];
+                    for key in [("user", user), ("channel", channel)] {
                         let before = last.insert(key, (at, number));
-                        prop_assert!(before.is_none_or(|(group, before)| group < at && before < number));
+                        prop_assert!(before.is_none_or(|(group, before)| (keeps_order || group < at) && before < number));
                     }
+                    if (1..=number).contains(&back) {
+                        prop_assert!(sent_in.get(&(number - back)).is_some_and(|group| *group < at));
+                    }
+                    prop_assert!(sent_in.insert(number, at).is_none());
                 }
             }
-            prop_assert_eq!(count, records.len());
+            prop_assert_eq!(sent_in.len(), records.len());
         }
     }
 
     #[test]
     fn independent_records_are_sent_together_unless_limited_to_one() {
-        let records = [(0, 0), (0, 0), (1, 1), (2, 2)];
-        let numbers = |size| -> Vec<Vec<usize>> {
-            groups(&records, size)
-                .iter()
-                .map(|group| group.iter().map(|(number, ..)| *number).collect())
-                .collect()
-        };
-        assert_eq!(numbers(8), [vec![0, 2, 3], vec![1]]);
-        assert_eq!(numbers(1), [[0], [1], [2], [3]]);
+        let records = [(0, 0, 0), (0, 0, 0), (1, 1, 0), (2, 2, 0)];
+        assert_eq!(groups(&records, 8, false), [vec![0, 2, 3], vec![1]]);
+        assert_eq!(groups(&records, 1, false), [[0], [1], [2], [3]]);
+    }
+
+    #[test]
+    fn one_conversation_fills_a_batch_that_keeps_its_order() {
+        let (said, markers) = ((0, 0, 0), (MARKERS, 0, 0));
+        let records = [said, markers, said, (0, 0, 1), (1, 1, 0), markers, said];
+        assert_eq!(groups(&records, 8, true), [vec![0, 1, 2, 4], vec![3, 5, 6]]);
     }
 }

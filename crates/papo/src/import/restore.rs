@@ -1,7 +1,7 @@
 //! Restores a backup, so that everybody sees and may do what they could before.
 //!
 //! First all names are reserved, so that nobody can register one while its private data arrives. Then the operations are
-//! applied again. Messages of different conversations are sent together, and everything else in the order of the log.
+//! applied again. Messages are sent many at a time, and everything else in the order of the log.
 
 mod survey;
 #[cfg(test)]
@@ -42,7 +42,7 @@ const LACKING: &str = "This backup is from an earlier release, or lacks its end.
 #[derive(Debug, Default)]
 pub(super) struct Original {
     /// Its index in the backup; 0 if the restore has added it.
-    index: Index,
+    pub(super) index: Index,
     is_authenticated: bool,
     is_tracked: bool,
 }
@@ -97,7 +97,7 @@ impl<'a> Restore<'a> {
     ) -> Result<(), Failure> {
         self.reserve_names(chat)?;
         let mut uploads = Uploads::new(self.source, pieces, scope.partial, self.sender.known.last);
-        let mut groups = Groups::new(chat.in_flight());
+        let mut groups = Groups::new(chat.in_flight(), self.sender.keeps_order);
         let mut stage = Stage::new("importing", "records").with_total(self.records);
         for mut saved in archive::records(self.source)? {
             stage.advance();

@@ -2,6 +2,9 @@
 //!
 //! Servidores remember only the latest request ids of imports. So each request says up to which index the importer knows the
 //! chat, and is refused if ids after that are forgotten. The importer then reads what is new, and leaves out what it finds there.
+//!
+//! Records go as a [series](papo_wire::series), which keeps their order. Where that gets no further, one record is sent by
+//! itself, with retries, and its reply tells why.
 
 use std::collections::BTreeSet;
 use std::time::{Duration, SystemTime};
@@ -27,6 +30,8 @@ pub(super) type Sent = Result<Index, Refused>;
 
 pub(super) struct Sender {
     pub(super) known: Known,
+    /// Whether the chat takes series. If not, the records of a group take effect in any order.
+    pub(super) keeps_order: bool,
     /// All records up to this index are in `known`, or are our own.
     upto: Index,
     /// Our own entries after that.
@@ -36,8 +41,8 @@ pub(super) struct Sender {
 }
 
 impl Sender {
-    pub(super) fn new(known: Known) -> Self {
-        Self { upto: known.last, known, own: BTreeSet::new(), read_at: SystemTime::now() }
+    pub(super) fn new(known: Known, keeps_order: bool) -> Self {
+        Self { upto: known.last, known, keeps_order, own: BTreeSet::new(), read_at: SystemTime::now() }
     }
 
     /// Sends the records of a group that the chat lacks. Returns the result of each, or why it got no answer.
@@ -55,26 +60,41 @@ impl Sender {
                 self.read_on(chat, index).map_err(|failure| stopped("import", &failure))?;
             }
             let (mut open, mut requests) = (Vec::new(), Vec::new());
-            for (waiting, result) in group.iter().zip(&mut results).filter(|(_, result)| result.is_none()) {
-                *result = self.known.find_imported(waiting.id, &waiting.import)?.map(|index| Ok(Ok(index)));
-                if result.is_none() {
+            for (at, waiting) in group.iter().enumerate() {
+                if results[at].is_some() {
+                    continue;
+                }
+                results[at] = self.known.find_imported(waiting.id, &waiting.import)?.map(|it| Ok(Ok(it)));
+                if results[at].is_none() {
                     requests.push(Request { known: Some(self.upto), ..request(waiting) });
-                    open.push(result);
+                    open.push(at);
                 }
             }
-            for (result, reply) in open.into_iter().zip(chat.replies(requests)) {
+            if self.keeps_order && requests.len() > 1 {
+                let mut indices = chat.series(&requests).map_err(|failure| stopped("import", &failure))?;
+                if indices.is_empty() {
+                    indices.push(0);
+                }
+                let mut unexplained = Vec::new();
+                for (sent, index) in open.into_iter().zip(requests).zip(indices) {
+                    match index {
+                        0 => unexplained.push(sent),
+                        index => results[sent.0] = Some(Ok(Ok(self.note_own(index)))),
+                    }
+                }
+                (open, requests) = unexplained.into_iter().unzip();
+            }
+            for (at, reply) in open.into_iter().zip(chat.replies(requests)) {
                 match reply {
                     Ok(reply) if reply.answer.as_ref().is_err_and(|it| it.reason == Reason::Behind) => {
                         read_to = read_to.max(Some(reply.index));
                     }
-                    Ok(reply) => {
-                        self.own.extend(
-                            Some(reply.index).filter(|index| reply.answer.is_ok() && *index > self.upto),
-                        );
-                        *result = Some(Ok(reply.answer.map(|_| reply.index)));
-                    }
-                    Err(failure) => *result = Some(Err(failure)),
+                    Ok(reply) => results[at] = Some(Ok(reply.answer.map(|_| self.note_own(reply.index)))),
+                    Err(failure) => results[at] = Some(Err(failure)),
                 }
+            }
+            if self.keeps_order {
+                give_up_after_failure(&mut results);
             }
             // While nobody else writes, nothing needs to be read.
             while self.own.remove(&(self.upto + 1)) {
@@ -82,6 +102,13 @@ impl Sender {
             }
         }
         Ok(results.into_iter().flatten().collect())
+    }
+
+    fn note_own(&mut self, index: Index) -> Index {
+        if index > self.upto {
+            self.own.insert(index);
+        }
+        index
     }
 
     /// Reads the rest of the log, at least up to `index`.
@@ -96,5 +123,18 @@ impl Sender {
         self.upto = pages.after;
         self.own.retain(|index| *index > pages.after);
         Ok(())
+    }
+}
+
+/// If a record may still be missing, those that are not sent yet fail like it, because they would overtake it.
+fn give_up_after_failure(results: &mut [Option<Result<Sent, Failure>>]) {
+    let failure = results.iter().flatten().find_map(|result| match result {
+        Ok(Err(refused)) if refused.reason.is_worth_a_retry() => Some(Ok(refused.clone())),
+        Ok(_) => None,
+        Err(failure) => Some(Err(failure.to_string())),
+    });
+    let Some(failure) = failure else { return };
+    for result in results.iter_mut().filter(|result| result.is_none()) {
+        *result = Some(failure.clone().map(Err).map_err(Failure::failed));
     }
 }

@@ -10,7 +10,7 @@ use papo_wire::reply::Reply;
 use papo_wire::request::{Request, service_of};
 use papo_wire::stamp::Stamp;
 use papo_wire::topic::Topic;
-use papo_wire::{admin, names, peer, referencia, text, timestamp};
+use papo_wire::{admin, names, peer, referencia, series, text, timestamp};
 use proptest::prelude::*;
 
 use crate::round_trips::{
@@ -37,6 +37,8 @@ fn everybody_reads_within_bounds(bytes: &[u8]) {
     held_in_bounds(length, || service_of(bytes).is_ok());
     held_in_bounds(length, || Request::decode(bytes).is_ok());
     held_in_bounds(length, || Reply::decode(bytes).is_ok());
+    held_in_bounds(length, || series::decode(bytes).is_some());
+    held_in_bounds(length, || series::decode_reply(bytes).len());
     for topic in [&b"geral"[..], b"user:ana", b"tip:geral", b"servers"] {
         held_in_bounds(length, || Publication::decode(topic, bytes).is_ok());
     }
@@ -63,6 +65,7 @@ fn small_messages_that_claim_to_be_large_take_little_memory() {
         ("status", "members"),
         ("export", "entries"),
         ("import", "record"),
+        ("import", "series"),
         ("list", "list"),
         ("members", "servidores"),
         ("admit", "name"),
@@ -93,6 +96,7 @@ fn messages_full_of_tiny_values_stay_within_the_memory_limit() {
             let list = [&b"\xdd"[..], &count.to_be_bytes(), &value.repeat(count as usize)].concat();
             for (service, key) in [
                 ("export", "entries"),
+                ("import", "series"),
                 ("users", "users"),
                 ("history", "messages"),
                 ("messages", "messages"),

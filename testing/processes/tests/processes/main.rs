@@ -23,6 +23,7 @@ mod gateway_http;
 mod gateways;
 mod growth;
 mod hooks;
+mod importing;
 mod judged;
 mod majority;
 mod metrics;

@@ -335,6 +335,21 @@ impl Chat for MemoryChat {
         4
     }
 
+    /// Some series end early, and of some the reply is lost.
+    fn series(&mut self, requests: &[Request]) -> Result<Vec<Index>, Failure> {
+        let (luck, mut indices) = (self.state.last_applied() % 5, Vec::new());
+        for request in requests.iter().take(if luck == 0 { 2 } else { usize::MAX }) {
+            let reply = self.answer(request);
+            self.answers_left = self.answers_left.saturating_sub(1);
+            match reply.answer {
+                Ok(_) => indices.push(reply.index),
+                Err(refused) if refused.reason == Reason::Behind => break,
+                Err(_) => indices.push(0),
+            }
+        }
+        Ok(if luck == 1 || self.answers_left == 0 { Vec::new() } else { indices })
+    }
+
     /// Requests that are sent together take effect in the opposite order.
     fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>> {
         let mut replies = Vec::new();

@@ -1,0 +1,122 @@
+//! Orders a [series](papo_wire::series) of imported records.
+//!
+//! Its writes go to the core in one turn and with one deadline. The core forwards writes in the order of their arrival, and
+//! the coordinator skips none. So whatever fails, and however often the series is sent, the log has a beginning of it.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use papo_access::{Received, Step};
+use papo_core::chat::{Operation, Outcome};
+use papo_core::clock::Now;
+use papo_core::log::{Index, RequestId};
+use papo_core::replica::{
+    Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken, WriteRequest,
+};
+use papo_wire::envelope::Dispatch;
+use papo_wire::request::{Body, Request};
+use papo_wire::{Service, series};
+
+use super::{ClientRequests, Origin, Outgoing, sender_of};
+
+/// The series that wait for the core, by their first token. The other tokens follow it.
+pub(super) type Waiting<B> = BTreeMap<RequestToken, Series<B>>;
+
+#[derive(Debug)]
+pub(super) struct Series<B> {
+    origin: Origin<B>,
+    /// For each write its service, and what the reply says once its outcome is known.
+    writes: Vec<(Service, Option<Index>)>,
+    /// How many of them the core has not answered.
+    open: usize,
+}
+
+impl<B> ClientRequests<B> {
+    /// Submits the requests up to the first that needs more than that. Returns the answer if there is none.
+    pub(super) fn order_series(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        origin: Origin<B>,
+        dispatch: &Dispatch,
+        requests: &[&[u8]],
+    ) -> Option<Outgoing<B>> {
+        // Any input brings the core up to date. Otherwise it might turn the first write away, and then accept the second.
+        replica.handle(now, Input::CancelRequest(self.token()));
+        let deadline = now.instant + Duration::from_millis(dispatch.deadline_ms.into());
+        let (first, mut writes) = (self.next, Vec::new());
+        for payload in requests {
+            let Some((service, write)) = self.write_of(now, replica, dispatch, payload) else { break };
+            let (token, request) = (self.token(), ClientRequest::Write(Box::new(write)));
+            replica.handle(now, Input::Request(ReplicaRequest { token, deadline, request }));
+            writes.push((service, None));
+        }
+        let series = Series { origin, open: writes.len(), writes };
+        if series.open == 0 {
+            return Some(self.answer_series(now, replica, series));
+        }
+        self.files.note_write(now.instant);
+        self.series.insert(first, series);
+        None
+    }
+
+    /// Returns the write of an imported record, if it can be ordered at once.
+    fn write_of(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        dispatch: &Dispatch,
+        payload: &[u8],
+    ) -> Option<(Service, WriteRequest)> {
+        let (chat, mut request) = (replica.chat(), Received(Request::decode(payload).ok()?));
+        request.access.sender = sender_of(dispatch.trust);
+        let id = RequestId::Client(request.request_id.clone()?);
+        let is_ready = matches!(request.body, Body::Import { .. } | Body::Restore(_))
+            && !request.body.operation().is_some_and(Operation::is_upload)
+            // Coordinators of earlier releases are not relied on.
+            && chat.cluster_version() >= 2
+            // A servidor that lags behind may not know that a key is needed by now.
+            && chat.last_applied() >= request.seen.max(dispatch.seen)
+            && !request.lacks_key(chat)
+            && request.step(chat, &self.moment(now, replica, None)) == Ok(Step::Order)
+            && self.budget.admits(now.instant, chat, &request, &id);
+        let write = is_ready.then(|| request.write_request(chat, &id, (self.salts)(), &|_| false))??;
+        (write.payload.required_version() <= chat.cluster_version()).then(|| (request.service(), write))
+    }
+
+    /// Notes the core's answer, if it is to a write of a series. Returns the answer to the series after its last write.
+    pub(super) fn series_decided(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        token: RequestToken,
+        verdict: Verdict,
+    ) -> Option<Outgoing<B>> {
+        let (&first, series) = self.series.range_mut(..=token).next_back()?;
+        let (service, index) = series.writes.get_mut(usize::try_from(token - first).ok()?)?;
+        *index = match verdict {
+            Verdict::Written { outcome: Outcome::Done, index } => {
+                self.metrics.answered(*service, "ok");
+                Some(index)
+            }
+            Verdict::Written { .. } | Verdict::IdReused => Some(0),
+            _ => None,
+        };
+        series.open -= 1;
+        if series.open > 0 {
+            return None;
+        }
+        let series = self.series.remove(&first)?;
+        Some(self.answer_series(now, replica, series))
+    }
+
+    fn answer_series(&mut self, now: Now, replica: &Replica, series: Series<B>) -> Outgoing<B> {
+        let indices: Vec<Index> = series.writes.iter().map_while(|(_, index)| *index).collect();
+        let (time, clock) = self.stamps(now, replica);
+        self.outgoing(
+            series.origin,
+            replica.chat().last_applied(),
+            series::encode_reply(&indices, time, clock),
+        )
+    }
+}
