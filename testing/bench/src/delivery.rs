@@ -54,7 +54,8 @@ pub(crate) fn measure(
             clients: CLIENTS,
             warm_up: settings.duration.min(Duration::from_secs(1)),
             duration: settings.duration,
-            pause: Duration::from_secs_f64(CLIENTS as f64 / half),
+            // After a stall, the measured rate may be so low that no client would write again.
+            pause: Duration::from_secs_f64(CLIENTS as f64 / half).min(settings.duration),
             request: &|_, _| payload.clone(),
             accept: &mut |answer, sent| {
                 let Ok(reply) = Reply::decode(answer) else { return false };

@@ -1,5 +1,6 @@
 //! Measures how long an empty servidor takes to learn a long history.
 
+use std::cell::Cell;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -43,6 +44,8 @@ pub(crate) fn catch_up(system: &mut Cluster, bench: &Bench) -> Result<CatchUp, F
     let payload = publish("alguém", bench.settings.bytes);
     let (run, seconds) = thread::scope(|scope| {
         let others = scope.spawn(|| -> Result<Run, Failure> {
+            // A rate needs an answer, which a stalled broker may give only afterwards.
+            let is_answered = Cell::new(false);
             let measurement = Measurement {
                 server: Server::Broker(broker),
                 clients: OTHERS,
@@ -50,8 +53,11 @@ pub(crate) fn catch_up(system: &mut Cluster, bench: &Bench) -> Result<CatchUp, F
                 duration: patience(entries),
                 pause: Duration::ZERO,
                 request: &|_, _| payload.clone(),
-                accept: &mut |answer, _| is_ok(answer),
-                enough: &|| learned.load(Ordering::Relaxed),
+                accept: &mut |answer, _| {
+                    is_answered.set(true);
+                    is_ok(answer)
+                },
+                enough: &|| is_answered.get() && learned.load(Ordering::Relaxed),
             };
             run(bench, measurement)
         });

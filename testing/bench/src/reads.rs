@@ -1,12 +1,12 @@
 //! Measures reads of a long history: a page of records, a page of messages with reactions, and unread counts.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use papo_client::query::{Messages, QueryReply, Unread};
-use papo_kit::cluster::{Cluster, local};
+use papo_kit::cluster::{Cluster, PATIENCE, local};
 use papo_service::Failure;
 use papo_wire::names;
-use papo_wire::reply::{Answer, Reply};
+use papo_wire::reply::{Answer, Reason, Reply};
 use papo_wire::request::{Body, Conversation, PageRange, Request};
 use serde::Serialize;
 
@@ -75,18 +75,31 @@ fn measure(
     request: impl Fn(u64) -> Request,
     is_right: impl Fn(Answer) -> bool,
 ) -> Result<Reads, Failure> {
-    let measurement = Measurement {
-        server: Server::Broker(local(system.port("broker-1"))),
-        clients: 1,
-        warm_up: bench.settings.duration.min(Duration::from_millis(500)),
-        duration: bench.settings.duration,
-        // One account may send 1000 requests a second.
-        pause: Duration::from_millis(1),
-        request: &|_, n| request(n).encode(),
-        accept: &mut |answer, _| Reply::decode(answer).is_ok_and(|reply| reply.answer.is_ok_and(&is_right)),
-        enough: &|| false,
+    let began = Instant::now();
+    let run = loop {
+        let mut was_unavailable = false;
+        let measurement = Measurement {
+            server: Server::Broker(local(system.port("broker-1"))),
+            clients: 1,
+            warm_up: bench.settings.duration.min(Duration::from_millis(500)),
+            duration: bench.settings.duration,
+            // One account may send 1000 requests a second.
+            pause: Duration::from_millis(1),
+            request: &|_, n| request(n).encode(),
+            accept: &mut |answer, _| {
+                let Ok(Reply { answer, .. }) = Reply::decode(answer) else { return false };
+                was_unavailable |=
+                    answer.as_ref().is_err_and(|failure| failure.reason == Reason::Unavailable);
+                answer.is_ok_and(&is_right)
+            },
+            enough: &|| false,
+        };
+        let run = run(bench, measurement)?;
+        // An outage spoils the figures, and says nothing about the answers.
+        if !was_unavailable || began.elapsed() >= PATIENCE {
+            break run;
+        }
     };
-    let run = run(bench, measurement)?;
     if run.failed > 0 {
         return Err(Failure::failed(format!("{} reads were answered wrongly", run.failed)));
     }

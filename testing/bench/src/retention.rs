@@ -2,17 +2,17 @@
 
 use std::time::Instant;
 
-use papo_kit::metric;
+use papo_core::clock::{WallTime, timestamp};
+use papo_core::log::Index;
+use papo_kit::PlainClient;
 use papo_service::{Failure, wall_time};
 use serde::Serialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::Bench;
 use crate::fill::{DAY, SPAN};
 use crate::old_chat::{OldChat, patience};
-
-/// The share of the expired messages that is waited for. Their number is an estimate, and some are deleted already.
-const MOST: f64 = 0.9;
+use crate::system::CHANNEL;
 
 /// The results for retention.
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -33,18 +33,41 @@ pub(crate) fn measure(chat: &mut OldChat, bench: &Bench) -> Result<Retention, Fa
     let request =
         json!({"days": wall_time().nanos_after(newest) / DAY, "whole_chat": true, "request_id": "retention"});
     let coordinator = system.coordinator();
+    let mut client = system.plain_client(&coordinator);
+    let (first, last) = written_until(&mut client, bench, newest)?;
     let began = Instant::now();
-    let answer = system.plain_client(&coordinator).settle("retention", &request);
+    let answer = client.settle("retention", &request);
     if !answer.is_ok() {
         return Err(Failure::failed(format!("`retention` failed: {answer:?}")));
     }
-    let mut entries = 0.0;
+    // Entries are erased in the order of the log. The metric would miss a step whose coordinator is deposed meanwhile.
     bench.until("the old messages are erased", patience(expiring), || {
-        // Each counts what it has erased while it coordinated.
-        let erased = |name: &String| metric(system.http_port(name), "papo_servidor_expired_messages_total");
-        entries = system.servidores().iter().filter_map(erased).sum();
-        Ok(entries >= MOST * expiring as f64)
+        let page = client.settle("history", &json!({"channel": CHANNEL, "before": last + 1, "limit": 1}));
+        let record = &page.data["messages"][0];
+        Ok(record["index"] == last && record["message"].is_null())
     })?;
-    let seconds = began.elapsed().as_secs_f64();
+    let (entries, seconds) = ((last - first + 1) as f64, began.elapsed().as_secs_f64());
     Ok(Retention { entries, seconds, rate: entries / seconds })
+}
+
+/// Returns the first and the last message with a text that the busiest channel got until `time`.
+fn written_until(client: &mut PlainClient, bench: &Bench, time: WallTime) -> Result<(Index, Index), Failure> {
+    let (mut texts, mut after) = (Vec::new(), 0);
+    loop {
+        bench.go_on()?;
+        let page = client.settle("history", &json!({"channel": CHANNEL, "after": after, "limit": 200}));
+        let Some(records) = page.data["messages"].as_array() else {
+            return Err(Failure::failed(format!("`history` failed: {page:?}")));
+        };
+        let is_old = |record: &&Value| {
+            record["timestamp"].as_str().and_then(timestamp::parse).is_some_and(|written| written <= time)
+        };
+        let old: Vec<_> = records.iter().take_while(is_old).collect();
+        let Some(end) = old.last().and_then(|record| record["index"].as_u64()) else { break };
+        let with_text = old.iter().filter(|it| it["message"].is_string() && it["target"].is_null());
+        texts.extend(with_text.filter_map(|record| record["index"].as_u64()));
+        after = end;
+    }
+    let ends = texts.first().copied().zip(texts.last().copied());
+    ends.ok_or_else(|| Failure::failed("no message is old enough to expire"))
 }

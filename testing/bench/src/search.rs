@@ -88,8 +88,8 @@ fn first_page(client: &mut PlainClient, bench: &Bench, session: &str, query: &st
     loop {
         bench.go_on()?;
         request["limit"] = (PAGE - hits).into();
-        let answer = match client.ask("search", &request, PATIENCE) {
-            Some(answer) if answer.is_ok() && answer.data["unknown"][0].is_null() => answer.data,
+        let answer = match client.settle("search", &request) {
+            answer if answer.is_ok() && answer.data["unknown"][0].is_null() => answer.data,
             answer => return Err(Failure::failed(format!("the search for `{query}` failed: {answer:?}"))),
         };
         hits += answer["messages"].as_array().map_or(0, Vec::len);

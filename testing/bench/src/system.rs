@@ -1,7 +1,5 @@
 //! The system under test.
 
-use std::time::Duration;
-
 use papo_kit::PlainClient;
 use papo_kit::cluster::{Cluster, Shape, local};
 use papo_service::Failure;
@@ -11,8 +9,6 @@ use crate::Bench;
 
 /// The channel for all messages.
 pub(crate) const CHANNEL: &str = "medida";
-/// How long the first answer may take.
-const PATIENCE: Duration = Duration::from_secs(10);
 
 /// Starts three servidores, a broker and a proxy on the measured disk, and creates the [`CHANNEL`].
 pub(crate) fn start(bench: &Bench) -> Result<Cluster, Failure> {
@@ -53,10 +49,9 @@ pub(crate) fn start_as(shape: Shape, bench: &Bench) -> Result<Cluster, Failure> 
 }
 
 fn with_channel(cluster: Cluster) -> Result<Cluster, Failure> {
-    let mut client = PlainClient::new(cluster.port("broker-1"));
-    match client.ask("channel", &json!({"channel": CHANNEL}), PATIENCE) {
-        Some(answer) if answer.is_ok() => Ok(cluster),
-        Some(answer) => Err(Failure::failed(format!("there is no channel: {}", answer.description()))),
-        None => Err(Failure::failed("the system did not answer")),
+    let answer = PlainClient::new(cluster.port("broker-1")).settle("channel", &json!({"channel": CHANNEL}));
+    if !answer.is_ok() {
+        return Err(Failure::failed(format!("there is no channel: {}", answer.description())));
     }
+    Ok(cluster)
 }

@@ -70,6 +70,18 @@ impl Terminal {
         }
     }
 
+    /// Whether `text` appears within `limit`. It discards no output.
+    #[track_caller]
+    pub fn shows_within(&mut self, text: &str, limit: Duration) -> bool {
+        let deadline = Instant::now() + limit;
+        while !self.seen.contains(text) {
+            if Instant::now() >= deadline || !self.look() {
+                return false;
+            }
+        }
+        true
+    }
+
     /// Waits until the program has ended and no process has the terminal open, and reads all output until then.
     ///
     /// # Panics

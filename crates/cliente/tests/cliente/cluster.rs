@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::process::Command;
+use std::time::Duration;
 
 use papo_kit::Terminal;
 use papo_kit::cluster::{Cluster, PATIENCE, Shape, local};
@@ -77,8 +78,11 @@ fn a_person_edits_reacts_reads_and_types_at_a_terminal() {
     ana.see("you edited ^b");
     assert_eq!(bia.event("happened")["message"], "good morning");
 
-    store(&mut bia, "/typing");
-    ana.see("bia is typing…");
+    // A signal may be lost.
+    until("the sign that bia is typing", || {
+        store(&mut bia, "/typing");
+        ana.shows_within("bia is typing…", Duration::from_secs(1))
+    });
     store(&mut bia, "**lunch**, @ana?");
     ana.see("\x1b[1mlunch\x1b[0m, \x1b[1;7m@ana");
     until("the marker", || ask(&mut other_device, "/unread", "unread")["conversations"][0]["unread"] == 0);

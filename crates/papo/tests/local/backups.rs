@@ -38,11 +38,11 @@ fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
     let mut chat = Local::new(&home, lowest_port(), &["--servidores=1"]);
     chat.start();
     let [ana, bia] =
-        ["ana", "bia"].map(|user| chat.ask("login", &json!({"user": user})).data["session"].clone());
-    let sent = chat.ask("message", &json!({"session": bia, "dst": "ana", "message": "engano"}));
-    assert!(chat.ask("delete", &json!({"session": bia, "target": sent.data["index"]})).is_ok());
-    assert!(chat.ask("message", &json!({"session": ana, "dst": "bia", "message": "tchau"})).is_ok());
-    assert!(chat.ask("forget", &json!({"session": bia})).is_ok());
+        ["ana", "bia"].map(|user| chat.settle("login", &json!({"user": user})).data["session"].clone());
+    let sent = chat.settle("message", &json!({"session": bia, "dst": "ana", "message": "engano"}));
+    assert!(chat.settle("delete", &json!({"session": bia, "target": sent.data["index"]})).is_ok());
+    assert!(chat.settle("message", &json!({"session": ana, "dst": "bia", "message": "tchau"})).is_ok());
+    assert!(chat.settle("forget", &json!({"session": bia})).is_ok());
     for _ in 0..3 {
         papo_says(&["backup", dir, "--keep=2", &chat.broker(), &chat.keys()]);
     }
@@ -71,10 +71,10 @@ fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
         json!({"service": "delete", "user": "ana", "target": 3}),
         json!({"service": "password", "user": "ana", "hash": "$argon2id$x"}),
     ] {
-        let answer = chat.ask("restore", &json!({"record": record, "request_id": record["service"]}));
+        let answer = chat.settle("restore", &json!({"record": record, "request_id": record["service"]}));
         assert_eq!(answer.reason(), "denied", "{record}");
     }
-    assert_eq!(chat.ask("users", &json!({})).data["users"], json!(["ana"]));
+    assert_eq!(chat.settle("users", &json!({})).data["users"], json!(["ana"]));
     // The restored chat is the one of the backups.
     papo_says(&back_up);
     chat.stop();
@@ -90,17 +90,17 @@ fn a_deleted_channel_stops_no_backup_but_lost_messages_and_another_chat_do() {
         chat
     };
     let talk = |chat: &Local, channel: &str| {
-        let session = &chat.ask("login", &json!({"user": channel})).data["session"];
-        assert!(chat.ask("channel", &json!({"session": session, "channel": channel})).is_ok());
+        let session = &chat.settle("login", &json!({"user": channel})).data["session"];
+        assert!(chat.settle("channel", &json!({"session": session, "channel": channel})).is_ok());
         let message = json!({"session": session, "channel": channel, "message": "oi"});
-        (0..6).for_each(|_| assert!(chat.ask("publish", &message).is_ok()));
+        (0..6).for_each(|_| assert!(chat.settle("publish", &message).is_ok()));
         json!({"session": session, "channel": channel})
     };
     let mut chat = start(&home);
     let back_up = ["backup", dir, "--keep=1", &chat.broker(), &chat.keys()];
     let channel = talk(&chat, "geral");
     papo_says(&back_up);
-    assert!(chat.ask("delete_channel", &channel).is_ok());
+    assert!(chat.settle("delete_channel", &channel).is_ok());
     papo_says(&back_up);
     let early = home.path().join("early.jsonl");
     fs::write(&early, papo_says(&["backup", dir, "--latest"])).expect("written");

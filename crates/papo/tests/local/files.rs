@@ -12,12 +12,12 @@ fn the_servidores_get_the_limits_the_bucket_and_the_address_of_the_page() {
     let mut local = Local::new(&home, lowest_port(), &["--servidores=1", "--max-file-size=1MiB", &bucket]);
     server.variables().iter().for_each(|(name, value)| local.papo.set_variable(name, value));
     local.start();
-    let ana = local.ask("login", &json!({"user": "ana"})).data["session"].clone();
+    let ana = local.settle("login", &json!({"user": "ana"})).data["session"].clone();
 
-    assert_eq!(local.ask("storage", &json!({"session": ana})).data["max_file_size"], 1 << 20);
-    let file = local.ask("upload", &json!({"session": ana, "name": "a", "size": 0})).data["file"].clone();
+    assert_eq!(local.settle("storage", &json!({"session": ana})).data["max_file_size"], 1 << 20);
+    let file = local.settle("upload", &json!({"session": ana, "name": "a", "size": 0})).data["file"].clone();
     let url = format!("http://127.0.0.1:{}/api/v1/files/{}", local.lowest + 4, file.as_str().expect("an id"));
-    assert_eq!(local.ask("file", &json!({"session": ana, "file": file})).data["url"], url);
+    assert_eq!(local.settle("file", &json!({"session": ana, "file": file})).data["url"], url);
     until("the servidor has reached the bucket", PATIENCE, || {
         let log = fs::read_to_string(local.data.join("logs/servidor-1.log")).expect("a log");
         log.contains("the bucket for files answers").then_some(())

@@ -85,7 +85,9 @@ impl Gateway {
     pub fn register(&self, user: &str) -> String {
         let login =
             json!({ "user": user, "password": "um bom segredo", "register": true, "request_id": user });
-        let HttpAnswer { status, cookie, body } = self.ask("POST", "/session", "", &login);
+        let HttpAnswer { status, cookie, body } = until("the login has an outcome", PATIENCE, || {
+            Some(self.ask("POST", "/session", "", &login)).filter(|answer| answer.status != 503)
+        });
         assert_eq!(status, 200, "{body}");
         cookie.expect("who logs in is given one")
     }

@@ -27,7 +27,7 @@ fn pages_and_streams_beyond_the_memory_limit_are_turned_away_until_one_closes() 
     let (cookie, bia) = (gateway.register("ana"), gateway.session("bia"));
     let mut pages = open_pages(&gateway, &cookie, 7);
     assert!(!is_full(&gateway));
-    let _stream = gateway.events(&bia, None).expect("it has the last place");
+    let _stream = until("it has the last place", PATIENCE, || gateway.events(&bia, None).ok());
     assert!(is_full(&gateway));
     assert_eq!(gateway.events(&bia, None).expect_err("there is no place").refusal(), (503, "unavailable"));
 

@@ -6,14 +6,13 @@ use std::time::Duration;
 
 use papo_kit::cluster::{Browser, Cluster, Gateway, PATIENCE, ProcessExit};
 use papo_kit::{Listener, PlainClient, until};
-use papo_processes::ask;
 use serde_json::{Value, json};
 
 fn say(asker: &mut PlainClient, word: &str, times: usize) -> Vec<String> {
     let texts: Vec<_> = (0..times).map(|number| format!("{word} {number}")).collect();
     for text in &texts {
         let publish = json!({"user": "bia", "channel": "geral", "message": text});
-        assert!(ask(asker, "publish", &publish).is_ok());
+        assert!(asker.settle("publish", &publish).is_ok());
     }
     texts
 }
@@ -48,23 +47,23 @@ fn while_nothing_runs(cluster: &mut Cluster, change: impl Fn(&Path, &Path)) {
 fn after_a_restore_clients_get_all_messages_since_the_backup() {
     let mut cluster = Cluster::start();
     let mut asker = PlainClient::new(cluster.port("broker-1"));
-    let session = ask(&mut asker, "login", &json!({"user": "ana"})).data["session"].clone();
-    assert!(ask(&mut asker, "channel", &json!({"channel": "geral"})).is_ok());
-    assert!(ask(&mut asker, "join", &json!({"user": "ana", "session": session, "channel": "geral"})).is_ok());
+    let session = asker.settle("login", &json!({"user": "ana"})).data["session"].clone();
+    assert!(asker.settle("channel", &json!({"channel": "geral"})).is_ok());
+    assert!(asker.settle("join", &json!({"user": "ana", "session": session, "channel": "geral"})).is_ok());
     say(&mut asker, "ontem", 3);
     while_nothing_runs(&mut cluster, copy);
 
     say(&mut asker, "hoje", 10);
-    let read = ask(&mut asker, "sync", &json!({"user": "ana", "session": session, "since": 0}));
+    let read = asker.settle("sync", &json!({"user": "ana", "session": session, "since": 0}));
     assert_eq!(read.data["messages"].as_array().map(Vec::len), Some(13));
     while_nothing_runs(&mut cluster, put_back);
 
     // The broker still runs, and remembers what this connection has seen. It reports once that this is gone.
-    assert_eq!(ask(&mut asker, "users", &json!({})).reason(), "ahead");
+    assert_eq!(asker.settle("users", &json!({})).reason(), "ahead");
     let since = say(&mut asker, "depois da volta", 15);
     let (upto, at) = (&read.data["upto"], &read.data["timestamp"]);
     let request = json!({"user": "ana", "session": session, "since": upto, "at": at});
-    let missed = ask(&mut asker, "sync", &request);
+    let missed = asker.settle("sync", &request);
     let texts = missed.data["messages"].as_array().expect("messages").iter().map(|one| &one["message"]);
     assert_eq!(texts.collect::<Vec<_>>(), since.iter().collect::<Vec<_>>(), "{missed:?}");
     assert!(missed.data["restored"].as_u64() < upto.as_u64());
@@ -74,7 +73,7 @@ fn after_a_restore_clients_get_all_messages_since_the_backup() {
 fn disks_of_different_ages_do_not_serve_different_histories_side_by_side() {
     let mut cluster = Cluster::start();
     let mut asker = PlainClient::new(cluster.port("broker-1"));
-    assert!(ask(&mut asker, "channel", &json!({"channel": "geral"})).is_ok());
+    assert!(asker.settle("channel", &json!({"channel": "geral"})).is_ok());
     while_nothing_runs(&mut cluster, copy);
     say(&mut asker, "hoje", 10);
     cluster.assert_alike();
@@ -152,7 +151,7 @@ fn proxies_forward_the_messages_of_a_new_log() {
     let broker = cluster.port("broker-1");
     let connect = || {
         let mut asker = PlainClient::new(broker);
-        assert!(ask(&mut asker, "channel", &json!({"channel": "geral"})).is_ok());
+        assert!(asker.settle("channel", &json!({"channel": "geral"})).is_ok());
         asker
     };
     // A publication is lost while servidores still connect to the proxy.

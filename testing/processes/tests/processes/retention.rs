@@ -105,7 +105,7 @@ fn old_texts_and_files_leave_all_disks_and_young_ones_stay() {
         assert!(!status.success() && String::from_utf8_lossy(&stderr).contains(why), "{arguments:?}");
     }
 
-    let mut events = gateway.events(&ana, None).expect("it is open");
+    let mut events = until("it is open", PATIENCE, || gateway.events(&ana, None).ok());
     events.event("ready");
     call("retention", json!({"channel": "obras", "days": 30})).ok();
     assert_eq!(events.event("retention")["days"], 30);
