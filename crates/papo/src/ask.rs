@@ -128,10 +128,16 @@ impl Client {
             let Some(left) = until.checked_duration_since(Instant::now()) else { break };
             self.net.wait(Some(left), &mut Vec::new());
         }
-        self.net.close_after(socket, Duration::ZERO);
-        self.socket = None;
-        self.addresses.rotate_left(1);
+        self.move_on();
         None
+    }
+
+    /// Sends the next request to the next address.
+    fn move_on(&mut self) {
+        if let Some(socket) = self.socket.take() {
+            self.net.close_after(socket, Duration::ZERO);
+        }
+        self.addresses.rotate_left(1);
     }
 
     fn connected(&mut self) -> Result<SocketId, Failure> {
@@ -215,8 +221,13 @@ impl Chat for Vec<Client> {
 
     fn series(&mut self, requests: &[Request]) -> Result<Vec<Index>, Failure> {
         self.rotate_left(1);
-        let client = &mut self[0];
+        let (client, others) = self.split_first_mut().expect("there is a client");
+        let address = client.addresses[0];
         let reply = client.exchange(series::encode(requests), SILENCE.min(client.limit))?;
+        if reply.is_none() {
+            // Otherwise each of them would wait for the silent broker in turn.
+            others.iter_mut().filter(|other| other.addresses[0] == address).for_each(Client::move_on);
+        }
         Ok(reply.as_deref().map(series::decode_reply).unwrap_or_default())
     }
 }

@@ -308,6 +308,10 @@ impl Importer {
         let results = self.sender.send(chat, group, |it| it.import.clone().request(it.id.to_string()))?;
         for (Waiting { place, .. }, sent) in group.iter().zip(results) {
             let sent = sent.map_err(|failure| stopped(place, &failure))?;
+            // Later records must not overtake one that the next run will import.
+            if let Some(refused) = sent.as_ref().err().filter(|refused| refused.reason.is_worth_a_retry()) {
+                return Err(stopped(place, refused));
+            }
             tally.count(*place, outcome(sent, self.sender.known.last));
         }
         Ok(())

@@ -4,6 +4,7 @@
 use super::follower::Follower;
 use super::{Message, Replica, RoleState, SharedState, Submission, WriteRequest};
 use crate::clock::Now;
+use crate::log::Payload;
 
 /// The maximum number of writes in one message, and their approximate maximum size in bytes. Both are far
 /// below what the transport accepts.
@@ -59,12 +60,18 @@ impl SharedState {
     }
 }
 
+/// The second message of a repeated round may be accepted although the first was lost. Imported records must keep their order,
+/// so a message grows to twice the limits rather than end between two of them. That is more than an importer has in flight.
 fn split_by_size(writes: Vec<WriteRequest>) -> Vec<Vec<WriteRequest>> {
     let mut messages: Vec<Vec<WriteRequest>> = Vec::new();
-    let mut bytes = 0;
+    let (mut bytes, mut follows_import) = (0, false);
     for write in writes {
         let size = write.payload.approximate_size();
-        match messages.last_mut().filter(|last| last.len() < SUBMIT_WRITES && bytes + size <= SUBMIT_BYTES) {
+        let is_import = matches!(write.payload, Payload::Imported { .. } | Payload::Restore(_));
+        let times = if is_import && follows_import { 2 } else { 1 };
+        follows_import = is_import;
+        let fits = |len| len < times * SUBMIT_WRITES && bytes + size <= times * SUBMIT_BYTES;
+        match messages.last_mut().filter(|last| fits(last.len())) {
             Some(last) => last.push(write),
             None => {
                 messages.push(vec![write]);
@@ -80,8 +87,8 @@ fn split_by_size(writes: Vec<WriteRequest>) -> Vec<Vec<WriteRequest>> {
 mod tests {
     use super::*;
     use crate::chat::operation::SendMessage;
-    use crate::clock::Lamport;
-    use crate::log::{Payload, RequestId, Salt};
+    use crate::clock::{Lamport, WallTime};
+    use crate::log::{RequestId, Salt};
 
     fn write(counter: u64, letters: usize) -> WriteRequest {
         let message = SendMessage::new("bruno".into(), "o".repeat(letters).into());
@@ -105,6 +112,19 @@ mod tests {
             assert!(!message.is_empty() && message.len() <= SUBMIT_WRITES && bytes <= SUBMIT_BYTES);
         }
         assert_eq!(messages.concat(), flood);
+    }
+
+    #[test]
+    fn a_message_does_not_end_within_an_import() {
+        let import = |counter| {
+            let operation = SendMessage::new("bruno".into(), "oi".into()).into();
+            let payload =
+                Payload::Imported { operation, time: WallTime::UNIX_EPOCH, clock: Lamport::default() };
+            WriteRequest { payload, ..write(counter, 1) }
+        };
+        let writes =
+            (0..1_000).map(|n| write(n, 1)).chain((1_000..1_512).map(import)).chain([write(1_512, 1)]);
+        assert_eq!(split_by_size(writes.collect()).iter().map(Vec::len).collect::<Vec<_>>(), [1_512, 1]);
     }
 
     #[test]

@@ -19,6 +19,10 @@ use papo_wire::{Service, series};
 
 use super::{ClientRequests, Origin, Outgoing, sender_of};
 
+/// How many writes of all series may wait for the core. A broker counts a series as one request, so its limits alone would not
+/// leave room for other writes.
+const MOST_WAITING: usize = 1024;
+
 /// The series that wait for the core, by their first token. The other tokens follow it.
 pub(super) type Waiting<B> = BTreeMap<RequestToken, Series<B>>;
 
@@ -45,7 +49,8 @@ impl<B> ClientRequests<B> {
         replica.handle(now, Input::CancelRequest(self.token()));
         let deadline = now.instant + Duration::from_millis(dispatch.deadline_ms.into());
         let (first, mut writes) = (self.next, Vec::new());
-        for payload in requests {
+        let waiting: usize = self.series.values().map(|series| series.open).sum();
+        for payload in requests.iter().take(MOST_WAITING.saturating_sub(waiting)) {
             let Some((service, write)) = self.write_of(now, replica, dispatch, payload) else { break };
             let (token, request) = (self.token(), ClientRequest::Write(Box::new(write)));
             replica.handle(now, Input::Request(ReplicaRequest { token, deadline, request }));
