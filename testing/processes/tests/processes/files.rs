@@ -351,10 +351,12 @@ fn readers_who_pause_hold_up_nobody_and_lose_nothing() {
     let file = id(gateway.upload(&ana, "f", &bytes));
     // More than the gateway has chunks for.
     let line = format!("GET /api/v1/files/{file} HTTP/1.0");
-    let paused: Vec<_> = (0..40).map(|_| gateway.send_head(&line, &[&bearer(&ana)])).collect();
-    for stream in &paused {
-        stream.peek(&mut [0]).expect("each one begins");
-    }
+    let begin = || {
+        let (stream, mut status) = (gateway.send_head(&line, &[&bearer(&ana)]), [0; 12]);
+        stream.peek(&mut status).expect("it is answered");
+        status.ends_with(b"200").then_some(stream)
+    };
+    let paused: Vec<_> = (0..40).map(|_| until("a download begins", PATIENCE, begin)).collect();
     assert_has(&gateway, &ana, &file, &bytes);
     for stream in paused {
         assert!(ApiAnswer::read_from(stream).bytes == bytes);

@@ -18,7 +18,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout_at};
 
-use super::caller::{Caller, unexpected};
+use super::caller::{Caller, pause, unexpected};
 use super::places::acquire;
 use super::{CHUNKS_DOWN, Transfer};
 use crate::web::api::Refused;
@@ -84,7 +84,7 @@ pub(super) async fn start(transfer: &Transfer<'_>, file: FileId, range: Range<u6
 impl Pump {
     /// Ends when everything is sent, or the client has gone or stalled.
     async fn run(mut self) -> Result<(), Refused> {
-        let mut ahead = None;
+        let (mut ahead, first) = (None, self.range.start);
         while !self.range.is_empty() {
             let fetch = match ahead.take() {
                 Some(fetch) => fetch,
@@ -92,7 +92,18 @@ impl Pump {
                 None => self.fetch(self.range.start, acquire(&self.memory).await),
             };
             let (bytes, _memory) = fetch.await.map_err(|_| unexpected())?;
-            let mut bytes = bytes?;
+            let mut bytes = match bytes {
+                // Once the status is sent, a failure could only break the file off. So the download waits for the chat.
+                Err(Refused { failure, .. })
+                    if failure.reason.is_worth_a_retry()
+                        && self.range.start > first
+                        && self.moved.elapsed() < self.stall =>
+                {
+                    sleep(pause(&failure)).await;
+                    continue;
+                }
+                bytes => bytes?,
+            };
             if bytes.is_empty() {
                 return Err(unexpected());
             }
