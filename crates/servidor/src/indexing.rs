@@ -22,9 +22,12 @@ const UNREAD_AFTER: Duration = Duration::from_secs(5);
 /// This many records are flushed at once.
 const MANY: usize = 2048;
 
-/// With more erasures than this in their queue, the views are behind. That happens while a servidor catches up on the work of
-/// retention, which they do more slowly than the log.
-const MAX_ERASURES: usize = 8192;
+/// With more records than this in their queue, the views are behind. That happens while a servidor catches up, because they take
+/// records more slowly than the log.
+const MAX_QUEUED: usize = 32_768;
+
+/// An erasure counts as this many records, since every read looks at those that wait.
+const ERASURE: usize = 4;
 
 /// The views, and the records that they do not have yet.
 #[derive(Debug)]
@@ -36,14 +39,16 @@ pub(crate) struct Indexing {
     due: Option<Instant>,
     read_at: Option<Instant>,
     erase_within: Duration,
-    /// The erasures that the views have been given and have not indexed yet.
-    erasures: Arc<AtomicUsize>,
+    /// The records that the views have been given and have not indexed yet, without `uncounted`.
+    queued: Arc<AtomicUsize>,
+    /// Records are counted in steps, because the end of each step is the end of a transaction.
+    uncounted: usize,
 }
 
 impl Indexing {
     pub(crate) fn new(views: Views, erase_within: Duration) -> Self {
-        let (updates, erasures) = Default::default();
-        Self { views, updates, applied: 0, due: None, read_at: None, erase_within, erasures }
+        let (updates, queued) = Default::default();
+        Self { views, updates, applied: 0, due: None, read_at: None, erase_within, queued, uncounted: 0 }
     }
 
     /// Adds the records of all accepted entries up to `applied`.
@@ -95,19 +100,19 @@ impl Indexing {
 
     /// Whether no more entries should be applied for now, because the queue of the views would fill the memory.
     pub(crate) fn is_behind(&self) -> bool {
-        self.erasures.load(Ordering::Relaxed) > MAX_ERASURES
+        self.queued.load(Ordering::Relaxed) > MAX_QUEUED
     }
 
     fn flush(&mut self) {
         if self.due.take().is_none() {
             return;
         }
-        let count: usize = self.updates.iter().map(|update| update.erases.len()).sum();
+        self.uncounted += self.updates.iter().map(|update| 1 + ERASURE * update.erases.len()).sum::<usize>();
         self.views.index(std::mem::take(&mut self.updates), self.applied);
-        if count > 0 {
-            let erasures = Arc::clone(&self.erasures);
-            erasures.fetch_add(count, Ordering::Relaxed);
-            self.views.tables(|_| (), move |_| _ = erasures.fetch_sub(count, Ordering::Relaxed));
+        if self.uncounted >= MAX_QUEUED / 4 {
+            let (count, queued) = (std::mem::take(&mut self.uncounted), Arc::clone(&self.queued));
+            queued.fetch_add(count, Ordering::Relaxed);
+            self.views.tables(|_| (), move |_| _ = queued.fetch_sub(count, Ordering::Relaxed));
         }
     }
 }
@@ -126,7 +131,30 @@ fn due(now: Instant, read_at: Option<Instant>) -> Instant {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::mpsc::channel;
+
+    use papo_store::Store;
+
     use super::*;
+
+    #[test]
+    fn views_are_behind_while_too_many_records_wait() {
+        let folder = tempfile::tempdir().unwrap();
+        let threads = Store::open(folder.path()).unwrap().start(drop).unwrap();
+        let mut indexing = Indexing::new(threads.views, Duration::MAX);
+        let (resume, resumed) = channel::<()>();
+        indexing.views().tables(|_| (), move |_| _ = resumed.recv());
+        indexing.add(vec![ViewUpdate::default(); MAX_QUEUED], 0);
+        assert!(!indexing.is_behind());
+        indexing.add(vec![ViewUpdate::default(); MAX_QUEUED / 4], 0);
+        assert!(indexing.is_behind() && indexing.deadline().is_some());
+
+        drop(resume);
+        let (done, indexed) = channel();
+        indexing.views().tables(|_| (), move |_| done.send(()).unwrap());
+        indexed.recv().unwrap();
+        assert!(!indexing.is_behind());
+    }
 
     #[test]
     fn records_gather_longer_only_while_nobody_reads() {
