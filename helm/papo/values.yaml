@@ -96,7 +96,7 @@ broker:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/kubernetes.md
+  # -- What its container needs, and may take. How it was measured: docs/performance.md
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 128Mi }
@@ -153,7 +153,7 @@ proxy:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/kubernetes.md
+  # -- What its container needs, and may take. How it was measured: docs/performance.md
   resources:
     requests: { cpu: 50m, memory: 16Mi }
     limits: { memory: 96Mi }
@@ -230,7 +230,7 @@ gateway:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. It admits only the open pages that the limit holds: 1400 in 128Mi, 5000 in 360Mi
+  # -- What its container needs, and may take. It admits only the open pages that the limit holds: 1000 in 128Mi, 5000 in 480Mi
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 128Mi }
@@ -274,7 +274,7 @@ referencia:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/kubernetes.md
+  # -- What its container needs, and may take. How it was measured: docs/performance.md
   resources:
     requests: { cpu: 10m, memory: 8Mi }
     limits: { memory: 16Mi }
@@ -345,7 +345,7 @@ servidor:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/kubernetes.md
+  # -- What its container needs, and may take. How it was measured: docs/performance.md
   resources:
     requests: { cpu: 100m, memory: 48Mi }
     limits: { memory: 160Mi }
@@ -397,7 +397,7 @@ cliente:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/kubernetes.md
+  # -- What its container needs, and may take. How it was measured: docs/performance.md
   resources:
     requests: { cpu: 10m, memory: 16Mi }
     limits: { memory: 48Mi }
@@ -440,7 +440,7 @@ clienteAutomatico:
   existingConfigMap: ""
   # -- Take the settings file from this Secret (key `settings.yaml`) instead
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/kubernetes.md
+  # -- What its container needs, and may take. How it was measured: docs/performance.md
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 128Mi }

@@ -6,7 +6,7 @@ const MIB: u64 = 1024 * KIB;
 /// What a gateway needs however few use it: the program, its threads' heaps, and the chunks of files on their way.
 const FIXED: u64 = 40 * MIB;
 /// An open page or event stream, with its socket in the kernel and its share of the spare connections.
-const PAGE: u64 = 56 * KIB;
+const PAGE: u64 = 78 * KIB;
 /// What a page needs besides if the gateway itself ends TLS.
 const TLS: u64 = 16 * KIB;
 /// The buffers of one transfer, here and in the kernel.
@@ -66,8 +66,8 @@ mod tests {
 
     #[test]
     fn the_documented_figures_hold() {
-        assert_eq!(Capacity::of(128 * MIB, false).pages / 100, 14);
-        assert!(Capacity::of(360 * MIB, false).pages >= 5000);
+        assert_eq!(Capacity::of(128 * MIB, false).pages / 100, 10);
+        assert!(Capacity::of(480 * MIB, false).pages >= 5000);
         let large = Capacity::of(u64::MAX, false);
         assert_eq!((large.pages, large.uploads, large.downloads, large.previews), (10_000, 64, 256, 64));
     }
