@@ -42,6 +42,11 @@ pub struct GatewaySettings {
     #[arg(long, value_name = "N", default_value_t = 1000)]
     #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
     pub connections_per_address: u32,
+    /// Logins from one client address at once; 0 is no limit. After that it gets a sixtieth of them, rounded up, each second.
+    /// Single sign-on counts twice
+    #[arg(long, value_name = "N", default_value_t = 120)]
+    #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
+    pub logins_per_address: u32,
     /// Requests per second with one token, to the API or a hook; 0 is no limit. A burst may have five times as many
     #[arg(long, value_name = "N", default_value_t = 100)]
     #[arg(value_parser = clap::value_parser!(u32).range(0..=1_000_000))]

@@ -13,9 +13,9 @@ use tokio::time::sleep;
 
 use crate::GatewaySettings;
 
-/// The login limit for each address: two per second, with bursts of twenty. All users in a school or an office may
-/// share one address.
-const LOGINS: RateLimit = RateLimit::per_second(2, 20);
+/// In how many seconds an address regains all its logins. A whole office may share one address, and arrive together. Somebody
+/// who guesses passwords soon has only this slow rate.
+const LOGINS_REGAINED: u32 = 60;
 
 /// The request limit for each page: a hundred per second, with bursts of two hundred. A page that sends faster is read more slowly, since
 /// all pages share the gateway's connections to the brokers.
@@ -39,7 +39,7 @@ pub(super) struct Limits {
     pages: Arc<()>,
     shares: Mutex<Shares>,
     clock: Clock,
-    logins: Mutex<Buckets<Home>>,
+    logins: Option<Mutex<Buckets<Home>>>,
     calls: Rates,
     transfers: Rates,
     hasher: RandomState,
@@ -81,7 +81,7 @@ impl Limits {
             pages: Arc::default(),
             shares: Mutex::new(Shares::new(Share::of_clients(per_address))),
             clock: Clock::start(),
-            logins: Mutex::new(Buckets::new(LOGINS)),
+            logins: login_limit(settings.logins_per_address).map(Buckets::new).map(Mutex::new),
             calls: rates(1),
             transfers: rates(FILES),
             hasher: RandomState::new(),
@@ -122,7 +122,7 @@ impl Limits {
 
     /// Counts a login. Returns false if there were too many from this address.
     pub(super) fn admits_login(&self, home: Home) -> bool {
-        lock(&self.logins).take(self.clock.now().instant, &home)
+        self.logins.as_ref().is_none_or(|all| lock(all).take(self.clock.now().instant, &home))
     }
 
     /// Like [`Limits::admits_login`], with the reason.
@@ -165,6 +165,10 @@ impl Limits {
     }
 }
 
+fn login_limit(at_once: u32) -> Option<RateLimit> {
+    RateLimit::new(at_once.div_ceil(LOGINS_REGAINED), at_once)
+}
+
 fn too_many(english: &'static str, portuguese: &'static str) -> Failure {
     let failure = Failure::explained(None, Reason::RateLimited, portuguese).in_english(english);
     Failure { retry_after: Some(Duration::from_secs(1)), ..failure }
@@ -178,4 +182,24 @@ impl Drop for Place {
 
 fn lock<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
     state.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_core::clock::Instant;
+
+    use super::*;
+
+    #[test]
+    fn many_may_log_in_at_once_but_guessing_stays_slow() {
+        for (at_once, each_second) in [(1, 1), (120, 2), (600, 10)] {
+            let (limit, mut bucket) = (login_limit(at_once).expect("it is a limit"), Bucket::default());
+            let mut admitted = |second| {
+                let now = Instant::ZERO + Duration::from_secs(second);
+                (0..1000).map(|_| u32::from(bucket.take(now, limit))).sum::<u32>()
+            };
+            assert_eq!([admitted(1), admitted(2), admitted(3)], [at_once, each_second, each_second]);
+        }
+        assert_eq!(login_limit(0), None);
+    }
 }

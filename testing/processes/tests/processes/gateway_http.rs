@@ -197,8 +197,28 @@ fn plain_http_through_a_proxy_leads_to_https() {
 }
 
 #[test]
+fn thirty_people_of_one_office_log_in_at_once() {
+    let (_cluster, gateway) = start(&[]);
+    let people: Vec<String> = (0..30).map(|number| format!("person{number}")).collect();
+    for register in [true, false] {
+        std::thread::scope(|scope| {
+            for user in &people {
+                let id = format!("{user}-{register}");
+                let login =
+                    json!({ "user": user, "password": PASSWORD, "register": register, "request_id": id });
+                let gateway = &gateway;
+                scope.spawn(move || {
+                    let answer = Jar::default().ask(gateway, "POST", &login);
+                    assert_eq!(answer.status, 200, "{user}: {}", answer.body);
+                });
+            }
+        });
+    }
+}
+
+#[test]
 fn behind_two_proxies_each_client_has_its_own_limit_of_logins() {
-    let (_cluster, gateway) = start(&["--behind-proxy", "--proxy-hops=2"]);
+    let (_cluster, gateway) = start(&["--behind-proxy", "--proxy-hops=2", "--logins-per-address=20"]);
     let is_limited = |forged: u32, client: u32| {
         let addresses =
             format!("x-forwarded-for: 192.0.2.{}, 198.51.100.{client}:4711, 10.0.0.1", forged % 200);
