@@ -178,7 +178,9 @@ impl Ask {
 fn needs_user(body: &Body) -> bool {
     match body {
         Body::Write(operation) => operation.handler().requester() != Requester::Anybody,
-        Body::Read(query) => query.handler().audience() == Audience::Authenticated,
+        Body::Read(query) => {
+            matches!(query.handler().audience(), Audience::Authenticated | Audience::AuthenticatedOrOperator)
+        }
         Body::Invitation { .. } => true,
         _ => false,
     }

@@ -109,11 +109,11 @@ pub struct Shown {
     pub record: Arc<Record>,
     /// The conversation it belongs to.
     pub to: ConversationName,
-    /// Whether it was fetched later instead of being delivered when it happened.
+    /// Whether it was fetched later instead of being delivered when it happened. Never true with `own`.
     pub missed: bool,
-    /// The id of the request that caused it, if this session made that request. The record proves that the request is
-    /// stored, whatever its outcome was. The user's own *private* messages arrive only when missed messages are
-    /// fetched.
+    /// The id of the request that caused it, if this session made that request, or the one that it resumes saw it confirmed.
+    /// The record proves that the request is stored, whatever its outcome was. The user's own *private* messages arrive
+    /// only when missed messages are fetched.
     pub own: Option<RequestId>,
 }
 

@@ -81,7 +81,7 @@ pub fn event(event: &Event) -> Value {
         Event::Signal(it) => signal(it),
         Event::Answered(answered) => answer(answered),
         Event::Progress(saved) => {
-            let positions = Saved { token: String::new(), ..saved.clone() };
+            let positions = Saved { token: String::new(), written: Default::default(), ..saved.clone() };
             // A string, since it is opaque to its reader and JavaScript cannot represent its numbers.
             json!({ "event": "progress", "positions": json!(positions).to_string() })
         }

@@ -37,4 +37,8 @@ pub struct Saved {
     /// If the chat no longer has one of them, it was restored from a backup.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub delivered: BTreeMap<String, (Index, WallTime)>,
+    /// The ids of the user's writes that were confirmed, but whose records have not arrived, by index. The next session
+    /// fetches those records, and must know that the user has not missed them.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub written: BTreeMap<Index, String>,
 }

@@ -21,6 +21,9 @@ use crate::{Event, RequestOutcome, Saved};
 /// How often the session token is renewed.
 const RENEWAL: Duration = Duration::from_secs(24 * 3600);
 
+/// With this many writes in [`Account::written`], a page is fetched, which keeps the saved state small.
+const MANY_WRITTEN: usize = 64;
+
 /// The account that the session is logged in to.
 #[derive(Debug)]
 pub(super) struct Account {
@@ -41,6 +44,8 @@ pub(super) struct Account {
     pub(super) catching_up: bool,
     /// The index of the latest message that a page brought before its delivery arrived.
     pub(super) overdue: Option<Index>,
+    /// See [`Saved::written`].
+    pub(super) written: BTreeMap<Index, String>,
 }
 
 impl Account {
@@ -94,6 +99,7 @@ impl Session {
             let channel = channel.to_owned();
             self.out.push_back(Output::Tell(Event::Following { channel, after }));
         }
+        saved.written.values().for_each(|request| self.own.insert(request.as_str().into()));
         self.account = Some(Account {
             user,
             token: if token.is_empty() { saved.token } else { token },
@@ -106,6 +112,7 @@ impl Session {
             missed: 0,
             catching_up: true,
             overdue: None,
+            written: saved.written,
         });
         self.progressed = true;
         self.sync(now);
@@ -128,6 +135,18 @@ impl Session {
             account.renewed = self.time;
             self.open(now, Purpose::Renewal, Body::Write(Login::default().into()), None);
         }
+    }
+
+    /// Notes a write whose answer has come before its record.
+    pub(super) fn await_record(&mut self, now: Now, index: Index, request: String) {
+        let Some(account) = self.account.as_mut().filter(|account| index > account.stream.complete()) else {
+            return;
+        };
+        account.written.insert(index, request);
+        if account.written.len() >= MANY_WRITTEN {
+            self.pulse.sync_now(now.instant);
+        }
+        self.progressed = true;
     }
 
     pub(super) fn note_membership(&mut self, index: Index) {
@@ -231,11 +250,9 @@ impl Session {
         self.progressed |= progress;
         let mut show = Vec::new();
         account.stream.page(page, self.time, &mut show);
+        account.written.retain(|index, _| *index > account.stream.complete());
         let late = show.len();
         let missed = account.catching_up;
-        if missed {
-            account.missed += show.iter().filter(|record| record.operation.text().is_some()).count() as u64;
-        }
         let again = more && progress;
         let whole = !again && account.stream.release(&mut show) && !more;
         let lost = if missed { false } else { account.check_delivery(&show[..late]) };

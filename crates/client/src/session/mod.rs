@@ -169,6 +169,13 @@ impl Session {
         let outcome = match reply.answer {
             Ok(answer) => {
                 self.time = reply.time;
+                if let (Purpose::Asked(request, Effect::None), None) = (&call.purpose, call_stored_at)
+                    && service.is_write()
+                    && self.options.progress
+                {
+                    let request = request.to_string();
+                    self.await_record(now, reply.index, request);
+                }
                 RequestOutcome::Stored(answer)
             }
             Err(failure) if failure.reason.is_worth_a_retry() => {
@@ -351,6 +358,7 @@ impl Session {
             token: account.token.clone(),
             cluster: account.cluster.clone(),
             seen: self.seen,
+            written: account.written.clone(),
             ..Saved::default()
         };
         account.stream.save(&mut saved);
@@ -500,6 +508,11 @@ impl Session {
         // Ids are published with the records, so others can use them, too.
         let is_mine = self.account.as_ref().is_some_and(|account| account.user.display == record.from);
         let own = record.request_id.as_deref().filter(|_| is_mine).and_then(|id| self.own.find(id));
+        let missed = missed && own.is_none();
+        if let Some(account) = &mut self.account {
+            account.written.remove(&record.index);
+            account.missed += u64::from(missed && record.operation.text().is_some());
+        }
         if let Some(request) = &own
             && let Some(id) = self.calls.by_request(request.as_str())
         {

@@ -212,7 +212,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                     person.ask(id, ask);
                 }
                 match unsaid.tick() {
-                    Some(Word::Positions(positions)) => relay.text(&Event::Progress(positions)),
+                    Some(Word::Positions(positions)) => relay.text(&Event::Progress(*positions)),
                     Some(Word::Ping) => Utf8Bytes::from_static(r#"{"event":"ping"}"#),
                     None => continue,
                 }
@@ -238,7 +238,7 @@ struct Unsaid {
 
 /// A periodic message.
 enum Word {
-    Positions(Saved),
+    Positions(Box<Saved>),
     Ping,
 }
 
@@ -254,7 +254,7 @@ impl Unsaid {
 
     fn tick(&mut self) -> Option<Word> {
         self.silence += 1;
-        let positions = self.positions.take().map(Word::Positions);
+        let positions = self.positions.take().map(Box::new).map(Word::Positions);
         positions.or_else(|| (self.silence >= PING).then_some(Word::Ping))
     }
 }

@@ -6,7 +6,7 @@ use papo_core::chat::query::{Query, Sync};
 use papo_wire::reply::{Answer, Reason, SyncPage};
 use papo_wire::request::Body;
 
-use crate::session::harness::{Harness, done, in_channel, in_private, join, page, welcome};
+use crate::session::harness::{Harness, done, in_channel, in_private, join, page, publish, welcome};
 
 fn geral() -> Vec<String> {
     vec!["geral".to_owned()]
@@ -165,4 +165,54 @@ fn an_imported_message_from_the_future_is_no_restore() {
     let [first, second, missed, last] = [11, 14, 15, 20].map(|index| in_channel(index, "geral"));
     harness.answer_last(20, page(20, vec![first, rewritten(12), second, missed, last], geral()));
     assert_eq!(harness.shown(), [15, 20]);
+}
+
+/// A session in `geral` that reports its progress, and has caught up to index 10.
+fn reporting() -> Harness {
+    let mut harness = Harness::with(SessionOptions { progress: true, ..SessionOptions::default() });
+    harness.ask("login", Ask::login("ana"));
+    harness.answer_last(10, welcome("token"));
+    harness.answer_last(10, page(10, Vec::new(), geral()));
+    harness.pass(Duration::from_millis(250));
+    harness.answer_last(10, page(10, Vec::new(), geral()));
+    harness.clear();
+    harness
+}
+
+fn written(index: u64, request: &str) -> papo_client::Record {
+    let request_id = Some(request.to_owned());
+    papo_client::Record { from: "ana".to_owned(), request_id, ..in_channel(index, "geral") }
+}
+
+#[test]
+fn a_message_that_was_confirmed_but_not_delivered_is_not_missed_by_the_next_session() {
+    let mut first = reporting();
+    first.ask("mine", publish("geral", "oi"));
+    first.answer_last(12, done());
+    let [Event::Answered(_), Event::Progress(saved)] = first.events.as_slice() else {
+        panic!("{:?}", first.events)
+    };
+    let (user, saved) = ("ana".to_owned(), Some(saved.clone()));
+    let mut next = Harness::new();
+    next.ask("login", Ask::Login { user, saved, password: None, invitation: None, register: true });
+    next.answer_last(13, welcome("token"));
+    let records = vec![in_channel(11, "geral"), written(12, "mine"), written(13, "from another device")];
+    next.answer_last(13, page(13, records, geral()));
+    let shown: Vec<_> = next.messages().map(|shown| (shown.missed, shown.own.is_some())).collect();
+    assert_eq!(shown, [(true, false), (false, true), (true, false)]);
+    assert!(next.events.contains(&Event::CaughtUp { upto: 13, missed: 2 }));
+    assert!(next.session.saved().expect("it is logged in").written.is_empty());
+}
+
+#[test]
+fn writes_whose_records_never_come_do_not_pile_up_in_the_state() {
+    let mut harness = reporting();
+    for index in 11..=74 {
+        harness.ask(&index.to_string(), publish("not followed", "oi"));
+        harness.answer_last(index, done());
+    }
+    harness.pass(Duration::ZERO);
+    assert_eq!(harness.syncs(), [10]);
+    harness.answer_last(74, page(74, Vec::new(), geral()));
+    assert!(harness.session.saved().expect("it is logged in").written.is_empty());
 }
