@@ -4,6 +4,7 @@
 //! They share the [`Controller`] behind a lock. Output is printed under the same lock, so that it appears in the order of events.
 
 mod input;
+mod post;
 mod transfers;
 
 use std::fs;
@@ -19,15 +20,15 @@ use papo_wire::Secret;
 
 use self::input::Input;
 use crate::complete::complete;
-use crate::controller::{Controller, Notice, Options};
-use crate::language::Language;
+use crate::controller::{Controller, Notice, Options, TokenSource};
+use crate::language::{Language, say};
 use crate::output::{OutputFormat, Paint, Text};
 use crate::settings::ClienteSettings;
 use crate::signals::{self, Signal};
 use crate::state::StateDir;
 use crate::terminal::{self, Assistant, Guard, Screen, Urgency};
-use crate::token;
 use crate::transfer::Protected;
+use crate::{container, token};
 
 /// Practically for ever.
 const FOR_EVER: Duration = Duration::from_secs(10 * 365 * 24 * 3600);
@@ -58,8 +59,10 @@ pub(crate) struct Shared {
 
 /// Runs the client until the user leaves.
 pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
-    let settings = boot.settings;
-    let at_terminal = terminal::is_terminal() && !settings.json;
+    let mut settings = boot.settings;
+    settings.broker = settings.local.brokers(&settings.broker);
+    settings.proxy = settings.local.proxies(&settings.proxy);
+    let at_terminal = terminal::is_terminal() && !settings.json && !settings.post;
     let guard = Guard::new();
     let variable = |name: &str| std::env::var(name).ok();
     Language::choose(settings.language, variable);
@@ -67,6 +70,13 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
     let state = StateDir::new(settings.state.clone(), |name| std::env::var_os(name).map(Into::into));
 
     let (password, token) = credentials(&settings)?;
+    let message = settings.post.then(|| post::Message::read(&settings, token.is_some())).transpose()?;
+    if state.is_none() && token.is_none() {
+        warn_of_no_state();
+    }
+    let unlogged_client =
+        container::unlogged_client(std::process::id(), settings.stay, variable).filter(|_| at_terminal);
+    let is_guest = settings.post || is_beside_logged_client(state.as_ref(), unlogged_client.is_some());
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let (handle, events) = Client::start(&boot.context, &chat)?;
     let (start_job, jobs) = mpsc::channel();
@@ -78,7 +88,8 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
             channel: settings.channel.clone(),
             password,
             login_patience: (at_terminal || settings.stay).then_some(FOR_EVER),
-            is_logged: at_terminal && is_main_of_container(settings.stay),
+            unlogged_client,
+            is_guest,
             home: std::env::home_dir(),
             jobs: Some(start_job),
         },
@@ -102,6 +113,10 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
         keep_time(&shared)?;
     }
     tell_events(&shared, events)?;
+    if let Some(message) = message {
+        // Signals keep their usual effect: a run that is stopped must not exit with 0.
+        return message.post(&shared, token, settings.user);
+    }
     let own = [
         state.as_ref().map(StateDir::root),
         settings.password_file.as_deref(),
@@ -112,7 +127,7 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
     hear_signals(&shared, guard, settings.stay)?;
 
     let stay = settings.stay;
-    let mut input = Input::new(Arc::clone(&shared), settings, paint, state);
+    let mut input = Input::new(Arc::clone(&shared), settings, paint, state.filter(|_| !is_guest));
     input.begin(token);
     input.run();
     // A person at a terminal has already seen the failures.
@@ -120,10 +135,22 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
     if failed { Err(Failure::failed("some commands failed")) } else { Ok(()) }
 }
 
-/// Whether this is the client that people attach to. Its container's log keeps all that it prints.
-fn is_main_of_container(stay: bool) -> bool {
-    // The containers of a pod may share their processes.
-    std::process::id() == 1 || stay && std::env::var_os("KUBERNETES_SERVICE_HOST").is_some()
+fn warn_of_no_state() {
+    let text = say!(
+        "sem HOME, o login não pode ser guardado, e um nome sem senha se perde ao sair. Use --state PASTA.",
+        "without HOME the login cannot be kept, and a name without a password is lost when you leave. Use --state DIR."
+    );
+    eprintln!("cliente: {text}");
+}
+
+/// Whether another client, whose screen is logged, uses the state directory. If this is that client, it marks the directory.
+fn is_beside_logged_client(state: Option<&StateDir>, is_logged: bool) -> bool {
+    let Some(state) = state else { return false };
+    if is_logged && let Err(error) = state.note_logged_client() {
+        // The login reports a directory that cannot be written.
+        tracing::debug!(%error, "cannot mark the state directory");
+    }
+    !is_logged && state.has_logged_client()
 }
 
 /// Reads the password and the token that the settings give.
@@ -214,6 +241,15 @@ impl Shared {
         let result = act(&mut controller);
         self.tell(&mut controller);
         result
+    }
+
+    /// Logs in the user given by the settings, or the user of an interrupted run.
+    fn log_in(&self, token: Option<Secret>, user: Option<String>) {
+        self.with(|controller| match (token, user) {
+            (Some(token), user) => controller.log_in_with_token(token, TokenSource::Settings, user),
+            (None, Some(user)) => controller.log_in(&user),
+            (None, None) => controller.come_back(),
+        });
     }
 
     /// Waits until the controller is not busy. Returns false after `limit` or on Ctrl-C.

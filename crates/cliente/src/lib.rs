@@ -6,7 +6,8 @@
 //! * `terminal`: reads lines and prints output, so that arriving messages never disturb the line being typed.
 //! * `state`: what is kept between runs. `language`: Portuguese or English. `token`: keeps tokens off the screen.
 //! * `transfer`: sends and saves files. `paths`: reads their paths from a line.
-//! * `app`: the threads.
+//! * `container`: whether the screen is a container's log.
+//! * `app`: the threads, and `--post`.
 //!
 //! Not done: several users at a time. Unanswered requests are not retried by the next run. They may have been stored,
 //! in which case the next run shows them.
@@ -14,6 +15,7 @@
 mod app;
 mod command;
 mod complete;
+mod container;
 mod controller;
 mod emoji;
 mod invitation;
@@ -42,4 +44,9 @@ pub fn main() -> ExitCode {
         arguments.push("--log-level=off".into());
     }
     papo_service::run_tool_from(arguments, app::run)
+}
+
+/// The program's command line, for shell completions.
+pub fn command() -> clap::Command {
+    papo_service::tool_command::<settings::ClienteSettings>()
 }

@@ -1,7 +1,7 @@
 use std::path::PathBuf;
 
 use papo_core::log::NameKind;
-use papo_service::{Mistake, Settings};
+use papo_service::{LocalChat, Mistake, Settings};
 use papo_transport::HostPort;
 use papo_wire::names;
 
@@ -30,6 +30,9 @@ use crate::token;
 /// lines. It exits at the end of its input, with code 1 if a command failed. With --stay it keeps printing messages
 /// instead.
 ///
+/// With --post, all of its input is one message, whatever the lines begin with. The exit code is 0 only if the message is
+/// confirmed. Incoming messages are left for the next run without --post.
+///
 /// Your login survives restarts: the state directory, readable by you only, keeps the session and how far you have
 /// read. With a password (`/password`) you can log in from anywhere.
 ///
@@ -39,11 +42,11 @@ use crate::token;
 #[derive(Clone, Debug, clap::Parser)]
 #[command(name = "cliente", version, after_long_help = AFTER)]
 pub(crate) struct ClienteSettings {
-    /// Brokers, as host:port, separated by commas. All addresses of each name are used, one at a time
-    #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:5557", value_delimiter = ',')]
+    /// Brokers, as host:port, separated by commas. All addresses of each name are used, one at a time [default: 127.0.0.1:5557]
+    #[arg(long, value_name = "HOST:PORT", value_delimiter = ',')]
     pub(crate) broker: Vec<HostPort>,
-    /// Proxies, as host:port, separated by commas. The client listens to all addresses of each name
-    #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:5556", value_delimiter = ',')]
+    /// Proxies, as host:port, separated by commas. The client listens to all addresses of each name [default: 127.0.0.1:5556]
+    #[arg(long, value_name = "HOST:PORT", value_delimiter = ',')]
     pub(crate) proxy: Vec<HostPort>,
     /// Log in as this user. By default, the user of an interrupted run is logged in again
     #[arg(long, value_name = "NAME")]
@@ -58,6 +61,12 @@ pub(crate) struct ClienteSettings {
     /// Channel to enter after the login; created if missing
     #[arg(long, value_name = "NAME")]
     pub(crate) channel: Option<String>,
+    /// Send all of standard input as one message, to --channel or --to, and exit
+    #[arg(long)]
+    pub(crate) post: bool,
+    /// With --post: the person who gets the message, in private
+    #[arg(long, value_name = "NAME")]
+    pub(crate) to: Option<String>,
     /// Directory for sessions and the input history [default: $XDG_STATE_HOME/papo, or ~/.local/state/papo]
     #[arg(long, value_name = "DIR")]
     pub(crate) state: Option<PathBuf>,
@@ -70,6 +79,8 @@ pub(crate) struct ClienteSettings {
     /// Print one JSON object per line instead of text (see below), even at a terminal
     #[arg(long)]
     pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) local: LocalChat,
 }
 
 const AFTER: &str = "\
@@ -81,6 +92,8 @@ Examples:
   printf 'publish geral bom dia\\n' | cliente --user ana
   echo '/upload report.pdf the numbers' | cliente --user ana --channel geral
   echo 'deployed' | cliente --token-file token --channel geral
+  df -h | cliente --token-file token --channel geral --post
+  cliente --user ana --to bia --post <notes.txt
   cliente --user ana --channel geral --json --stay </dev/null | jq -r '.text // empty'
 
 JSON events (--json): each has `event`, and
@@ -151,6 +164,7 @@ JSON events (--json): each has `event`, and
   emoji               emoji: each with emoji, name, shortcodes
   invitation          user (null if it is for anybody), invitation
   session_rejected    reason, description: the session is no longer valid
+  warning             text: something that the user should know; nothing has failed
   error               text: a line that could not be executed; if a transfer failed,
                       also transfer and reason (the chat's, or io, not_a_file,
                       changed, protected)
@@ -166,12 +180,23 @@ impl Settings for ClienteSettings {
         } else if let Some(Err(error)) = self.user.as_deref().map(|name| names::parse(NameKind::User, name)) {
             mistakes.push(Mistake::new("user", error.to_string()));
         }
-        if self.channel.as_deref().is_some_and(token::is_in) {
-            mistakes.push(Mistake::new("channel", "that is a token, not a name"));
-        } else if let Some(Err(error)) =
-            self.channel.as_deref().map(|name| names::parse(NameKind::Channel, name))
+        for (key, kind, name) in
+            [("channel", NameKind::Channel, &self.channel), ("to", NameKind::User, &self.to)]
         {
-            mistakes.push(Mistake::new("channel", error.to_string()));
+            if name.as_deref().is_some_and(token::is_in) {
+                mistakes.push(Mistake::new(key, "that is a token, not a name"));
+            } else if let Some(Err(error)) = name.as_deref().map(|name| names::parse(kind, name)) {
+                mistakes.push(Mistake::new(key, error.to_string()));
+            }
+        }
+        if self.post && self.channel.is_some() == self.to.is_some() {
+            mistakes.push(Mistake::new("post", "needs either --channel or --to"));
+        }
+        if self.post && self.stay {
+            mistakes.push(Mistake::new("post", "exits after its message, so it does not go with --stay"));
+        }
+        if self.to.is_some() && !self.post {
+            mistakes.push(Mistake::new("to", "needs --post"));
         }
         mistakes
     }

@@ -19,6 +19,12 @@ use serde::{Deserialize, Serialize};
 /// The maximum number of clusters remembered per user.
 const CLUSTERS: usize = 8;
 
+/// The maximum number of writes remembered while the positions stand still.
+const WRITTEN: usize = 4096;
+
+/// The file that marks the directory of a client whose screen is logged.
+const LOGGED: &str = "logged";
+
 /// The state directory.
 #[derive(Clone, Debug)]
 pub(crate) struct StateDir {
@@ -67,6 +73,17 @@ impl StateDir {
     pub(crate) fn create(&self) -> io::Result<()> {
         let mut builder = fs::DirBuilder::new();
         builder.recursive(true).mode(0o700).create(self.root.join("users"))
+    }
+
+    /// Notes that a client whose screen is logged uses this directory.
+    pub(crate) fn note_logged_client(&self) -> io::Result<()> {
+        self.create()?;
+        fs::write(self.root.join(LOGGED), "")
+    }
+
+    /// Whether such a client uses it. That one would print the lines in the history, and the messages of the last user.
+    pub(crate) fn has_logged_client(&self) -> bool {
+        self.root.join(LOGGED).exists()
     }
 
     /// The user of the last run, if they did not log out.
@@ -121,6 +138,21 @@ impl UserState {
     pub(crate) fn note_positions(&mut self, saved: Saved) {
         let old = self.saved.iter().find(|old| old.cluster == saved.cluster);
         self.note(Saved { token: old.map(|old| old.token.clone()).unwrap_or_default(), ..saved });
+    }
+
+    /// Returns the session with the positions that were saved before, so that what has arrived since is still to be shown.
+    pub(crate) fn with_old_positions(&self, saved: Saved) -> Saved {
+        let Some(old) = self.saved.iter().find(|old| old.cluster == saved.cluster) else { return saved };
+        Saved { token: saved.token, seen: saved.seen, ..old.clone() }
+    }
+
+    /// Notes a confirmed write in the latest session, whose positions may not cover it yet.
+    pub(crate) fn note_written(&mut self, index: u64, request: String) {
+        let Some(Saved { written, .. }) = self.saved.first_mut() else { return };
+        written.insert(index, request);
+        while written.len() > WRITTEN {
+            written.pop_first();
+        }
     }
 
     /// Adds a session as the latest one, and removes the old one of the same cluster.

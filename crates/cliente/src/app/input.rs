@@ -9,7 +9,7 @@ use papo_wire::Secret;
 
 use super::{FINAL_OUTPUT, FOR_EVER, Shared};
 use crate::command::{Line, without_colours};
-use crate::controller::{Controller, Flow, Question, TokenSource};
+use crate::controller::{Controller, Flow, Question};
 use crate::language::say;
 use crate::output::Paint;
 use crate::settings::ClienteSettings;
@@ -62,14 +62,9 @@ impl Input {
         input
     }
 
-    /// Logs in the user given by the settings, or the user of an interrupted run.
+    /// Logs in, and waits for the result.
     pub(super) fn begin(&mut self, token: Option<Secret>) {
-        let user = self.settings.user.clone();
-        self.shared.with(|controller| match (token, user) {
-            (Some(token), user) => controller.log_in_with_token(token, TokenSource::Settings, user),
-            (None, Some(user)) => controller.log_in(&user),
-            (None, None) => controller.come_back(),
-        });
+        self.shared.log_in(token, self.settings.user.clone());
         self.wait();
     }
 

@@ -191,6 +191,8 @@ impl<C: Chat> Controller<C> {
             }
             if let Pending::Do(own, _) = &pending {
                 self.done(answered.index, own, done);
+                self.note_written(answered.index, &answered.request);
+                self.confirm_post();
             }
         }
         match (pending, answered.outcome) {

@@ -15,7 +15,7 @@ use super::tokens::{self, TokenSource};
 use super::{Chat, Controller, Notice, Question};
 use crate::known::Names;
 use crate::language::say;
-use crate::state::{UserFile, UserState};
+use crate::state::{StateDir, UserFile, UserState};
 use crate::{invitation, token};
 
 /// The minimum length of a new password, in characters.
@@ -95,12 +95,17 @@ impl Me {
 impl<C: Chat> Controller<C> {
     /// Logs in the user of an interrupted run, unless another process on this machine runs as that user.
     pub(crate) fn come_back(&mut self) {
-        let Some(dir) = &self.options.state else { return };
+        let Some(dir) = self.resumed_from() else { return };
         let Some(user) = dir.current() else { return };
         let free = dir.open(&user).is_ok_and(|(state, file)| !file.is_shared() && !state.saved.is_empty());
         if free {
             self.log_in(&user);
         }
+    }
+
+    /// Where the user of an interrupted run is noted.
+    fn resumed_from(&self) -> Option<&StateDir> {
+        self.options.state.as_ref().filter(|_| !self.options.is_guest)
     }
 
     /// Logs in with the saved session of the user, or for the first time.
@@ -241,6 +246,14 @@ impl<C: Chat> Controller<C> {
         self.busy = None;
     }
 
+    /// Notes a confirmed write without waiting for the session's next positions: a script ends as soon as it has the answer.
+    pub(super) fn note_written(&mut self, index: u64, request: &RequestId) {
+        if let Some(me) = &mut self.me {
+            me.state.note_written(index, request.to_string());
+            me.unwritten = true;
+        }
+    }
+
     /// Saves the state, if it has changed.
     pub(crate) fn save(&mut self) {
         // Messages that are held back do not count as shown.
@@ -299,7 +312,7 @@ impl<C: Chat> Controller<C> {
     pub(super) fn is_at_home(&mut self) {
         let Some(me) = &self.me else { return };
         let user = me.name.clone();
-        if let Some(dir) = &self.options.state
+        if let Some(dir) = self.resumed_from()
             && me.file.as_ref().is_some_and(|file| !file.is_shared())
             && me.token != Some(TokenSource::Settings)
             && let Err(error) = dir.set_current(Some(&user))
@@ -308,6 +321,7 @@ impl<C: Chat> Controller<C> {
         }
         self.known.users.insert(&user);
         self.notices.push(Notice::LoggedIn { user });
+        self.warn_of_log();
         self.ask(Pending::Features { after_login: true });
         // These names are needed for completion.
         self.ask(Pending::Background(Users {}.into()));
@@ -405,7 +419,7 @@ impl<C: Chat> Controller<C> {
     }
 
     fn forget_current(&mut self) {
-        if let Some(dir) = &self.options.state
+        if let Some(dir) = self.resumed_from()
             && let Err(error) = dir.set_current(None)
         {
             self.cannot_keep(&error);
@@ -417,7 +431,7 @@ impl<C: Chat> Controller<C> {
         if std::mem::replace(&mut self.unkept, true) {
             return;
         }
-        self.notices.push(Notice::Remark(say!(
+        self.notices.push(Notice::Warning(say!(
             "Não consegui guardar a sessão ({error}): ela não vai sobreviver a um reinício.",
             "I could not save the session ({error}): it will not survive a restart."
         )));

@@ -238,6 +238,7 @@ impl<C: Chat> Controller<C> {
             Operation::SendMessage(SendMessage { dst, .. }) => {
                 // A private conversation is never the current one. The user has read it if they answer.
                 self.mark_shown(&ConversationName::User(dst.display().to_owned()));
+                self.warn_of_log();
                 index
             }
             Operation::EditMessage(edit) => edit.target,

@@ -6,12 +6,14 @@
 
 mod answers;
 mod bell;
+mod logged;
 mod logins;
 mod markers;
 mod messages;
 mod notice;
 mod pages;
 mod pending;
+mod post;
 mod presence;
 mod removal;
 mod search;
@@ -41,6 +43,7 @@ pub(crate) use self::notice::Notice;
 pub(crate) use self::pages::PageKind;
 use self::pages::PageQuery;
 use self::pending::{HistoryQuery, Pending, is_speech};
+use self::post::Post;
 use self::team::PeopleQuery;
 pub(crate) use self::tokens::TokenSource;
 use self::transfers::Transfers;
@@ -96,8 +99,10 @@ pub(crate) struct Options {
     pub(crate) password: Option<Secret>,
     /// Timeout for logins. `None` for the same as for other requests.
     pub(crate) login_patience: Option<Duration>,
-    /// Whether the screen is copied to a log, so that it must not show a new token.
-    pub(crate) is_logged: bool,
+    /// If the screen is copied to a log: the command that starts a client whose screen is not.
+    pub(crate) unlogged_client: Option<String>,
+    /// Whether the login to resume belongs to another client. This one neither resumes nor changes it.
+    pub(crate) is_guest: bool,
     /// What `~` means in a path.
     pub(crate) home: Option<PathBuf>,
     /// Where transfers are carried out. Their reports go to [`Controller::reported`].
@@ -144,6 +149,8 @@ pub(crate) struct Controller<C: Chat> {
     /// When the person last typed anything.
     active_at: Instant,
     transfers: Transfers,
+    /// Present if this run only posts one message.
+    post: Option<Post>,
 }
 
 /// A question whose answer must not be echoed.
@@ -193,6 +200,7 @@ impl<C: Chat> Controller<C> {
             now: Instant::now(),
             active_at: Instant::now(),
             transfers: Transfers::default(),
+            post: None,
         }
     }
 
@@ -254,7 +262,7 @@ impl<C: Chat> Controller<C> {
 
     /// Whether a request of the user is unanswered, or missed messages are still being fetched.
     pub(crate) fn is_waiting(&self) -> bool {
-        self.me.as_ref().is_some_and(|me| me.catching_up)
+        self.me.as_ref().is_some_and(|me| me.catching_up && self.post.is_none())
             || !self.pending.values().all(Pending::is_quiet)
             || self.is_learning()
             || (self.is_marking() || self.transfers.holds_script()) && !self.interactive
@@ -481,6 +489,7 @@ impl<C: Chat> Controller<C> {
         if session != self.session {
             return;
         }
+        let Some(event) = self.leave_unread(event) else { return };
         match event {
             Event::Connected => {
                 let again = self.connected.replace(true) == Some(false);

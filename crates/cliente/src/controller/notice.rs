@@ -147,6 +147,8 @@ pub(crate) enum Notice {
     },
     /// An invalid line.
     Mistake(String),
+    /// Something that the user should know, though nothing has failed.
+    Warning(String),
     /// A text for people, which JSON output omits.
     Remark(String),
 }

@@ -448,6 +448,21 @@ fn state() -> (tempfile::TempDir, StateDir) {
     (temp, dir)
 }
 
+#[test]
+fn a_confirmed_message_is_saved_even_if_the_run_ends_at_its_answer() {
+    let (_temp, dir) = state();
+    let mut harness = Harness::new(Options { state: Some(dir.clone()), ..Options::default() });
+    harness.enter("login ana");
+    harness.welcome("token");
+    harness.tell(Event::Progress(saved("token")));
+    harness.enter("publish geral oi");
+    let (request, _) = harness.last();
+    harness.succeed();
+    harness.controller.log_out();
+    let (state, _) = dir.open("ana").expect("it opens");
+    assert_eq!(state.saved[0].written, [(9, request.to_string())].into());
+}
+
 fn saved(token: &str) -> Saved {
     let (user, cluster) = ("ana".to_owned(), token.to_owned());
     Saved { user, token: token.to_owned(), cluster, complete: 7, ..Saved::default() }

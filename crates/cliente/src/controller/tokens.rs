@@ -4,7 +4,7 @@
 //! in a new session, brings the positions.
 
 use papo_client::operation::OperationReply;
-use papo_client::{Ask, Failure, Operation, Reason, RequestId, Saved};
+use papo_client::{Ask, Failure, Reason, RequestId, Saved};
 use papo_wire::{Secret, names};
 
 use super::pending::{Login, Pending};
@@ -82,21 +82,6 @@ impl<C: Chat> Controller<C> {
             }
         }
         true
-    }
-
-    /// Refuses to create a token on a screen that is copied to a log.
-    pub(super) fn keep_secret_from_log(&self, operation: &Operation) -> Result<(), String> {
-        let creates = matches!(
-            operation,
-            Operation::CreateBot(_) | Operation::CreateToken(_) | Operation::CreateHook(_)
-        );
-        if !(creates && self.options.is_logged) {
-            return Ok(());
-        }
-        Err(say!(
-            "Esta tela vai para o log do contêiner, e o token iria junto. Use a página, ou outro cliente: kubectl exec -it deploy/papo-cliente -- cliente, ou docker compose exec cliente cliente",
-            "This screen goes to the container's log, and so would the token. Use the page, or another client: kubectl exec -it deploy/papo-cliente -- cliente, or docker compose exec cliente cliente"
-        ))
     }
 
     /// Whether the user logged in with a token.

@@ -83,6 +83,7 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         Notice::TransferFailed { number, problem, .. } => {
             json!({ "event": "error", "text": problem.text, "transfer": number, "reason": problem.reason })
         }
+        Notice::Warning(text) => json!({ "event": "warning", "text": text }),
         Notice::Mistake(text) => json!({ "event": "error", "text": text }),
     };
     Some(clean::json(&object.to_string()))

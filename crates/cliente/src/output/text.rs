@@ -187,6 +187,7 @@ impl Writer<'_> {
                 self.text.paint.bad(&format!("✗ {}: {}", failed.said(), clean::line(&problem.text)))
             }
             Notice::Mistake(text) => self.text.paint.bad(&format!("✗ {}", clean::lines(text, INDENT))),
+            Notice::Warning(text) => self.text.paint.open(&clean::lines(text, "")),
             Notice::Remark(text) => clean::lines(text, ""),
         })
     }

@@ -5,10 +5,12 @@
 mod fake;
 
 mod cluster;
+mod container;
 mod files;
 mod harness;
 mod json;
 mod lines;
+mod post;
 mod restart;
 mod team;
 mod terminal;

@@ -113,3 +113,35 @@ fn an_unwritable_directory_only_prevents_saving_the_session() {
     assert_eq!(lines.iter().filter(|line| line.contains("Não consegui guardar a sessão")).count(), 1);
     assert_eq!(harness.fake.chat().texts().len(), 1);
 }
+
+#[test]
+fn a_script_never_misses_its_own_earlier_messages() {
+    let harness = Harness::new();
+    harness.fake.chat().add_user("bia");
+    // So every run ends before its message is delivered, as on a busy machine.
+    harness.fake.silence_proxy(0, true);
+    for (line, text) in [("um\n", "um"), ("/msg bia dois\n", "dois"), ("três\n", "três"), ("fim\n", "fim")]
+    {
+        let (lines, status) = harness.run(&["--user", "ana", "--channel", "geral"], line);
+        assert!(status.success(), "{lines:#?}");
+        let others =
+            |line: &&String| line.contains("esteve fora") || !line.starts_with('*') && !line.contains(text);
+        assert_eq!(lines.iter().find(others), None, "{lines:#?}");
+    }
+    assert_eq!(harness.fake.chat().texts(), ["um", "dois", "três", "fim"]);
+}
+
+#[test]
+fn without_a_home_the_user_is_warned_that_the_login_is_not_kept() {
+    let harness = Harness::new();
+    let warning = |arguments: &[&str]| {
+        let output = harness.command(arguments).env_remove("HOME").output().expect("it runs");
+        assert!(output.status.success(), "{output:?}");
+        String::from_utf8(output.stderr).expect("it is text")
+    };
+    assert!(warning(&["--user", "ana"]).contains("o login não pode ser guardado"));
+    assert!(warning(&["--user", "bia", "--json", "--language", "en"]).contains("the login cannot be kept"));
+    assert!(
+        !warning(&["--user", "caio", "--state", &harness.home.path().to_string_lossy()]).contains("HOME")
+    );
+}

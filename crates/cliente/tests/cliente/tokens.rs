@@ -42,7 +42,6 @@ fn a_bot_logs_in_with_its_token_and_resumes_until_that_is_revoked() {
     let state = fs::read_to_string(cluster.folder().join("ci/users/ci.json")).expect("it is saved");
     assert!(!state.contains("papo_") && !cluster.folder().join("ci/current").exists(), "{state}");
 
-    // A script may end before its own message is delivered, so only what it has fetched is certain to count as shown.
     store(&mut ana, "well done");
     let (printed, _) = run(&cluster, &secret(&first), &[], "");
     assert!(printed.contains("ana: well done"), "{printed}");
@@ -63,6 +62,20 @@ fn a_bot_logs_in_with_its_token_and_resumes_until_that_is_revoked() {
     store(&mut ana, &format!("/revoke-token {}", first["id"]));
     let (printed, succeeded) = run(&cluster, &secret(&first), &[], "");
     assert!(!succeeded && printed.contains("it was revoked"), "{printed}");
+}
+
+#[test]
+fn a_bot_posts_its_input_to_a_channel_and_to_a_person() {
+    let cluster = cluster();
+    let mut ana = script(&cluster, "ana", "ana");
+    store(&mut ana, "/bot ci");
+    let token = secret(&ana.event("answer"));
+    for (flag, key, name) in [("--channel", "channel", "geral"), ("--to", "to", "ana")] {
+        let (printed, succeeded) = run(&cluster, &token, &["--post", flag, name], "full:\n/var\n");
+        assert!(succeeded, "{printed}");
+        let message = ana.event("message");
+        assert_eq!([&message["from"], &message[key], &message["text"]], ["ci", name, "full:\n/var"]);
+    }
 }
 
 #[test]

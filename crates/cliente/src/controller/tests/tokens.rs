@@ -77,7 +77,7 @@ fn a_servidor_that_knows_no_tokens_is_explained() {
 #[test]
 fn no_token_is_created_on_a_screen_that_is_logged() {
     let mut harness = Harness::in_geral(true);
-    harness.controller.options.is_logged = true;
+    harness.controller.options.unlogged_client = Some("another client".to_owned());
     for line in ["/token laptop", "/bot ci", "/bot-token ci again", "/hook alerts"] {
         harness.enter(line);
         assert!(harness.lines()[0].contains("log do contêiner"), "{line}");
