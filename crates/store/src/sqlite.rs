@@ -129,6 +129,9 @@ fn open(path: &Path, flags: OpenFlags) -> Result<Connection, DiskError> {
     // Before a statement changes many rows, SQLite saves the old ones. By default it does that in a file outside the data directory, which
     // it deletes, texts included, without overwriting it.
     connection.pragma_update(None, "temp_store", "MEMORY")?;
+    // On macOS a plain fsync leaves the data in the drive's cache. Other systems ignore these two.
+    connection.pragma_update(None, "fullfsync", true)?;
+    connection.pragma_update(None, "checkpoint_fullfsync", true)?;
     // The file is only data: nothing in it is executed, and oversized cells are noticed when a page is read.
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_DEFENSIVE, true)?;
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_TRUSTED_SCHEMA, false)?;

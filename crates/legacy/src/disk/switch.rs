@@ -37,6 +37,7 @@ pub(super) fn take(step: Step, dir: &Path) -> Result<(), Cause> {
 fn merge_wal(dir: &Path) -> Result<(), Cause> {
     let log = Connection::open_with_flags(dir.join(LOG), OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     log.pragma_update(None, "synchronous", "FULL")?;
+    log.pragma_update(None, "checkpoint_fullfsync", true)?;
     log.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?;
     log.close().map_err(|(_, error)| error)?;
     if dir.join("log.db-wal").try_exists()? {

@@ -287,6 +287,7 @@ mod tests {
         };
         const FULL: i64 = 2;
         assert_eq!(setting("synchronous"), FULL);
+        assert_eq!([setting("fullfsync"), setting("checkpoint_fullfsync")], [1, 1], "macOS needs these");
         assert_eq!(setting("wal_autocheckpoint"), 0);
     }
 
