@@ -2,20 +2,22 @@
 
 use std::time::Duration;
 
-/// Parses a whole number with its unit: `250ms`, `5s`, `2m` or `1h`. For `#[arg(value_parser = papo_service::duration)]`.
+use jiff::fmt::friendly::SpanParser;
+
+/// Parses a duration such as `250ms`, `5s`, `2m` or `1h30m`. For `#[arg(value_parser = papo_service::duration)]`.
 pub fn duration(text: &str) -> Result<Duration, String> {
-    const RIGHT: &str = "a whole number and its unit, as in 250ms, 5s, 2m or 1h";
-    let digits = text.len() - text.trim_start_matches(|c: char| c.is_ascii_digit()).len();
-    let (number, unit) = text.split_at(digits);
-    let number: u64 = number.parse().map_err(|_| RIGHT.to_owned())?;
-    let millis = match unit {
-        "ms" => Some(number),
-        "s" => number.checked_mul(1_000),
-        "m" => number.checked_mul(60_000),
-        "h" => number.checked_mul(3_600_000),
-        _ => return Err(RIGHT.to_owned()),
-    };
-    millis.map(Duration::from_millis).ok_or_else(|| "too long".to_owned())
+    const RIGHT: &str = "a number and its unit, as in 250ms, 5s, 2m or 1h30m";
+    // jiff reads only about twenty digits, leading zeros included.
+    let zeros = text.len() - text.trim_start_matches('0').len();
+    let text = if zeros > 2 { &text[zeros - 1..] } else { text };
+    let duration = SpanParser::new().parse_unsigned_duration(text).map_err(|_| RIGHT)?;
+    if duration > Duration::from_millis(u64::MAX) {
+        Err("too long".to_owned())
+    } else if !duration.subsec_nanos().is_multiple_of(1_000_000) {
+        Err("at least 1ms, and no fraction of it".to_owned())
+    } else {
+        Ok(duration)
+    }
 }
 
 /// Writes a duration for people, with its largest units.
@@ -31,6 +33,9 @@ pub fn span(span: Duration) -> String {
 
 #[cfg(test)]
 mod tests {
+    use proptest::prelude::*;
+    use proptest::sample::select;
+
     use super::*;
 
     #[test]
@@ -42,11 +47,40 @@ mod tests {
     }
 
     #[test]
+    fn units_can_be_combined_and_divided() {
+        assert_eq!(duration("1h30m"), Ok(Duration::from_mins(90)));
+        assert_eq!(duration("1.5s"), Ok(Duration::from_millis(1500)));
+    }
+
+    #[test]
     fn anything_else_is_an_error() {
-        for wrong in
-            ["", "5", "s", "-1s", "1.5s", "5 s", "5d", "99999999999999999999s", "9999999999999999999h"]
-        {
+        let too_long = ["99999999999999999999s", "9999999999999999999h", "18446744073709552s"];
+        for wrong in ["", "5", "s", "-1s", "1s ago", "5d", "500us"].into_iter().chain(too_long) {
             assert!(duration(wrong).is_err(), "{wrong} was taken");
+        }
+    }
+
+    proptest! {
+        #![proptest_config(papo_fuzz::cases(2048))]
+
+        /// Releases accept any digits with one of these units, as long as the milliseconds fit into 64 bits.
+        #[test]
+        fn what_releases_accept_keeps_its_meaning(
+            zeros in prop_oneof![Just(0), 0..30_usize],
+            millis in prop_oneof![Just(0), Just(u64::MAX), any::<u64>()],
+            shift in prop_oneof![Just(0), 0..64_u32],
+            (unit, size) in select(vec![("ms", 1_u64), ("s", 1000), ("m", 60_000), ("h", 3_600_000)]),
+        ) {
+            let number = (millis >> shift) / size;
+            let text = format!("{}{number}{unit}", "0".repeat(zeros));
+            prop_assert_eq!(duration(&text), Ok(Duration::from_millis(number * size)), "{}", text);
+        }
+
+        #[test]
+        fn no_text_causes_a_panic(text in "[0-9hmsdµ.,:+ -]{0,30}|\\PC*") {
+            if let Ok(parsed) = duration(&text) {
+                prop_assert_eq!(duration(&format!("{}ms", parsed.as_millis())), Ok(parsed));
+            }
         }
     }
 }
