@@ -67,7 +67,9 @@ impl Dispatcher {
         }
         let excluded = |link| request.excludes(link);
         let next = self.links.choose(now, Room::Any, excluded);
-        let Some(link) = next.or_else(|| self.links.reader(now, excluded).filter(|_| !request.writes)) else {
+        let Some(link) =
+            next.or_else(|| self.links.reader(now, excluded).filter(|_| !request.kind.may_write()))
+        else {
             return false;
         };
         self.counters.retry(Retry::Elsewhere);

@@ -53,7 +53,7 @@ impl Dispatcher {
         let key = self.requests.open(now, path, payload, kind);
         self.deadlines.set(now, key);
         let request = self.requests.get(key).expect("it was just opened");
-        if request.writes {
+        if request.kind.may_write() {
             self.connections.writes(now, request.path.connection(), key);
         }
         self.place(now, key);
@@ -65,12 +65,15 @@ impl Dispatcher {
             return self.place_behind(now, key, before);
         }
         let request = self.requests.get(key).expect("only open requests are placed");
-        let usual =
-            if request.writes || request.kind == Kind::Live { self.links.coordinator() } else { None };
+        let usual = if request.kind.may_write() || request.kind == Kind::Live {
+            self.links.coordinator()
+        } else {
+            None
+        };
         let usual = usual.filter(|link| self.links.takes(now, *link) && !request.excludes(*link));
         let excluded = |link| request.excludes(link);
         let chosen = usual.or_else(|| self.links.choose(now, Room::Any, excluded));
-        match chosen.or_else(|| self.links.reader(now, excluded).filter(|_| !request.writes)) {
+        match chosen.or_else(|| self.links.reader(now, excluded).filter(|_| !request.kind.may_write())) {
             Some(link) => self.send(now, key, link),
             None if request.was_refused() => {
                 let pause = FIRST_PAUSE * 2u32.pow(request.rounds.min(MOST_DOUBLINGS));
@@ -104,7 +107,7 @@ impl Dispatcher {
 
     /// Returns the previous write of the same connection, if it is not answered yet.
     pub(super) fn write_before(&self, key: Key) -> Option<Key> {
-        let request = self.requests.get(key).filter(|request| request.writes)?;
+        let request = self.requests.get(key).filter(|request| request.kind.may_write())?;
         self.connections.write_before(request.path.connection(), key)
     }
 
@@ -160,8 +163,11 @@ impl Dispatcher {
             self.place(now, key);
         }
         while let Some(link) = self.links.reader(now, |_| false)
-            && let Some(key) =
-                self.waiting.iter().find(|key| !self.requests.get(**key).is_some_and(|it| it.writes)).copied()
+            && let Some(key) = self
+                .waiting
+                .iter()
+                .find(|key| !self.requests.get(**key).is_some_and(|it| it.kind.may_write()))
+                .copied()
         {
             self.waiting.remove(&key);
             self.send(now, key, link);
@@ -171,7 +177,7 @@ impl Dispatcher {
     pub(super) fn close(&mut self, key: Key) -> Option<OpenRequest> {
         let request = self.requests.close(key)?;
         self.waiting.remove(&key);
-        if request.writes {
+        if request.kind.may_write() {
             self.connections.written(request.path.connection(), key);
         }
         for link in request.open_links() {
@@ -182,9 +188,9 @@ impl Dispatcher {
 
     pub(super) fn give_up_on(&mut self, now: Now, key: Key) {
         let Some(request) = self.close(key) else { return };
-        let why = if request.writes && request.may_be_ordered() {
+        let why = if request.kind.may_write() && request.may_be_ordered() {
             Refusal::Unknown
-        } else if request.writes && self.links.can_only_be_read() {
+        } else if request.kind.may_write() && self.links.can_only_be_read() {
             Refusal::ReadOnly
         } else {
             Refusal::Unavailable

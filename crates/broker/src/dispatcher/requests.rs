@@ -48,8 +48,6 @@ pub(crate) enum TryState {
 pub(crate) struct OpenRequest {
     pub(crate) path: ReplyPath,
     pub(crate) payload: Vec<u8>,
-    /// Whether the request may change the log.
-    pub(crate) writes: bool,
     pub(crate) kind: Kind,
     pub(crate) arrived: Instant,
     /// The lowest index that its answer must reflect.
@@ -173,7 +171,6 @@ impl Requests {
         self.downloads += usize::from(kind == Kind::Download);
         let request = OpenRequest {
             path,
-            writes: kind.may_write(),
             kind,
             payload,
             arrived: now,

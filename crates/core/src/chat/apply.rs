@@ -100,9 +100,7 @@ impl ChatState {
         };
         if let Some(key) = key {
             let recorded = RecordedOutcome { index: entry.index, outcome: result.outcome };
-            if self.cluster_version >= 2
-                && matches!(entry.payload, Payload::Imported { .. } | Payload::Restore(_))
-            {
+            if self.cluster_version >= 2 && entry.payload.is_imported() {
                 self.dedup_table.remember_import(key, recorded);
             } else {
                 self.dedup_table.remember(key, recorded);

@@ -88,6 +88,11 @@ impl Payload {
         }
     }
 
+    /// Whether it comes from another system or from a backup.
+    pub(crate) fn is_imported(&self) -> bool {
+        matches!(self, Self::Imported { .. } | Self::Restore(_))
+    }
+
     /// Whether the reply to its author includes a session.
     pub(crate) fn gives_a_session(&self) -> bool {
         matches!(self, Self::Chat(operation) if operation.handler().gives_a_session())

@@ -4,7 +4,6 @@
 use super::follower::Follower;
 use super::{Message, Replica, RoleState, SharedState, Submission, WriteRequest};
 use crate::clock::Now;
-use crate::log::Payload;
 
 /// The maximum number of writes in one message, and their approximate maximum size in bytes. Both are far
 /// below what the transport accepts.
@@ -67,7 +66,7 @@ fn split_by_size(writes: Vec<WriteRequest>) -> Vec<Vec<WriteRequest>> {
     let (mut bytes, mut follows_import) = (0, false);
     for write in writes {
         let size = write.payload.approximate_size();
-        let is_import = matches!(write.payload, Payload::Imported { .. } | Payload::Restore(_));
+        let is_import = write.payload.is_imported();
         let times = if is_import && follows_import { 2 } else { 1 };
         follows_import = is_import;
         let fits = |len| len < times * SUBMIT_WRITES && bytes + size <= times * SUBMIT_BYTES;
@@ -88,7 +87,7 @@ mod tests {
     use super::*;
     use crate::chat::operation::SendMessage;
     use crate::clock::{Lamport, WallTime};
-    use crate::log::{RequestId, Salt};
+    use crate::log::{Payload, RequestId, Salt};
 
     fn write(counter: u64, letters: usize) -> WriteRequest {
         let message = SendMessage::new("bruno".into(), "o".repeat(letters).into());
