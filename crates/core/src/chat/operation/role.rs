@@ -3,11 +3,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::accounts::Role;
+use crate::chat::bots::OPERATOR;
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
-/// Appoints or dismisses an administrator. The author is one. A dismissal also revokes that person's invitation links.
+/// Appoints or dismisses an administrator. The author is one, or an operator. A dismissal also revokes that person's invitation links.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetRole {
     /// The user, who may be the author.
@@ -22,7 +23,7 @@ impl OperationHandler for SetRole {
     }
 
     fn requester(&self) -> Requester {
-        Requester::Authenticated
+        Requester::AuthenticatedOrOperator
     }
 
     fn author_key(&self) -> &'static str {
@@ -34,7 +35,10 @@ impl OperationHandler for SetRole {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.require_admin(context)?;
+        let is_operator = context.author == OPERATOR;
+        if !is_operator {
+            chat.require_admin(context)?;
+        }
         chat.users.require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         let role = chat.accounts.role(user);
@@ -42,11 +46,16 @@ impl OperationHandler for SetRole {
             _ if context.is_restored => {}
             (true, _) if chat.accounts.password(user).is_none() => return Err(Refusal::NoPassword),
             (true, _) if chat.is_removed(user) || chat.is_bot(user) => return Err(Refusal::Denied),
+            // Even the last administrator: an operator can appoint another.
+            _ if is_operator => {}
             (false, Role::AdminByOperator) if user != context.author => return Err(Refusal::Denied),
             (false, _) if chat.accounts.admins().eq([user]) => return Err(Refusal::LastAdmin),
             _ => {}
         }
         chat.set_admin(user, self.admin);
+        if is_operator && self.admin {
+            chat.accounts.set_role(user, Role::AdminByOperator);
+        }
         Ok(())
     }
 }

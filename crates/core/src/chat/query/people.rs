@@ -66,7 +66,7 @@ pub struct Person {
 
 impl QueryHandler for People {
     fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+        Audience::AuthenticatedOrOperator
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {

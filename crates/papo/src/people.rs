@@ -1,0 +1,176 @@
+//! `papo people` and `role`: who has an account, and who administers the chat.
+//!
+//! They ask a servidor directly, which requires an operator's key.
+
+use std::ffi::OsString;
+use std::io::stdout;
+use std::process::ExitCode;
+
+use clap::ValueEnum;
+use papo_core::chat::Refusal;
+use papo_core::chat::operation::SetRole;
+use papo_core::chat::query::{self, Person, QueryReply};
+use papo_service::{Boot, Failure, Settings, columns, print_line};
+use papo_wire::reply::Answer;
+use papo_wire::request::Body;
+use serde_json::{Value, json};
+
+use crate::operator::{Operator, Servidores, checked, unexpected};
+
+/// List the accounts of people and bots, with their roles
+///
+/// People who were removed from the chat are listed too. Deleted accounts are not, because their names are erased. `papo tokens` lists
+/// the webhooks.
+#[derive(clap::Parser)]
+#[command(name = "papo people", version)]
+pub(crate) struct People {
+    /// Print JSON instead of a table
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+/// Make somebody an administrator, or take those rights away
+///
+/// This can dismiss any administrator, even the last one. No other administrator can dismiss one whom it appoints.
+#[derive(clap::Parser)]
+#[command(name = "papo role", version)]
+pub(crate) struct Role {
+    /// The name of the account, as `papo people` shows it
+    name: String,
+    /// Its role from now on
+    role: RoleName,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum RoleName {
+    /// Can invite and remove people, and delete messages
+    Admin,
+    /// Has no special rights
+    Member,
+}
+
+impl Settings for People {}
+impl Settings for Role {}
+
+pub(crate) fn people(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<People>| -> Result<(), Failure> {
+        let People { json, servidores } = boot.settings;
+        let mut operator = Operator::new(&boot.context, servidores)?;
+        let people = all_pages(|page| operator.send(Body::read(page)))?;
+        let text = if json { format!("{:#}", as_json(&people)) } else { table(&people) };
+        print_line(stdout(), text.trim_end());
+        Ok(())
+    })
+}
+
+pub(crate) fn role(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<Role>| -> Result<(), Failure> {
+        let Role { name, role, servidores } = boot.settings;
+        let admin = role == RoleName::Admin;
+        let operation = checked(SetRole { user: name.as_str().into(), admin })?;
+        Operator::new(&boot.context, servidores)?.write(operation, |refusal| match refusal {
+            Refusal::NoSuchUser => Some(format!("there is no account {name}; `papo people` lists them")),
+            Refusal::NoPassword => Some(format!(
+                "{name} has no password, which an administrator needs. They can set one with /password, or use an invitation \
+                 from `papo invite --admin NAME`"
+            )),
+            Refusal::Denied => Some(format!("{name} is a bot, or was removed from the chat")),
+            _ => None,
+        })?;
+        println!("{name} is {}.", if admin { "an administrator" } else { "a member, and no administrator" });
+        Ok(())
+    })
+}
+
+fn all_pages(
+    mut ask: impl FnMut(query::People) -> Result<Result<Answer, Refusal>, Failure>,
+) -> Result<Vec<Person>, Failure> {
+    let (mut people, mut after) = (Vec::new(), None);
+    loop {
+        let answer = ask(query::People { after })?.map_err(|refusal| Failure::failed(refusal.english()))?;
+        let Answer::Read(QueryReply::People(page)) = answer else { return Err(unexpected()) };
+        after = page.next;
+        people.extend(page.people);
+        if after.is_none() {
+            return Ok(people);
+        }
+    }
+}
+
+fn role_of(person: &Person) -> &'static str {
+    if person.admin { "admin" } else { "member" }
+}
+
+/// Unlike on the wire, everybody has every key.
+fn as_json(people: &[Person]) -> Value {
+    let entry = |person: &Person| {
+        let Person { user, display_name, by_operator, removed, bot, owner, sso, .. } = person;
+        json!({
+            "name": user, "display_name": display_name, "role": role_of(person), "by_operator": by_operator,
+            "bot": bot, "owner": owner, "removed": removed, "sso": sso,
+        })
+    };
+    json!({ "people": people.iter().map(entry).collect::<Vec<_>>() })
+}
+
+fn table(people: &[Person]) -> String {
+    let row = |person: &Person| {
+        let notes = [
+            person.display_name.as_ref().map(|name| format!("shown as {name:?}")),
+            person.by_operator.then(|| "appointed by an operator".to_owned()),
+            person.sso.then(|| "single sign-on".to_owned()),
+            person.owner.as_ref().map(|owner| format!("made by {owner}")),
+        ];
+        let notes = notes.into_iter().flatten().collect::<Vec<_>>().join(", ");
+        let kind = if person.bot { "bot" } else { "person" };
+        let state = if person.removed { "removed" } else { "active" };
+        [person.user.as_str(), role_of(person), kind, state, &notes].map(str::to_owned)
+    };
+    let head = ["NAME", "ROLE", "KIND", "STATE", "NOTES"].map(str::to_owned);
+    columns([head].into_iter().chain(people.iter().map(row)))
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_core::chat::query::PeoplePage;
+
+    use super::*;
+
+    fn person(user: &str) -> Person {
+        Person { user: user.to_owned(), ..Person::default() }
+    }
+
+    #[test]
+    fn every_page_is_read() {
+        let people = all_pages(|query::People { after }| {
+            let (user, next) = match after {
+                None => ("ana", Some(4)),
+                Some(4) => ("bia", Some(9)),
+                Some(_) => ("caio", None),
+            };
+            let page = PeoplePage { people: vec![person(user)], next };
+            Ok(Ok(Answer::Read(QueryReply::People(Box::new(page)))))
+        });
+        assert_eq!(people.expect("all pages come"), ["ana", "bia", "caio"].map(person));
+    }
+
+    #[test]
+    fn the_table_shows_roles_bots_and_who_was_removed() {
+        let people = [
+            Person { admin: true, by_operator: true, display_name: Some("Ana".to_owned()), ..person("ana") },
+            Person { removed: true, ..person("dora") },
+            Person { bot: true, owner: Some("ana".to_owned()), ..person("deploy") },
+        ];
+        let expected = [
+            "NAME    ROLE    KIND    STATE    NOTES",
+            "ana     admin   person  active   shown as \"Ana\", appointed by an operator",
+            "dora    member  person  removed",
+            "deploy  member  bot     active   made by ana",
+        ];
+        assert_eq!(table(&people).lines().collect::<Vec<_>>(), expected);
+    }
+}
