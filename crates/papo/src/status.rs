@@ -4,7 +4,6 @@ mod table;
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::process::ExitCode;
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
@@ -12,8 +11,8 @@ use std::time::{Duration, Instant, SystemTime};
 use papo_core::chat::Refusal;
 use papo_core::chat::operation::SendToChannel;
 use papo_core::log::Index;
-use papo_service::{Boot, Failure, Settings};
-use papo_transport::{HostPort, ZmqContext};
+use papo_service::{Boot, Failure, LocalChat, Settings};
+use papo_transport::{HostPort, KEYS_REMEDY, ZmqContext};
 use papo_wire::names;
 use papo_wire::reply::{Answer, PeerStatus, Reason, Role, Status};
 use papo_wire::request::{Body, Request};
@@ -22,18 +21,15 @@ use serde::Serialize;
 use crate::ask::{Client, hint};
 use crate::members;
 
-/// The client address of this machine's broker.
-const USUAL_BROKER: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::LOCALHOST), 5557);
-
 /// Shows which servidores are alive, which one coordinates, how far each has applied the log, and their clocks and disks
 ///
 /// Asks one servidor through a broker, and then directly every servidor that it knows. If no broker answers, it asks
-/// the servidores given by --servidor, or those on this machine.
+/// the servidores given by --servidor, or those on this machine. It also names who refuses whose keys.
 ///
 /// Exit codes: 0 there is a coordinator and every servidor answered, 1 otherwise, 64 usage, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo status", version)]
-struct StatusSettings {
+pub(crate) struct StatusSettings {
     /// Client addresses of the brokers [default: 127.0.0.1:5557]
     #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
     broker: Vec<HostPort>,
@@ -53,6 +49,8 @@ struct StatusSettings {
     /// Print JSON instead of a table
     #[arg(long)]
     json: bool,
+    #[command(flatten)]
+    local: LocalChat,
 }
 
 impl Settings for StatusSettings {}
@@ -75,8 +73,10 @@ struct Overview {
     /// Whether there is a coordinator and every servidor answered.
     healthy: bool,
     servidores: Vec<Row>,
-    /// The requests that failed, and why.
+    /// The requests that failed and why, and the keys that are refused.
     problems: Vec<String>,
+    #[serde(skip)]
+    are_keys_refused: bool,
 }
 
 /// A servidor.
@@ -113,7 +113,7 @@ fn show(boot: Boot<StatusSettings>) -> Result<(), Failure> {
     } else {
         print!("{}", table::render(&overview, SystemTime::now()));
     }
-    let hint = if overview.servidores.is_empty() { hint(&context) } else { "" };
+    let hint = if overview.servidores.is_empty() && !overview.are_keys_refused { hint(&context) } else { "" };
     overview.trouble().map_or(Ok(()), |trouble| Err(Failure::failed(trouble + hint)))
 }
 
@@ -122,19 +122,24 @@ impl Overview {
     fn trouble(&self) -> Option<String> {
         let missing: Vec<&str> =
             self.servidores.iter().filter(|row| !row.answered).map(|row| row.name.as_str()).collect();
-        match (self.healthy, &missing[..]) {
-            (true, _) => None,
-            (false, _) if self.servidores.is_empty() => Some("no servidor answered".to_owned()),
-            (false, []) => Some("there is no coordinator".to_owned()),
-            (false, missing) => Some(format!("no answer from {}", missing.join(", "))),
-        }
+        let trouble = match (self.healthy, &missing[..]) {
+            (true, _) => return None,
+            (false, _) if self.servidores.is_empty() => "no servidor answered".to_owned(),
+            (false, []) => "there is no coordinator".to_owned(),
+            (false, missing) => format!("no answer from {}", missing.join(", ")),
+        };
+        Some(if self.are_keys_refused {
+            format!("{trouble}, and keys are refused. {KEYS_REMEDY}")
+        } else {
+            trouble
+        })
     }
 }
 
 impl StatusSettings {
     /// The brokers given on the command line, or the one on this machine.
     fn brokers(&self) -> Vec<HostPort> {
-        if self.broker.is_empty() { vec![USUAL_BROKER.into()] } else { self.broker.clone() }
+        self.local.brokers(&self.broker)
     }
 }
 
@@ -157,17 +162,18 @@ fn look(context: &ZmqContext, settings: &StatusSettings) -> Overview {
     found.take(ask_one(context, &settings.brokers(), settings.timeout));
     found.ask_all(context, &settings.servidor, settings.timeout);
     if found.answered.is_empty() {
-        found.ask_all(context, &members::alone(), settings.timeout);
+        found.ask_all(context, &members::alone(&settings.local), settings.timeout);
     }
     // If a broker was given, an unrelated `papo local` on this machine must not answer.
     if found.answered.is_empty() && settings.broker.is_empty() {
-        found.ask_all(context, &members::of_papo_local(), settings.timeout);
+        found.ask_all(context, &members::of_papo_local(&settings.local), settings.timeout);
     }
     // A second round for servidores that are known only to those asked in the first.
     for _ in 0..2 {
         let unasked = found.unasked();
         found.ask_all(context, &unasked, settings.timeout);
     }
+    found.refused_by = context.refusals().of_our_keys(Duration::MAX);
     found.overview()
 }
 
@@ -177,6 +183,8 @@ struct StatusSearch {
     answered: BTreeMap<String, Status>,
     founders: Vec<String>,
     asked: Vec<HostPort>,
+    /// The addresses that have refused the keys of this command.
+    refused_by: Vec<String>,
     problems: Vec<String>,
 }
 
@@ -201,6 +209,17 @@ impl StatusSearch {
             Ok(status) => drop(self.answered.insert(status.name.clone(), status)),
             Err(failure) => self.problems.push(failure.to_string()),
         }
+    }
+
+    /// One sentence for each side that refuses keys or is refused.
+    fn refusals(&self) -> Vec<String> {
+        let mut sides = vec![("the keys of this command are refused by".to_owned(), &self.refused_by)];
+        for (name, status) in &self.answered {
+            sides.push((format!("the keys of {name} are refused by"), &status.keys_refused_by));
+            sides.push((format!("{name} refuses the keys of"), &status.refuses_keys_of));
+        }
+        sides.retain(|(_, addresses)| !addresses.is_empty());
+        sides.into_iter().map(|(side, addresses)| format!("{side} {}", addresses.join(", "))).collect()
     }
 
     /// The addresses of known servidores that were not asked yet.
@@ -246,6 +265,7 @@ impl StatusSearch {
         let cluster_version = self.answered.values().map(|status| status.cluster_version).max().unwrap_or(0);
         let builds = self.answered.values().map(|status| (status.supported_version, status.release.clone()));
         let (supported_version, release) = builds.max().unwrap_or_default();
+        let refusals = self.refusals();
         let mut answered = self.answered;
         let servidores: Vec<Row> = names
             .into_iter()
@@ -266,7 +286,8 @@ impl StatusSearch {
             release,
             healthy,
             servidores,
-            problems: self.problems,
+            are_keys_refused: !refusals.is_empty(),
+            problems: [self.problems, refusals].concat(),
         }
     }
 }

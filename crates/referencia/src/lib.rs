@@ -58,6 +58,11 @@ pub fn main() -> ExitCode {
     papo_service::run(serve)
 }
 
+/// The program's command line, for shell completions.
+pub fn command() -> clap::Command {
+    papo_service::service_command::<Referencia>()
+}
+
 fn serve(boot: Boot<Referencia>) -> Result<(), Failure> {
     let Boot { settings, shutdown, health, metrics, context, .. } = boot;
     let mut net = ZmqNet::new(&context)?;

@@ -61,6 +61,11 @@ pub fn main() -> ExitCode {
     papo_service::run(serve)
 }
 
+/// The program's command line, for shell completions.
+pub fn command() -> clap::Command {
+    papo_service::service_command::<Servidor>()
+}
+
 fn serve(boot: Boot<Servidor>) -> Result<(), Failure> {
     let place = InstanceLock::find(&boot.settings)?;
     let advertise = advertised(&boot.settings)?;

@@ -252,12 +252,12 @@ impl Metrics {
         self.coordinator_known.set(i64::from(status.coordinator.is_some()));
         self.epoch.set(int(status.epoch));
         self.member.set(i64::from(status.voters.iter().any(|voter| voter.id == status.me)));
-        self.members.set(int(status.voters.len() as u64));
-        self.desired.set(int(status.desired.len() as u64));
+        self.members.set(int(status.voters.len()));
+        self.desired.set(int(status.desired.len()));
         self.last.set(int(status.last));
         self.commit.set(int(status.commit));
         self.applied.set(int(status.applied));
-        self.waiting.set(int(status.waiting as u64));
+        self.waiting.set(int(status.waiting));
         let clock = status.clock.map(|(offset, bound)| (offset as f64 / 1e9, bound.as_secs_f64()));
         let (offset, bound) = clock.unwrap_or((f64::NAN, f64::NAN));
         self.offset.set(offset);
@@ -294,6 +294,6 @@ impl Peers {
     }
 }
 
-fn int(value: u64) -> i64 {
-    i64::try_from(value).unwrap_or(i64::MAX)
+pub(crate) fn int(value: impl TryInto<i64>) -> i64 {
+    value.try_into().unwrap_or(i64::MAX)
 }

@@ -87,6 +87,8 @@ pub struct About {
     pub started: Instant,
     /// Its progress, while it is far behind.
     pub catch_up: Option<papo_service::Progress>,
+    /// Where keys did not fit.
+    pub refusals: papo_transport::Refusals,
 }
 
 #[derive(Debug)]

@@ -29,7 +29,7 @@ use crate::cut::Cut;
 use crate::disk::{Measured, watch_disk};
 use crate::indexing::Indexing;
 use crate::links::Links;
-use crate::metrics::Metrics;
+use crate::metrics::{Metrics, int};
 use crate::notices::Notices;
 use crate::probes::Probes;
 use crate::proxies::Proxies;
@@ -143,7 +143,8 @@ impl<N: Net> Server<N> {
         let (log_reads_from, log_reads) = mpsc::channel();
         let metrics = Metrics::new(&boot.metrics);
         let disk = watch_disk(data, &boot.health, boot.shutdown.clone())?;
-        let about = About { own, disk: disk.clone(), started: clocks.now().instant, ..About::default() };
+        let (started, refusals) = (clocks.now().instant, boot.context.refusals().clone());
+        let about = About { own, disk: disk.clone(), started, refusals, ..About::default() };
         let requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone())
             .with_memory_limit(papo_service::memory_limit())
             .with_push(settings.push.guard())
@@ -353,9 +354,9 @@ impl<N: Net> Server<N> {
         let chat = self.replica.chat();
         self.metrics.show_request_ids(chat.request_ids(), self.requests.request_id_threshold(chat));
         let indexed = self.indexing.keep_search_index(self.replica.chat().cluster_version());
-        self.metrics.search_indexed.set(i64::try_from(indexed).unwrap_or(i64::MAX));
+        self.metrics.search_indexed.set(int(indexed));
         self.metrics.disk_owes(self.probes.backlog());
-        self.metrics.brokers.set(i64::try_from(self.brokers.alive()).unwrap_or(i64::MAX));
+        self.metrics.brokers.set(int(self.brokers.alive()));
         if let Some(usage) = self.disk.last() {
             let (chat, files) = (self.replica.chat(), self.replica.chat().file_usage());
             self.metrics.disk_usage(DiskUsage { used: usage.used + files.written, ..usage });

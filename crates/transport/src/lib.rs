@@ -6,7 +6,7 @@
 //!
 //! * [`Net`]: the sockets of one thread. [`Waker`]: how other threads wake it.
 //! * [`ZmqContext`], [`ZmqNet`]: the implementation with ZeroMQ.
-//! * [`Keys`]: authenticate services, operators and clients, and encrypt everything.
+//! * [`Keys`]: authenticate services, operators and clients, and encrypt everything. [`Refusals`]: where they did not fit.
 //! * [`HostPort`], [`Resolver`]: resolve names again and again, off the loop's thread. libzmq would resolve them in its
 //!   I/O thread, stall every other link meanwhile, and use the first address only.
 //! * [`Links`], [`FanOut`]: sockets that follow those addresses, one socket for each address or one for all.
@@ -22,6 +22,7 @@ mod host_port;
 mod keys;
 mod links;
 mod net;
+mod refusals;
 mod resolver;
 mod waker;
 mod zeromq;
@@ -33,6 +34,7 @@ pub use host_port::{HostPort, HostPortError};
 pub use keys::{Admits, KeyError, Keys, PublicKey, SecretKey};
 pub use links::{FanOut, LinkChanges, LinkError, Links};
 pub use net::{Audience, CLOSE_LINGER, Frames, Kind, Net, Share, SocketId, SocketOptions};
+pub use refusals::{KEYS_REMEDY, Refusals};
 pub use resolver::{Change, Lookup, Resolver, TargetId};
 pub use waker::Waker;
 pub use zeromq::{ZmqContext, ZmqNet};

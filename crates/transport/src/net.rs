@@ -153,7 +153,8 @@ pub trait Net {
     ///
     /// If the peer violates the protocol (by speaking another one, or using another security mechanism), libzmq gives
     /// up the link for good, without notice. So a link that stays silent must be opened again: with
-    /// [`crate::Links::reopen`], with [`crate::FanOut::reopen`], or by disconnecting and connecting.
+    /// [`crate::Links::reopen`], with [`crate::FanOut::reopen`], or by disconnecting and connecting. A peer that
+    /// refuses the keys is tried again every second, and what was queued for it is lost.
     ///
     /// # Errors
     /// Returns an error if the address can never be connected to.

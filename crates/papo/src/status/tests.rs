@@ -161,3 +161,30 @@ fn a_servidor_that_catches_up_shows_its_progress() {
     let line = "servidor-1 is catching up: 250000 of 1000000 entries (25 %), 5000 a second, 2 min left";
     assert!(text.contains(line) && text.matches("catching up").count() == 1, "{text}");
 }
+
+#[test]
+fn refused_keys_are_named_with_their_remedy() {
+    let refused = Status {
+        keys_refused_by: vec!["10.0.0.2:5570".to_owned(), "10.0.0.9:5558".to_owned()],
+        refuses_keys_of: vec!["10.0.0.2".to_owned()],
+        ..status("servidor-1", Role::Candidate, 9, 9, &[])
+    };
+    let overview =
+        StatusSearch { refused_by: vec!["10.0.0.9:5557".to_owned()], ..found(vec![refused]) }.overview();
+    let expected = [
+        "the keys of this command are refused by 10.0.0.9:5557",
+        "the keys of servidor-1 are refused by 10.0.0.2:5570, 10.0.0.9:5558",
+        "servidor-1 refuses the keys of 10.0.0.2",
+    ];
+    assert_eq!(overview.problems, expected);
+    assert!(overview.trouble().is_some_and(|trouble| trouble.ends_with(KEYS_REMEDY)));
+}
+
+#[test]
+fn a_refused_stranger_is_named_but_leaves_the_cluster_healthy() {
+    let all = ["servidor-1", "servidor-2", "servidor-3"];
+    let mut all = all.map(|name| status(name, Role::Follower, 9, 9, &[]));
+    (all[2].role, all[2].refuses_keys_of) = (Role::Coordinator, vec!["10.0.0.7".to_owned()]);
+    let overview = found(all.to_vec()).overview();
+    assert_eq!((overview.trouble(), overview.problems.len()), (None, 1));
+}

@@ -1,5 +1,7 @@
 //! Builds the answers that clients get: pages of history, exports, and the status of this servidor.
 
+use std::time::Duration;
+
 use papo_core::chat::query::SyncTopics;
 use papo_core::chat::{CLUSTER_VERSION, ChatState, Record};
 use papo_core::clock::Now;
@@ -9,10 +11,13 @@ use papo_store::{Records, Since, TimelinePage};
 use papo_wire::reply::{
     Answer, ExportPage, HistoryPage, MemberStatus, Message, PeerStatus, Status, SyncPage, fitting, size_bound,
 };
-use papo_wire::request::PageRange;
+use papo_wire::request::{PageRange, Sender};
 use papo_wire::timestamp;
 
 use super::About;
+
+/// For how long the status names a refusal of keys. Services that are refused try again every second.
+const RECENT_REFUSALS: Duration = Duration::from_secs(10);
 
 /// Returns a page of a conversation. A page that is too long for a reply is cut at the end where the next page starts.
 pub(super) fn history(chat: &ChatState, page: &TimelinePage, asked: PageRange) -> Answer {
@@ -77,7 +82,9 @@ pub(super) fn export(chat: &ChatState, records: &Records) -> Answer {
 }
 
 /// Returns the status of this servidor. `about` has what the replica does not know.
-pub(super) fn status(now: Now, replica: &Replica, about: &About) -> Status {
+pub(super) fn status(now: Now, replica: &Replica, about: &About, sender: Sender) -> Status {
+    // Clients must not learn the addresses of strangers.
+    let refusals_within = if sender >= Sender::Trusted { RECENT_REFUSALS } else { Duration::ZERO };
     let status = replica.status(now);
     let (used, free) = about.disk.last().map_or((0, 0), |usage| (usage.used, usage.free));
     let (offset, bound) = status.clock.unwrap_or_default();
@@ -126,6 +133,8 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About) -> Status {
         catch_up_to: about.catch_up.and_then(|progress| progress.total),
         catch_up_rate: about.catch_up.map(|progress| progress.rate.round() as u64),
         catch_up_seconds: about.catch_up.and_then(|progress| Some(progress.time_left()?.as_secs())),
+        keys_refused_by: about.refusals.of_our_keys(refusals_within),
+        refuses_keys_of: about.refusals.of_their_keys(refusals_within),
     }
 }
 

@@ -107,7 +107,10 @@ impl<B> ClientRequests<B> {
             Ok(Step::Records { after, limit }) => {
                 return self.queue_up(now, replica, token, Read::Records(RecordsQuery { after, limit }));
             }
-            Ok(Step::Status) => Ok(Answer::Status(Box::new(answers::status(now, replica, &self.about)))),
+            Ok(Step::Status) => {
+                let status = answers::status(now, replica, &self.about, request.access.sender);
+                Ok(Answer::Status(Box::new(status)))
+            }
             Ok(Step::Answer(answer)) => Ok(exchanged.restore(answer)),
             Err(reason) => Err(reason),
         };
@@ -240,6 +243,11 @@ impl<B> ClientRequests<B> {
         let pending = self.pending.get_mut(&done.token)?;
         match done.made {
             Made::Checked(checked) => {
+                // Guesses that were queued before the pause began must not be answered either.
+                let pause = self.guesses.pause(now.instant, pending.user());
+                if !pause.is_zero() {
+                    return self.turn_away(now, replica, done.token, pause);
+                }
                 pending.checked = Some(checked);
                 self.guesses.tried(now.instant, pending.user(), checked.right.is_some());
             }

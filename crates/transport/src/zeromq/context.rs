@@ -1,7 +1,9 @@
 use std::fmt;
 use std::sync::Arc;
+use std::sync::atomic::AtomicUsize;
 
 use crate::keys::{KeyError, Keys, supported};
+use crate::refusals::Refusals;
 
 /// What all nets of a process share: libzmq's I/O thread, and the keys if there are any.
 ///
@@ -11,6 +13,9 @@ use crate::keys::{KeyError, Keys, supported};
 pub struct ZmqContext {
     pub(super) context: zmq::Context,
     pub(super) keys: Option<Arc<Keys>>,
+    pub(super) refusals: Refusals,
+    /// How many of its sockets have a monitor.
+    pub(super) monitors: Arc<AtomicUsize>,
 }
 
 impl ZmqContext {
@@ -29,19 +34,25 @@ impl ZmqContext {
         if !supported() {
             return Err(KeyError::Unsupported);
         }
-        Ok(Self { context: zmq::Context::new(), keys: Some(Arc::new(keys)) })
+        Ok(Self { keys: Some(Arc::new(keys)), ..Self::default() })
     }
 
     /// Returns a context with the same keys and an I/O thread of its own.
     #[must_use]
     pub fn sibling(&self) -> Self {
-        Self { context: zmq::Context::new(), keys: self.keys.clone() }
+        Self { keys: self.keys.clone(), refusals: self.refusals.clone(), ..Self::default() }
     }
 
     /// Returns the previous key of the services, if this is one: a secret that they share, and that the next rotation discards.
     #[must_use]
     pub fn previous_secret(&self) -> Option<String> {
         Some(self.keys.as_ref()?.previous()?.reveal())
+    }
+
+    /// Returns the refusals of keys on the sockets of this context and its siblings.
+    #[must_use]
+    pub fn refusals(&self) -> &Refusals {
+        &self.refusals
     }
 
     /// Whether there are keys.

@@ -1,4 +1,5 @@
 mod context;
+mod monitor;
 mod net;
 mod options;
 mod signal;

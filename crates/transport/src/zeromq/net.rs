@@ -1,6 +1,5 @@
 use std::net::SocketAddr;
 use std::os::fd::RawFd;
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use tracing::error;
@@ -11,7 +10,7 @@ use super::options;
 use super::signal::Signal;
 use super::socket::Socket;
 use crate::error::{BindError, ConnectError, OpenError, SendError};
-use crate::keys::{Admits, Keys};
+use crate::keys::Admits;
 use crate::net::{Audience, Frames, Kind, Net, SocketId, SocketOptions};
 use crate::waker::Waker;
 use crate::zmtp::{Connections, Door, Publisher, Router, Side};
@@ -21,8 +20,7 @@ use crate::zmtp::{Connections, Door, Publisher, Router, Side};
 /// [`Net::wait`] polls the descriptors of all sockets with one system call. It checks a socket itself only if its
 /// descriptor is readable, or if the socket was used since the last check.
 pub struct ZmqNet {
-    context: zmq::Context,
-    keys: Option<Arc<Keys>>,
+    context: ZmqContext,
     signal: Signal,
     /// Ascending by id.
     slots: Vec<Slot>,
@@ -36,7 +34,7 @@ struct Slot {
 }
 
 enum Either {
-    Libzmq(Socket),
+    Libzmq(Box<Socket>),
     Router(Box<Router>),
     ProxyIn(Box<Connections>),
     ProxyOut(Box<Publisher>),
@@ -49,8 +47,7 @@ impl ZmqNet {
     /// Returns an error if the process has too many open files.
     pub fn new(context: &ZmqContext) -> Result<Self, OpenError> {
         Ok(Self {
-            context: context.context.clone(),
-            keys: context.keys.clone(),
+            context: context.clone(),
             signal: Signal::new().map_err(OpenError::from)?,
             slots: Vec::new(),
             next: 0,
@@ -80,12 +77,21 @@ impl ZmqNet {
         let mut items = Vec::with_capacity(self.slots.len() + 1);
         items.push(zmq::PollItem::from_fd(self.signal.fd(), POLLIN));
         items.extend(self.slots.iter().map(|slot| zmq::PollItem::from_fd(slot.socket.fd(), POLLIN)));
+        let monitors = self.slots.iter().filter_map(|slot| slot.socket.monitor_fd());
+        items.extend(monitors.map(|fd| zmq::PollItem::from_fd(fd, POLLIN)));
         match zmq::poll(&mut items, timeout) {
             Ok(0) | Err(zmq::Error::EINTR) => return false,
             Ok(_) => {}
             Err(error) => error!(%error, "poll failed"),
         }
-        for (slot, item) in self.slots.iter_mut().zip(&items[1..]) {
+        let (sockets, monitors) = items[1..].split_at(self.slots.len());
+        let monitored = self.slots.iter_mut().filter(|slot| slot.socket.monitor_fd().is_some());
+        for (slot, _) in monitored.zip(monitors).filter(|(_, item)| item.is_readable()) {
+            if let Either::Libzmq(socket) = &mut slot.socket {
+                socket.note_refusals();
+            }
+        }
+        for (slot, item) in self.slots.iter_mut().zip(sockets) {
             if item.is_readable() && !ready.contains(&slot.id) && slot.socket.has_input() {
                 ready.push(slot.id);
             }
@@ -99,7 +105,7 @@ impl ZmqNet {
 
     /// Returns when the next socket has work to do that no descriptor announces.
     fn own_deadline(&self) -> Option<Instant> {
-        self.slots.iter().filter_map(|slot| slot.socket.connections()?.deadline()).min()
+        self.slots.iter().filter_map(|slot| slot.socket.deadline()).min()
     }
 }
 
@@ -112,8 +118,10 @@ impl Net for ZmqNet {
             }
             None => Either::ProxyOut(Box::new(Publisher::new(options.clone())?)),
             Some(zmq_type) => {
-                let socket = self.context.socket(zmq_type).map_err(open_error)?;
-                Either::Libzmq(Socket::new(socket, kind, options).map_err(open_error)?)
+                let socket = self.context.context.socket(zmq_type).map_err(open_error)?;
+                Either::Libzmq(Box::new(
+                    Socket::new(&self.context, socket, kind, options).map_err(open_error)?,
+                ))
             }
         };
         let id = SocketId(self.next);
@@ -125,22 +133,23 @@ impl Net for ZmqNet {
     fn bind(&mut self, socket: SocketId, address: SocketAddr) -> Result<SocketAddr, BindError> {
         let at = self.position(socket).ok_or(BindError::Closed(address))?;
         let Slot { admits, socket, .. } = &mut self.slots[at];
-        let door = match &self.keys {
+        let door = match &self.context.keys {
             None => Door::open(),
             Some(keys) => keys.door(*admits).ok_or(BindError::NoSecretKey(address))?,
         };
+        let refusals = self.context.refusals.clone();
         let bound = match socket {
             Either::Libzmq(socket) if door.secrets.is_empty() => socket.bind(address),
             Either::Libzmq(_) => return Err(BindError::OnlyInTheClear(address)),
-            Either::Router(router) => router.connections.bind(address, door),
-            Either::ProxyIn(connections) => connections.bind(address, door),
-            Either::ProxyOut(publisher) => publisher.connections.bind(address, door),
+            Either::Router(router) => router.connections.bind(address, door, refusals),
+            Either::ProxyIn(connections) => connections.bind(address, door, refusals),
+            Either::ProxyOut(publisher) => publisher.connections.bind(address, door, refusals),
         };
         bound.map_err(|source| BindError::new(address, source))
     }
 
     fn connect(&mut self, socket: SocketId, address: SocketAddr) -> Result<(), ConnectError> {
-        let keys = self.keys.clone();
+        let keys = self.context.keys.clone();
         let socket = self.socket(socket).ok_or(ConnectError::Closed(address))?;
         if address.port() == 0 {
             return Err(ConnectError::BadAddress(address));
@@ -250,12 +259,19 @@ impl Net for ZmqNet {
 }
 
 impl Either {
-    fn connections(&self) -> Option<&Connections> {
+    fn deadline(&self) -> Option<Instant> {
         match self {
-            Self::Libzmq(_) => None,
-            Self::Router(router) => Some(&router.connections),
-            Self::ProxyIn(connections) => Some(connections),
-            Self::ProxyOut(publisher) => Some(&publisher.connections),
+            Self::Libzmq(socket) => socket.deadline(),
+            Self::Router(router) => router.connections.deadline(),
+            Self::ProxyIn(connections) => connections.deadline(),
+            Self::ProxyOut(publisher) => publisher.connections.deadline(),
+        }
+    }
+
+    fn monitor_fd(&self) -> Option<RawFd> {
+        match self {
+            Self::Libzmq(socket) => socket.monitor_fd(),
+            Self::Router(_) | Self::ProxyIn(_) | Self::ProxyOut(_) => None,
         }
     }
 
@@ -271,7 +287,10 @@ impl Either {
     /// Does pending work. Returns whether there is input that the descriptor may not announce.
     fn settle(&mut self) -> bool {
         match self {
-            Self::Libzmq(socket) => socket.is_unsure() && socket.has_input(),
+            Self::Libzmq(socket) => {
+                socket.retry_refused();
+                socket.is_unsure() && socket.has_input()
+            }
             Self::Router(router) => router.connections.settle(),
             Self::ProxyIn(connections) => connections.settle(),
             Self::ProxyOut(publisher) => publisher.connections.settle() || publisher.has_gone(),

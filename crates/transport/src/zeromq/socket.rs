@@ -2,15 +2,22 @@ use std::collections::VecDeque;
 use std::io;
 use std::net::{SocketAddr, TcpListener};
 use std::os::fd::RawFd;
+use std::time::{Duration, Instant};
 
 use tracing::{debug, error};
 use zmq::{DONTWAIT, POLLIN, SNDMORE};
 
+use super::context::ZmqContext;
+use super::monitor::Monitor;
 use super::options;
 use crate::any_address::listening_address;
 use crate::error::{ConnectError, SendError};
 use crate::keys::Keys;
 use crate::net::{Frames, Kind, SocketOptions};
+
+/// How long to wait before connecting again to a peer that has refused the keys. libzmq never does, as RFC 26 demands.
+/// But it may be the peer that has the wrong keys, and is about to get the right ones.
+const AFTER_REFUSAL: Duration = Duration::from_secs(1);
 
 /// One libzmq socket.
 pub(super) struct Socket {
@@ -19,6 +26,9 @@ pub(super) struct Socket {
     socket: zmq::Socket,
     fd: RawFd,
     connected: Vec<SocketAddr>,
+    monitor: Option<Monitor>,
+    /// Addresses that have refused the keys, and when to connect to them again, in that order.
+    refused: VecDeque<(Instant, SocketAddr)>,
     /// Whether messages may be waiting although the descriptor is not readable. `ZMQ_FD` is edge-triggered, and any use
     /// of the socket may consume the edge.
     unsure: bool,
@@ -27,12 +37,19 @@ pub(super) struct Socket {
 }
 
 impl Socket {
-    pub(super) fn new(socket: zmq::Socket, kind: Kind, options: &SocketOptions) -> zmq::Result<Self> {
+    pub(super) fn new(
+        context: &ZmqContext,
+        socket: zmq::Socket,
+        kind: Kind,
+        options: &SocketOptions,
+    ) -> zmq::Result<Self> {
         options::configure(&socket, kind, options)?;
         let fd = socket.get_fd()?;
         Ok(Self {
             kind,
             options: options.clone(),
+            monitor: Monitor::start(context, &socket)?,
+            refused: VecDeque::new(),
             socket,
             fd,
             connected: Vec::new(),
@@ -43,6 +60,34 @@ impl Socket {
 
     pub(super) fn fd(&self) -> RawFd {
         self.fd
+    }
+
+    /// Returns a descriptor that is readable when [`Socket::note_refusals`] must be called.
+    pub(super) fn monitor_fd(&self) -> Option<RawFd> {
+        self.monitor.as_ref().map(Monitor::fd)
+    }
+
+    /// Ends the connections that libzmq has given up because their peers refused the keys.
+    pub(super) fn note_refusals(&mut self) {
+        for address in self.monitor.as_ref().map(Monitor::refused_by).unwrap_or_default() {
+            if self.end_connection(address) {
+                self.refused.push_back((Instant::now() + AFTER_REFUSAL, address));
+            }
+        }
+    }
+
+    /// Returns when to call [`Socket::retry_refused`].
+    pub(super) fn deadline(&self) -> Option<Instant> {
+        self.refused.front().map(|(due, _)| *due)
+    }
+
+    pub(super) fn retry_refused(&mut self) {
+        while let Some((_, address)) = self.refused.pop_front_if(|(due, _)| *due <= Instant::now()) {
+            // The socket still has the keys.
+            if let Err(error) = self.connect(address, None) {
+                error!(%error, "cannot connect again");
+            }
+        }
     }
 
     pub(super) fn is_unsure(&self) -> bool {
@@ -66,7 +111,9 @@ impl Socket {
 
     pub(super) fn connect(&mut self, address: SocketAddr, keys: Option<&Keys>) -> Result<(), ConnectError> {
         self.unsure = true;
-        if self.connected.contains(&address) {
+        // libzmq keeps a pointer to a connection that it has given up, and could take the new one for it.
+        self.note_refusals();
+        if self.connected.contains(&address) || self.refused.iter().any(|(_, at)| *at == address) {
             return Ok(());
         }
         let refused = |error: zmq::Error| ConnectError::Refused { address, source: error.into() };
@@ -77,8 +124,15 @@ impl Socket {
     }
 
     pub(super) fn disconnect(&mut self, address: SocketAddr) {
-        self.unsure = true;
-        let Some(at) = self.connected.iter().position(|connected| *connected == address) else { return };
+        self.refused.retain(|(_, at)| *at != address);
+        self.end_connection(address);
+    }
+
+    /// Returns whether there was one.
+    fn end_connection(&mut self, address: SocketAddr) -> bool {
+        let Some(at) = self.connected.iter().position(|connected| *connected == address) else {
+            return false;
+        };
         self.connected.swap_remove(at);
         // When a subscriber is asked whether it has a message, it already takes the first frame. libzmq aborts the
         // process if the sender is disconnected before the other frames are taken.
@@ -92,6 +146,8 @@ impl Socket {
             // libzmq has already ended the connection, because the peer violated the protocol.
             debug!(%address, %error, "was already disconnected");
         }
+        self.unsure = true;
+        true
     }
 
     pub(super) fn set_linger(&self, milliseconds: i32) {
@@ -173,6 +229,14 @@ impl Socket {
             self.socket.get_events().is_ok_and(|events| events.contains(POLLIN)) || !self.early.is_empty();
         self.unsure = input;
         input
+    }
+}
+
+impl Drop for Socket {
+    fn drop(&mut self) {
+        if let Some(monitor) = self.monitor.take() {
+            monitor.stop(&self.socket);
+        }
     }
 }
 

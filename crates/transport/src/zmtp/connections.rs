@@ -30,6 +30,7 @@ use super::session::{Sign, ZmtpSession};
 use super::shares::{Home, Shares};
 use crate::any_address::listening_address;
 use crate::net::{Audience, Frames, SocketOptions};
+use crate::refusals::Refusals;
 
 /// A peer that has not finished its handshake by then is disconnected.
 const HANDSHAKE: Duration = Duration::from_secs(5);
@@ -83,6 +84,7 @@ pub(crate) struct Connections {
     is_full: bool,
     refused: u64,
     garbage: u64,
+    refusals: Refusals,
 }
 
 /// An event on a connection.
@@ -124,11 +126,18 @@ impl Connections {
             is_full: false,
             refused: 0,
             garbage: 0,
+            refusals: Refusals::default(),
         })
     }
 
-    /// Listens on an address. `door` defines who may connect.
-    pub(crate) fn bind(&mut self, address: SocketAddr, door: Door) -> io::Result<SocketAddr> {
+    /// Listens on an address. `door` defines who may connect, and `refusals` learns who may not.
+    pub(crate) fn bind(
+        &mut self,
+        address: SocketAddr,
+        door: Door,
+        refusals: Refusals,
+    ) -> io::Result<SocketAddr> {
+        self.refusals = refusals;
         let mut socket = TcpListener::bind(listening_address(address))?;
         let bound = socket.local_addr()?;
         let token = Token(self.listeners.len());
@@ -408,6 +417,11 @@ impl Connections {
         let violation = result.err().or((!has_room).then_some(Violation("too many unfinished messages")));
         if let Some(violation) = violation {
             self.garbage += 1;
+            if violation.is_about_keys() {
+                self.refusals.have_refused(peer.address, &violation);
+                // Sends the ERROR. The connection ends either way.
+                let _ = peer.flush();
+            }
             self.drop_peer(token, &violation);
         }
     }
@@ -455,7 +469,8 @@ mod tests {
     #[test]
     fn a_peer_waits_for_one_turn_however_often_it_sends() {
         let mut connections = Connections::new(Side::Router, SocketOptions::default()).unwrap();
-        let address = connections.bind(([127, 0, 0, 1], 0).into(), Door::open()).unwrap();
+        let address =
+            connections.bind(([127, 0, 0, 1], 0).into(), Door::open(), Refusals::default()).unwrap();
         let mut peer = std::net::TcpStream::connect(address).unwrap();
         peer.set_nodelay(true).unwrap();
         // The owner is behind, so nothing is read.
@@ -471,7 +486,8 @@ mod tests {
     #[test]
     fn an_end_that_arrives_with_the_last_bytes_is_noticed() {
         let mut connections = Connections::new(Side::Router, SocketOptions::default()).unwrap();
-        let address = connections.bind(([127, 0, 0, 1], 0).into(), Door::open()).unwrap();
+        let address =
+            connections.bind(([127, 0, 0, 1], 0).into(), Door::open(), Refusals::default()).unwrap();
         let mut peer = std::net::TcpStream::connect(address).unwrap();
         // Nothing is read until polling has reported both the first byte of a greeting and the end.
         connections.arrived_bytes = MOST_BYTES_AHEAD;

@@ -76,7 +76,7 @@ impl Curve {
             signature == Some(vec![0; 64])
         };
         let secret = self.door.secrets.iter().map(|secret| SecretKey::from(*secret)).find(is_for);
-        let secret = secret.ok_or(Violation("HELLO for another system's key"))?;
+        let secret = secret.ok_or(Violation::OTHER_KEYS)?;
         let own = SecretKey::from(random::<32>()?);
         let cookie = random::<96>()?;
         let nonce = random::<16>()?;
@@ -105,7 +105,7 @@ impl Curve {
             return Err(Violation("INITIATE without a vouch for its key"));
         }
         if !self.door.admitted.contains(permanent.as_bytes()) {
-            return Err(Violation("this key is not admitted here"));
+            return Err(Violation::NOT_ADMITTED);
         }
         side.check(&content[128..])?;
         self.trusted = self.door.trusted.contains(permanent.as_bytes());

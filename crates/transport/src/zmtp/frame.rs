@@ -9,6 +9,16 @@ const COMMAND: u8 = 4;
 #[error("{0}")]
 pub(super) struct Violation(pub(super) &'static str);
 
+impl Violation {
+    pub(super) const OTHER_KEYS: Self = Self("it has the keys of another system");
+    pub(super) const NOT_ADMITTED: Self = Self("its key is not admitted on this port");
+
+    /// Whether the peer speaks the protocol, but lacks the right keys.
+    pub(super) fn is_about_keys(&self) -> bool {
+        [Self::OTHER_KEYS, Self::NOT_ADMITTED].contains(self)
+    }
+}
+
 /// One frame, borrowed from the bytes it came in.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Frame<'a> {

@@ -16,6 +16,8 @@ const MOST_KEPT: usize = 16 * 1024;
 /// How many frames of the maximum length a message may hold, and what each frame counts in addition to its bytes.
 const LONGEST_FRAMES: usize = 4;
 const FRAME: usize = 64;
+/// The reason of the ERROR for refused keys, after its length. libzmq reports only ZAP's status codes to its owner.
+const AUTHENTICATION_FAILED: &[u8] = b"\x03400";
 
 /// The protocol with one peer, without socket or clock. It takes bytes, and returns signs.
 pub(super) struct ZmtpSession {
@@ -152,7 +154,11 @@ impl ZmtpSession {
             let plain = self.mechanism.open(&frame)?;
             self.take(plain, signs)?;
         } else if frame.command {
-            match self.mechanism.handshake(self.side, frame.body)? {
+            let step = self.mechanism.handshake(self.side, frame.body);
+            if step.as_ref().is_err_and(Violation::is_about_keys) {
+                signs.push(Sign::Send(frame::command(&command_body("ERROR", AUTHENTICATION_FAILED))));
+            }
+            match step? {
                 Step::Reply(body) => signs.push(Sign::Send(frame::command(&body))),
                 Step::Done(body) => {
                     self.stage = Stage::Open;

@@ -1,5 +1,7 @@
 //! Sockets with keys: our listening sockets against libzmq's connecting ones.
 
+use std::time::Duration;
+
 use papo_transport::{
     Admits, BindError, Frames, Keys, Kind, Net, SecretKey, SendError, SocketId, SocketOptions, ZmqContext,
     ZmqNet, is_trusted, is_unlimited,
@@ -28,9 +30,13 @@ impl System {
 
     /// The keys of a service that still accepts older keys.
     fn service_after(&self, older: Vec<SecretKey>) -> ZmqNet {
+        with(self.service_keys(older))
+    }
+
+    fn service_keys(&self, older: Vec<SecretKey>) -> Keys {
         let [operators, clients, gateways] =
             [&self.operators, &self.clients, &self.gateways].map(|secret| vec![secret.public()]);
-        with(Keys::listening(self.services.clone(), older, operators, clients, gateways))
+        Keys::listening(self.services.clone(), older, operators, clients, gateways)
     }
 
     fn operator(&self) -> ZmqNet {
@@ -146,6 +152,71 @@ fn peers_with_unknown_keys_are_ignored() {
         let router = open_for(&mut service, Kind::Router, admits);
         let heard = arrives((&mut service, router), &mut stranger, &mut system.service());
         assert_eq!(heard, None, "{admits:?}");
+    }
+}
+
+#[test]
+fn both_sides_learn_of_refused_keys_and_connect_once_the_service_has_the_right_ones() {
+    let right = System::new();
+    // The first fails at HELLO, the second at INITIATE.
+    for wrong in [System::new(), System { services: right.services.clone(), ..System::new() }] {
+        for kind in [Kind::Dealer, Kind::Request, Kind::Publish, Kind::Subscribe] {
+            let listening = match kind {
+                Kind::Publish => Kind::ProxyIn,
+                Kind::Subscribe => Kind::ProxyOut,
+                _ => Kind::Router,
+            };
+            let keys = [
+                wrong.service_keys(Vec::new()),
+                Keys::connecting(right.clients.clone(), right.services.public()),
+            ];
+            let [refusing, refused] = keys.map(|keys| ZmqContext::with_keys(keys).unwrap());
+            let [mut service, mut client] = [&refusing, &refused].map(|it| ZmqNet::new(it).unwrap());
+            let socket = open_for(&mut service, listening, Admits::Clients);
+            let address = service.bind(socket, anywhere()).unwrap();
+            let link = open(&mut client, kind);
+            client.subscribe(link, b"geral");
+            client.connect(link, address).unwrap();
+            let by = eventually("the refusal", || {
+                turn(&mut service);
+                turn(&mut client);
+                refused.refusals().of_our_keys(Duration::MAX).pop()
+            });
+            assert_eq!(by, address.to_string());
+            assert_eq!(refusing.refusals().of_their_keys(Duration::MAX), ["127.0.0.1"]);
+
+            drop(service);
+            let mut service = right.service();
+            let socket = open_for(&mut service, listening, Admits::Clients);
+            eventually("the port is free", || service.bind(socket, address).ok());
+            let heard = eventually(&format!("a message from a {kind:?}"), || {
+                if kind != Kind::Subscribe {
+                    let _ = client.send(link, frames(&["geral"]));
+                }
+                turn(&mut client);
+                turn(&mut service);
+                service.receive(socket)
+            });
+            assert!(heard.last().unwrap().ends_with(b"geral"), "{heard:?}");
+        }
+    }
+}
+
+#[test]
+fn a_refusal_that_comes_after_its_socket_was_closed_stalls_no_other() {
+    let (system, mut client) = (System::new(), System::new().client());
+    let mut service = system.service();
+    let router = open(&mut service, Kind::Router);
+    let address = service.bind(router, anywhere()).unwrap();
+    for refusals in 1..=2 {
+        let request = open(&mut client, Kind::Request);
+        client.connect(request, address).unwrap();
+        client.send(request, frames(&["?"])).unwrap();
+        client.close_after(request, Duration::from_secs(60));
+        eventually("another refusal", || {
+            turn(&mut service);
+            (service.audience(router).garbage >= refusals).then_some(())
+        });
     }
 }
 

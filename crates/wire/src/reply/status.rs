@@ -67,6 +67,12 @@ pub struct Status {
     /// Meanwhile, how many seconds that will still take, unless it stands still.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub catch_up_seconds: Option<u64>,
+    /// The addresses that have just refused its keys. Only for operators and services.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub keys_refused_by: Vec<String>,
+    /// The hosts whose keys it has just refused. Only for operators and services.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub refuses_keys_of: Vec<String>,
 }
 
 /// A member of the cluster.
