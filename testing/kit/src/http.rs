@@ -1,6 +1,10 @@
-use std::io::{self, Read, Write};
-use std::net::{Ipv4Addr, SocketAddr, TcpStream};
+use std::error::Error;
 use std::time::Duration;
+
+use http::Request;
+use http_body_util::BodyExt;
+use hyper_util::client::legacy::Client;
+use hyper_util::rt::TokioExecutor;
 
 /// Longer than Kubernetes waits for a probe, to allow for a loaded machine.
 const LIMIT: Duration = Duration::from_secs(10);
@@ -18,20 +22,37 @@ pub struct HttpResponse {
 
 /// Sends a GET request to a port of this machine. Returns `None` if it fails.
 pub fn get(port: u16, path: &str) -> Option<HttpResponse> {
-    exchange(port, &format!("GET {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")).ok()
+    exchange(port, "GET", path, "", String::new()).ok()
 }
 
-/// Sends a request to a port of this machine, and reads until the connection is closed.
-pub(crate) fn exchange(port: u16, request: &str) -> io::Result<HttpResponse> {
-    let mut stream = TcpStream::connect_timeout(&SocketAddr::from((Ipv4Addr::LOCALHOST, port)), LIMIT)?;
-    stream.set_read_timeout(Some(LIMIT))?;
-    stream.write_all(request.as_bytes())?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer)?;
-    let wrong = || io::Error::from(io::ErrorKind::InvalidData);
-    let (head, body) = answer.split_once("\r\n\r\n").ok_or_else(wrong)?;
-    let status = head.split(' ').nth(1).and_then(|status| status.parse().ok()).ok_or_else(wrong)?;
-    Ok(HttpResponse { status, head: head.to_owned(), body: body.to_owned() })
+/// Sends a request to a port of this machine, on a connection of its own. Each of the `headers` ends with a CRLF.
+pub(crate) fn exchange(
+    port: u16,
+    method: &str,
+    path: &str,
+    headers: &str,
+    body: String,
+) -> Result<HttpResponse, Box<dyn Error>> {
+    let url = format!("http://127.0.0.1:{port}{path}");
+    let mut request = Request::builder().method(method).uri(url).header("connection", "close");
+    for line in headers.lines() {
+        let (name, value) = line.split_once(": ").ok_or("a header has a name and a value")?;
+        request = request.header(name, value);
+    }
+    let request = request.body(body)?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    runtime.block_on(async { tokio::time::timeout(LIMIT, answer(request)).await })?
+}
+
+async fn answer(request: Request<String>) -> Result<HttpResponse, Box<dyn Error>> {
+    let client = Client::builder(TokioExecutor::new()).build_http::<String>();
+    let (parts, body) = client.request(request).await?.into_parts();
+    let mut head = format!("{:?} {}", parts.version, parts.status);
+    for (name, value) in &parts.headers {
+        head.push_str(&format!("\r\n{name}: {}", String::from_utf8_lossy(value.as_bytes())));
+    }
+    let body = String::from_utf8_lossy(&body.collect().await?.to_bytes()).into_owned();
+    Ok(HttpResponse { status: parts.status.as_u16(), head, body })
 }
 
 /// The metrics of a process.

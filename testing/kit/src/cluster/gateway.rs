@@ -69,13 +69,9 @@ impl Gateway {
     /// Sends an HTTP request with further `headers`, each of which ends with a CRLF.
     pub fn ask(&self, method: &str, path: &str, headers: &str, body: &Value) -> HttpAnswer {
         let body = if body.is_null() { String::new() } else { body.to_string() };
-        let request = format!(
-            "{method} {path} HTTP/1.1\r\nhost: {}\r\nconnection: close\r\ncontent-type: application/json\r\n\
-             content-length: {}\r\n{headers}\r\n{body}",
-            local(self.port),
-            body.len()
-        );
-        let HttpResponse { status, head, body } = http::exchange(self.port, &request).expect("it answers");
+        let headers = format!("content-type: application/json\r\n{headers}");
+        let HttpResponse { status, head, body } =
+            http::exchange(self.port, method, path, &headers, body).expect("it answers");
         let cookie = head.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
         let cookie = cookie.map(str::to_owned);
         HttpAnswer { status, cookie, body: serde_json::from_str(&body).unwrap_or_default() }
