@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use std::{slice, thread};
 
 use papo_core::log::Index;
-use papo_service::Failure;
+use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, Kind, Net, SocketId, SocketOptions, ZmqContext, ZmqNet};
 use papo_wire::reply::{Answer, Reply};
 use papo_wire::request::Request;
@@ -22,7 +22,23 @@ const SILENCE: Duration = Duration::from_secs(6);
 const PAUSE: Duration = Duration::from_millis(200);
 
 const KEY_REQUIRED: &str = "an operator's key is needed, because the chat or the backup has passwords or private channels, \
-    or the mode is strict. Add --keys with operators.yaml (`papo local` keeps it in papo-data/keys)";
+    or the mode is strict. Add --keys with operators.yaml, or the --data of `papo local`";
+
+#[derive(clap::Args)]
+pub(crate) struct Brokers {
+    /// Client addresses of the brokers [default: 127.0.0.1:5557]
+    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
+    broker: Vec<HostPort>,
+    #[command(flatten)]
+    local: LocalChat,
+}
+
+impl Brokers {
+    /// The brokers that were given, or else the one on this machine.
+    pub(crate) fn addresses(&self) -> Vec<HostPort> {
+        self.local.brokers(&self.broker)
+    }
+}
 
 /// Resolves the hosts to addresses, without duplicates.
 pub(crate) fn resolve(targets: &[HostPort]) -> Result<Vec<SocketAddr>, Failure> {
@@ -61,9 +77,10 @@ pub(crate) struct Client {
 /// What else may be wrong when nothing answers: strangers get no answer.
 pub(crate) fn hint(context: &ZmqContext) -> &'static str {
     if context.has_keys() {
-        " (is the chat running, and are these its keys? --keys, or papo-data/keys of this folder)"
+        " (is the chat running, and are these its keys? Give --keys, or the --ports and --data of `papo local`)"
     } else {
-        " (without --keys only brokers answer, and those not always: `papo local` keeps the keys in papo-data/keys/operators.yaml)"
+        " (without --keys only brokers answer, and those not always. Give the --ports and --data of `papo local`; \
+         if systemd runs it, use sudo)"
     }
 }
 

@@ -13,8 +13,8 @@ use jiff::civil::DateTime;
 use jiff::tz::Offset;
 use papo_bucket::{Address, S3Settings};
 use papo_service::{Boot, Failure, Settings, Shutdown, print_line};
-use papo_transport::HostPort;
 
+use crate::ask::Brokers;
 use crate::export::downloads::write_files;
 use crate::export::{Stream, connect, write_records};
 use crate::import::{self, Inspection, Overlap, Stored};
@@ -38,7 +38,7 @@ const RETRY: Duration = Duration::from_secs(60);
 /// Exit codes: 0 done, 1 no backup was made or none is recent, 64 usage, 74 the folder or the bucket, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo backup", version)]
-struct Backup {
+pub(crate) struct Backup {
     /// Folder of the backups; created if missing. Or s3://BUCKET/PREFIX
     #[arg(value_name = "DIR|s3://...")]
     dir: PathBuf,
@@ -57,9 +57,8 @@ struct Backup {
     /// Leave out the files that people have sent, and profile pictures
     #[arg(long)]
     no_files: bool,
-    /// Client addresses of the brokers
-    #[arg(long, value_name = "HOST:PORT,...", default_value = "127.0.0.1:5557", value_delimiter = ',')]
-    broker: Vec<HostPort>,
+    #[command(flatten)]
+    brokers: Brokers,
     /// Timeout for each answer
     #[arg(long, value_name = "TIME", default_value = "60s", value_parser = papo_service::duration)]
     timeout: Duration,
@@ -107,11 +106,11 @@ fn repeat(boot: &Boot<Backup>, to: &Destination, period: Duration) -> Result<(),
 }
 
 fn back_up(boot: &Boot<Backup>, to: &Destination) -> Result<(), Failure> {
-    let Backup { keep, no_files, broker, timeout, .. } = &boot.settings;
+    let Backup { keep, no_files, brokers, timeout, .. } = &boot.settings;
     let (keep, began) = (usize::from(*keep), Timestamp::now());
     let (name, failed) = (began.strftime(NAME).to_string(), |error| to.failed("", &error));
     let mut out = Stream(Stoppable(to.begin(&name)?, &boot.shutdown));
-    let (mut chat, mut last) = (connect(&boot.context, broker, *timeout)?, last_backup(to)?);
+    let (mut chat, mut last) = (connect(&boot.context, &brokers.addresses(), *timeout)?, last_backup(to)?);
     let end = write_records(&mut chat, &mut out, !no_files, &failed, |record, provenance| {
         if let Some((_, overlap)) = &mut last {
             overlap.see(record, provenance);

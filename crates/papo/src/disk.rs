@@ -13,7 +13,7 @@ use papo_store::{OpenError, SetAsideError, Store, StoreEvent};
 /// Repairs a servidor's data directory. The servidor must be stopped.
 #[derive(clap::Parser)]
 #[command(name = "papo disk", version)]
-struct Disk {
+pub(crate) struct Disk {
     #[command(subcommand)]
     action: Action,
 }

@@ -32,7 +32,7 @@ use papo_wire::reply::{Answer, ExportPage};
 use papo_wire::request::{Body, Request};
 use serde::Serialize;
 
-use crate::ask::{Chat, Client};
+use crate::ask::{Brokers, Chat, Client};
 use crate::stage::Stage;
 use downloads::{files_in, write_files};
 use file_lines::FileCount;
@@ -59,16 +59,15 @@ const CONNECTIONS: usize = 4;
 /// A stream needs no disk space in the pod: kubectl exec papo-servidor-0 -- papo export - > chat.jsonl
 #[derive(clap::Parser)]
 #[command(name = "papo export", version)]
-struct Export {
+pub(crate) struct Export {
     /// Directory for the files; created if missing. Existing files of the same names are replaced. `-` is standard output
     #[arg(value_name = "DIR|-")]
     dir: PathBuf,
     /// Leave out the files that people have sent, and profile pictures
     #[arg(long)]
     no_files: bool,
-    /// Client addresses of the brokers
-    #[arg(long, value_name = "HOST:PORT,...", default_value = "127.0.0.1:5557", value_delimiter = ',')]
-    broker: Vec<HostPort>,
+    #[command(flatten)]
+    brokers: Brokers,
     /// Read from this servidor directly instead of through a broker
     #[arg(long, value_name = "HOST:PORT")]
     from: Option<HostPort>,
@@ -84,11 +83,12 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn export(boot: Boot<Export>) -> Result<(), Failure> {
-    let Export { dir, no_files, broker, from, timeout } = boot.settings;
+    let Export { dir, no_files, brokers, from, timeout } = boot.settings;
     if dir.to_str().is_some_and(|dir| dir.starts_with("s3://")) {
         return Err(Failure::usage("`papo backup` writes to a bucket; `papo export` does not"));
     }
-    let mut chat = connect(&boot.context, &from.map_or(broker, |servidor| vec![servidor]), timeout)?;
+    let source = from.map_or_else(|| brokers.addresses(), |servidor| vec![servidor]);
+    let mut chat = connect(&boot.context, &source, timeout)?;
     if dir.as_os_str() == STREAM {
         let failed = |error| Failure::failed(format!("standard output: {error}"));
         let (end, files) = stream(&mut chat, BufWriter::new(io::stdout().lock()), !no_files, failed)?;

@@ -1,12 +1,13 @@
 //! `papo health`: queries a health endpoint, for container health checks in an image without a shell or curl.
 
 use std::ffi::OsString;
-use std::io::{self, Read, Write};
-use std::net::TcpStream;
 use std::process::ExitCode;
-use std::str::FromStr;
 use std::time::Duration;
 
+use http::{StatusCode, Uri};
+use http_body_util::{BodyExt, Limited};
+use hyper_util::client::legacy::Client;
+use hyper_util::rt::TokioExecutor;
 use papo_service::{Boot, Failure, Settings};
 use papo_transport::HostPort;
 
@@ -17,10 +18,10 @@ use papo_transport::HostPort;
 /// Exit codes: 0 healthy, 1 unhealthy or unreachable, 64 invalid URL.
 #[derive(clap::Parser)]
 #[command(name = "papo health", version)]
-struct Health {
+pub(crate) struct Health {
     /// The endpoint: http://HOST:PORT/livez, /readyz or /startupz
-    #[arg(value_name = "URL")]
-    url: Url,
+    #[arg(value_name = "URL", value_parser = url)]
+    url: Uri,
     /// Timeout
     #[arg(long, value_name = "TIME", default_value = "3s", value_parser = papo_service::duration)]
     timeout: Duration,
@@ -28,25 +29,11 @@ struct Health {
 
 impl Settings for Health {}
 
-/// A URL of the form `http://host:port/path`. Nothing else is supported.
-#[derive(Clone, PartialEq, Eq, Debug)]
-struct Url {
-    at: HostPort,
-    path: String,
-}
-
-impl FromStr for Url {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Self, String> {
-        let rest = text.strip_prefix("http://").ok_or("it must begin with http://")?;
-        let (at, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-        if path.chars().any(|c| c.is_whitespace() || c.is_control()) {
-            return Err("a path has no spaces".to_owned());
-        }
-        let at = at.parse().map_err(|error| format!("{error}"))?;
-        Ok(Self { at, path: if path.is_empty() { "/".to_owned() } else { path.to_owned() } })
-    }
+/// Parses a URL of the form `http://host:port/path`.
+fn url(text: &str) -> Result<Uri, String> {
+    let rest = text.strip_prefix("http://").ok_or("it must begin with http://")?;
+    rest.split('/').next().unwrap_or(rest).parse::<HostPort>().map_err(|error| error.to_string())?;
+    text.parse::<Uri>().map_err(|error| error.to_string())
 }
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
@@ -55,29 +42,27 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 
 fn check(boot: Boot<Health>) -> Result<(), Failure> {
     let Health { url, timeout } = boot.settings;
-    let answer = get(&url, timeout).map_err(|error| Failure::failed(format!("{}: {error}", url.at)))?;
-    let (head, body) = answer.split_once("\r\n\r\n").unwrap_or((&answer, ""));
-    let status = head.split(' ').nth(1).unwrap_or_default();
-    if status == "200" {
-        println!("{}", body.trim_end());
-        return Ok(());
+    let at = url.authority().map(ToString::to_string).unwrap_or_default();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let answer = runtime.block_on(async { tokio::time::timeout(timeout, get(url)).await });
+    // Dropping it would wait for a name server that does not answer.
+    runtime.shutdown_background();
+    let answer = answer.unwrap_or_else(|_| Err(Failure::failed(format!("no answer within {timeout:?}"))));
+    let (status, body) = answer.map_err(|failure| Failure::failed(format!("{at}: {failure}")))?;
+    if status != StatusCode::OK {
+        return Err(Failure::failed(format!("{at} says {}: {}", status.as_u16(), body.trim_end())));
     }
-    Err(Failure::failed(format!("{} says {status}: {}", url.at, body.trim_end())))
+    println!("{}", body.trim_end());
+    Ok(())
 }
 
-fn get(url: &Url, timeout: Duration) -> io::Result<String> {
-    /// More than any health endpoint returns.
-    const LONGEST: u64 = 64 * 1024;
-    let addresses = crate::ask::resolve(std::slice::from_ref(&url.at))
-        .map_err(|error| io::Error::other(error.to_string()))?;
-    let address = addresses.first().ok_or_else(|| io::Error::other("no address"))?;
-    let mut stream = TcpStream::connect_timeout(address, timeout)?;
-    stream.set_read_timeout(Some(timeout))?;
-    stream.set_write_timeout(Some(timeout))?;
-    write!(stream, "GET {} HTTP/1.1\r\nHost: {}\r\nConnection: close\r\n\r\n", url.path, url.at)?;
-    let mut answer = String::new();
-    stream.take(LONGEST).read_to_string(&mut answer)?;
-    Ok(answer)
+async fn get(url: Uri) -> Result<(StatusCode, String), Failure> {
+    /// More than any health endpoint returns, and than a page of metrics has.
+    const LONGEST: usize = 16 << 20;
+    let response = Client::builder(TokioExecutor::new()).build_http::<String>().get(url).await?;
+    let status = response.status();
+    let body = Limited::new(response.into_body(), LONGEST).collect().await.map_err(Failure::failed)?;
+    Ok((status, String::from_utf8_lossy(&body.to_bytes()).into_owned()))
 }
 
 #[cfg(test)]
@@ -86,15 +71,16 @@ mod tests {
 
     #[test]
     fn valid_urls_are_parsed() {
-        let url: Url = "http://127.0.0.1:9100/readyz".parse().expect("a URL");
-        assert_eq!((url.at.port(), url.path.as_str()), (9100, "/readyz"));
-        assert_eq!("http://broker:9100".parse::<Url>().expect("a URL").path, "/");
+        let parsed = url("http://127.0.0.1:9100/readyz").expect("a URL");
+        assert_eq!((parsed.port_u16(), parsed.path()), (Some(9100), "/readyz"));
+        assert_eq!(url("http://broker:9100").expect("a URL").path(), "/");
+        assert_eq!(url("http://[::1]:9100/livez").expect("a URL").path(), "/livez");
     }
 
     #[test]
     fn invalid_urls_are_refused() {
         for wrong in ["", "127.0.0.1:9100", "https://x:1/", "http://x/", "http://x:1/a b", "http://:1/"] {
-            assert!(wrong.parse::<Url>().is_err(), "{wrong} was taken");
+            assert!(url(wrong).is_err(), "{wrong} was taken");
         }
     }
 }

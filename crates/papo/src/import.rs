@@ -34,11 +34,10 @@ use papo_bucket::S3Settings;
 use papo_core::chat::Refusal;
 use papo_core::log::Index;
 use papo_service::{Boot, Failure, MessageReserve, Settings, print_line};
-use papo_transport::HostPort;
 use papo_wire::reply::{Answer, Failure as Refused, Reason};
 use papo_wire::request::{Body, Request};
 
-use crate::ask::{Chat, Client};
+use crate::ask::{Brokers, Chat, Client};
 use crate::export::{CHANNELS, MESSAGES, OTHERS, REST, USERS};
 use crate::stage::{Stage, note};
 use crate::{backup, s3};
@@ -78,7 +77,7 @@ pub(crate) use source::{Source, Stored};
 /// Exit codes: 0 everything is in the cluster, 1 some records are not (each is printed), 64 usage, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo import", version)]
-struct ImportSettings {
+pub(crate) struct ImportSettings {
     /// Directory of the files, or the file of a backup. `-` is standard input. s3://BUCKET/PREFIX is the newest backup there, and s3://BUCKET/PREFIX/NAME.jsonl that one
     #[arg(value_name = "DIR|FILE|-|s3://...")]
     dir: PathBuf,
@@ -87,9 +86,8 @@ struct ImportSettings {
     check: bool,
     #[command(flatten)]
     scope: Scope,
-    /// Client addresses of the brokers
-    #[arg(long, value_name = "HOST:PORT,...", default_value = "127.0.0.1:5557", value_delimiter = ',')]
-    broker: Vec<HostPort>,
+    #[command(flatten)]
+    brokers: Brokers,
     /// Number of records sent at a time
     #[arg(long, value_name = "N", default_value_t = 64, value_parser = clap::value_parser!(u16).range(1..=1024))]
     in_flight: u16,
@@ -136,7 +134,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
-    let ImportSettings { dir, check, scope, broker, in_flight, timeout, reserve, s3 } = boot.settings;
+    let ImportSettings { dir, check, scope, brokers, in_flight, timeout, reserve, s3 } = boot.settings;
     let source = match s3::address(dir.as_os_str())? {
         Some(address) => backup::in_bucket(address, &s3)?.into(),
         None => Source::open(&dir)?,
@@ -171,7 +169,7 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
         );
     }
     let clients: Result<Vec<Client>, Failure> =
-        (0..in_flight).map(|_| Client::new(&boot.context, &broker, timeout)).collect();
+        (0..in_flight).map(|_| Client::new(&boot.context, &brokers.addresses(), timeout)).collect();
     let files = files_of(&source);
     let tallies: BTreeMap<&str, Tally> = files.iter().map(|file| (*file, Tally::default())).collect();
     let notes = take_all(&mut clients?, &source, &inspection, scope, &tallies);

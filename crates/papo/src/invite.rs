@@ -8,13 +8,12 @@ use std::time::Duration;
 
 use papo_core::log::NameKind;
 use papo_service::{Boot, Failure, Settings};
-use papo_transport::HostPort;
 use papo_wire::check;
 use papo_wire::reply::Answer;
 use papo_wire::request::{Body, Request};
 
 use crate::ask::Client;
-use crate::members::nearby;
+use crate::operator::Servidores;
 
 /// Timeout for an answer from the servidores.
 const PATIENCE: Duration = Duration::from_secs(15);
@@ -27,7 +26,7 @@ const PATIENCE: Duration = Duration::from_secs(15);
 /// page. To become the first administrator, use an invitation made with --admin.
 #[derive(clap::Parser)]
 #[command(name = "papo invite", version)]
-struct Invite {
+pub(crate) struct Invite {
     /// The only name that the invitation is valid for. If it is registered, the invitation replaces its password
     /// [default: any free name]
     #[arg(value_name = "NAME")]
@@ -35,9 +34,8 @@ struct Invite {
     /// Make that person an administrator, who can invite and remove people, and delete messages
     #[arg(long)]
     admin: bool,
-    /// Servidores to ask, in turn [default: those on this machine that listen on 5570, or on the ports of `papo local`]
-    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
-    from: Vec<HostPort>,
+    #[command(flatten)]
+    servidores: Servidores,
 }
 
 impl Settings for Invite {}
@@ -47,11 +45,10 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn invite(boot: Boot<Invite>) -> Result<(), Failure> {
-    let Invite { name, admin, from } = boot.settings;
+    let Invite { name, admin, servidores } = boot.settings;
     let user = name.map(|name| check::takes(NameKind::User, &name)).transpose();
     let user = user.map_err(|error| Failure::failed(error.to_string()))?;
-    let from = if from.is_empty() { nearby() } else { from };
-    let mut client = Client::new(&boot.context, &from, PATIENCE)?;
+    let mut client = Client::new(&boot.context, &servidores.addresses(), PATIENCE)?;
     match client.ask(&Request::new(Body::Invitation { user, is_admin: admin }))? {
         Answer::Invitation(invitation) => println!("{}", invitation.reveal()),
         _ => return Err(Failure::failed("unexpected answer from the servidor")),

@@ -1,6 +1,6 @@
 //! `papo local`: runs the whole system with one command, without containers.
 //!
-//! Every service is a child process that listens on 127.0.0.1 ([`system`], [`ports`]). [`supervisor`] restarts services
+//! Every service is a child process that listens on 127.0.0.1 ([`system`]). [`supervisor`] restarts services
 //! that exit, and stops the system without losing requests in flight. [`home`] is the directory that keeps the data
 //! between runs. Children die with this process, however it ends ([`child`]).
 
@@ -8,7 +8,6 @@ mod child;
 mod client;
 mod files;
 mod home;
-mod ports;
 mod probe;
 mod screen;
 mod supervisor;
@@ -16,32 +15,27 @@ mod system;
 
 use std::ffi::OsString;
 use std::net::SocketAddr;
-use std::os::unix::process::CommandExt;
 use std::path::PathBuf;
-use std::process::{Command, ExitCode};
+use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use papo_core::chat::query::SaveMarkersNow;
 use papo_core::voters::MAX_MEMBERS;
 use papo_service::keys::{self, Mode};
-use papo_service::{Boot, Failure, Mistake, Settings};
+use papo_service::{Boot, Failure, Mistake, Ports, Settings};
 use papo_transport::ZmqContext;
-use papo_wire::request::{Body, Request};
+use papo_wire::request::{Body, Registration, Request};
+use strum::VariantNames;
 
 use crate::ask::Client;
 use files::FileSettings;
 use home::Home;
-use ports::Ports;
 use screen::Screen;
 use supervisor::Supervisor;
 use system::System;
 
 pub(crate) use child::{CHILD, be_child};
-
-/// The servidor addresses of a `papo local` with the default ports.
-pub(crate) fn usual_servidores() -> impl Iterator<Item = SocketAddr> {
-    (1..=MAX_MEMBERS as u16).map(|number| Ports::new(ports::LOWEST).servidor(number))
-}
 
 /// Runs the whole chat on this machine: all services, and the client in this terminal
 ///
@@ -53,12 +47,13 @@ pub(crate) fn usual_servidores() -> impl Iterator<Item = SocketAddr> {
 ///
 /// If --servidores is higher than last time, the new ones are admitted as members once the others answer.
 ///
-/// The gateway gets the variables `PAPO_OIDC_*`, for single sign-on: see `gateway --help`.
+/// The other settings of `papo gateway --help` and `papo servidor --help` can be given as variables, such as
+/// `PAPO_BEHIND_PROXY=true` or `PAPO_OIDC_ISSUER`, except their names, addresses, folders, `PAPO_CONFIG` and `PAPO_HTTP`.
 ///
 /// Exit codes: 0 stopped on request, 1 failed, 64 usage, 78 configuration (for example a port in use).
 #[derive(clap::Parser)]
 #[command(name = "papo local", version)]
-struct Local {
+pub(crate) struct Local {
     /// Number of servidores, all of them members [default: as many as have data, or else 3]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=MAX_MEMBERS as i64))]
     servidores: Option<u16>,
@@ -74,11 +69,11 @@ struct Local {
     /// Start no client; run until Ctrl-C or SIGTERM
     #[arg(long)]
     no_client: bool,
-    /// The lowest port; all others move with it. Lets several systems run at once
-    #[arg(long, value_name = "PORT", default_value_t = ports::LOWEST)]
-    #[arg(value_parser = clap::value_parser!(u16).range(1024..=60_000))]
+    /// The lowest port; all others move with it. Give the same to the other commands of papo
+    #[arg(long, value_name = "PORT", default_value_t = Ports::USUAL.lowest())]
+    #[arg(value_parser = clap::value_parser!(u16).range(Ports::RANGE))]
     ports: u16,
-    /// Directory of the programs [default: that of papo]
+    /// Directory of separate programs to run [default: those built into papo]
     #[arg(long, value_name = "DIR")]
     programs: Option<PathBuf>,
     /// Whether clients may connect without keys and encryption: `open` (yes) or `strict` (no). Services always have
@@ -88,6 +83,17 @@ struct Local {
     /// Address for browsers [default: 127.0.0.1:8080; with --ports four above PORT]
     #[arg(long, value_name = "IP:PORT")]
     web: Option<SocketAddr>,
+    /// Certificate chain (PEM), to serve the page with HTTPS. Reloaded when it changes
+    #[arg(long, value_name = "FILE", requires = "certificate_key")]
+    certificate: Option<PathBuf>,
+    /// Private key of the certificate (PEM)
+    #[arg(long, value_name = "FILE", requires = "certificate")]
+    certificate_key: Option<PathBuf>,
+    /// Who may register: anyone who can reach the chat (open), people invited by an administrator or by `papo invite`
+    /// (invite), or only people invited by `papo invite` (closed)
+    #[arg(long, value_name = "WHO", default_value = "open")]
+    #[arg(value_parser = PossibleValuesParser::new(Registration::VARIANTS).try_map(|who| who.parse::<Registration>()))]
+    registration: Registration,
     /// How long a graceful stop may take before the remaining processes are killed
     #[arg(long, value_name = "TIME", default_value = "10s", value_parser = papo_service::duration)]
     grace: Duration,
@@ -120,21 +126,6 @@ const PATIENCE: Duration = Duration::from_secs(30);
 /// How long a stop waits for the read markers to be logged.
 const MARKERS_LIMIT: Duration = Duration::from_secs(3);
 
-/// Replaces this process by the benchmark, a separate program that installations do not include.
-pub(crate) fn bench(arguments: Vec<OsString>) -> ExitCode {
-    let failure = match system::beside_this_program() {
-        Ok(programs) => {
-            let error = Command::new(programs.join("bench")).args(arguments).exec();
-            Failure::failed(format!(
-                "the program `bench` is not beside `papo` (`make build` makes it): {error}"
-            ))
-        }
-        Err(failure) => failure,
-    };
-    eprintln!("papo bench: {failure}");
-    failure.exit().into()
-}
-
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, local)
 }
@@ -146,22 +137,22 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let found = home::servidores_in(&settings.data);
     let servidores = settings.servidores.unwrap_or(if found == 0 { 3 } else { found });
     let ports = Ports::new(settings.ports);
-    let programs = match settings.programs {
-        Some(programs) => programs,
-        None => system::beside_this_program()?,
-    };
     let home = Home::open(&settings.data)?;
     let web = settings.web.unwrap_or_else(|| ports.web());
-    let passed_on = [&settings.push.flags()[..], &settings.files.flags(web)].concat();
+    let certificate = settings.certificate.as_deref().zip(settings.certificate_key.as_deref());
+    let page = system::page_address(web, certificate.is_some());
+    let passed_on = [&settings.push.flags()[..], &settings.files.flags(page)].concat();
     let system = System {
         home: home.path(),
-        programs: &programs,
+        programs: settings.programs.as_deref(),
         ports,
         servidores,
         brokers: settings.brokers,
         proxies: settings.proxies,
         mode: settings.mode,
+        registration: settings.registration,
         web,
+        certificate,
         passed_on: &passed_on,
     };
     system.check(!settings.no_client)?;

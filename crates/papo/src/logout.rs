@@ -5,10 +5,10 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use papo_service::{Boot, Failure, Settings};
-use papo_transport::HostPort;
 use papo_wire::admin::Change;
 
-use crate::members::{Work, nearby};
+use crate::members::Work;
+use crate::operator::Servidores;
 
 /// Timeout for the agreement of a majority.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -19,18 +19,16 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// returns it to its owner. Tokens and webhooks keep working: `papo revoke` ends them.
 #[derive(clap::Parser)]
 #[command(name = "papo logout", version)]
-struct Logout {
-    /// Servidores to ask, in turn [default: those on this machine that listen on 5570, or on the ports of `papo local`]
-    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
-    from: Vec<HostPort>,
+pub(crate) struct Logout {
+    #[command(flatten)]
+    servidores: Servidores,
 }
 
 impl Settings for Logout {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Logout>| -> Result<(), Failure> {
-        let from = boot.settings.from;
-        let from = if from.is_empty() { nearby() } else { from };
+        let from = boot.settings.servidores.addresses();
         // Two random UUIDs have 244 random bits.
         let key = [uuid::Uuid::new_v4(), uuid::Uuid::new_v4()].map(|part| part.simple().to_string()).concat();
         Work::new(boot.context, &from, PATIENCE)?.agree(&Change::SessionKey(key))

@@ -14,11 +14,11 @@ use std::time::Duration;
 
 use clap::ValueEnum;
 use papo_core::voters::{MAX_MEMBERS, is_server_name};
-use papo_service::{Boot, Failure, Mistake, Settings};
+use papo_service::{Boot, Failure, LocalChat, Mistake, Settings};
 use papo_transport::{HostPort, ZmqContext};
 use papo_wire::admin::{Change, Membership};
 
-use crate::local;
+use crate::operator::Servidores;
 pub(crate) use work::Work;
 
 /// Address of the servidor in its own container or pod.
@@ -32,13 +32,11 @@ const ALONE: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::LOCALHOST), 5570)
 /// Exit codes: 0 done (and what it waited for has happened), 1 failed, 64 usage, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo members", version)]
-struct Members {
+pub(crate) struct Members {
     #[command(subcommand)]
     action: Option<Action>,
-    /// Servidores to ask, in turn; every address of each name is used [default: those on this machine that listen on
-    /// 5570, or on the ports of `papo local`]
-    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',', global = true)]
-    from: Vec<HostPort>,
+    #[command(flatten)]
+    servidores: Servidores,
     /// Print JSON instead of a table
     #[arg(long, global = true)]
     json: bool,
@@ -146,14 +144,14 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn members(boot: Boot<Members>) -> Result<(), Failure> {
-    let Members { action, from, json, timeout, wait } = boot.settings;
+    let Members { action, servidores, json, timeout, wait } = boot.settings;
     let action = action.unwrap_or(Action::Show);
     let timeout = timeout.unwrap_or(Duration::from_secs(match action {
         Action::Show => 5,
         Action::Replace { .. } => 600,
         _ => 60,
     }));
-    let mut work = Work::new(boot.context, &if from.is_empty() { nearby() } else { from }, timeout)?;
+    let mut work = Work::new(boot.context, &servidores.addresses(), timeout)?;
     let now = work.look()?;
     let membership = match action {
         Action::Show => now,
@@ -181,26 +179,26 @@ fn members(boot: Boot<Members>) -> Result<(), Failure> {
 
 /// The servidores on this machine: that of a container or pod, or those of `papo local`. Never both, since they would
 /// belong to different systems, and a request that one does not answer must not go to the other.
-pub(crate) fn nearby() -> Vec<HostPort> {
-    let mut here = alone();
+pub(crate) fn nearby(local: &LocalChat) -> Vec<HostPort> {
+    let mut here = alone(local);
     if here.is_empty() {
-        here = of_papo_local();
+        here = of_papo_local(local);
     }
     if here.is_empty() {
         // A servidor may be about to listen here, and the error message should name an address.
-        here.push(HostPort::from(ALONE));
+        here.push(HostPort::from(if local.has_ports() { local.ports().servidor(1) } else { ALONE }));
     }
     here
 }
 
-/// The servidor of this container or pod, if it listens.
-pub(crate) fn alone() -> Vec<HostPort> {
-    listening(std::iter::once(ALONE))
+/// The servidor of this container or pod, if it listens and `--ports` does not name another chat.
+pub(crate) fn alone(local: &LocalChat) -> Vec<HostPort> {
+    if local.has_ports() { Vec::new() } else { listening(std::iter::once(ALONE)) }
 }
 
 /// The servidores of `papo local` that listen.
-pub(crate) fn of_papo_local() -> Vec<HostPort> {
-    listening(local::usual_servidores())
+pub(crate) fn of_papo_local(local: &LocalChat) -> Vec<HostPort> {
+    listening((1..=MAX_MEMBERS as u16).map(|number| local.ports().servidor(number)))
 }
 
 /// Returns the addresses on which a process listens. Connecting shows that at once, while a request would have to time out.

@@ -5,7 +5,7 @@ use std::time::Duration;
 use papo_core::chat::operation::OperationReply;
 use papo_core::chat::{Operation, Refusal};
 use papo_core::log::Index;
-use papo_service::Failure;
+use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, ZmqContext};
 use papo_wire::check::{self, BadPart, Origin};
 use papo_wire::limits::NAME_LETTERS;
@@ -21,9 +21,19 @@ const PATIENCE: Duration = Duration::from_secs(15);
 
 #[derive(clap::Args)]
 pub(crate) struct Servidores {
-    /// Servidores to ask, in turn [default: those on this machine that listen on 5570, or on the ports of `papo local`]
-    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
+    /// Servidores to ask, in turn; every address of each name is used [default: those on this machine that listen on
+    /// 5570, or on the ports of `papo local`]
+    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',', global = true)]
     from: Vec<HostPort>,
+    #[command(flatten)]
+    local: LocalChat,
+}
+
+impl Servidores {
+    /// The servidores that were given, or else those on this machine.
+    pub(crate) fn addresses(self) -> Vec<HostPort> {
+        if self.from.is_empty() { nearby(&self.local) } else { self.from }
+    }
 }
 
 /// Sends an operator's requests, each of which sees the ones before it.
@@ -33,9 +43,8 @@ pub(crate) struct Operator {
 }
 
 impl Operator {
-    pub(crate) fn new(context: &ZmqContext, Servidores { from }: Servidores) -> Result<Self, Failure> {
-        let from = if from.is_empty() { nearby() } else { from };
-        Ok(Self { client: Client::new(context, &from, PATIENCE)?, seen: 0 })
+    pub(crate) fn new(context: &ZmqContext, servidores: Servidores) -> Result<Self, Failure> {
+        Ok(Self { client: Client::new(context, &servidores.addresses(), PATIENCE)?, seen: 0 })
     }
 
     /// Returns the answer, or the chat's refusal. Other failures are errors.

@@ -18,7 +18,7 @@ use crate::operator::{Operator, Servidores, checked, done, unexpected};
 /// its own, the shorter applies. Messages that are older already are erased at once, so make a backup first.
 #[derive(clap::Parser)]
 #[command(name = "papo retention", version)]
-struct Retention {
+pub(crate) struct Retention {
     /// The age in days, or `off` [default: show the ages]
     #[arg(value_name = "DAYS|off", value_parser = days, allow_negative_numbers = true)]
     days: Option<u32>,

@@ -22,7 +22,7 @@ use crate::operator::{Operator, Servidores, checked, done, unexpected};
 /// as `Authorization: Bearer TOKEN`, and with `cliente --token-file`. The bot's messages are marked as a bot's.
 #[derive(clap::Parser)]
 #[command(name = "papo bot", version)]
-struct NewBot {
+pub(crate) struct NewBot {
     /// The name of the account, which must be free
     name: String,
     /// What the token is for, as `papo tokens` shows it [default: the bot's name]
@@ -37,7 +37,7 @@ struct NewBot {
 /// tokens, on the page or with `/token` in `cliente`.
 #[derive(clap::Parser)]
 #[command(name = "papo token", version)]
-struct NewToken {
+pub(crate) struct NewToken {
     /// The name of the bot
     bot: String,
     /// What the token is for, as `papo tokens` shows it [default: the bot's name]
@@ -52,7 +52,7 @@ struct NewToken {
 /// creates its webhooks, on the page or with `/hook` in `cliente`.
 #[derive(clap::Parser)]
 #[command(name = "papo hook", version)]
-struct NewHook {
+pub(crate) struct NewHook {
     /// The channel that it posts to
     channel: String,
     /// The name that its messages appear under. Other webhooks may have it, but no person or bot
@@ -64,7 +64,7 @@ struct NewHook {
 /// List the tokens of people and bots, and the webhooks, without their secrets
 #[derive(clap::Parser)]
 #[command(name = "papo tokens", version)]
-struct List {
+pub(crate) struct List {
     #[command(flatten)]
     servidores: Servidores,
 }
@@ -72,7 +72,7 @@ struct List {
 /// End a token or a webhook, at once and for good
 #[derive(clap::Parser)]
 #[command(name = "papo revoke", version)]
-struct Revoke {
+pub(crate) struct Revoke {
     /// Its id, as `papo tokens` shows it, or the token itself
     id: String,
     #[command(flatten)]

@@ -11,7 +11,8 @@ use papo_transport::{HostPort, ZmqContext};
 use papo_wire::admin::{MemberStatus, Membership};
 use serde::Serialize;
 
-use crate::members::{Work, nearby};
+use crate::members::Work;
+use crate::operator::Servidores;
 use crate::status;
 
 /// The command that finishes an upgrade.
@@ -29,12 +30,11 @@ const APPLY_TIMEOUT: Duration = Duration::from_secs(3);
 /// Exit codes: 0 shown or finished, 1 failed, 64 usage, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo upgrade", version)]
-struct Upgrade {
+pub(crate) struct Upgrade {
     #[command(subcommand)]
     action: Option<Action>,
-    /// Servidores to ask, in turn [default: those on this machine that listen on 5570, or on the ports of `papo local`]
-    #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',', global = true)]
-    from: Vec<HostPort>,
+    #[command(flatten)]
+    servidores: Servidores,
     /// Print JSON instead of a table
     #[arg(long, global = true)]
     json: bool,
@@ -90,9 +90,9 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn upgrade(boot: Boot<Upgrade>) -> Result<(), Failure> {
-    let Upgrade { action, from, json, timeout } = boot.settings;
+    let Upgrade { action, servidores, json, timeout } = boot.settings;
     let timeout = timeout.unwrap_or(Duration::from_secs(if action.is_some() { 60 } else { 5 }));
-    let mut work = Work::new(boot.context.clone(), &if from.is_empty() { nearby() } else { from }, timeout)?;
+    let mut work = Work::new(boot.context.clone(), &servidores.addresses(), timeout)?;
     let report = match action {
         Some(Action::Finish) => finish(&boot.context, &mut work)?,
         None => Report::collect(&boot.context, &work.look()?),

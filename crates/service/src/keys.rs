@@ -27,6 +27,8 @@ pub const GATEWAYS: &str = "gateways.yaml";
 /// All key files. The first is that of the services, which know the keys of the others.
 const FILES: [&str; 4] = [SERVICES, OPERATORS, CLIENTS, GATEWAYS];
 
+/// The directory of the key files, in the data directory of `papo local`.
+pub const FOLDER: &str = "keys";
 /// Where tools look for keys by default. `papo local` puts them there.
 pub const NEARBY: &str = "papo-data/keys/operators.yaml";
 

@@ -16,7 +16,7 @@ use crate::http::{self, Shown};
 use crate::logging::{self, LogFormat};
 use crate::settings::{self, Stop};
 use crate::signals::StopSignals;
-use crate::{Exit, Failure, Health, Metrics, Settings, Shutdown, keys};
+use crate::{Exit, Failure, Health, Metrics, Settings, Shutdown, keys, local_chat};
 
 /// What a binary's function gets from [`run`].
 #[derive(Debug)]
@@ -102,6 +102,16 @@ pub fn run_tool_from<S: Settings>(
     live(Life::Tool, arguments.into_iter().collect(), work)
 }
 
+/// The whole command line of a service that [`run`] runs, for shell completions.
+pub fn service_command<S: Settings>() -> Command {
+    command::<S>(Life::Service)
+}
+
+/// The whole command line of a tool that [`run_tool`] runs, for shell completions.
+pub fn tool_command<S: Settings>() -> Command {
+    command::<S>(Life::Tool)
+}
+
 fn live<S: Settings>(
     life: Life,
     arguments: Vec<OsString>,
@@ -125,9 +135,7 @@ fn live<S: Settings>(
     die_of_panics();
     let command = S::command();
     let (name, version) = (command.get_name().to_owned(), command.get_version().unwrap_or("?").to_owned());
-    let nearby = || (life == Life::Tool).then(|| PathBuf::from(keys::NEARBY)).filter(|path| path.exists());
-    let keys = common.keys.or_else(nearby);
-    let context = keys.as_deref().map_or_else(|| Ok(ZmqContext::new()), with_keys);
+    let context = common.keys.as_deref().map_or_else(|| Ok(ZmqContext::new()), with_keys);
     let started = context.and_then(|context| start(life, &name, &version, settings, &pages, context));
     match started.and_then(work) {
         Ok(()) => {
@@ -155,9 +163,14 @@ fn take_all_files() {
 }
 
 fn read<S: Settings>(life: Life, arguments: Vec<OsString>) -> Result<(S, Common, Pages), Stop> {
-    settings::read(command::<S>(life), arguments, |matches| {
+    let command = command::<S>(life);
+    let finds_local_chat = local_chat::is_in(&command);
+    settings::read(command, arguments, |matches| {
         let settings = S::from_arg_matches(matches)?;
-        let common = Common::from_arg_matches(matches)?;
+        let mut common = Common::from_arg_matches(matches)?;
+        if life == Life::Tool && common.keys.is_none() {
+            common.keys = local_chat::default_keys(matches, finds_local_chat);
+        }
         let pages = match life {
             Life::Service => Pages::from_arg_matches(matches)?,
             Life::Tool => Pages { http: None, memory_limit: None },

@@ -17,6 +17,7 @@ use papo_service::Exit;
 use rustix::process::{Pid, Signal, getppid, kill_process};
 
 use super::system::Program;
+use crate::others;
 
 /// The subcommand that a child starts with.
 pub(crate) const CHILD: &str = "__child";
@@ -92,9 +93,7 @@ pub(super) fn describe(status: ExitStatus) -> String {
 }
 
 fn command(program: &Program, fate: Fate) -> io::Result<Command> {
-    // Refers to this very program, even if its file was replaced since.
-    let this = if cfg!(target_os = "linux") { "/proc/self/exe".into() } else { std::env::current_exe()? };
-    let mut command = Command::new(this);
+    let mut command = Command::new(others::this_program()?);
     let fate = match fate {
         Fate::Kill => "kill",
         Fate::Terminate => "terminate",
@@ -104,20 +103,24 @@ fn command(program: &Program, fate: Fate) -> io::Result<Command> {
         .arg(std::process::id().to_string())
         .arg(&program.path)
         .args(&program.arguments);
-    // This program's settings do not apply to its children.
     for (name, _) in std::env::vars_os().filter(|(name, _)| is_withheld(name, &program.name)) {
         command.env_remove(name);
     }
     Ok(command)
 }
 
+/// The gateway and the servidores get the variables of their settings. What `papo local` chooses for them is in their
+/// arguments, which take precedence.
 fn is_withheld(variable: &OsStr, program: &str) -> bool {
-    let meant_for_all = ["PAPO_LOG_LEVEL", "PAPO_BEHIND_PROXY", "PAPO_PROXY_HOPS", "PAPO_HTTPS_ONLY"];
-    // These stay variables, because one is a secret, and everybody on the machine can read arguments.
-    let is_passed = |name: &str| {
-        meant_for_all.contains(&name) || (program == "gateway" && name.starts_with("PAPO_OIDC_"))
-    };
-    variable.to_str().is_some_and(|name| name.starts_with("PAPO_") && !is_passed(name))
+    let Some(setting) = variable.to_str().and_then(|name| name.strip_prefix("PAPO_")) else { return false };
+    match setting {
+        "LOG_LEVEL" => false,
+        // These are meant for `papo local` itself, for a client, or for one process alone.
+        "CONFIG" | "GRACE" | "TOKEN" | "HTTP" | "PEERS" | "SLOTS" => true,
+        // One of these is a secret.
+        _ if setting.starts_with("OIDC_") => program != "gateway",
+        _ => program != "gateway" && !program.starts_with("servidor-"),
+    }
 }
 
 /// The first step of a child: `__child FATE PARENT PROGRAM ARGUMENTS...`. Returns only on failure.
@@ -137,9 +140,7 @@ pub(crate) fn be_child(arguments: Vec<OsString>) -> ExitCode {
         // The parent died before the signal was requested.
         return Exit::Failed.into();
     }
-    let error = Command::new(&program).args(arguments).exec();
-    eprintln!("papo: cannot start {}: {error}", program.to_string_lossy());
-    Exit::Config.into()
+    others::run(program, arguments.collect())
 }
 
 #[cfg(any(target_os = "linux", target_os = "android"))]
@@ -157,8 +158,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn children_do_not_inherit_settings() {
-        assert!(is_withheld(OsStr::new("PAPO_PORT"), "gateway"));
+    fn children_inherit_only_settings_that_are_meant_for_them() {
+        assert!(!is_withheld(OsStr::new("PAPO_CONNECTIONS_PER_ADDRESS"), "gateway"));
+        assert!(is_withheld(OsStr::new("PAPO_CONNECTIONS_PER_ADDRESS"), "broker"));
+        assert!(!is_withheld(OsStr::new("PAPO_SNAPSHOT_ENTRIES"), "servidor-2"));
+        assert!(is_withheld(OsStr::new("PAPO_HTTP"), "servidor-2"));
         assert!(is_withheld(OsStr::new("PAPO_CONFIG"), "gateway"));
         assert!(!is_withheld(OsStr::new("PAPO_LOG_LEVEL"), "gateway"));
         assert!(!is_withheld(OsStr::new("PATH"), "gateway"));

@@ -1,7 +1,5 @@
 //! The servidores' settings for files. They are passed on as text, and the servidores check them.
 
-use std::net::{Ipv4Addr, SocketAddr};
-
 use papo_bucket::BucketSettings;
 
 #[derive(Clone, Debug, Default, clap::Args)]
@@ -29,18 +27,15 @@ pub(super) struct FileSettings {
 }
 
 impl FileSettings {
-    /// The flags with their values. A setting that was not given has an empty one.
-    pub(super) fn flags(self, mut web: SocketAddr) -> Vec<(&'static str, String)> {
-        if web.ip().is_unspecified() {
-            web.set_ip(Ipv4Addr::LOCALHOST.into());
-        }
+    /// The flags with their values. A setting that was not given has an empty one. `page` is the address of --web.
+    pub(super) fn flags(self, page: String) -> Vec<(&'static str, String)> {
         let own = [
             ("max-file-size", self.max_file_size),
             ("account-file-quota", self.account_file_quota),
             ("chat-file-quota", self.chat_file_quota),
             ("message-reserve", self.message_reserve),
             ("upload-expiry", self.upload_expiry),
-            ("page-url", self.page_url.or(Some(format!("http://{web}")))),
+            ("page-url", self.page_url.or(Some(page))),
         ];
         own.map(|(flag, value)| (flag, value.unwrap_or_default()))
             .into_iter()

@@ -11,9 +11,7 @@ use serde::Serialize;
 
 use super::system::servidor_name;
 
-/// Subdirectory of the keys.
-pub(super) const KEYS: &str = "keys";
-/// A log longer than this is rotated when its service starts.
+/// A log longer than this is rotated.
 const LONG_LOG: u64 = 16 << 20;
 /// How many bytes at the end of a log are searched for its last lines.
 const TAIL: u64 = 8 << 10;
@@ -49,7 +47,7 @@ impl Home {
         let lock = lock.map_err(failed)?;
         match flock(&lock, FlockOperation::NonBlockingLockExclusive) {
             Ok(()) => {
-                keys::create(&path.join(KEYS))?;
+                keys::create(&path.join(keys::FOLDER))?;
                 Ok(Self { path, _lock: lock })
             }
             Err(rustix::io::Errno::WOULDBLOCK) => Err(Failure::config(format!(
@@ -66,11 +64,17 @@ impl Home {
 
     /// Opens the log of a process for appending.
     pub(super) fn log(&self, name: &str) -> io::Result<File> {
+        OpenOptions::new().create(true).append(true).open(self.log_path(name))
+    }
+
+    /// Moves the lines of a long log to `NAME.log.1`. They are copied, since the process keeps its file open.
+    pub(super) fn rotate_log(&self, name: &str) -> io::Result<()> {
         let path = self.log_path(name);
         if fs::metadata(&path).is_ok_and(|log| log.len() > LONG_LOG) {
-            fs::rename(&path, path.with_extension("log.1"))?;
+            fs::copy(&path, path.with_extension("log.1"))?;
+            OpenOptions::new().write(true).open(path)?.set_len(0)?;
         }
-        OpenOptions::new().create(true).append(true).open(path)
+        Ok(())
     }
 
     pub(super) fn log_path(&self, name: &str) -> PathBuf {
@@ -137,6 +141,20 @@ mod tests {
             (0..2000).for_each(|number| writeln!(log, "line {number}").expect("written"));
         }
         assert_eq!(home.last_lines("x", 2), ["line 1998", "line 1999"]);
+    }
+
+    #[test]
+    fn a_long_log_is_rotated_while_its_process_writes() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let home = Home::open(dir.path()).expect("free");
+        let mut log = home.log("x").expect("a log");
+        log.set_len(LONG_LOG + 1).expect("there is room");
+        for line in ["first", "second"] {
+            home.rotate_log("x").expect("there is room");
+            writeln!(log, "{line}").expect("written");
+        }
+        assert_eq!(fs::read_to_string(home.log_path("x")).expect("a log"), "first\nsecond\n");
+        assert_eq!(fs::metadata(dir.path().join("logs/x.log.1")).expect("the old one").len(), LONG_LOG + 1);
     }
 
     #[test]

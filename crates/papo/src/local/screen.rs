@@ -5,14 +5,13 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 
-use papo_service::keys::{CLIENTS, Mode, NEARBY, OPERATORS};
-use papo_service::{Failure, print_line};
+use papo_service::keys::{CLIENTS, FOLDER, Mode, NEARBY, OPERATORS};
+use papo_service::{Failure, Ports, print_line};
 use papo_wire::reply::Status;
+use papo_wire::request::Registration;
 
 use super::client::Client;
-use super::home::KEYS;
-use super::ports;
-use super::system::System;
+use super::system::{System, page_address};
 
 #[derive(Debug)]
 pub(super) struct Screen {
@@ -69,21 +68,15 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration) -> String {
     let proxies = count(system.proxies, "proxy", "proxies");
     let requests = system.ports.broker_clients(1);
     let messages = system.ports.proxy_subscribers(1);
-    let operators = shown(&system.home.join(KEYS).join(OPERATORS));
-    let keys_of =
-        if operators == format!("./{NEARBY}") { String::new() } else { format!(" --keys {operators}") };
-    let elsewhere = if requests.port() == ports::Ports::new(ports::LOWEST).broker_clients(1).port() {
-        String::new()
-    } else {
-        format!(" --broker {requests}")
-    };
+    let command = |words: &str| format!("{} {words}{}", this_program(), moved(system));
     let lines = [
-        ("browser", page(system.web)),
+        ("browser", page(system.web, system.certificate.is_some())),
         ("clients", format!("requests to tcp://{requests}, messages from tcp://{messages}")),
         ("data", shown(system.home)),
         ("logs", format!("{}/*.log", shown(&system.home.join("logs")))),
         ("keys", keys(system)),
-        ("look", format!("{} status{elsewhere}{keys_of}", this_program())),
+        ("talk", command("cliente")),
+        ("look", command("status")),
         ("stop", "Ctrl-C; the data is kept for the next run".to_owned()),
     ];
     let mut text = format!(
@@ -94,9 +87,13 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration) -> String {
     for (what, line) in lines {
         text.push_str(&format!("  {what:<8} {line}\n"));
     }
-    let from =
-        if elsewhere.is_empty() { String::new() } else { format!(" --from {}", system.ports.servidor(1)) };
-    let finish = format!("{} upgrade finish{from}{keys_of}", this_program());
+    if system.registration != Registration::Open {
+        text.push_str(&format!(
+            "\nNew people need an invitation. For the first administrator, run this in another terminal:\n\n  {}\n",
+            command("invite --admin")
+        ));
+    }
+    let finish = command("upgrade finish");
     if let Some(notice) = crate::upgrade::notice(status.cluster_version, status.supported_version, &finish) {
         text.push_str(&format!("\n{notice}\n"));
     }
@@ -108,19 +105,31 @@ fn this_program() -> String {
     std::env::args().next().unwrap_or_else(|| "papo".to_owned())
 }
 
+/// The flags with which other commands find this system.
+fn moved(system: &System<'_>) -> String {
+    let mut flags = String::new();
+    if system.ports != Ports::USUAL {
+        flags.push_str(&format!(" --ports {}", system.ports.lowest()));
+    }
+    if shown(&system.keys(OPERATORS)) != format!("./{NEARBY}") {
+        flags.push_str(&format!(" --data {}", shown(system.home)));
+    }
+    flags
+}
+
 /// Where a browser finds the page.
-fn page(web: SocketAddr) -> String {
-    let port = web.port();
+fn page(web: SocketAddr, has_certificate: bool) -> String {
+    let address = page_address(web, has_certificate);
     if web.ip().is_unspecified() {
-        format!("http://127.0.0.1:{port}; from other machines, port {port} of this one")
+        format!("{address}; from other machines, port {} of this one", web.port())
     } else {
-        format!("http://{web}")
+        address
     }
 }
 
 /// Where the keys are, and whether clients need them.
 fn keys(system: &System<'_>) -> String {
-    let dir = shown(&system.home.join(KEYS));
+    let dir = shown(&system.home.join(FOLDER));
     match system.mode {
         Mode::Open => format!("{dir}; clients on this machine need none; --mode strict requires them"),
         Mode::Strict => format!("{dir}; clients need {dir}/{CLIENTS}"),
@@ -143,19 +152,20 @@ fn shown(path: &Path) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::local::ports::Ports;
 
     #[test]
     fn the_first_screen_shows_all_addresses() {
         let system = System {
             home: Path::new("/srv/papo"),
-            programs: Path::new("/bin"),
+            programs: None,
             ports: Ports::new(15_555),
             servidores: 3,
             brokers: 1,
             proxies: 2,
             mode: Mode::Open,
+            registration: Registration::Invite,
             web: Ports::new(15_555).web(),
+            certificate: None,
             passed_on: &[],
         };
         let status = Status { coordinator: "servidor-3".to_owned(), ..Status::default() };
@@ -165,7 +175,8 @@ mod tests {
             "tcp://127.0.0.1:15557, messages from tcp://127.0.0.1:15556",
             "http://127.0.0.1:15559",
             "/srv/papo/logs/*.log",
-            " status --broker 127.0.0.1:15557 --keys /srv/papo/keys/operators.yaml",
+            " status --ports 15555 --data /srv/papo\n",
+            " invite --admin --ports 15555 --data /srv/papo\n",
         ] {
             assert!(text.contains(part), "{part} is not in:\n{text}");
         }
@@ -173,7 +184,7 @@ mod tests {
 
     #[test]
     fn a_wildcard_address_is_shown_as_one_that_a_browser_can_open() {
-        let shown = page("0.0.0.0:8080".parse().expect("an address"));
-        assert!(shown.starts_with("http://127.0.0.1:8080;"), "{shown}");
+        let shown = page("0.0.0.0:8080".parse().expect("an address"), true);
+        assert!(shown.starts_with("https://127.0.0.1:8080;"), "{shown}");
     }
 }

@@ -25,6 +25,8 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(5);
 const STEADY: Duration = Duration::from_secs(30);
 /// How long the other services may take to stop, after the servidores have.
 const SUPPORT_GRACE: Duration = Duration::from_secs(3);
+/// How often the length of the logs is checked.
+const LOG_CHECK: Duration = Duration::from_secs(10);
 /// How many lines of its log are shown when a service cannot run.
 const SHOWN_LINES: usize = 5;
 
@@ -35,6 +37,7 @@ pub(super) struct Supervisor<'a> {
     services: Vec<Service>,
     client: Option<Client>,
     grace: Duration,
+    next_log_check: Instant,
 }
 
 #[derive(Debug)]
@@ -64,8 +67,8 @@ impl<'a> Supervisor<'a> {
             crashes: 0,
             shown_reason: None,
         };
-        let mut supervisor =
-            Self { home, services: programs.into_iter().map(service).collect(), client: None, grace };
+        let services = programs.into_iter().map(service).collect();
+        let mut supervisor = Self { home, services, client: None, grace, next_log_check: now };
         supervisor.start_due(now)?;
         Ok(supervisor)
     }
@@ -161,7 +164,19 @@ impl<'a> Supervisor<'a> {
             }
             screen.tell(self.client.as_ref(), &text);
         }
+        if now >= self.next_log_check {
+            self.next_log_check = now + LOG_CHECK;
+            self.rotate_logs();
+        }
         self.start_due(now)
+    }
+
+    fn rotate_logs(&self) {
+        for name in self.services.iter().map(|service| service.program.name.as_str()).chain(["cliente"]) {
+            if let Err(error) = self.home.rotate_log(name) {
+                tracing::warn!("cannot rotate the log of {name}: {error}");
+            }
+        }
     }
 
     /// Starts the services whose pause is over.

@@ -1,29 +1,31 @@
 //! The programs to run, and their command lines.
 
 use std::ffi::OsString;
-use std::net::SocketAddr;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use papo_service::Failure;
 use papo_service::keys::{self, Mode};
+use papo_service::{Failure, Ports};
 use papo_transport::HostPort;
-
-use super::home::KEYS;
-use super::ports::{Ports, occupied};
+use papo_wire::request::Registration;
 
 /// The system to run.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct System<'a> {
     pub(super) home: &'a Path,
-    pub(super) programs: &'a Path,
+    /// The directory of separate programs, to run in place of those that are built in.
+    pub(super) programs: Option<&'a Path>,
     pub(super) ports: Ports,
     pub(super) servidores: u16,
     pub(super) brokers: u16,
     pub(super) proxies: u16,
     pub(super) mode: Mode,
+    pub(super) registration: Registration,
     /// The address for browsers.
     pub(super) web: SocketAddr,
+    /// The files of the page's certificate and of its key.
+    pub(super) certificate: Option<(&'a Path, &'a Path)>,
     /// The servidores' flags for Web Push and files, with their values.
     pub(super) passed_on: &'a [(&'static str, String)],
 }
@@ -33,6 +35,7 @@ pub(super) struct System<'a> {
 pub(super) struct Program {
     /// A unique name: the service, with its number if there may be several.
     pub(super) name: String,
+    /// Only the name, if it is built in.
     pub(super) path: PathBuf,
     pub(super) arguments: Vec<OsString>,
     pub(super) listens: Vec<(&'static str, SocketAddr)>,
@@ -48,11 +51,12 @@ pub(super) enum StopOrder {
     Last,
 }
 
-/// The directory of this program.
-pub(super) fn beside_this_program() -> Result<PathBuf, Failure> {
-    let this = std::env::current_exe()?;
-    let directory = this.parent().ok_or_else(|| Failure::failed("this program is in no directory"))?;
-    Ok(directory.to_owned())
+/// The address at which a browser on this machine opens the page.
+pub(super) fn page_address(mut web: SocketAddr, has_certificate: bool) -> String {
+    if web.ip().is_unspecified() {
+        web.set_ip(Ipv4Addr::LOCALHOST.into());
+    }
+    format!("{}://{web}", if has_certificate { "https" } else { "http" })
 }
 
 impl System<'_> {
@@ -62,12 +66,12 @@ impl System<'_> {
         let mut programs: Vec<PathBuf> = self.services().into_iter().map(|program| program.path).collect();
         programs.extend(with_client.then(|| self.client().path));
         programs.dedup();
-        for path in programs.iter().filter(|path| !path.is_file()) {
-            obstacles.push(format!("{} is not there: build it with `make build`", path.display()));
+        for path in programs.iter().filter(|path| self.programs.is_some() && !path.is_file()) {
+            obstacles.push(format!("{} is not there: build it, or leave out --programs", path.display()));
         }
         for program in self.services() {
             for (purpose, address) in program.listens {
-                if let Some(error) = occupied(address) {
+                if let Err(error) = TcpListener::bind(address) {
                     obstacles.push(format!("{}: port {} ({purpose}): {error}", program.name, address.port()));
                 }
             }
@@ -81,7 +85,7 @@ impl System<'_> {
 
     /// The path of a key file.
     pub(super) fn keys(&self, name: &str) -> PathBuf {
-        self.home.join(KEYS).join(name)
+        self.home.join(keys::FOLDER).join(name)
     }
 
     /// The services, in the order in which they start.
@@ -105,8 +109,18 @@ impl System<'_> {
 
     fn gateway(&self) -> Program {
         let [brokers, proxies] = self.ways_in();
-        let own = [("listen", self.web.to_string()), ("registration", "open".to_owned())];
-        let options = [brokers, proxies].into_iter().chain(own).collect::<Vec<_>>();
+        // The gateway only asks for an invitation. The servidores decide whose invitations count.
+        let registration = if self.registration == Registration::Open { "open" } else { "invite" };
+        let mut options = vec![
+            brokers,
+            proxies,
+            ("listen", self.web.to_string()),
+            ("registration", registration.to_owned()),
+        ];
+        if let Some((chain, key)) = self.certificate {
+            options.push(("certificate", chain.display().to_string()));
+            options.push(("certificate-key", key.display().to_string()));
+        }
         self.program("gateway", "gateway", &options, vec![("browsers", self.web)], StopOrder::Last)
     }
 
@@ -169,6 +183,7 @@ impl System<'_> {
             ("referencia", self.ports.referencia().to_string()),
             ("peers", list(others.map(|other| self.ports.servidor(other)))),
             ("genesis", names.join(",")),
+            ("registration", <&str>::from(self.registration).to_owned()),
         ];
         let options = [&options[..], self.passed_on].concat();
         let listens = vec![("servidores", address), ("replication", replication)];
@@ -194,7 +209,8 @@ impl System<'_> {
         arguments.push(format!("--keys={}", self.keys(keys).display()).into());
         // These logs are read by people, even though they are files.
         arguments.push("--log-format=human".into());
-        Program { name: name.to_owned(), path: self.programs.join(program), arguments, listens, stop }
+        let path = self.programs.map_or_else(|| program.into(), |programs| programs.join(program));
+        Program { name: name.to_owned(), path, arguments, listens, stop }
     }
 }
 
@@ -213,20 +229,20 @@ fn list(addresses: impl Iterator<Item = SocketAddr>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::net::TcpListener;
-
     use super::*;
 
     fn system(home: &Path, lowest: u16) -> System<'_> {
         System {
             home,
-            programs: home,
+            programs: Some(home),
             ports: Ports::new(lowest),
             servidores: 3,
             brokers: 2,
             proxies: 1,
             mode: Mode::Open,
+            registration: Registration::Open,
             web: Ports::new(lowest).web(),
+            certificate: None,
             passed_on: &[],
         }
     }
@@ -266,6 +282,15 @@ mod tests {
                 "{argument} is not in {:?}",
                 second.arguments
             );
+        }
+    }
+
+    #[test]
+    fn the_gateway_gets_the_certificate() {
+        let certificate = Some((Path::new("chain.pem"), Path::new("key.pem")));
+        let gateway = System { certificate, ..system(Path::new("data"), 5555) }.gateway();
+        for argument in ["--certificate=chain.pem", "--certificate-key=key.pem"] {
+            assert!(gateway.arguments.contains(&argument.into()), "{:?}", gateway.arguments);
         }
     }
 

@@ -1,10 +1,11 @@
 //! Tests `papo local`, and the tools for a running system, with the real services.
 //!
-//! Needs every service's binary beside this test: `cargo build --workspace --bins`.
+//! Some need the other programs beside this test: `cargo build --workspace --bins`.
 
 mod backups;
 mod files;
 mod legacy;
+mod program;
 mod terminal;
 mod tokens;
 

@@ -1,55 +1,73 @@
-//! The port of each service.
+//! The port of each service of `papo local`.
 
-use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::net::{Ipv4Addr, SocketAddr};
+use std::ops::RangeInclusive;
 
 /// The lowest default port: the proxy's, for publishers.
-pub(crate) const LOWEST: u16 = 5555;
+const LOWEST: u16 = 5555;
 
 /// The distance between two brokers, or two proxies. It leaves room for the ports of all possible servidores.
 const APART: u16 = 200;
 
 /// The default ports, shifted so that `lowest` is the lowest. Services are numbered from 1.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Ports {
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Ports {
     lowest: u16,
 }
 
 impl Ports {
-    pub(crate) fn new(lowest: u16) -> Self {
+    /// The default ports.
+    pub const USUAL: Self = Self::new(LOWEST);
+    /// What the lowest port may be, so that all others exist.
+    pub const RANGE: RangeInclusive<i64> = 1024..=60_000;
+
+    /// The ports from `lowest` on, which must be in [`Ports::RANGE`].
+    pub const fn new(lowest: u16) -> Self {
         Self { lowest }
     }
 
-    pub(super) fn proxy_publishers(self, number: u16) -> SocketAddr {
+    /// The value of `--ports`.
+    pub const fn lowest(self) -> u16 {
+        self.lowest
+    }
+
+    /// The address of proxy `number` for servidores.
+    pub fn proxy_publishers(self, number: u16) -> SocketAddr {
         self.at(5555 + APART * (number - 1))
     }
 
-    pub(super) fn proxy_subscribers(self, number: u16) -> SocketAddr {
+    /// The address of proxy `number` for clients.
+    pub fn proxy_subscribers(self, number: u16) -> SocketAddr {
         self.at(5556 + APART * (number - 1))
     }
 
-    pub(super) fn broker_clients(self, number: u16) -> SocketAddr {
+    /// The address of broker `number` for clients.
+    pub fn broker_clients(self, number: u16) -> SocketAddr {
         self.at(5557 + APART * (number - 1))
     }
 
-    pub(super) fn broker_servidores(self, number: u16) -> SocketAddr {
+    /// The address of broker `number` for servidores.
+    pub fn broker_servidores(self, number: u16) -> SocketAddr {
         self.at(5558 + APART * (number - 1))
     }
 
-    pub(super) fn referencia(self) -> SocketAddr {
+    /// The address of the referencia.
+    pub fn referencia(self) -> SocketAddr {
         self.at(5560)
     }
 
     /// The address of servidor `number` for other servidores and for `papo members`.
-    pub(crate) fn servidor(self, number: u16) -> SocketAddr {
+    pub fn servidor(self, number: u16) -> SocketAddr {
         self.at(5570 + 10 * number)
     }
 
-    pub(super) fn replication(self, number: u16) -> SocketAddr {
+    /// The address at which servidor `number` publishes its log.
+    pub fn replication(self, number: u16) -> SocketAddr {
         self.at(5571 + 10 * number)
     }
 
     /// The default address for browsers: port 8080, unless the other ports were moved.
-    pub(super) fn web(self) -> SocketAddr {
+    pub fn web(self) -> SocketAddr {
         let port = if self.lowest == LOWEST { 8080 } else { self.at(5559).port() };
         SocketAddr::from((Ipv4Addr::LOCALHOST, port))
     }
@@ -58,11 +76,6 @@ impl Ports {
     fn at(self, port: u16) -> SocketAddr {
         SocketAddr::from((Ipv4Addr::LOCALHOST, self.lowest + (port - LOWEST)))
     }
-}
-
-/// Returns the error if a port cannot be bound. Releases the port again.
-pub(super) fn occupied(address: SocketAddr) -> Option<std::io::Error> {
-    TcpListener::bind(address).err()
 }
 
 #[cfg(test)]
@@ -108,15 +121,5 @@ mod tests {
             assert_eq!(ports.len(), count);
             assert_eq!(ports[0], lowest);
         }
-    }
-
-    #[test]
-    fn ports_in_use_are_detected_and_free_ports_stay_free() {
-        let taken = TcpListener::bind("127.0.0.1:0").expect("a port");
-        let address = taken.local_addr().expect("an address");
-        assert!(occupied(address).is_some());
-        drop(taken);
-        assert!(occupied(address).is_none());
-        assert!(occupied(address).is_none());
     }
 }

@@ -1,0 +1,190 @@
+//! The subcommands of `papo`.
+//!
+//! Only the first argument is parsed here. A subcommand parses the others itself, since its settings also come from
+//! variables and from a file.
+
+use std::ffi::OsString;
+use std::process::ExitCode;
+
+use clap::{Command, CommandFactory, Parser};
+use papo_service::{Exit, Settings, service_command, tool_command};
+
+use crate::{
+    backup, completions, disk, export, health, import, invite, keys, local, logout, members, others, people,
+    retention, status, tokens, upgrade,
+};
+
+/// Runs the whole chat on one machine, and operates a running one
+#[derive(Clone, Copy, Parser)]
+#[command(name = "papo", version, no_binary_name = true, disable_help_subcommand = true)]
+#[command(after_help = "Start with `papo local`. `papo COMMAND --help` shows the details of a command.")]
+enum Papo {
+    /// Run the whole system here, and the client in this terminal
+    Local,
+    /// Chat in this terminal
+    Cliente,
+    /// Show the servidores, the coordinator, and how far each is
+    Status,
+    /// Show the members; admit, dismiss and replace servidores
+    Members,
+    /// Show whether an upgrade is finished, and finish it
+    Upgrade,
+    /// Create an invitation: for a new user, an administrator, or a lost password
+    Invite,
+    /// List the accounts and their roles
+    People,
+    /// Change a person's role
+    Role,
+    /// Create an account for a program, and print its token
+    Bot,
+    /// Create another token for a bot
+    Token,
+    /// Create a webhook that posts to a channel
+    Hook,
+    /// List tokens and webhooks
+    Tokens,
+    /// End a token or a webhook
+    Revoke,
+    /// Show or set the age at which messages and files are erased
+    Retention,
+    /// Write the users, channels, messages and files to a folder or a stream
+    Export,
+    /// Import such a backup, or the files of the old system, into a cluster
+    Import,
+    /// Write a verified backup into a folder or a bucket, and remove the oldest
+    Backup,
+    /// Create or replace the keys of services, operators and clients
+    Keys,
+    /// End all sessions, and replace the key that signs them
+    Logout,
+    /// Query a service's health endpoint, for container health checks
+    Health,
+    /// Measure how fast it is on this machine (needs the sources)
+    Bench,
+    /// Move a servidor's unreadable data aside, or give a restored disk a new identity
+    Disk,
+    /// Run one servidor, which keeps a copy of the chat
+    Servidor,
+    /// Run one broker, which passes requests to the servidores
+    Broker,
+    /// Run one proxy, which passes messages to the clients
+    Proxy,
+    /// Run the referencia, which gives servidores their ranks
+    Referencia,
+    /// Run one gateway, which serves the page and the HTTP API
+    Gateway,
+    /// Print a script that lets a shell complete these commands and their flags
+    Completions,
+    /// Show this list, or the details of a command
+    Help,
+}
+
+/// What is behind a subcommand.
+struct Program {
+    flags: fn() -> Command,
+    /// Receives the arguments after the subcommand's name.
+    main: fn(Vec<OsString>) -> ExitCode,
+}
+
+impl Papo {
+    fn program(self) -> Program {
+        fn tool<S: Settings>(main: fn(Vec<OsString>) -> ExitCode) -> Program {
+            Program { flags: tool_command::<S>, main }
+        }
+        match self {
+            Self::Local => tool::<local::Local>(local::run),
+            Self::Status => tool::<status::StatusSettings>(status::run),
+            Self::Members => tool::<members::Members>(members::run),
+            Self::Upgrade => tool::<upgrade::Upgrade>(upgrade::run),
+            Self::Invite => tool::<invite::Invite>(invite::run),
+            Self::People => tool::<people::People>(people::people),
+            Self::Role => tool::<people::Role>(people::role),
+            Self::Bot => tool::<tokens::NewBot>(tokens::bot),
+            Self::Token => tool::<tokens::NewToken>(tokens::token),
+            Self::Hook => tool::<tokens::NewHook>(tokens::hook),
+            Self::Tokens => tool::<tokens::List>(tokens::list),
+            Self::Revoke => tool::<tokens::Revoke>(tokens::revoke),
+            Self::Retention => tool::<retention::Retention>(retention::run),
+            Self::Export => tool::<export::Export>(export::run),
+            Self::Import => tool::<import::ImportSettings>(import::run),
+            Self::Backup => tool::<backup::Backup>(backup::run),
+            Self::Keys => tool::<keys::KeySettings>(keys::run),
+            Self::Logout => tool::<logout::Logout>(logout::run),
+            Self::Health => tool::<health::Health>(health::run),
+            Self::Disk => tool::<disk::Disk>(disk::run),
+            Self::Completions => tool::<completions::Completions>(completions::run),
+            Self::Cliente => Program { flags: papo_cliente::command, main: |it| others::run("cliente", it) },
+            Self::Servidor => {
+                Program { flags: papo_servidor::command, main: |it| others::run("servidor", it) }
+            }
+            Self::Broker => Program {
+                flags: service_command::<papo_broker::BrokerSettings>,
+                main: |it| others::run("broker", it),
+            },
+            Self::Proxy => Program {
+                flags: service_command::<papo_proxy::ProxySettings>,
+                main: |it| others::run("proxy", it),
+            },
+            Self::Referencia => {
+                Program { flags: papo_referencia::command, main: |it| others::run("referencia", it) }
+            }
+            Self::Gateway => Program {
+                flags: service_command::<papo_gateway::GatewaySettings>,
+                main: |it| others::run("gateway", it),
+            },
+            Self::Bench => Program { flags: || Command::new("bench"), main: others::bench },
+            Self::Help => Program { flags: || Command::new("help"), main: help },
+        }
+    }
+}
+
+/// Runs the subcommand that the first of `arguments` names.
+pub(crate) fn run(mut arguments: Vec<OsString>) -> ExitCode {
+    let rest = arguments.split_off(arguments.len().min(1));
+    match Papo::try_parse_from(arguments) {
+        Ok(chosen) => (chosen.program().main)(rest),
+        // The help, the version, or a mistake.
+        Err(told) => {
+            if let Err(error) = told.print() {
+                tracing::debug!("cannot print: {error}");
+            }
+            if told.use_stderr() { Exit::Usage.into() } else { ExitCode::SUCCESS }
+        }
+    }
+}
+
+fn help(arguments: Vec<OsString>) -> ExitCode {
+    // After `--`, the command would take `--help` for a value, and run.
+    let names = arguments.into_iter().take_while(|name| !name.as_encoded_bytes().starts_with(b"-"));
+    run(names.chain(["--help".into()]).collect())
+}
+
+/// All subcommands with their flags.
+pub(crate) fn with_flags() -> Command {
+    Papo::command().no_binary_name(false).mut_subcommands(|listed| {
+        let name = listed.get_name().to_owned();
+        let chosen = Papo::try_parse_from([&name]).expect("it is the name of a subcommand");
+        (chosen.program().flags)().name(name).about(listed.get_about().cloned().unwrap_or_default())
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_subcommand_has_conflicting_flags() {
+        with_flags().debug_assert();
+    }
+
+    #[test]
+    fn every_tool_that_asks_a_chat_takes_its_ports_and_data() {
+        let services = ["servidor", "gateway"];
+        for command in with_flags().get_subcommands().filter(|it| !services.contains(&it.get_name())) {
+            let has = |flag: &str| command.get_arguments().any(|arg| arg.get_long() == Some(flag));
+            if has("broker") || has("from") {
+                assert!(has("ports") && has("data"), "{}", command.get_name());
+            }
+        }
+    }
+}
