@@ -1,5 +1,10 @@
 # One image with every program of Papo. The command says which one runs: `docker run --rm papo servidor --help`.
 
+# BuildKit skips this stage, because nothing uses it. The old builder stops here, instead of minutes later at the first `--mount`.
+FROM debian:bookworm-slim AS old-builder
+RUN echo "This build needs BuildKit. Install Docker's buildx plugin (docker-buildx or docker-buildx-plugin), and unset DOCKER_BUILDKIT." >&2; exit 1
+
+
 FROM rust:1-bookworm AS build
 
 RUN apt-get update \

@@ -2,8 +2,11 @@
 #
 #   docker compose -f docker-compose.yml -f docker-compose.host.yml up --build -d
 #
-# A port of the host leads to one container, so broker and proxy cannot be scaled then. Only this machine can connect;
-# PAPO_HOST=0.0.0.0 lets others in too, and anybody who can reach the port may talk, unless PAPO_MODE=strict asks for keys. The ports can be moved the same way.
+# Use Docker 28 or newer. Then only this machine can connect; older versions also let in machines on the same network segment.
+# PAPO_HOST=0.0.0.0 lets everybody in. Anybody who reaches the ports may talk, unless PAPO_MODE=strict asks for keys.
+#
+# PAPO_HOST_BROKER, PAPO_HOST_PROXY and PAPO_HOST_REFERENCIA move the ports. A port leads to one container, so leave PAPO_BROKERS and
+# PAPO_PROXIES at 1.
 
 services:
   broker:

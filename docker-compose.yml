@@ -1,19 +1,23 @@
 # The whole chat in containers. Only the web page is published on the host:
 #
-#   docker compose up --build -d                  # the chat, a client to attach to, and the page: http://127.0.0.1:8080
+#   docker compose up --build -d --wait           # the chat, a client to attach to, and the page: http://127.0.0.1:8080
 #   docker compose attach cliente                 # the client that is already running; Ctrl-P Ctrl-Q leaves it there
 #   docker compose run --rm cliente               # another one
-#   docker compose up -d --scale cliente_automatico=5 --scale broker=2
+#   echo PAPO_BROKERS=2 >> .env && docker compose up -d      # .env keeps settings; --scale lasts only until the next `up` or `run`
 #   docker compose logs -f servidor referencia
 #   docker compose exec broker papo status
 #   docker compose --profile backup up -d         # with a backup every day
 #   docker compose down -v                        # -v: and forget everything that was said
 #
 # docker-compose.host.yml publishes the ports of the wire protocol, for clients that run on the host.
+#
+# It needs the buildx plugin, and Docker 28 or newer: older versions let machines on the same network segment reach ports on 127.0.0.1.
 
+# WARNING: every copy of this file controls the same chat, whatever its folder. In a second folder, `up` takes over the first chat, and
+# `down -v` deletes its messages. First set COMPOSE_PROJECT_NAME there: see "Run a second chat" in docs/how-to.md.
 name: papo
 
-x-service: &service
+x-container: &container
   # Only `keys` builds it. If each service did, the last one built would make the containers of the others look outdated.
   image: ${PAPO_IMAGE:-papo}
   pull_policy: never
@@ -24,18 +28,22 @@ x-service: &service
   tmpfs: ["/tmp:size=64m"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  healthcheck:
-    test: [CMD, papo, health, "http://127.0.0.1:9100/readyz"]
-    interval: 5s
-    timeout: 5s
-    retries: 3
-    start_period: 30s
   logging:
     driver: json-file
     options: { max-size: 10m, max-file: "3" }
   depends_on: &after-keys
     keys: { condition: service_completed_successfully }
   volumes: ["keys:/keys:ro"]
+
+x-service: &service
+  <<: *container
+  healthcheck:
+    test: [CMD, papo, health, "http://127.0.0.1:9100/readyz"]
+    interval: 5s
+    timeout: 5s
+    retries: 3
+    # `up --wait` fails once a container is unhealthy, and a servidor may have a long log to replay.
+    start_period: 2m
 
 x-environment: &environment
   # Services know one another by these, and everything between them is encrypted.
@@ -62,15 +70,30 @@ x-small: &small
     limits: { cpus: "1", memory: 256M, pids: 64 }
 
 services:
-  # Makes the keys, once. Clients get their own and no others.
+  # Makes the keys, once. Clients get their own and no others. To replace them:
+  #
+  #   PAPO_ROTATE_KEYS=$(date +%s) docker compose up -d --force-recreate --wait
+  #
+  # The value is remembered, so that starting this container again does not replace the keys under running services.
   keys:
-    <<: *service
+    <<: *container
     build: .
-    command: [sh, -c, "papo keys /keys && cp /keys/clients.yaml /clients/ && cp /keys/gateways.yaml /gateways/"]
+    command:
+      - sh
+      - -ec
+      - |
+        papo keys /keys
+        if [ -n "$$ROTATION" ] && [ "$$ROTATION" != "$$(cat /keys/rotation 2>/dev/null)" ]; then
+          papo keys /keys --rotate
+          printf %s "$$ROTATION" > /keys/rotation
+        fi
+        cp /keys/clients.yaml /clients/
+        cp /keys/gateways.yaml /gateways/
+    environment:
+      ROTATION: ${PAPO_ROTATE_KEYS:-}
     depends_on: {}
     volumes: ["keys:/keys", "client-keys:/clients", "gateway-keys:/gateways"]
     restart: "no"
-    healthcheck: { disable: true }
     deploy: *small
 
   # Discovery. The chat goes on while it is down, and it keeps nothing on a disk.
@@ -87,7 +110,9 @@ services:
     command: [proxy]
     environment: *environment
     stop_grace_period: 5s
-    deploy: *small
+    deploy:
+      <<: *small
+      replicas: ${PAPO_PROXIES:-1}
 
   # Takes clients' requests. Servidores find all of them under this name.
   broker:
@@ -101,7 +126,9 @@ services:
     # `papo import` keeps its temporary files in /var/tmp. Otherwise they would take the broker's memory.
     volumes: ["keys:/keys:ro", "scratch:/var/tmp"]
     stop_grace_period: 5s
-    deploy: *small
+    deploy:
+      <<: *small
+      replicas: ${PAPO_BROKERS:-1}
 
   # The chat itself.
   #
@@ -150,8 +177,10 @@ services:
   # The client for people. It ends with `/quit` or Ctrl-C, so that `docker compose run` and `attach` lead back to the shell; the
   # one to attach to is started again, for the next person. All share a volume with the sessions, so that a name can be
   # used again from another container.
+  #
+  # It has no health check, because it serves nobody. (`healthcheck: { disable: true }` would make `up --wait` fail.)
   cliente:
-    <<: *service
+    <<: *container
     command: [cliente]
     environment:
       PAPO_BROKER: broker:5557
@@ -165,9 +194,6 @@ services:
     volumes: ["client-keys:/keys:ro", "cliente:/data"]
     tty: true
     stdin_open: true
-    # It is well for as long as it runs: it has no pages to ask, is made to live through the loss of everything else, and nobody
-    # depends on it. A person sees whether it works; one that ends is started again.
-    healthcheck: { disable: true }
     depends_on: &after-services
       <<: *after-keys
       servidor: { condition: service_started }
@@ -177,7 +203,7 @@ services:
     stop_grace_period: 5s
     deploy: *small
 
-  # The chat as a web page.
+  # The chat as a web page. There is one, because a port of the host leads to one container.
   gateway:
     <<: *service
     command: [gateway]
@@ -185,6 +211,8 @@ services:
       <<: *environment
       PAPO_KEYS: /keys/gateways.yaml
       PAPO_REGISTRATION: *registration
+      # How many logins one address may make at once. Empty is the default: see `gateway --help`.
+      PAPO_LOGINS_PER_ADDRESS: ${PAPO_LOGINS_PER_ADDRESS:-}
       # For a reverse proxy: docs/proxies.md.
       PAPO_BEHIND_PROXY: ${PAPO_BEHIND_PROXY:-false}
       PAPO_PROXY_HOPS: ${PAPO_PROXY_HOPS:-1}
@@ -209,7 +237,7 @@ services:
     deploy: *small
 
   # Bots that test the chat: each says something every few seconds and checks what it is promised, and once more when it is stopped,
-  # for which it takes up to 24 s. There is none until one is asked for, with `--scale cliente_automatico=1`.
+  # for which it takes up to 24 s. PAPO_TEST_BOTS says how many run.
   cliente_automatico:
     <<: *service
     command: [cliente_automatico]
@@ -222,7 +250,7 @@ services:
     stop_grace_period: 30s
     deploy:
       <<: *small
-      replicas: 0
+      replicas: ${PAPO_TEST_BOTS:-0}
 
   # Makes a verified backup every day, and is unhealthy while the last good one is old. It runs only with the profile `backup`.
   backup:

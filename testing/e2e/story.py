@@ -9,6 +9,7 @@ import signal
 import subprocess
 import sys
 import urllib.request
+from collections import Counter
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
@@ -21,11 +22,13 @@ from checks import SHORT, Checks  # noqa: E402
 from conversion import old_disks_are_converted  # noqa: E402
 from load import Load  # noqa: E402
 from plain import Asker, NoAnswer  # noqa: E402
+from second_chat import a_second_chat_leaves_the_first_alone  # noqa: E402
 from servidores import Servidores  # noqa: E402
-from stack import Stack, until  # noqa: E402
+from stack import PATIENCE_S, Stack, until  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
 SERVICES = {"referencia": 1, "proxy": 1, "broker": 1, "gateway": 1, "servidor": 3, "cliente": 1}
+MORE = {"PAPO_TEST_BOTS": "5", "PAPO_BROKERS": "2"}
 PROGRAMS = ["broker", "cliente", "cliente_automatico", "drill", "gateway", "papo", "proxy", "referencia", "servidor"]
 BUILD_TOOLS = ["cargo", "rustc", "cc", "gcc", "make", "ld", "pkg-config"]
 IMAGE_LIMIT_MB = 130
@@ -77,12 +80,9 @@ def the_image(check, scene):
 
 
 def everything_comes_up(check, scene):
-    scene.stack.compose("up", "--build" if BUILDS else "--no-build", "-d", timeout=BUILD_PATIENCE_S)
-    scene.stack.wait_until_healthy()
-    count = {}
-    for container in scene.stack.containers():
-        count[container.service] = count.get(container.service, 0) + 1
-    check.that("docker compose up --build -d: every service is there and healthy", count == SERVICES, count)
+    scene.stack.compose("up", "--build" if BUILDS else "--no-build", "-d", "--wait", timeout=BUILD_PATIENCE_S)
+    count = Counter(container.service for container in scene.stack.containers() if container.is_healthy)
+    check.that("docker compose up --build -d --wait: every service is there and healthy", count == SERVICES, count)
     scene.servidores.wait_until_whole()
     names = sorted(scene.servidores.statuses())
     check.that("the three servidores have stable names", names == ["servidor-1", "servidor-2", "servidor-3"], names)
@@ -93,6 +93,23 @@ def everything_comes_up(check, scene):
     check.that("the page is there", "<title>Papo</title>" in page.read().decode(), page.status)
     status = scene.stack.compose("exec", "-T", "broker", "papo", "status")
     check.that("papo status finds all of them", all(name in status for name in names), status)
+
+
+def the_old_builder_is_refused(check: Checks, scene: Scene) -> None:
+    command = ["docker", "build", "--force-rm", "."]
+    ended = subprocess.run(command, env=scene.stack.env(more={"DOCKER_BUILDKIT": "0"}), capture_output=True, text=True, timeout=PATIENCE_S)
+    said = ended.stdout + ended.stderr
+    check.that("without BuildKit the build fails, and names buildx", ended.returncode != 0 and "buildx" in said, said)
+    check.that("it fails before the Rust image is needed", "FROM rust" not in said, said)
+
+
+def settings_reach_their_services(check: Checks, scene: Scene) -> None:
+    settings = {"PAPO_REGISTRATION": "invite", "PAPO_LOGINS_PER_ADDRESS": "500", "PAPO_PROXIES": "3"}
+    services = json.loads(scene.stack.compose("config", "--format=json", env=settings))["services"]
+    gateway, servidor = services["gateway"]["environment"], services["servidor"]["environment"]
+    found = [gateway["PAPO_REGISTRATION"], servidor["PAPO_REGISTRATION"], gateway["PAPO_LOGINS_PER_ADDRESS"]]
+    check.that("registration and logins per address can be set", found == ["invite", "invite", "500"], found)
+    check.that("so can the number of proxies", services["proxy"]["deploy"]["replicas"] == 3, services["proxy"]["deploy"])
 
 
 def nobody_is_root(check, scene):
@@ -173,10 +190,11 @@ def clients_on_the_host(check, scene):
 
 def more_of_them(check, scene):
     before = {container.id for container in scene.stack.containers("servidor")}
-    scene.stack.compose("up", "-d", "--scale", "cliente_automatico=5", "--scale", "broker=2")
+    scene.stack.compose("up", "-d", env=MORE)
     scene.stack.wait_until_healthy()
+    scene.stack.compose("run", "--rm", "-T", "cliente", "cliente", "--version", env=MORE)
     bots, brokers = scene.stack.containers("cliente_automatico"), scene.stack.containers("broker")
-    check.that("--scale cliente_automatico=5 --scale broker=2: so many run", (len(bots), len(brokers)) == (5, 2))
+    check.that("PAPO_TEST_BOTS=5 PAPO_BROKERS=2: so many run, also after docker compose run cliente", (len(bots), len(brokers)) == (5, 2))
     after = {container.id for container in scene.stack.containers("servidor")}
     check.that("the servidores are left alone", before == after, (before, after))
     for broker in brokers:
@@ -224,7 +242,7 @@ def containers_die_under_load(check, scene):
 
 
 def bring_back(check, scene, name, load):
-    scene.stack.compose("up", "-d", "--scale", "cliente_automatico=5", "--scale", "broker=2")
+    scene.stack.compose("up", "-d", env=MORE)
     scene.servidores.wait_until_whole()
     scene.stack.wait_until_healthy()
     load.wait_for_more()
@@ -316,6 +334,8 @@ def main():
         check.part("up", everything_comes_up, scene)
         if BUILDS:
             check.part("image", the_image, scene)
+            check.part("old builder", the_old_builder_is_refused, scene)
+        check.part("settings", settings_reach_their_services, scene)
         check.part("rights", nobody_is_root, scene)
         check.part("logs", logs_are_followed, scene)
         check.part("people", people_talk, scene)
@@ -323,6 +343,7 @@ def main():
         check.part("backup", back_up_and_restore, scene)
         if not SHORT:
             check.part("clients on the host", clients_on_the_host, scene)
+            check.part("second chat", a_second_chat_leaves_the_first_alone, scene.stack)
         check.part("scale", more_of_them, scene)
         check.part("deaths", containers_die_under_load, scene)
         check.part("histories", nothing_is_lost, scene)
