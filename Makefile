@@ -1,4 +1,4 @@
-# What people type. `make` alone tells what there is.
+# `make` alone lists the targets.
 
 PROGRAMS := $(or $(CARGO_TARGET_DIR),target)/release
 ARGS ?=
@@ -9,23 +9,29 @@ AS_ROOT = $(shell own="unshare --mount $(if $(filter 0,$(shell id -u)),,--map-ro
 THREADS = $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
 .PHONY: help
-help: ## Tell what there is
+help: ## List the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 21
 
 .PHONY: run
-run: build ## Run the whole chat here, and open the client (ARGS="--servidores 5")
+run: setup ## Run the whole chat here, and open the client (ARGS="--servidores 5")
+	cargo build --release -p papo
 	@exec $(PROGRAMS)/papo local $(ARGS)
 
 .PHONY: setup
-setup: ## Install what building needs, or say what to install
+setup: ## Install the packages that the build needs, or name them
 	@scripts/setup
 
 .PHONY: build
 build: setup ## Build all programs, optimised
 	cargo build --release --bins
 
+.PHONY: dist
+dist: ## Make an archive, a Debian package and the packaged chart in dist/, and try each (ARGS=archive, deb or chart)
+	scripts/dist $(ARGS)
+	scripts/try-dist $(ARGS)
+
 .PHONY: test
-test: setup ## Everything that needs no container or cluster
+test: setup ## Run all tests that need no container or cluster
 	testing/mutants/run --check
 	testing/web/run logic
 	scripts/garage || test $$? = 69
@@ -36,7 +42,7 @@ test: setup ## Everything that needs no container or cluster
 	scripts/with-local scripts/python testing/api/check.py
 
 .PHONY: lint
-lint: setup ## What a change must pass besides the tests
+lint: setup ## Check formatting, lints, documentation and dependencies
 	cargo fmt --all --check
 	scripts/lint-scripts
 	cargo clippy --workspace --all-targets -- -D warnings
@@ -45,11 +51,11 @@ lint: setup ## What a change must pass besides the tests
 	scripts/audit
 
 .PHONY: sbom
-sbom: ## List what the image consists of, for CycloneDX (IMAGE=papo:dev)
+sbom: ## List the image's crates and packages as CycloneDX (IMAGE=papo:dev)
 	@scripts/sbom $(IMAGE)
 
 .PHONY: e2e
-e2e: ## The page in a browser, and the chat on Compose and on Kubernetes, while things are broken (ARGS="web compose"; see testing/e2e/run)
+e2e: ## Test the page in a browser, and the chat on Compose and Kubernetes, under faults (ARGS="web compose"; see testing/e2e/run)
 	testing/e2e/run $(ARGS)
 
 .PHONY: upgrade-test
@@ -57,7 +63,7 @@ upgrade-test: setup ## Upgrade the previous release under load, roll back, upgra
 	scripts/upgrade-test $(ARGS)
 
 .PHONY: bench
-bench: build ## Measure how fast it is on this machine
+bench: build ## Measure Papo's speed on this machine
 	cargo build --release -p papo-bench
 	$(PROGRAMS)/bench $(ARGS)
 
@@ -71,15 +77,15 @@ nemesis: build ## Kill, freeze, cut off, fill and flood the real programs (MINUT
 	$(if $(PREVIOUS),previous=$$(scripts/previous-release '$(PREVIOUS)') && )$(AS_ROOT) $(PROGRAMS)/nemesis --minutes $(or $(MINUTES),30) $(if $(SEED),--seed $(SEED)) $(if $(PREVIOUS),--previous "$$previous") $(ARGS)
 
 .PHONY: soak
-soak: build ## Let the real programs serve for MINUTES=60, and see that nothing grows
+soak: build ## Run the real programs under load, and check for leaks (MINUTES=60)
 	cargo build --release -p papo-nemesis
 	$(PROGRAMS)/soak --minutes $(or $(MINUTES),60) $(ARGS)
 
 .PHONY: mutants
-mutants: ## Break the sources in one way after another: a test must notice each (MUTANTS=one,two for some)
+mutants: ## Put known bugs into the sources, and check that a test catches each (MUTANTS=one,two for some)
 	testing/mutants/run $(MUTANTS)
 
 .PHONY: sim
-sim: ## Simulate lives of a cluster (SEEDS=100000; SEED=n replays one; ARGS="--shrink n")
+sim: ## Simulate clusters with random faults (SEEDS=100000; SEED=n replays one; ARGS="--shrink n")
 	cargo build -q --profile sim -p papo-simulator
 	@$(or $(CARGO_TARGET_DIR),target)/sim/sim $(if $(SEED),--seed $(SEED)) $(if $(SEEDS),--seeds $(SEEDS)) $(ARGS)
