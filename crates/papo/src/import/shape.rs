@@ -57,6 +57,12 @@ pub(super) fn any_operation(service: Option<&str>, value: &Value) -> Result<Old,
     let operation =
         Operation::read(service, Value::Object(data.clone())).map_err(|error| error.to_string())?;
     let operation = operation.ok_or_else(|| format!("there is no service `{service}`"))?;
+    // A backup gives an operator the id 0 and no name. The `user` of such a record is somebody else.
+    if operation.handler().requester() == Requester::AuthenticatedOrOperator
+        && value["provenance"]["ids"][0] == 0
+    {
+        return Ok(old(Some(data), None, operation));
+    }
     let author = first_text(data, &[operation.handler().author_key(), "src", "user"]);
     if author.is_none()
         && !matches!(operation, Operation::CreateChannel(_))
@@ -176,6 +182,7 @@ mod tests {
             json!({"channel": "geral", "message": "oi"}),
             json!({"user": "ana", "channel": "geral", "dst": "bruno", "message": "oi"}),
             json!({"service": "fly", "user": "ana", "channel": "geral"}),
+            json!({"service": "bot", "name": "robo"}),
         ] {
             assert!(operation(&wrong).is_err(), "{wrong} was taken");
         }

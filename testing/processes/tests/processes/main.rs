@@ -28,6 +28,7 @@ mod judged;
 mod majority;
 mod metrics;
 mod names;
+mod operator_backup;
 mod operators;
 
 mod partitions;

@@ -36,9 +36,7 @@ impl OperationHandler for SetRole {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let is_operator = context.author == OPERATOR;
-        if !is_operator {
-            chat.require_admin(context)?;
-        }
+        context.require(is_operator || chat.accounts.is_admin(context.author))?;
         chat.users.require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         let role = chat.accounts.role(user);

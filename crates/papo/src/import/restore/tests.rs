@@ -1,6 +1,7 @@
 mod chat;
 mod files;
 mod meanwhile;
+mod operator;
 mod retention;
 
 use std::io::Write;

@@ -1,0 +1,87 @@
+//! Backups of what operators have done. Their records have no author.
+
+use papo_core::chat::operation::Requester;
+use papo_core::clock::Lamport;
+use papo_wire::request::Body;
+
+use super::*;
+
+fn operations_of_operators() -> impl Iterator<Item = Operation> {
+    let all = Operation::WIRE_NAMES.iter().map(|service| samples::operation(service, "geral", "bia", "oi"));
+    all.filter(|operation| operation.handler().requester() == Requester::AuthenticatedOrOperator)
+}
+
+fn operate(chat: &mut MemoryChat, service: &str, keys: Value) {
+    let operation = Operation::read(service, keys).expect("its keys").expect("an operation");
+    let payload = chat.authorize("", operation).expect("it refers to no message");
+    chat.append(None, false, None, payload).expect(service);
+}
+
+/// All tokens and hooks that work.
+fn tokens(chat: &mut MemoryChat) -> Value {
+    chat.ask("", "tokens", json!({})).expect("an operator gets all")["tokens"].take()
+}
+
+fn operated_team() -> MemoryChat {
+    let mut chat = team();
+    operate(&mut chat, "bot", json!({"name": "robo"}));
+    for name in ["velho", "novo"] {
+        operate(&mut chat, "token", json!({"name": name, "bot": "robo"}));
+        operate(&mut chat, "hook", json!({"channel": "geral", "name": "alertas"}));
+    }
+    let made = tokens(&mut chat);
+    for first in [&made[0], &made[1]] {
+        operate(&mut chat, "revoke_token", json!({"id": first["id"]}));
+    }
+    operate(&mut chat, "retention", json!({"days": 90, "whole_chat": true}));
+    operate(&mut chat, "retention", json!({"days": 30, "channel": "cofre"}));
+    operate(&mut chat, "role", json!({"user": "bia", "admin": true}));
+    operate(&mut chat, "role", json!({"user": "ana", "admin": false}));
+    chat
+}
+
+#[test]
+fn everything_that_an_operator_can_do_is_restored_once() {
+    let mut original = operated_team();
+    for service in operations_of_operators().map(|operation| operation.wire_name()) {
+        let is_done = original.records().any(|it| it.from.is_empty() && it.operation.wire_name() == service);
+        assert!(is_done, "add `{service}` to this test");
+    }
+    let dir = tempfile::tempdir().expect("a directory");
+    export::directory(&mut original, dir.path(), true).expect("it is exported");
+    for backup in [stream(exported(&mut original)), Source::Directory(dir.path().to_owned())] {
+        let (mut restored, mut again) = (MemoryChat::new(), MemoryChat::new());
+        import(&mut restored, &backup).expect("it is restored");
+        import(&mut again, &stream(exported(&mut restored))).expect("a restored chat can be restored");
+        for chat in [&mut original.clone(), &mut restored, &mut again] {
+            let before = chat.state.last_applied();
+            import(chat, &backup).expect("it can be repeated");
+            assert_eq!(chat.state.last_applied(), before, "nothing is imported twice");
+            assert_same(chat, &original);
+            assert_eq!((tokens(chat), chat.state.retention_days(None)), (tokens(&mut original), Some(90)));
+        }
+    }
+}
+
+#[test]
+fn a_later_backup_adds_what_an_operator_has_done_since_to_a_chat_in_use() {
+    let (mut original, mut used) = (operated_team(), MemoryChat::new());
+    used.must("zeca", "login", json!({}));
+    import(&mut used, &stream(exported(&mut original))).expect("it is restored");
+
+    let id = tokens(&mut original)[0]["id"].take();
+    operate(&mut original, "revoke_token", json!({"id": id}));
+    operate(&mut original, "role", json!({"user": "bia", "admin": false}));
+    import(&mut used, &stream(exported(&mut original))).expect("it is restored");
+    assert_eq!(tokens(&mut used), tokens(&mut original));
+    assert!(!used.state.is_admin(&samples::name("bia")));
+}
+
+#[test]
+fn a_record_of_another_system_is_not_an_operators_for_lacking_an_author() {
+    for operation in operations_of_operators() {
+        let service = operation.wire_name();
+        let body = Body::Import { operation, time: samples::TIME, clock: Lamport::new(1) };
+        assert!(team().append(None, false, None, body.payload().expect("a write")).is_err(), "{service}");
+    }
+}
