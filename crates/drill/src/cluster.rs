@@ -19,7 +19,7 @@ use papo_verify::{Reach, Timeline, View, Watch};
 use tokio::task::JoinSet;
 
 use crate::connection::{Connection, Target};
-use crate::pod::{COMPONENT_LABEL, INSTANCE_LABEL, Pod};
+use crate::pod::{COMPONENT_LABEL, INSTANCE_LABEL, Pod, keys_secret};
 use crate::stop::Stop;
 use crate::tunnel::{self, Toward};
 
@@ -80,10 +80,12 @@ impl Cluster {
     /// Fails if there is no such installation, or if it cannot be read.
     pub async fn open(target: &Target) -> Result<Self, Stop> {
         let connection = target.connect().await?;
-        let release = release(&connection, target.release.as_deref()).await.map_err(|stop| match stop {
-            Stop::Unknown(why) => Stop::Config(why),
-            stop => stop,
-        })?;
+        let release = release(&connection, target.release.as_deref()).await?;
+        Self::of(connection, release).await
+    }
+
+    /// Opens tunnels to a release that exists.
+    pub(crate) async fn of(connection: Connection, release: String) -> Result<Self, Stop> {
         let pods = Pods::watch(&connection, &release).await?;
         let mut tunnels = JoinSet::new();
         let mut way = async |toward, port, turn| {
@@ -243,11 +245,10 @@ async fn workload(connection: &Connection, release: &str, component: &str) -> Re
 /// A ZeroMQ context with the operator keys of this installation.
 async fn context(connection: &Connection, release: &str) -> Result<ZmqContext, Stop> {
     let servidor = workload(connection, release, "servidor").await?;
-    let pods = connection.api::<StatefulSet>().get(&servidor.name).await?;
-    let volumes = pods.spec.and_then(|spec| spec.template.spec).and_then(|pod| pod.volumes);
-    let keys = volumes.into_iter().flatten().find(|volume| volume.name == "keys");
-    let Some(name) = keys.and_then(|volume| volume.secret?.secret_name) else { return Ok(ZmqContext::new()) };
-    let files = connection.api::<Secret>().get(&name).await?.data.unwrap_or_default();
+    let set = connection.api::<StatefulSet>().get(&servidor.name).await?;
+    let pod = set.spec.and_then(|spec| spec.template.spec);
+    let Some(name) = pod.as_ref().and_then(keys_secret) else { return Ok(ZmqContext::new()) };
+    let files = connection.api::<Secret>().get(name).await?.data.unwrap_or_default();
     let wrong = |error: &dyn std::fmt::Display| Stop::Config(format!("Secret {name}: {error}"));
     let file = files.get(keys::OPERATORS).ok_or_else(|| wrong(&format!("it has no {}", keys::OPERATORS)))?;
     let keys = keys::parse(&String::from_utf8_lossy(&file.0)).map_err(|error| wrong(&error))?;
@@ -255,15 +256,19 @@ async fn context(connection: &Connection, release: &str) -> Result<ZmqContext, S
 }
 
 /// The label selector for all objects of an installation.
-fn selector(release: &str) -> String {
+pub(crate) fn selector(release: &str) -> String {
     format!("app.kubernetes.io/name=papo,{INSTANCE_LABEL}={release}")
 }
 
 /// The given release, or the only one in the namespace.
-async fn release(connection: &Connection, named: Option<&str>) -> Result<String, Stop> {
+pub(crate) async fn release(connection: &Connection, named: Option<&str>) -> Result<String, Stop> {
     let servidores =
         ListParams::default().labels(&format!("app.kubernetes.io/name=papo,{COMPONENT_LABEL}=servidor"));
-    let sets = connection.api::<StatefulSet>().list(&servidores).await?;
+    let sets = connection.api::<StatefulSet>().list(&servidores).await;
+    let sets = sets.map_err(|error| match Stop::from(error) {
+        Stop::Unknown(why) => Stop::Config(why),
+        stop => stop,
+    })?;
     let releases: BTreeSet<&str> =
         sets.iter().filter_map(|set| set.labels().get(INSTANCE_LABEL)).map(String::as_str).collect();
     let there = releases.iter().copied().collect::<Vec<_>>().join(", ");
@@ -274,6 +279,11 @@ async fn release(connection: &Connection, named: Option<&str>) -> Result<String,
         None if releases.len() > 1 => {
             Err(Stop::Usage(format!("--release is needed: namespace {namespace} has {there}")))
         }
+        _ if releases.is_empty() => Err(Stop::Config(format!(
+            "namespace {namespace} has no servidores of Papo; choose another with --namespace, or see why the \
+             install failed: helm -n {namespace} history {}",
+            named.unwrap_or("RELEASE")
+        ))),
         _ => Err(Stop::Config(format!("no such release of Papo in namespace {namespace}; found: {there}"))),
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use k8s_openapi::api::core::v1::{ContainerStatus, Pod as ApiPod};
+use k8s_openapi::api::core::v1::{ContainerStatus, Pod as ApiPod, PodSpec};
 use kube::ResourceExt;
 
 /// The label with the name of the installation.
@@ -86,6 +86,12 @@ impl fmt::Display for Pod {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.name)
     }
+}
+
+/// The name of the Secret from which a pod takes its keys.
+pub(crate) fn keys_secret(pod: &PodSpec) -> Option<&str> {
+    let volume = pod.volumes.iter().flatten().find(|volume| volume.name == "keys")?;
+    volume.secret.as_ref()?.secret_name.as_deref()
 }
 
 /// The names of pods, separated by commas.

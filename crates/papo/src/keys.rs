@@ -17,7 +17,7 @@ use papo_service::{Boot, Failure, Settings, keys};
 /// three times, since each file also contains the previous and the next key.
 #[derive(clap::Parser)]
 #[command(name = "papo keys", version)]
-struct KeySettings {
+pub(crate) struct KeySettings {
     /// Directory for the files; created if missing
     #[arg(value_name = "DIR")]
     dir: PathBuf,

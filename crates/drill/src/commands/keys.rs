@@ -1,5 +1,6 @@
 use std::ffi::OsString;
 use std::process::ExitCode;
+use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
 use kube::api::{ObjectMeta, PostParams};
@@ -7,16 +8,28 @@ use papo_service::{Settings, keys};
 
 use crate::connection::Target;
 use crate::stop::{Ending, Stop};
+use crate::{cluster, rotation};
 
-/// Creates the Secret with the keys of an installation, if there is none
+/// Creates the Secret with the keys of an installation if there is none, or replaces the keys
 ///
 /// It contains the files that `papo keys` creates. The chart runs this command.
+///
+/// With --rotate it replaces the keys and restarts the pods one after another, while people talk. The old keys are
+/// refused after the next rotation. If keys were stolen, rotate three times.
+///
+/// Exit codes: 0 done, 2 failed, 3 a pod is not ready, 4 refused, 64 usage, 78 configuration or rights.
 #[derive(clap::Parser)]
 #[command(name = "drill keys", version)]
 struct KeySettings {
     /// Name of the Secret
     #[arg(value_name = "SECRET")]
     secret: String,
+    /// Replace the keys, and restart the pods that use them
+    #[arg(long)]
+    rotate: bool,
+    /// How long the restart may take
+    #[arg(long, value_name = "TIME", default_value = "30m", value_parser = papo_service::duration)]
+    patience: Duration,
     #[command(flatten)]
     target: Target,
 }
@@ -25,8 +38,13 @@ impl Settings for KeySettings {}
 
 pub(super) fn run(arguments: Vec<OsString>) -> ExitCode {
     super::tool(arguments, async |settings: KeySettings| {
-        let KeySettings { secret, target } = settings;
+        let KeySettings { secret, rotate, patience, target } = settings;
         let connection = target.connect().await?;
+        if rotate {
+            let release = cluster::release(&connection, target.release.as_deref()).await?;
+            rotation::rotate(&connection, &release, &secret, patience).await?;
+            return Ok(Ending::Pass);
+        }
         let files = keys::generate().map_err(|failure| Stop::Config(failure.to_string()))?;
         // No label names the release: Argo CD would take the Secret for a part of it, and delete it.
         let labels = Some([("app.kubernetes.io/name".to_owned(), "papo".to_owned())].into());
@@ -36,7 +54,10 @@ pub(super) fn run(arguments: Vec<OsString>) -> ExitCode {
             ..Secret::default()
         };
         match connection.api::<Secret>().create(&PostParams::default(), &made).await {
-            Ok(_) => println!("created Secret {secret}"),
+            Ok(_) => println!(
+                "created Secret {secret} with new keys. Pods that still run with earlier keys refuse them: \
+                 `drill status` names those pods"
+            ),
             Err(kube::Error::Api(status)) if status.code == 409 => println!("Secret {secret} exists"),
             Err(error) => return Err(error.into()),
         }

@@ -11,29 +11,52 @@ use std::ffi::OsString;
 use std::io::stderr;
 use std::process::ExitCode;
 
+use clap::Parser;
+use papo_legacy::flags::drill_command;
 use papo_service::{Boot, Failure, Settings, print_line};
 
 use crate::stop::{Ending, Stop};
 
-/// A subcommand.
-pub struct Command {
-    /// Its name.
-    pub name: &'static str,
-    /// Its description.
-    pub about: &'static str,
-    /// Its `main`, which receives the remaining arguments.
-    pub run: fn(Vec<OsString>) -> ExitCode,
+/// Injects faults, and checks whether the promises held
+#[derive(Parser)]
+#[command(name = "drill", version, no_binary_name = true, bin_name = "drill")]
+#[command(after_help = "`drill COMMAND --help` shows the details. No fault is injected without --yes.")]
+enum Command {
+    /// List all drills and what they need
+    List,
+    /// Show the pods, why they do not come up, and whether a drill could start
+    Status,
+    /// Run drills; without --yes, only show what they would do
+    Run,
+    /// Undo the changes of a drill that died
+    Undo,
+    /// Unblock rollouts while no majority is ready
+    Repair,
+    /// Create the Secret with the keys, or replace the keys
+    Keys,
 }
 
-/// All subcommands.
-pub const COMMANDS: [Command; 6] = [
-    Command { name: "list", about: "list all drills and what they need", run: list::run },
-    Command { name: "status", about: "show the pods, and whether a drill could start", run: status::run },
-    Command { name: "run", about: "run drills; without --yes, only show what they would do", run: run::run },
-    Command { name: "undo", about: "undo the changes of a drill that died", run: undo::run },
-    Command { name: "repair", about: "unblock rollouts while no majority is ready", run: repair::run },
-    Command { name: "keys", about: "create the Secret with the keys, if there is none", run: keys::run },
-];
+/// Runs the subcommand that the first argument names.
+///
+/// The subcommand parses the other arguments itself, because it merges them with variables and a settings file.
+pub fn run(mut arguments: impl Iterator<Item = OsString>) -> ExitCode {
+    let name = arguments.next().map(|name| drill_command(&name.to_string_lossy()).to_owned());
+    let arguments = arguments.collect();
+    match Command::try_parse_from(name) {
+        Ok(Command::List) => list::run(arguments),
+        Ok(Command::Status) => status::run(arguments),
+        Ok(Command::Run) => run::run(arguments),
+        Ok(Command::Undo) => undo::run(arguments),
+        Ok(Command::Repair) => repair::run(arguments),
+        Ok(Command::Keys) => keys::run(arguments),
+        Err(error) => {
+            if let Err(error) = error.print() {
+                tracing::debug!("cannot print: {error}");
+            }
+            if error.use_stderr() { Ending::Usage.into() } else { ExitCode::SUCCESS }
+        }
+    }
+}
 
 /// Runs a subcommand: reads the settings as every program of Papo does, executes `work` on a runtime, and returns the
 /// drill's own exit codes.

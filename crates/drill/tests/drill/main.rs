@@ -1,6 +1,9 @@
 //! Tests the drill without a cluster.
 
+mod diagnosis;
 mod program;
 mod report;
 mod rollout;
+mod rotation;
+mod server;
 mod undo;

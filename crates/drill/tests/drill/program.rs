@@ -18,12 +18,33 @@ fn invalid_commands_print_one_sentence_and_set_the_exit_code() {
         (&["run", "--rate=0"], 64, "--rate"),
         (&["run", "leader-kill", "--yes"], 78, "no usable kubeconfig"),
         (&["undo"], 78, "no usable kubeconfig"),
-        (&["break"], 64, "there is no `drill break`"),
+        (&["suite", "leader-kil"], 64, "there is no drill leader-kil"),
+        (&["keys", "papo-keys", "--rotate"], 78, "no usable kubeconfig"),
+        (&["break"], 64, "unrecognized subcommand 'break'"),
+        (&["stauts"], 64, "'status'"),
+        (&[], 64, "Usage: drill <COMMAND>"),
     ] {
         let output = drill(arguments);
         let said = String::from_utf8_lossy(&output.stderr);
         assert_eq!(output.status.code(), Some(code), "{arguments:?}: {said}");
         assert!(said.contains(sentence), "{arguments:?}: {said}");
+    }
+}
+
+#[test]
+fn help_and_version_go_to_standard_output() {
+    for (arguments, words) in [
+        (["help"].as_slice(), "repair"),
+        (&["--help"], "repair"),
+        (&["-h"], "repair"),
+        (&["help", "run"], "repair"),
+        (&["run", "--help"], "--allow-majority-loss"),
+        (&["--version"], concat!("drill ", env!("CARGO_PKG_VERSION"))),
+        (&["-V"], concat!("drill ", env!("CARGO_PKG_VERSION"))),
+    ] {
+        let output = drill(arguments);
+        let said = String::from_utf8_lossy(&output.stdout);
+        assert!(output.status.success() && said.contains(words), "{arguments:?}: {said}");
     }
 }
 
