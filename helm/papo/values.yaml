@@ -1,37 +1,37 @@
-# Values of the chart. Every one is checked against values.schema.json, so that a misspelt one is refused.
-# The comments are where README.md comes from.
+# values.schema.json checks these values, so a misspelt one is refused.
+# helm-docs generates README.md from the comments.
 
-# What all components have in common, and may say for themselves below.
+# The image of all components. Each can override it.
 image:
-  # -- Where the image is
+  # -- Image repository
   repository: papo
-  # -- Its tag; empty takes the chart's appVersion
+  # -- Image tag. Empty means the chart's appVersion. In a values file, quote tags like `1.0` and `007`
   tag: dev
-  # -- When nodes ask the registry for it
+  # -- Image pull policy
   pullPolicy: IfNotPresent
-  # -- Secrets with passwords of registries: `[{name: mine}]`
+  # -- Secrets with registry credentials, such as `[{name: registry}]`
   pullSecrets: []
 
 log:
-  # -- What is logged: error, warn, info, debug or trace, also for one part (`info,papo_core=debug`)
+  # -- Log level: error, warn, info, debug or trace, optionally per module (`info,papo_core=debug`)
   level: info
-  # -- How: `json` for programs that collect logs, `human` for people who read `kubectl logs`
+  # -- Log format: `json` for log collectors, `human` for reading with `kubectl logs`
   format: json
 
-# -- Labels for every object, besides the usual ones (not for claim templates and selectors, which can never change)
+# -- Extra labels on every object, except in selectors and claim templates, which cannot change
 commonLabels: {}
-# -- Annotations for every object
+# -- Extra annotations on every object
 commonAnnotations: {}
 
 serviceAccount:
-  # -- Make a service account that has no rights. Pods do not get its token
+  # -- Create a service account for the chat's pods. It has no rights, and its token is not mounted
   create: true
-  # -- Its name; empty takes the release's
+  # -- Name of the service account. Empty means the release's name, or `default` if `create` is false
   name: ""
-  # -- Its annotations
+  # -- Annotations of the service account, for example a cloud role for S3
   annotations: {}
 
-# -- Security of pods, as Pod Security "restricted" wants it; 10001 is the image's user
+# -- Security context of every pod. The default meets Pod Security "restricted"; 10001 is the image's user
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001
@@ -39,839 +39,842 @@ podSecurityContext:
   fsGroup: 10001
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: { type: RuntimeDefault }
-# -- Security of containers
+# -- Security context of every container
 containerSecurityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true
   capabilities: { drop: [ALL] }
 
+# Values for every pod. Each component can add to them or override them.
 all:
-  # -- Seconds after which pods of a lost node are replaced (Kubernetes itself waits 300)
+  # -- Seconds until the pods of an unreachable node are evicted. Kubernetes' default is 300
   nodeLostSeconds: 10
-  # -- Labels for every pod
+  # -- Extra labels on every pod
   podLabels: {}
-  # -- Annotations for every pod
+  # -- Extra annotations on every pod
   podAnnotations: {}
-  # -- Where every pod may run
+  # -- Node selector of every pod
   nodeSelector: {}
-  # -- Affinity of every pod; what a component says for itself goes before
+  # -- Affinity of every pod. A component's `affinity` overrides it
   affinity: {}
-  # -- Tolerations of every pod, besides those for lost nodes
+  # -- Extra tolerations of every pod
   tolerations: []
-  # -- Spread of every pod, besides the chart's own
+  # -- Extra topology spread constraints of every pod
   topologySpreadConstraints: []
   # -- Priority class of every pod
   priorityClassName: ""
-  # -- Environment of every container (not what the chart computes itself)
+  # -- Extra environment variables of every container. Variables that the chart sets are refused
   extraEnv: []
-  # -- Environment of every container from ConfigMaps and Secrets
+  # -- Extra environment variables of every container, from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of every pod
+  # -- Extra volumes of every pod
   extraVolumes: []
-  # -- Where every container has them
+  # -- Extra volume mounts of every container
   extraVolumeMounts: []
 
-# Takes requests of clients and hands them to servidores.
+# Brokers pass the requests of clients to the servidores.
 broker:
-  # -- How many
+  # -- Number of pods
   replicas: 2
-  # -- Seconds that a new one must be ready before an old one goes: servidores find it by DNS, which may take 30, and two of these outlast that
+  # -- Seconds that a new pod must be ready before an old one stops, so that the servidores can find it by DNS
   minReadySeconds: 15
-  # -- Seconds that it goes on serving after Services were told to forget it
+  # -- Seconds that a stopping pod keeps serving while Services remove it
   preStopSeconds: 3
-  # -- Seconds in which requests that are open are answered (its setting `grace`). The pod's own grace is computed: this, preStopSeconds, and 5
+  # -- Seconds that a stopping broker may take to answer its open requests
   graceSeconds: 2
-  # -- The pod's grace if it is to be longer than computed
+  # -- (int) Seconds until a stopping pod is killed. null computes the minimum; less is refused
   terminationGracePeriodSeconds: null
   service:
-    # -- ClusterIP; NodePort or LoadBalancer let clients in from outside (networkPolicy.clients must let them too)
+    # -- Service type. NodePort and LoadBalancer admit clients from outside the cluster, if `networkPolicy.clients` allows them
     type: ClusterIP
-    # -- A fixed port of every node, for type NodePort; null lets Kubernetes choose
+    # -- (int) Port on each node, for type NodePort. null lets Kubernetes choose
     nodePort: null
-    # -- Annotations of the Service, as load balancers want them
+    # -- Service annotations, for example for a load balancer
     annotations: {}
-  # -- Its settings file: keys as in `broker --help`, such as `deadline: 5s` or `rate-limit: 5000`
+  # -- Settings file, with the keys of `broker --help`, such as `deadline: 5s` or `rate-limit: 5000`
   settings: {}
-  # -- Take the settings file from this ConfigMap (key `settings.yaml`) instead
+  # -- ConfigMap to read the settings file from (key `settings.yaml`), instead of `settings`
   existingConfigMap: ""
-  # -- Take the settings file from this Secret (key `settings.yaml`) instead
+  # -- Secret to read the settings file from (key `settings.yaml`), instead of `settings`
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/performance.md
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 128Mi }
   podDisruptionBudget:
-    # -- How many may be taken away at once, when nodes are drained (there is no budget for a single one)
+    # -- How many pods a node drain may evict at once. A single replica gets no budget
     maxUnavailable: 1
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# Sends new messages to subscribers.
+# Proxies send new messages to subscribers.
 proxy:
-  # -- How many
+  # -- Number of pods
   replicas: 2
-  # -- Seconds that a new one must be ready before an old one goes: servidores find it by DNS, which may take 30, and two of these outlast that
+  # -- Seconds that a new pod must be ready before an old one stops, so that the servidores can find it by DNS
   minReadySeconds: 15
-  # -- Seconds that it goes on serving after Services were told to forget it. The pod's own grace is computed: this, and 5 in which it hands on what has arrived
+  # -- Seconds that a stopping pod keeps serving while Services remove it
   preStopSeconds: 3
-  # -- The pod's grace if it is to be longer than computed
+  # -- (int) Seconds until a stopping pod is killed. null computes the minimum; less is refused
   terminationGracePeriodSeconds: null
   service:
-    # -- ClusterIP; NodePort or LoadBalancer let clients in from outside (networkPolicy.clients must let them too)
+    # -- Service type. NodePort and LoadBalancer admit clients from outside the cluster, if `networkPolicy.clients` allows them
     type: ClusterIP
-    # -- A fixed port of every node, for type NodePort; null lets Kubernetes choose
+    # -- (int) Port on each node, for type NodePort. null lets Kubernetes choose
     nodePort: null
-    # -- Annotations of the Service, as load balancers want them
+    # -- Service annotations, for example for a load balancer
     annotations: {}
-  # -- Its settings file: keys as in `proxy --help`, such as `subscriber-queue: 10000`
+  # -- Settings file, with the keys of `proxy --help`, such as `subscriber-queue: 10000`
   settings: {}
-  # -- Take the settings file from this ConfigMap (key `settings.yaml`) instead
+  # -- ConfigMap to read the settings file from (key `settings.yaml`), instead of `settings`
   existingConfigMap: ""
-  # -- Take the settings file from this Secret (key `settings.yaml`) instead
+  # -- Secret to read the settings file from (key `settings.yaml`), instead of `settings`
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/performance.md
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 50m, memory: 16Mi }
     limits: { memory: 96Mi }
   podDisruptionBudget:
-    # -- How many may be taken away at once, when nodes are drained (there is no budget for a single one)
+    # -- How many pods a node drain may evict at once. A single replica gets no budget
     maxUnavailable: 1
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# The chat as a web page.
+# Gateways serve the web page and the HTTP API.
 gateway:
-  # -- How many
+  # -- Number of pods
   replicas: 2
-  # -- The name by which people reach it, as chat.example.org: for the Ingress, the HTTPRoute and the certificate
+  # -- Host name of the page, such as chat.example.org. The Ingress, the HTTPRoute and the certificate use it
   host: ""
-  # -- Secret with the certificate (type kubernetes.io/tls). The Ingress uses it if there is one, or else the gateway itself, which reads it again when it changes
+  # -- TLS Secret with the certificate. The Ingress uses it; without an Ingress or HTTPRoute the gateway does, and reloads it when it changes
   tlsSecret: ""
-  # -- Have cert-manager make the certificate in that Secret: `{name: letsencrypt, kind: ClusterIssuer}`
+  # -- cert-manager issuer that fills `tlsSecret`, such as `{name: letsencrypt, kind: ClusterIssuer}`
   issuer: {}
-  # -- (bool) Redirect plain HTTP to HTTPS, and send HSTS. null does so if an Ingress or an HTTPRoute has `tlsSecret`; set it to true if the certificate is elsewhere
+  # -- (bool) Redirect HTTP to HTTPS, and send HSTS. null turns this on if an Ingress or HTTPRoute is enabled and `tlsSecret` is set
   httpsOnly: null
-  # -- The place of the client's address in X-Forwarded-For, counted from the end: 2 behind Google's load balancer, or with a CDN before the Ingress
+  # -- Position of the client's address in X-Forwarded-For, counted from the end. Use 2 behind Google's load balancer or a CDN
   proxyHops: 1
+  # -- (int) Logins that one client address may make at once, for example from an office. 0 means no limit; null means the default in `gateway --help`
+  loginsPerAddress: null
   ingress:
-    # -- Make an Ingress for `host`
+    # -- Create an Ingress for `host`
     enabled: false
-    # -- Its class; empty takes the cluster's default
+    # -- Ingress class. Empty means the cluster's default
     className: ""
-    # -- Its annotations, besides those that turn on WebSockets in Contour and in the NGINX controller of F5
+    # -- Extra Ingress annotations. The chart adds those that enable WebSockets in Contour and F5 NGINX
     annotations: {}
   httpRoute:
-    # -- Make an HTTPRoute for `host` (Gateway API). TLS is the business of the Gateway that it belongs to
+    # -- Create an HTTPRoute for `host` (Gateway API). Its parent Gateway handles TLS
     enabled: false
-    # -- The Gateway: `[{name: mine, namespace: gateways}]`
+    # -- Parent Gateways of the route, such as `[{name: public, namespace: gateways}]`
     parentRefs: []
-  # -- Seconds that it goes on serving after Services were told to forget it. The pod's own grace is computed: this, and 5 in which its pages are sent to another one
+  # -- Seconds that a stopping pod keeps serving while Services remove it
   preStopSeconds: 3
-  # -- The pod's grace if it is to be longer than computed
+  # -- (int) Seconds until a stopping pod is killed. null computes the minimum; less is refused
   terminationGracePeriodSeconds: null
   service:
-    # -- ClusterIP; NodePort or LoadBalancer let browsers in from outside without an Ingress
+    # -- Service type. NodePort and LoadBalancer admit browsers without an Ingress
     type: ClusterIP
-    # -- A fixed port of every node, for type NodePort; null lets Kubernetes choose
+    # -- (int) Port on each node, for type NodePort. null lets Kubernetes choose
     nodePort: null
-    # -- Annotations of the Service, as load balancers want them
+    # -- Service annotations, for example for a load balancer
     annotations: {}
-  # -- Its settings file: keys as in `gateway --help`, such as `registration: open`
+  # -- Settings file, with the keys of `gateway --help`, such as `registration: open`
   settings: {}
-  # -- Take the settings file from this ConfigMap (key `settings.yaml`) instead
+  # -- ConfigMap to read the settings file from (key `settings.yaml`), instead of `settings`
   existingConfigMap: ""
-  # -- Take the settings file from this Secret (key `settings.yaml`) instead
+  # -- Secret to read the settings file from (key `settings.yaml`), instead of `settings`
   existingSecret: ""
-  # -- What its container needs, and may take. It admits only the open pages that the limit holds: 1000 in 128Mi, 5000 in 480Mi
+  # -- CPU and memory requests and limits. The memory limit decides how many open pages a gateway accepts (docs/performance.md)
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 128Mi }
   podDisruptionBudget:
-    # -- How many may be taken away at once, when nodes are drained (there is no budget for a single one)
+    # -- How many pods a node drain may evict at once. A single replica gets no budget
     maxUnavailable: 1
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# Tells servidores where the others are. There is one; the chat goes on while it is away.
+# The referencia helps servidores find each other. There is one, and the chat works while it is down.
 referencia:
-  # -- The pod's grace if it is to be longer than 5 seconds
+  # -- (int) Seconds until a stopping pod is killed. null computes the minimum; less is refused
   terminationGracePeriodSeconds: null
-  # -- Its settings file: keys as in `referencia --help`, such as `expiry: 5s`
+  # -- Settings file, with the keys of `referencia --help`, such as `expiry: 5s`
   settings: {}
-  # -- Take the settings file from this ConfigMap (key `settings.yaml`) instead
+  # -- ConfigMap to read the settings file from (key `settings.yaml`), instead of `settings`
   existingConfigMap: ""
-  # -- Take the settings file from this Secret (key `settings.yaml`) instead
+  # -- Secret to read the settings file from (key `settings.yaml`), instead of `settings`
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/performance.md
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 10m, memory: 8Mi }
     limits: { memory: 16Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# The chat itself: a StatefulSet, each with its own disk.
+# Servidores store and replicate the chat. They form a StatefulSet, with one disk each.
 servidor:
-  # -- How many: 1, 3, 5 or 7. (n-1)/2 of them may fail. `helm upgrade` changes it while people talk; `kubectl scale` alone does not do (docs/kubernetes.md)
+  # -- Number of servidores: 1, 3, 5 or 7, of which (n-1)/2 may fail. Change it with `helm upgrade`, not `kubectl scale`
   replicas: 3
-  # -- Two on one node only where there are too few nodes (`preferred`), never (`required`: it takes a node for each), or `none`
+  # -- `preferred` puts servidores on different nodes where possible, `required` always, and `none` sets no rule
   antiAffinity: preferred
-  # -- Seconds that a restarted one must be ready before the next is restarted
+  # -- Seconds that a restarted servidor must be ready before the next one restarts
   minReadySeconds: 5
-  # -- Seconds it may take to read its own log when it starts. Generous: a servidor that is killed here begins anew
+  # -- Seconds that a starting servidor may take to read its log, before Kubernetes restarts it
   startupSeconds: 600
-  # -- Seconds that it goes on serving after Services were told to forget it
+  # -- Seconds that a stopping pod keeps serving while Services remove it
   preStopSeconds: 0
-  # -- Seconds in which it answers what is in flight and transfers its leadership (its setting `grace`). The pod's own grace is computed: this, preStopSeconds, and 5
+  # -- Seconds that a stopping servidor may take to transfer its leadership and answer its open requests
   graceSeconds: 5
-  # -- The pod's grace if it is to be longer than computed
+  # -- (int) Seconds until a stopping pod is killed. null computes the minimum; less is refused
   terminationGracePeriodSeconds: null
   podDisruptionBudget:
-    # -- How many may be taken away at once, when nodes are drained. null computes (n-1)/2; more is refused
+    # -- (int) How many servidores a node drain may evict at once. null means (n-1)/2; more is refused
     maxUnavailable: null
   persistence:
-    # -- Keep what is said in a volume claim each. Without it a pod that is deleted has lost its disk, and learns all from the others
+    # -- Give each servidor a volume claim. Without one, a replaced pod starts empty and copies the history from the others
     enabled: true
-    # -- Size of each claim. It holds all messages, and all files unless there is `files.bucket`
+    # -- Size of each claim. It holds all messages, and all files unless `files.bucket` is set. Cannot be changed after install
     size: 2Gi
-    # -- Storage class; empty takes the cluster's default
+    # -- Storage class. Empty means the cluster's default. Cannot be changed after install
     storageClass: ""
-    # -- What becomes of the claims when the release is uninstalled: Retain or Delete
+    # -- Whether uninstalling keeps the claims: Retain or Delete
     whenDeleted: Retain
-    # -- What becomes of the claims of those that go when there are to be fewer: Retain (who comes back goes on from there) or Delete
+    # -- Whether scaling down keeps the claims of removed servidores: Retain or Delete
     whenScaled: Retain
-    # -- Without claims: where the emptyDir is; empty is the node's disk, Memory its memory
+    # -- Medium of the emptyDir that is used without claims: empty for the node's disk, or Memory
     medium: ""
-    # -- Without claims: how large the emptyDir may grow
+    # -- Size limit of that emptyDir. Required for Memory
     sizeLimit: ""
-  # -- Its settings file: keys as in `servidor --help`, such as `registration: invite`
+  # -- Settings file, with the keys of `servidor --help`, such as `registration: invite`
   settings: {}
-  # -- Take the settings file from this ConfigMap (key `settings.yaml`) instead
+  # -- ConfigMap to read the settings file from (key `settings.yaml`), instead of `settings`
   existingConfigMap: ""
-  # -- Take the settings file from this Secret (key `settings.yaml`) instead
+  # -- Secret to read the settings file from (key `settings.yaml`), instead of `settings`
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/performance.md
+  # -- CPU and memory requests and limits. The memory limit caps the writes per day and the number of files (docs/performance.md)
   resources:
-    requests: { cpu: 100m, memory: 48Mi }
+    requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 160Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# The client for people: kubectl attach -it
+# A terminal client for `kubectl attach -it`. Its screen appears in `kubectl logs`.
 cliente:
-  # -- 1, or 0 for none
+  # -- 1 runs the client, 0 does not
   replicas: 1
-  # -- Whose clock people read, as Europe/Lisbon; empty is UTC
+  # -- Time zone of the times shown, such as Europe/Lisbon. Empty means UTC
   timeZone: ""
-  # -- The language of its texts: pt or en; empty is pt
+  # -- Language: pt or en. Empty means pt
   language: ""
   persistence:
-    # -- Keep the sessions in a volume claim. Without it, people who logged in here have to log in again when the pod is replaced, and names without a password are lost
+    # -- Keep logins in a volume claim. Without one, a replaced pod forgets them, and names without a password are lost
     enabled: true
     # -- Size of the claim
     size: 64Mi
-    # -- Storage class; empty takes the cluster's default
+    # -- Storage class. Empty means the cluster's default
     storageClass: ""
-  # -- Its settings file: keys as in `cliente --help`, such as `user: ana`
+  # -- Settings file, with the keys of `cliente --help`, such as `user: ana`
   settings: {}
-  # -- Take the settings file from this ConfigMap (key `settings.yaml`) instead
+  # -- ConfigMap to read the settings file from (key `settings.yaml`), instead of `settings`
   existingConfigMap: ""
-  # -- Take the settings file from this Secret (key `settings.yaml`) instead
+  # -- Secret to read the settings file from (key `settings.yaml`), instead of `settings`
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/performance.md
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 10m, memory: 16Mi }
     limits: { memory: 48Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# The bot: logs in, talks, and checks what it is promised.
+# A test bot that posts messages and checks their delivery.
 clienteAutomatico:
-  # -- How many
+  # -- Number of pods
   replicas: 0
-  # -- The pod's grace if it is to be longer than 29 seconds: it reads the history once more and checks it, which it gives 24 at most
+  # -- (int) Seconds until a stopping pod is killed. null computes the minimum; less is refused
   terminationGracePeriodSeconds: null
-  # -- Its settings file: keys as in `cliente_automatico --help`, such as `rate: 10` or `users: 5`
+  # -- Settings file, with the keys of `cliente_automatico --help`, such as `rate: 10` or `users: 5`
   settings: {}
-  # -- Take the settings file from this ConfigMap (key `settings.yaml`) instead
+  # -- ConfigMap to read the settings file from (key `settings.yaml`), instead of `settings`
   existingConfigMap: ""
-  # -- Take the settings file from this Secret (key `settings.yaml`) instead
+  # -- Secret to read the settings file from (key `settings.yaml`), instead of `settings`
   existingSecret: ""
-  # -- What its container needs, and may take. How it was measured: docs/performance.md
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 128Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
 networkPolicy:
-  # -- Refuse every connection to and from our pods but those that the chat needs
+  # -- Create NetworkPolicies that allow only the connections that the chat needs
   enabled: true
-  # -- Who else may talk to brokers and listen to proxies: NetworkPolicy peers, as `[{podSelector: {matchLabels: {chat: "yes"}}}]`
+  # -- Other pods or addresses that may connect to brokers and proxies, as NetworkPolicy peers: `[{podSelector: {matchLabels: {chat: "yes"}}}]`
   clients: []
-  # -- Who may reach the web page: NetworkPolicy peers, such as the pods of your Ingress. Empty is everybody
+  # -- NetworkPolicy peers that may reach the page, such as your Ingress controller. Empty means everybody
   browsers: []
-  # -- Who may collect metrics: NetworkPolicy peers, as `[{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]`
+  # -- NetworkPolicy peers that may scrape metrics: `[{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]`
   metrics: []
-  # -- Where DNS is: NetworkPolicy peers. Empty is anywhere, since it may be pods, a cache on each node, or a host of its own
+  # -- DNS servers, as NetworkPolicy peers. Empty means any address
   dns: []
-  # -- Ports of DNS, as pods see them after Services are resolved (OpenShift: 5353)
+  # -- Ports of the DNS pods, not of their Service (OpenShift: 5353)
   dnsPorts: [53]
-  # -- Ports of the API server, as pods see them after Services are resolved (minikube: 8443, MicroK8s: 16443). Only repair and drill may connect to them
+  # -- Ports of the API server itself, not of its Service (minikube: 8443, MicroK8s: 16443). Only repair, keys and drill may connect to them
   apiServerPorts: [443, 6443, 8443, 16443]
 
 metrics:
   podMonitor:
-    # -- Have the Prometheus operator collect from every pod
+    # -- Create a PodMonitor for the Prometheus operator
     enabled: false
-    # -- How often; empty leaves it to Prometheus
+    # -- Scrape interval. Empty means the default of Prometheus
     interval: ""
-    # -- Labels by which a Prometheus finds it
+    # -- Labels by which Prometheus selects it
     labels: {}
   serviceMonitor:
-    # -- The same by Services, where pods may not be selected (bots have none, and are left out)
+    # -- Create a ServiceMonitor instead of a PodMonitor. It leaves out the bots, which have no Service
     enabled: false
-    # -- How often; empty leaves it to Prometheus
+    # -- Scrape interval. Empty means the default of Prometheus
     interval: ""
-    # -- Labels by which a Prometheus finds it
+    # -- Labels by which Prometheus selects it
     labels: {}
   prometheusRule:
-    # -- Alerts, each with a runbook
+    # -- Create a PrometheusRule with the alerts
     enabled: false
-    # -- Where the alerts say that the runbooks are, without a slash at the end; a URL of yours, as https://example.org/papo/docs/runbooks
+    # -- Base URL of the runbooks that alerts link to, without a trailing slash, such as https://example.org/papo/docs/runbooks
     runbooks: docs/runbooks
-    # -- Labels by which a Prometheus finds it
+    # -- Labels by which Prometheus selects it
     labels: {}
   dashboard:
-    # -- A ConfigMap with Grafana's dashboard
+    # -- Create a ConfigMap with the Grafana dashboard
     enabled: false
-    # -- Labels by which Grafana's sidecar finds it
+    # -- Labels by which Grafana's sidecar selects it
     labels:
       grafana_dashboard: "1"
 
-# Before their number changes, the servidores are told who is to count: a Job that `helm upgrade` and `helm rollback` wait for.
+# A hook Job that updates the member list before the number of servidores changes.
 members:
-  # -- When it runs before an upgrade. `auto`: where another number of servidores runs, or was installed, than servidor.replicas says, and after an upgrade that failed. `always`: for tools that only render the chart, and cannot look. `never` (nor before a rollback): you do it, with `papo members`
+  # -- When the Job runs. `auto`: before a rollback, a change of `servidor.replicas`, and the upgrade after a failed one. `always`: before every upgrade too, for tools like Argo CD that only render the chart. `never`: run `papo members` yourself
   hook: auto
-  # -- Seconds that those who leave may take. While it waits no pod is changed; when they are over, it takes back what it asked for, and the upgrade fails
+  # -- Seconds to wait until removed servidores stop voting. After that the Job restores the member list, and the upgrade fails without changing a pod
   timeoutSeconds: 120
-  # -- What its container needs, and may take
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 64Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pod
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pod
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pod may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pod; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pod
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pod, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pod
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pod
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# Single sign-on with OpenID Connect: docs/single-sign-on.md. Register https://HOST/oidc/callback at the provider.
+# Single sign-on with OpenID Connect (docs/single-sign-on.md). Register https://HOST/oidc/callback at the provider.
 oidc:
-  # -- The provider's issuer, such as `https://login.example.org/realms/acme`. Empty turns single sign-on off
+  # -- Issuer URL of the provider, such as `https://login.example.org/realms/acme`. Empty turns single sign-on off
   issuer: ""
-  # -- The chat's client id at the provider
+  # -- Client id of the chat at the provider
   clientId: ""
-  # -- A Secret of yours with the client secret. A change needs no restart. Empty is a public client
+  # -- Secret with the client secret. Changing it needs no restart. Empty means a public client
   existingSecret: ""
-  # -- Its key
+  # -- Key of the client secret in that Secret
   secretKey: client-secret
-  # -- The group that may log in, or `*` for everybody whom the provider knows
+  # -- Group that may log in, or `*` for every user of the provider
   group: ""
-  # -- The group of administrators. It may log in, too
+  # -- Group whose members are administrators. They may log in, too
   adminGroup: ""
-  # -- The claim that has the groups. Empty is `groups`
+  # -- Claim that lists the groups. Empty means `groups`
   groupsClaim: ""
-  # -- The scopes besides `openid`. Empty is `profile`, `email`, and `groups` if the provider has that scope
+  # -- Scopes besides `openid`. Empty means `profile`, `email`, and `groups` if the provider offers it
   scopes: []
-  # -- The provider's name on the login button. Empty is `SSO`
+  # -- Name of the provider on the login button. Empty means `SSO`
   label: ""
-  # -- How long a session lasts, at most `720h`. Empty is `24h`
+  # -- How long a session lasts, at most `720h`. Empty means `24h`
   sessionAge: ""
   ca:
-    # -- A Secret with private certificate authorities (PEM) to trust for the provider. Gateways read it when they start
+    # -- Secret with private CA certificates (PEM) to trust for the provider. Gateways read it when they start
     existingSecret: ""
-    # -- Or a ConfigMap with them
+    # -- ConfigMap with these certificates, instead of a Secret
     existingConfigMap: ""
-    # -- Its key
+    # -- Key of the certificates in that Secret or ConfigMap
     key: ca.crt
   egress:
-    # -- Where gateways may reach the provider, as NetworkPolicy peers. Empty is any address, also inside the cluster
+    # -- Addresses of the provider, as NetworkPolicy peers. Empty means any address, also inside the cluster
     to: []
-    # -- At which ports. Empty is 443 and the issuer's. Inside the cluster, give the port of the pod and not that of its Service
+    # -- Ports of the provider. Empty means 443 and the issuer's port. Inside the cluster, give the pod's port, not the Service's
     ports: []
 
-# Web Push: notifications for closed pages. The coordinator sends them, encrypted, to the push services of the browsers' makers.
+# Web Push notifications for closed pages. The coordinator sends them, encrypted, to the browsers' push services.
 push:
-  # -- Send pushes. Turning it off also removes the rules of `egress`
+  # -- Send push notifications. false also removes the `egress` rules
   enabled: true
-  # -- How push services can reach you: a `mailto:` or `https:` address. Empty is the address of the page
+  # -- A `mailto:` or `https:` address at which push services can reach you. Empty means the page's address
   contact: ""
-  # -- How long a message may stay unread before it is pushed, such as `30s`. Empty is the servidor's default
+  # -- How long a message stays unread before it is pushed, such as `30s`. Empty means the default in `servidor --help`
   delay: ""
-  # -- Push services of your own, as `host:port`. Those at private addresses or other ports also need `egress.extra`
+  # -- Your own push services, as `host:port`. Private addresses and ports other than 443 also need `egress.extra`
   allow: []
   egress:
-    # -- Let the servidores connect to port 443 of public IPv4 addresses. Turn it off if they use an HTTP proxy
+    # -- Let servidores connect to port 443 of public IPv4 addresses. Turn it off if they use an HTTP proxy
     public: true
-    # -- Also public IPv6 addresses, for clusters without IPv4. Some enforcers of policies fail on such a rule
+    # -- Allow public IPv6 addresses too, for clusters without IPv4. Some network plugins fail on this rule
     ipv6: false
-    # -- Further NetworkPolicy egress rules for the servidores, as `[{to: [{ipBlock: {cidr: 10.0.0.5/32}}], ports: [{port: 3128}]}]`
+    # -- Extra NetworkPolicy egress rules for servidores: `[{to: [{ipBlock: {cidr: 10.0.0.5/32}}], ports: [{port: 3128}]}]`
     extra: []
 
-# Files that people send: docs/files.md. Sizes are like `100MiB`, `2Gi` or `5GB`.
+# Uploaded files (docs/files.md). Sizes are written like `100MiB`, `2Gi` or `5GB`.
 files:
-  # -- The largest file. Empty is `100MiB`; 0 turns files off
+  # -- Maximum size of a file. Empty means `100MiB`; 0 turns files off
   maxSize: ""
-  # -- What the files of one account may take. Empty is `10GiB`; 0 is no limit
+  # -- Maximum size of all files of one account. Empty means `10GiB`; 0 means no limit
   accountQuota: ""
-  # -- What all files may take. Empty is no limit, or half of `servidor.persistence.sizeLimit` where that applies
+  # -- Maximum size of all files. Empty means no limit, or half of `servidor.persistence.sizeLimit` if files are in an emptyDir
   chatQuota: ""
-  # -- Free space on each disk that files never take. Empty is a quarter of the volume, at most `4GiB`
+  # -- Free space on each disk that is reserved for messages. Empty means a quarter of the volume, at most `4GiB`
   messageReserve: ""
-  # -- When an upload that was never sent is erased. Empty is `6h`
+  # -- How long an upload is kept if it is never posted. Empty means `6h`
   uploadExpiry: ""
-  # -- The address of the page, for links to files. Empty takes `gateway.host` if it has an Ingress, an HTTPRoute or a load balancer
+  # -- Address of the page, for links to files. Empty means `gateway.host`, if it has an Ingress, an HTTPRoute or a load balancer
   pageUrl: ""
-  # -- Keep new files in this bucket, encrypted: `s3://BUCKET/PREFIX`. Once it has files, it must stay
+  # -- Store new files in this bucket, encrypted: `s3://BUCKET/PREFIX`. Do not change it once it holds files
   bucket: ""
 
-# The S3 server of `files.bucket` and `backup.bucket`. Pods read the Secret and the authorities when they start.
+# The S3 server of `files.bucket` and `backup.bucket`. Pods read the credentials and certificates when they start.
 s3:
-  # -- Its address, as `https://s3.example.org` or `http://garage.garage:3900`. Empty is Amazon's
+  # -- URL of the server, such as `https://s3.example.org` or `http://garage.garage:3900`. Empty means Amazon S3
   endpoint: ""
-  # -- The bucket's region. Empty is `us-east-1`
+  # -- Region of the bucket. Empty means `us-east-1`
   region: ""
-  # -- `virtual` puts the bucket's name into the host name. Empty is `path`
+  # -- `virtual` puts the bucket's name in the host name. Empty means `path`
   addressing: ""
-  # -- A Secret of yours with an access key. Empty needs a web identity: a role in `serviceAccount.annotations`
+  # -- Secret with an access key. Without one, set a role for a web identity in `serviceAccount.annotations`
   existingSecret: ""
-  # -- Its key for the access key's id
+  # -- Key of the access key id in that Secret
   accessKeyIdKey: AWS_ACCESS_KEY_ID
-  # -- Its key for the access key's secret
+  # -- Key of the secret access key in that Secret
   secretAccessKeyKey: AWS_SECRET_ACCESS_KEY
   ca:
-    # -- A Secret with private certificate authorities (PEM) to trust for the server
+    # -- Secret with private CA certificates (PEM) to trust for the server
     existingSecret: ""
-    # -- Or a ConfigMap with them
+    # -- ConfigMap with these certificates, instead of a Secret
     existingConfigMap: ""
-    # -- Its key
+    # -- Key of the certificates in that Secret or ConfigMap
     key: ca.crt
   egress:
-    # -- Where pods may reach the server, as NetworkPolicy peers. Empty is any address, also inside the cluster
+    # -- Addresses of the server, as NetworkPolicy peers. Empty means any address, also inside the cluster
     to: []
-    # -- At which ports. Empty is the endpoint's. Inside the cluster, give the port of the pod and not that of its Service
+    # -- Ports of the server. Empty means the endpoint's port. Inside the cluster, give the pod's port, not the Service's
     ports: []
 
-# Going to a new release: docs/kubernetes.md. Helm remembers both switches, so set them back to false afterwards.
+# Upgrades (docs/upgrading.md). Helm remembers `finish` and `force`, so set them back to false afterwards.
 upgrade:
-  # -- Finish the upgrade, as `papo upgrade finish` does: new features start to work, and there is no rollback to the old release any more. The Job's pod takes the values of `members`
+  # -- Run `papo upgrade finish` in a Job, with the pod values of `members`. New features start to work, and rolling back to the old release is no longer possible
   finish: false
-  # -- Seconds that finishing waits until every servidor runs the new release
+  # -- Seconds that this Job waits until every servidor runs the new release
   timeoutSeconds: 240
-  # -- Upgrade even if that takes the majority away, because a servidor is down
+  # -- Upgrade although a servidor is down and the chat will pause for lack of a majority
   force: false
 
-# Backups on a schedule. Each is verified before it counts. How to fetch and restore one: docs/how-to.md
+# Scheduled, verified backups. docs/how-to.md shows how to fetch and restore one.
 backup:
-  # -- Make the CronJob. Without `bucket`, also a volume claim that stays when the release goes, and an idle pod through which you reach it
+  # -- Create the CronJob. Without `bucket`, also create a volume claim that outlives the release, and an idle pod for fetching backups
   enabled: false
-  # -- When, in the format of cron
+  # -- Schedule, in cron format
   schedule: "0 3 * * *"
-  # -- The time zone of the schedule, as Europe/Lisbon
+  # -- Time zone of the schedule, such as Europe/Lisbon
   timeZone: Etc/UTC
-  # -- How many are kept. Older ones are deleted after a new one was verified
+  # -- Number of backups to keep. Older ones are deleted after a new one is verified
   keep: 7
-  # -- The alert PapoBackupOld fires when the last good one is older (it needs metrics.prometheusRule and kube-state-metrics)
+  # -- Age of the last good backup at which the alert PapoBackupOld fires. Needs `metrics.prometheusRule` and kube-state-metrics
   maxAgeHours: 26
-  # -- Seconds that a backup may take, with its retries. Raise it as the files grow
+  # -- Seconds that a backup may take, including retries. Raise it as the files grow
   timeoutSeconds: 3600
-  # -- Include the files that people sent
+  # -- Include uploaded files
   files: true
-  # -- Write to this bucket instead of a volume: `s3://BUCKET/PREFIX`. Backups are not encrypted
+  # -- Write backups to this bucket instead of a volume: `s3://BUCKET/PREFIX`. They are not encrypted
   bucket: ""
-  # -- What differs from `s3` for that bucket, as `{existingSecret: backups}`
+  # -- Overrides of `s3` for that bucket, such as `{existingSecret: backups}`
   s3: {}
   persistence:
-    # -- Size of the claim. It must hold one backup more than `keep`. Each takes the messages, and 4/3 of the files
+    # -- Size of the claim. It must hold `keep` + 1 backups, each with all messages and 4/3 of the size of all files
     size: 10Gi
-    # -- Storage class; empty takes the cluster's default. Best one that does not fail together with the servidores' disks
+    # -- Storage class. Empty means the cluster's default. Prefer storage that is independent of the servidores' disks
     storageClass: ""
-    # -- Use this claim of yours instead
+    # -- Use this claim instead of creating one
     existingClaim: ""
-  # -- What its containers need, and may take
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 10m, memory: 32Mi }
     limits: { memory: 1Gi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# The keys by which services, operators and clients are known. A Job makes them when the release is installed.
+# The keys that authenticate services, operators and clients. A Job creates them, and another replaces them on request (docs/security.md).
 keys:
-  # -- `strict`: nobody without a key is served. `open`: ports 5557 and 5556 also take clients without keys, in the clear
+  # -- `strict` serves only clients with a key. `open` also serves clients without one on ports 5557 and 5556, unencrypted
   mode: strict
-  # -- Take them from this Secret instead: it holds the files that `papo keys` makes (services.yaml, operators.yaml, clients.yaml, gateways.yaml)
+  # -- Use this Secret instead of creating one. It must hold the four files that `papo keys` writes
   existingSecret: ""
-  # -- What the Job's container needs, and may take
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 10m, memory: 16Mi }
     limits: { memory: 64Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pod
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pod
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pod may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pod; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pod
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pod, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pod
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pod
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# Lets a roll-out of the servidores go on where no majority of them is up, as after a wrong image or a settings file that cannot be read.
+# Unblocks a rollout of the servidores while no majority is ready, for example after a wrong image tag.
 repair:
-  # -- Run it. It may delete pods of servidores; without it that is yours to do, as docs/kubernetes.md says
+  # -- Run the repair pod, which may delete stuck pods of servidores. Without it, `drill status` names the pods to delete
   enabled: true
-  # -- What its container needs, and may take
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 10m, memory: 16Mi }
     limits: { memory: 32Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pod
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pod
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pod may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pod; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pod
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pod, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pod
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pod
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# What `helm test` does: a pod that writes through a broker, and sees that every servidor has it. Nothing of it shows in the chat.
+# `helm test` writes through a broker and checks that every servidor has the write. Nothing appears in the chat.
 tests:
-  # -- Seconds it may take until every servidor has it
+  # -- Seconds to wait until every servidor has the test's write
   patienceSeconds: 25
   stranger:
-    # -- Test also that a pod that is not ours is refused at every port, and one of ours that no rule lets out gets nowhere. Needs a cluster that enforces NetworkPolicies (kind does, minikube only with a CNI) and whose DNS listens on TCP as well, and networkPolicy.clients and .metrics that do not let in everybody
+    # -- Also test that the NetworkPolicies keep foreign pods out and the release's pods in. Needs a cluster that enforces them, DNS over TCP, and `networkPolicy.clients` and `.metrics` that do not admit everybody
     enabled: false
-  # -- What its container needs, and may take
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 64Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pod
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pod
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pod may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pod; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pod
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pod, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pod
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pod
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []
 
-# Failures on purpose. Not for installs that people rely on.
+# Fault injection. Do not enable it where people rely on the chat.
 drillHooks:
-  # -- Allow users who may exec in the servidores' pods to kill, stop and cut off their processes (shareProcessNamespace)
+  # -- Let users who may exec in the servidores' pods kill, stop and cut off their processes (shareProcessNamespace)
   enabled: false
 
-# The drill as a Job of the cluster. From a workstation, `drill` needs nothing of this.
+# Runs drills as a Job. Running `drill` from a workstation needs none of this.
 drill:
-  # -- Make the Job, and an account with the rights that it needs in this namespace
+  # -- Create the Job, and a service account with the rights that it needs in this namespace
   enabled: false
-  # -- Make it a CronJob with this schedule, as "0 3 * * 1"; empty is a Job that runs once
+  # -- Run it as a CronJob with this schedule, such as "0 3 * * 1". Empty means a Job that runs once
   schedule: ""
-  # -- What it runs: by default every drill that this install has all for. Without --yes it only says what it would do
+  # -- Arguments of `drill`. The default runs every drill that this install supports. Without --yes it only shows what it would do
   args: [run, --yes]
-  # -- A volume claim of yours in which each run leaves its reports (text, JSON, JUnit, a page), in a folder named after its pod. What is for people is in its log in any case
+  # -- Existing volume claim for the reports (text, JSON, JUnit, HTML), with one folder for each run. The text report is always in the log
   reportsClaim: ""
   nodes:
-    # -- Give it rights over nodes too, for drills that cordon: rights over the whole cluster
+    # -- Also grant rights over all nodes of the cluster, for drills that cordon a node
     enabled: false
-  # -- What its container needs, and may take. An estimate: docs/kubernetes.md says of what
+  # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 256Mi }
-  # -- Image of this component: `repository`, `tag` and `pullPolicy`, where they differ from those for all
+  # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
-  # -- More arguments for its program
+  # -- Extra command-line arguments
   extraArgs: []
-  # -- Labels for its pods
+  # -- Extra pod labels
   podLabels: {}
-  # -- Annotations for its pods
+  # -- Extra pod annotations
   podAnnotations: {}
-  # -- Where its pods may run
+  # -- Node selector, merged with `all.nodeSelector`
   nodeSelector: {}
-  # -- Affinity of its pods; goes before the chart's own
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
   affinity: {}
-  # -- Tolerations of its pods
+  # -- Tolerations, added to `all.tolerations`
   tolerations: []
-  # -- Spread of its pods, besides the chart's own
+  # -- Extra topology spread constraints
   topologySpreadConstraints: []
-  # -- Priority class of its pods
+  # -- Priority class; overrides `all.priorityClassName`
   priorityClassName: ""
-  # -- Environment of its container
+  # -- Extra environment variables
   extraEnv: []
-  # -- Environment of its container from ConfigMaps and Secrets
+  # -- Extra environment variables from ConfigMaps and Secrets
   extraEnvFrom: []
-  # -- Volumes of its pods
+  # -- Extra volumes
   extraVolumes: []
-  # -- Where its container has them
+  # -- Extra volume mounts
   extraVolumeMounts: []

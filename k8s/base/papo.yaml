@@ -720,6 +720,19 @@ metadata:
     app.kubernetes.io/version: dev
 automountServiceAccountToken: false
 ---
+# Source: papo/templates/rotate-keys.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: papo-rotate-keys
+  labels:
+    app.kubernetes.io/component: keys
+    app.kubernetes.io/instance: papo
+    app.kubernetes.io/name: papo
+    app.kubernetes.io/part-of: papo
+    app.kubernetes.io/version: dev
+automountServiceAccountToken: false
+---
 # Source: papo/templates/service-account.yaml
 # Nothing of the chat talks to the API server: this account has no rights, and no pod gets its token.
 apiVersion: v1
@@ -926,6 +939,38 @@ rules:
       - papo-servidor-6
     verbs: [get, delete]
 ---
+# Source: papo/templates/rotate-keys.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: papo-rotate-keys
+  labels:
+    app.kubernetes.io/component: keys
+    app.kubernetes.io/instance: papo
+    app.kubernetes.io/name: papo
+    app.kubernetes.io/part-of: papo
+    app.kubernetes.io/version: dev
+rules:
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [papo-keys]
+    verbs: [get, update]
+  - apiGroups: [apps]
+    resources: [deployments, statefulsets]
+    verbs: [list]
+  # Restarts the pods that have keys.
+  - apiGroups: [apps]
+    resources: [deployments, statefulsets]
+    resourceNames:
+      - papo-broker
+      - papo-proxy
+      - papo-gateway
+      - papo-referencia
+      - papo-servidor
+      - papo-cliente
+      - papo-cliente-automatico
+    verbs: [patch]
+---
 # Source: papo/templates/keys.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -955,6 +1000,21 @@ metadata:
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: papo-repair }
 subjects:
   - { kind: ServiceAccount, name: papo-repair }
+---
+# Source: papo/templates/rotate-keys.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: papo-rotate-keys
+  labels:
+    app.kubernetes.io/component: keys
+    app.kubernetes.io/instance: papo
+    app.kubernetes.io/name: papo
+    app.kubernetes.io/part-of: papo
+    app.kubernetes.io/version: dev
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: papo-rotate-keys }
+subjects:
+  - { kind: ServiceAccount, name: papo-rotate-keys }
 ---
 # Source: papo/templates/broker.yaml
 # For clients: one address, any broker.
@@ -1461,6 +1521,10 @@ spec:
               value: papo-proxy-headless:5556
             - name: PAPO_STATE
               value: /data
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
             - name: PAPO_KEYS
               value: /keys/clients.yaml
           resources:
@@ -2017,7 +2081,7 @@ metadata:
     app.kubernetes.io/version: dev
   annotations:
     papo/data: claims of 2Gi
-    papo/pod-checksum: a667b4691a6692ba2f2336b7dad8c3137498f578dc1f306c012172017aa861b0
+    papo/pod-checksum: fba454d02cbe3d7b863e61373af6a798f0495bf2efc2c384f2357279933b6a42
 spec:
   replicas: 3
   serviceName: papo-servidor
@@ -2152,7 +2216,7 @@ spec:
               memory: 160Mi
             requests:
               cpu: 100m
-              memory: 48Mi
+              memory: 128Mi
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:
@@ -2273,3 +2337,88 @@ spec:
           sizeLimit: 64Mi
         name: tmp
   ttlSecondsAfterFinished: 10
+---
+# Source: papo/templates/rotate-keys.yaml
+# Never runs by itself. `kubectl create job --from` replaces the keys with it.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: papo-rotate-keys
+  labels:
+    app.kubernetes.io/component: keys
+    app.kubernetes.io/instance: papo
+    app.kubernetes.io/name: papo
+    app.kubernetes.io/part-of: papo
+    app.kubernetes.io/version: dev
+  annotations:
+    argocd.argoproj.io/ignore-healthcheck: "true"
+spec:
+  suspend: true
+  schedule: "0 0 31 2 *"
+  jobTemplate:
+    spec:
+      # A retry would rotate once more, and lock out clients that run elsewhere.
+      backoffLimit: 0
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/component: keys
+            app.kubernetes.io/instance: papo
+            app.kubernetes.io/name: papo
+        spec:
+          serviceAccountName: papo-rotate-keys
+          automountServiceAccountToken: true
+          # Otherwise Kubernetes sets PAPO_BROKER_PORT and the like, and ours are called PAPO_ too.
+          enableServiceLinks: false
+          restartPolicy: Never
+          terminationGracePeriodSeconds: 5
+          securityContext:
+            fsGroup: 10001
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 10001
+            runAsNonRoot: true
+            runAsUser: 10001
+            seccompProfile:
+              type: RuntimeDefault
+          tolerations:
+            # A lost node's pods are replaced after so long, and not after the usual five minutes.
+            - key: node.kubernetes.io/not-ready
+              operator: Exists
+              effect: NoExecute
+              tolerationSeconds: 10
+            - key: node.kubernetes.io/unreachable
+              operator: Exists
+              effect: NoExecute
+              tolerationSeconds: 10
+          containers:
+            - name: keys
+              image: papo:dev
+              imagePullPolicy: IfNotPresent
+              command:
+                - drill
+              args:
+                - keys
+                - papo-keys
+                - --rotate
+                - --release
+                - papo
+              resources:
+                limits:
+                  memory: 64Mi
+                requests:
+                  cpu: 10m
+                  memory: 16Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                  - ALL
+                readOnlyRootFilesystem: true
+              volumeMounts:
+                - name: tmp
+                  mountPath: /tmp
+          volumes:
+            # The root file system is read-only.
+            - name: tmp
+              emptyDir:
+                sizeLimit: 64Mi

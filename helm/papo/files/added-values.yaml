@@ -6,6 +6,7 @@ gateway:
   issuer: {}
   httpsOnly: null
   proxyHops: 1
+  loginsPerAddress: null
   ingress:
     enabled: false
     className: ""

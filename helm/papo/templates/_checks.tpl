@@ -77,7 +77,7 @@ lifecycle: { preStop: { sleep: { seconds: {{ . }} } } }
 
 {{- /* Variables that wire the services together are the chart's; a second one of the same name would win, silently. */ -}}
 {{- define "papo.checkEnvironment" -}}
-{{- $ours := list "PAPO_NAME" "PAPO_DATA" "PAPO_ADVERTISE" "PAPO_GENESIS" "PAPO_PEERS" "PAPO_REFERENCIA" "PAPO_GRACE" "PAPO_LISTEN" "PAPO_HTTP" "PAPO_BROKER" "PAPO_PROXY" "PAPO_SERVIDOR" "PAPO_STATE" "PAPO_DRILL_CUT" "PAPO_CONFIG" "PAPO_KEYS" "PAPO_MODE" "PAPO_BEHIND_PROXY" "PAPO_CERTIFICATE" "PAPO_CERTIFICATE_KEY" "PAPO_PROXY_HOPS" "PAPO_HTTPS_ONLY" "PAPO_PUSH" "PAPO_PUSH_CONTACT" "PAPO_PUSH_DELAY" "PAPO_PUSH_ALLOW" "PAPO_MAX_FILE_SIZE" "PAPO_ACCOUNT_FILE_QUOTA" "PAPO_CHAT_FILE_QUOTA" "PAPO_MESSAGE_RESERVE" "PAPO_UPLOAD_EXPIRY" "PAPO_PAGE_URL" "PAPO_FILES_BUCKET" -}}
+{{- $ours := list "PAPO_NAME" "PAPO_DATA" "PAPO_ADVERTISE" "PAPO_GENESIS" "PAPO_PEERS" "PAPO_REFERENCIA" "PAPO_GRACE" "PAPO_LISTEN" "PAPO_HTTP" "PAPO_BROKER" "PAPO_PROXY" "PAPO_SERVIDOR" "PAPO_STATE" "PAPO_DRILL_CUT" "PAPO_CONFIG" "PAPO_KEYS" "PAPO_MODE" "PAPO_BEHIND_PROXY" "PAPO_CERTIFICATE" "PAPO_CERTIFICATE_KEY" "PAPO_PROXY_HOPS" "PAPO_LOGINS_PER_ADDRESS" "PAPO_HTTPS_ONLY" "PAPO_PUSH" "PAPO_PUSH_CONTACT" "PAPO_PUSH_DELAY" "PAPO_PUSH_ALLOW" "PAPO_MAX_FILE_SIZE" "PAPO_ACCOUNT_FILE_QUOTA" "PAPO_CHAT_FILE_QUOTA" "PAPO_MESSAGE_RESERVE" "PAPO_UPLOAD_EXPIRY" "PAPO_PAGE_URL" "PAPO_FILES_BUCKET" -}}
 {{- range $key := list "all" "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "clienteAutomatico" "members" "repair" "keys" "drill" "backup" -}}
 {{- range (index $.Values $key).extraEnv -}}
 {{- if has .name $ours -}}
@@ -149,10 +149,22 @@ lifecycle: { preStop: { sleep: { seconds: {{ . }} } } }
 {{- fail (printf "servidor.persistence says %q, but this release was installed with %q: it cannot be changed after install." (include "papo.data" .) $data) -}}
 {{- end -}}
 {{- else if .Values.servidor.persistence.enabled -}}
+{{- $surplus := list -}}
+{{- $had := 0 -}}
 {{- range $number := untilStep (int .Values.servidor.replicas) 7 1 -}}
 {{- if lookup "v1" "PersistentVolumeClaim" $.Release.Namespace (printf "data-%s-%d" $name $number) -}}
-{{- fail (printf "servidor.replicas is %d, but there is a claim data-%s-%d of an earlier install: take as many as that had, or delete the claims of those that did not count any more in the end." (int $.Values.servidor.replicas) $name $number) -}}
+{{- $surplus = append $surplus (printf "data-%s-%d" $name $number) -}}
+{{- $had = add $number 1 (mod $number 2) -}}
 {{- end -}}
+{{- end -}}
+{{- if $surplus -}}
+{{- fail (printf `servidor.replicas is %d, but an earlier install left the claims of more servidores, which may hold messages.
+To go on with that chat, install with:
+  --set servidor.replicas=%d
+If it had shrunk to %d before it was uninstalled, delete the unused claims:
+  kubectl -n %s delete pvc %s
+To start an empty chat, and delete all messages for good:
+  kubectl -n %s delete pvc -l app.kubernetes.io/instance=%s` (int .Values.servidor.replicas) $had (int .Values.servidor.replicas) .Release.Namespace (join " " $surplus) .Release.Namespace .Release.Name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -175,13 +187,14 @@ no claims
 {{- with .Values.cliente.persistence -}}
 {{- $live := ternary (lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $name) dict .enabled -}}
 {{- if $live -}}
+{{- $delete := printf "delete the claim and the logins in it: kubectl -n %s delete --ignore-not-found deploy/%s pvc/%s" $.Release.Namespace $name $name -}}
 {{- $has := dig "spec" "resources" "requests" "storage" "" $live -}}
 {{- if lt (include "papo.bytes" .size | float64) (include "papo.bytes" $has | float64) -}}
-{{- fail (printf "cliente.persistence.size is %s, but the claim %s has %s, and cannot become smaller: leave it, or delete the claim and the session in it." .size $name $has) -}}
+{{- fail (printf "cliente.persistence.size is %s, but the claim %s has %s, and cannot become smaller: keep it with --set cliente.persistence.size=%s, or %s" .size $name $has $has $delete) -}}
 {{- end -}}
 {{- $class := dig "metadata" "annotations" "papo/storage-class" (dig "spec" "storageClassName" "" $live) $live -}}
 {{- if and (ne .storageClass $class) (or .storageClass (hasKey (dig "metadata" "annotations" dict $live) "papo/storage-class")) -}}
-{{- fail (printf "cliente.persistence.storageClass is %q, but the claim %s was made with %q, which cannot be changed: leave it, or delete the claim and the session in it." .storageClass $name $class) -}}
+{{- fail (printf "cliente.persistence.storageClass is %q, but the claim %s was made with %q, which cannot be changed: keep it with --set cliente.persistence.storageClass=%s, or %s" .storageClass $name $class $class $delete) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -23,7 +23,7 @@ app.kubernetes.io/component: {{ .component }}
 {{- /* The metadata of an object: name, labels, annotations. Takes a dict of root, component, and perhaps name,
        annotations and clusterScoped. */ -}}
 {{- define "papo.metadata" -}}
-name: {{ .name | default (include "papo.name" .) }}
+name: {{ .name | default (include "papo.name" .) | toYaml }}
 {{- if not .clusterScoped }}
 namespace: {{ .root.Release.Namespace }}
 {{- end }}

@@ -35,7 +35,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
-  serviceAccountName: {{ $own.serviceAccount | default (include "papo.serviceAccountName" $root) }}
+  serviceAccountName: {{ $own.serviceAccount | default (include "papo.serviceAccountName" $root) | toYaml }}
   automountServiceAccountToken: {{ $own.token | default false }}
   # Otherwise Kubernetes sets PAPO_BROKER_PORT and the like, and ours are called PAPO_ too.
   enableServiceLinks: false
@@ -51,7 +51,7 @@ spec:
     {{- toYaml . | nindent 4 }}
   {{- end }}
   {{- with $values.priorityClassName | default $all.priorityClassName }}
-  priorityClassName: {{ . }}
+  priorityClassName: {{ quote . }}
   {{- end }}
   securityContext:
     {{- toYaml $root.Values.podSecurityContext | nindent 4 }}
@@ -164,7 +164,7 @@ spec:
     {{- with $own.credential }}
     - name: keys
       secret:
-        secretName: {{ include "papo.keysName" $root }}
+        secretName: {{ include "papo.keysName" $root | toYaml }}
         defaultMode: 0440
         # These and no others.
         items: [{ key: {{ . }}.yaml, path: {{ . }}.yaml }]

@@ -26,10 +26,10 @@
 - name: settings
   {{- if .values.existingSecret }}
   secret:
-    secretName: {{ .values.existingSecret }}
+    secretName: {{ quote .values.existingSecret }}
   {{- else }}
   configMap:
-    name: {{ .values.existingConfigMap | default (include "papo.name" .) }}
+    name: {{ .values.existingConfigMap | default (include "papo.name" .) | toYaml }}
   {{- end }}
 {{- end -}}
 

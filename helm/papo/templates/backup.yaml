@@ -113,7 +113,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOnce]
   {{- with .storageClass }}
-  storageClassName: {{ . }}
+  storageClassName: {{ quote . }}
   {{- end }}
   resources:
     requests:

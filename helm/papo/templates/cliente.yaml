@@ -6,6 +6,8 @@ args: [--stay]
 env:
   {{- include "papo.clientEnv" . | nindent 2 }}
   - { name: PAPO_STATE, value: /data }
+  # For the command in its warning that the screen is logged.
+  - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
   {{- with .Values.cliente.language }}
   - { name: PAPO_LANGUAGE, value: {{ . }} }
   {{- end }}
@@ -54,7 +56,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOnce]
   {{- with .storageClass }}
-  storageClassName: {{ . }}
+  storageClassName: {{ quote . }}
   {{- end }}
   resources:
     requests:

@@ -39,12 +39,19 @@ rules:
   # Talks to the chat with its keys.
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [{{ include "papo.keysName" . }}]
+    resourceNames: [{{ include "papo.keysName" . | quote }}]
     verbs: [get]
   # Restarts in order, tries an image that cannot start, scales.
   - apiGroups: [apps]
     resources: [deployments, statefulsets]
     verbs: [get, list, patch]
+  # `drill status` explains why pods do not start.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [list]
+  - apiGroups: [batch]
+    resources: [jobs]
+    verbs: [list]
   # Cuts a servidor off.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]

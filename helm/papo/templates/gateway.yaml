@@ -25,6 +25,9 @@ env:
   {{- if gt (int .proxyHops) 1 }}
   - { name: PAPO_PROXY_HOPS, value: {{ .proxyHops | quote }} }
   {{- end }}
+  {{- if not (kindIs "invalid" .loginsPerAddress) }}
+  - { name: PAPO_LOGINS_PER_ADDRESS, value: {{ int .loginsPerAddress | quote }} }
+  {{- end }}
   {{- if ternary .httpsOnly (and .tlsSecret (not $certificate)) (kindIs "bool" .httpsOnly) }}
   - { name: PAPO_HTTPS_ONLY, value: "true" }
   {{- end }}
@@ -52,7 +55,7 @@ volumeMounts:
   {{- end }}
 volumes:
   {{- with $certificate }}
-  - { name: tls, secret: { secretName: {{ . }}, defaultMode: 0440 } }
+  - { name: tls, secret: { secretName: {{ quote . }}, defaultMode: 0440 } }
   {{- end }}
   {{- with $oidcFiles }}
   - name: oidc
@@ -121,11 +124,11 @@ metadata:
   {{- include "papo.metadata" (set (omit $gateway "own") "annotations" (merge (dict) (.ingress.annotations | default dict) $webSockets)) | nindent 2 }}
 spec:
   {{- with .ingress.className }}
-  ingressClassName: {{ . }}
+  ingressClassName: {{ quote . }}
   {{- end }}
   {{- with .tlsSecret }}
   tls:
-    - { hosts: [{{ $.Values.gateway.host }}], secretName: {{ . }} }
+    - { hosts: [{{ $.Values.gateway.host }}], secretName: {{ quote . }} }
   {{- end }}
   rules:
     - host: {{ .host }}
@@ -154,7 +157,7 @@ kind: Certificate
 metadata:
   {{- include "papo.metadata" (omit $gateway "own") | nindent 2 }}
 spec:
-  secretName: {{ .tlsSecret }}
+  secretName: {{ quote .tlsSecret }}
   dnsNames: [{{ .host }}]
   issuerRef:
     {{- toYaml .issuer | nindent 4 }}

@@ -96,6 +96,16 @@ spread:
         {{- $selector | nindent 8 }}
 {{- end -}}
 
+{{- /* Kubernetes refuses a request above the limit, and an install may have set a limit below today's default request. */ -}}
+{{- with .Values.servidor.resources -}}
+{{- $request := dig "requests" "memory" "" . -}}
+{{- $limit := dig "limits" "memory" "" . -}}
+{{- if and (eq (toString $request) "128Mi") $limit -}}
+{{- $bytes := kindIs "string" $limit | ternary (include "papo.bytes" (toString $limit)) $limit -}}
+{{- if lt (float64 $bytes) (include "papo.bytes" $request | float64) }}{{ $_ := set .requests "memory" $limit }}{{ end -}}
+{{- end -}}
+{{- end -}}
+
 {{- $servidor := dict "root" . "component" "servidor" "values" .Values.servidor -}}
 {{- $pod := include "papo.pod" (set $servidor "own" (include "papo.servidor.own" . | fromYaml)) -}}
 {{- $checksum := fromYaml $pod | toJson | sha256sum -}}
@@ -131,7 +141,7 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .storageClass }}
-        storageClassName: {{ . }}
+        storageClassName: {{ quote . }}
         {{- end }}
         resources:
           requests:

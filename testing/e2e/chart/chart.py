@@ -98,7 +98,9 @@ class Objects(list):
         return {f"{o['kind']}/{o['metadata']['name']}": template(o) for o in self if o["kind"] in WORKLOADS}
 
     def pod(self, component):
-        found = [template(o) for o in self if o["kind"] in WORKLOADS and labels(o).get("app.kubernetes.io/component") == component]
+        """The pod of a component. Suspended CronJobs are only templates for Jobs, and do not count."""
+        running = [o for o in self if o["kind"] in WORKLOADS and not o["spec"].get("suspend")]
+        found = [template(o) for o in running if labels(o).get("app.kubernetes.io/component") == component]
         assert len(found) == 1, f"{len(found)} workloads of {component}"
         return found[0]
 

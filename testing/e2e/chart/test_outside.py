@@ -44,6 +44,11 @@ class Browsers(unittest.TestCase):
     def test_the_gateway_learns_the_number_of_proxies(self):
         self.assertEqual(environment(rendered(*INGRESS, "gateway.proxyHops=2").pod("gateway"))["PAPO_PROXY_HOPS"], "2")
 
+    def test_the_limit_on_logins_is_passed_on_only_if_it_is_set(self) -> None:
+        for value, expected in ((None, None), (0, "0"), (1000000, "1000000")):
+            gateway = render({"gateway.loginsPerAddress": value}).pod("gateway")
+            self.assertEqual(environment(gateway).get("PAPO_LOGINS_PER_ADDRESS"), expected)
+
     def test_the_values_of_the_previous_release_suffice(self):
         """With --reuse-values, the block `gateway` lacks the keys that were added to it."""
         self.assertEqual(rendered(*INGRESS, TLS, "gateway.proxyHops=null", "gateway.httpsOnly=null"), rendered(*INGRESS, TLS))

@@ -67,6 +67,23 @@ class Whole(unittest.TestCase):
         self.assertLessEqual(total, 1280)
         self.assertGreater(total, 0)
 
+    def test_the_small_example_has_the_size_that_it_states(self) -> None:
+        example = CHART / "examples" / "small.yaml"
+        workloads = [o["spec"] for o in render(values=example) if o["kind"] in ("Deployment", "StatefulSet")]
+        requests = [container(spec["template"])["resources"]["requests"] for spec in workloads for _ in range(spec["replicas"])]
+        cpu = sum(int(request["cpu"].removesuffix("m")) for request in requests)
+        memory = sum(mebibytes(request["memory"]) for request in requests)
+        self.assertIn(f"{len(requests)} pods instead of 12, which request {cpu}m of CPU and {memory}Mi of memory", example.read_text())
+
+    def test_rotating_keys_reaches_one_secret_and_the_workloads_that_mount_it(self) -> None:
+        objects = render(*EVERYTHING, release="chat")
+        rules = {rule["verbs"][-1]: rule.get("resourceNames") for rule in objects.one("Role", "chat-papo-rotate-keys")["rules"]}
+        pods = {name.split("/")[1]: pod for name, pod in objects.pods().items() if name.startswith(("Deployment", "StatefulSet"))}
+        self.assertCountEqual(rules["patch"], [name for name, pod in pods.items() if "PAPO_KEYS" in environment(pod)])
+        self.assertEqual(rules["update"], ["chat-papo-keys"])
+        self.assertTrue(objects.one("CronJob", "chat-papo-rotate-keys")["spec"]["suspend"])
+        self.assertEqual(render("keys.existingSecret=mine").of("CronJob"), [])
+
     def test_every_object_carries_the_labels_that_it_is_found_by(self):
         for o in rendered(*EVERYTHING):
             with self.subTest(f"{o['kind']}/{o['metadata']['name']}"):
@@ -129,6 +146,11 @@ class Servidor(unittest.TestCase):
         self.assertEqual(names, "papo-servidor-0,papo-servidor-1,papo-servidor-2")
         env = environment(rendered().pod("servidor"))
         self.assertEqual(env["PAPO_ADVERTISE"], "$(PAPO_NAME).papo-servidor:5570")
+
+    def test_the_default_request_yields_to_a_lower_limit(self) -> None:
+        for limit, request in (("96Mi", "96Mi"), (100000000, 100000000), ("1Gi", "128Mi"), (None, "128Mi")):
+            resources = container(render({"servidor.resources.limits.memory": limit}).pod("servidor"))["resources"]
+            self.assertEqual(resources["requests"]["memory"], request)
 
     def test_one_value_says_how_long_a_stop_may_take(self):
         pod = render("servidor.graceSeconds=40").pod("servidor")

@@ -104,6 +104,7 @@ class Server(unittest.TestCase):
             return self.install(*settings).stdout.split("NOTES:")[1]
 
         self.assertIn("attach -it deploy/papo-cliente", notes())
+        self.assertIn("`kubectl logs` reads it", notes())
         without = notes("cliente.replicas=0")
         self.assertNotIn("deploy/papo-cliente", without)
         ports = f"papo-broker.{self.namespace}:5557 and papo-proxy.{self.namespace}:5556"
@@ -222,7 +223,9 @@ class Server(unittest.TestCase):
             "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Mi"}}},
         }
         self.create(claim)
-        self.assertIn("there is a claim data-papo-servidor-4 of an earlier install", self.refused())
+        refusal = self.refused()
+        self.assertIn("--set servidor.replicas=5", refusal)
+        self.assertIn(f"kubectl -n {self.namespace} delete pvc data-papo-servidor-4", refusal)
         self.assertNotIn("execution error", self.refused("servidor.replicas=5"))
 
 

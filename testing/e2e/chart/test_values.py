@@ -92,7 +92,7 @@ class Values(unittest.TestCase):
         kind = schema.get("type", "")
         if kind == "boolean":
             return not default
-        if "integer" in kind:
+        if "integer" in kind and "string" not in kind:
             largest = schema.get("maximum", 31000)
             return 31000 if default is None and largest > 31000 else (default or 0) + 1 if default != largest else default - 1
         if kind == "object":
@@ -102,7 +102,7 @@ class Values(unittest.TestCase):
             closed = item.get("additionalProperties") is False
             known = {name: value for name, value in ANYTHING.items() if not closed or name in item["properties"]}
             return [known if item.get("type") == "object" else "x"]
-        self.assertEqual(kind, "string", path)
+        self.assertIn("string", kind, path)
         return next(value for value in (f"{default}x", "7Gi", "7s") if re.search(schema.get("pattern", ""), value))
 
     def test_each_changes_what_is_rendered(self):

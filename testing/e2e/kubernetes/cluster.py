@@ -6,8 +6,9 @@ import secrets
 import shlex
 import subprocess
 import time
+from pathlib import Path
 
-from stack import CommandFailed
+from stack import CommandFailed, until
 
 PATIENCE_S = 180
 """How long a command may take. Generous: it only ends tests that fail."""
@@ -64,6 +65,20 @@ class Release:
     def first_pod(self, component):
         return self.pods(component)[0]["metadata"]["name"]
 
+    def drill_status(self) -> subprocess.CompletedProcess[str]:
+        command = [drill_program(), "status", f"--namespace={self.namespace}"]
+        return subprocess.run(command, env=self.environment, timeout=PATIENCE_S, capture_output=True, text=True)
+
+    def explained(self, words: str) -> subprocess.CompletedProcess[str]:
+        """Waits until `drill status` prints these words."""
+
+        def attempt() -> subprocess.CompletedProcess[str] | None:
+            ended = self.drill_status()
+            return ended if words in ended.stdout else None
+
+        ended: subprocess.CompletedProcess[str] = until(f"drill status says {words!r}", attempt, self.drill_status)
+        return ended
+
     def status(self):
         """What `papo status` says, asked in the pod of a servidor that runs."""
         for pod in self.pods("servidor"):
@@ -71,6 +86,13 @@ class Release:
             if asked.stdout.startswith("{"):
                 return json.loads(asked.stdout)
         return {"healthy": False, "servidores": []}
+
+
+def drill_program():
+    if named := os.environ.get("E2E_DRILL"):
+        return named
+    subprocess.run(["cargo", "build", "--quiet", "--workspace", "--bin", "drill"], check=True)
+    return str(Path(os.environ.get("CARGO_TARGET_DIR", "target")) / "debug" / "drill")
 
 
 def restarts(pod):

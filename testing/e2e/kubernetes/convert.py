@@ -17,6 +17,7 @@ from checks import Checks  # noqa: E402
 from documented import documented  # noqa: E402
 from kubernetes import story  # noqa: E402
 from kubernetes.cluster import provide_image  # noqa: E402
+from kubernetes.keys import await_rotation  # noqa: E402
 from kubernetes.operations import ready  # noqa: E402
 from stack import until  # noqa: E402
 
@@ -32,9 +33,8 @@ class Scene(story.Scene):
         self.said = []
 
     def follow(self, page, words):
-        """Runs a block of the docs in the release's namespace. The image stands in for a `papo` that is built here."""
+        """Runs a block of the docs in the release's namespace."""
         script = documented(page, words).replace("REVISION", "1")
-        script = script.replace("target/release/papo", f'docker run --rm --user={os.getuid()} --volume="$PWD:/work" --workdir=/work {NEW} papo')
         tools = [f'{tool}() {{ command {tool} --namespace={self.release.namespace} "$@"; }}' for tool in ("kubectl", "helm")]
         self.release.run("bash", "-ec", "\n".join([f"cd {self.folder}", *tools, script]), timeout=600)
 
@@ -114,9 +114,8 @@ def finish(check, scene):
     scene.follow("upgrading.md", "rm -rf /data/original")
     left = [scene.release.kubectl("exec", pod, "--", "find", "/data", "-name", "original-*") for pod in SERVIDORES]
     check.that("the originals are deleted", not any(left), left)
-    scene.follow("security.md", "mkdir -m 700 keys")
-    scene.follow("security.md", "kubectl create secret")
-    scene.release.kubectl("rollout", "status", "statefulset,deployment", "--timeout=5m", timeout=400)
+    scene.follow("security.md", "cronjob/papo-rotate-keys")
+    await_rotation(scene.release)
     scene.wait_for(NEW)
     nothing_is_lost(check, scene, "with other keys")
 

@@ -46,6 +46,8 @@ def stuck_rollout(check, scene):
     release = scene.release
     upgrade(release, "--set=servidor.extraArgs={--no-such-flag}")
     until("the rollout is stuck", lambda: "papo-servidor-2" not in ready(release))
+    said = release.explained("unexpected argument '--no-such-flag'")
+    check.that("drill status shows why the servidor does not start", said.returncode == 3 and "exit code 64" in said.stdout, said)
     ended = upgrade(release, "--set-json=servidor.extraArgs=[]", *WAIT, check=False)
     check.that("an upgrade repairs a rollout that is stuck", ended.returncode == 0, ended.stderr)
     until("all servidores are ready", lambda: len(ready(release)) == 3)

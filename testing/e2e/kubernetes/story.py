@@ -20,9 +20,9 @@ ROOT = Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(ROOT / "testing" / "interop" / "python"), str(ROOT / "testing" / "e2e")]
 
 from checks import SHORT, Checks  # noqa: E402
-from kubernetes import operations  # noqa: E402
+from kubernetes import keys, operations  # noqa: E402
 from kubernetes.bots import Bots  # noqa: E402
-from kubernetes.cluster import Release, provide_image, restarts  # noqa: E402
+from kubernetes.cluster import Release, drill_program, provide_image, restarts  # noqa: E402
 from stack import until  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
@@ -368,6 +368,8 @@ def full_disk(check, scene):
     )
     failed = small.helm("install", small.name, CHART, *chosen, BROKEN, "--wait", "--timeout=5s", check=False)
     check.that("helm install with an image that is not there fails", failed.returncode != 0, failed.stdout)
+    said = small.explained("kind load docker-image papo:nosuch")
+    check.that("drill status names the image, and how to load it", said.returncode == 3, said)
     small.helm("upgrade", small.name, CHART, *chosen, "--wait", "--timeout=5m", timeout=400)
     check.that("helm upgrade with the right one heals it", True)
     until("somebody coordinates", lambda: small.status()["healthy"])
@@ -375,6 +377,28 @@ def full_disk(check, scene):
         code = drill(small, reports, "run", "disk-full", *LENIENT)
         check.that("drill run disk-full ends as it must", code == 0, f"exit code {code}")
     small.helm("uninstall", small.name, "--wait")
+
+
+def quota(check: Checks, scene: Scene) -> None:
+    """An install that a quota refuses is explained, and the small example fits where the defaults do not."""
+    release = Release()
+    release.create_namespace()
+    try:
+        release.kubectl("create", "quota", "small", "--hard=pods=0")
+        release.kubectl("wait", "quota/small", "--for=jsonpath={.status.hard.pods}=0")
+        release.helm("install", release.name, CHART, *values(scene))
+        said = release.explained("quota is used up")
+        check.that("drill status names the quota while no pod exists", said.returncode == 3 and "small.yaml" in said.stdout, said)
+        if not SHORT:
+            release.helm("uninstall", release.name, "--wait")
+            release.kubectl("patch", "quota/small", '--patch={"spec": {"hard": {"pods": "8", "requests.memory": "320Mi"}}}')
+            release.kubectl("wait", "quota/small", "--for=jsonpath={.status.hard.pods}=8")
+            small = f"--values={CHART}/examples/small.yaml"
+            release.helm("install", release.name, CHART, small, *values(scene), "--wait", "--timeout=5m", timeout=400)
+            said = release.explained("a drill could start")
+            check.that("the small example runs within 8 pods and 320Mi", said.returncode == 0, said)
+    finally:
+        release.delete_namespace()
 
 
 DRILLS = """control-none leader-kill follower-kill lagging-kill process-kill freeze minority-kill majority-kill broker-kill proxy-kill
@@ -419,15 +443,7 @@ class Reports:
 
 def is_well(release):
     """Whether every pod is ready, too, and no rollout on its way."""
-    command = [drill_program(), "status", f"--namespace={release.namespace}"]
-    return subprocess.run(command, env=release.environment, capture_output=True).returncode == 0
-
-
-def drill_program():
-    if named := os.environ.get("E2E_DRILL"):
-        return named
-    subprocess.run(["cargo", "build", "--quiet", "--workspace", "--bin", "drill"], check=True)
-    return str(Path(os.environ.get("CARGO_TARGET_DIR", "target")) / "debug" / "drill")
+    return release.drill_status().returncode == 0
 
 
 def nothing_is_lost(check, scene):
@@ -472,6 +488,7 @@ def main():
     check, scene = Checks(), Scene()
     try:
         check.part("image", image, scene)
+        check.part("quota", quota, scene)
         check.part("install", install, scene)
         check.part("helm test", helm_test, scene)
         check.part("people", people, scene)
@@ -495,6 +512,8 @@ def long_parts(check, scene):
     check.part("rollback", roll_back, scene)
     check.part("stuck rollout", operations.stuck_rollout, scene)
     check.part("scaled by hand", operations.scaled_by_hand, scene)
+    check.part("new keys", keys.rotated, scene.release)
+    check.part("lost keys", keys.lost, scene.release)
     check.part("without Helm", without_helm, scene)
     check.part("growth", growth, scene)
     check.part("drill Job", drill_job, scene)
