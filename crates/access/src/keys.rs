@@ -8,8 +8,8 @@ use papo_wire::request::{Body, Sender};
 use crate::Received;
 
 impl Received {
-    /// Whether it restores a deletion, an edit, an expulsion or an age, with which a stranger could remove what is here. A restore
-    /// may delete the accounts and the messages that it has made for deleted ones.
+    /// Whether it restores a deletion, an edit, an expulsion, a revocation or an age, with which a stranger could remove what is
+    /// here. A restore may delete the accounts and the messages that it has made for deleted ones.
     fn restores_a_removal(&self, chat: &ChatState) -> bool {
         let Body::Restore(RestoreStep::Record { operation, .. }) = &self.body else { return false };
         match operation {
@@ -20,7 +20,7 @@ impl Received {
             Operation::SetAvatar(_) => {
                 self.author.as_ref().and_then(|it| chat.avatar(chat.id_of(NameKind::User, it)?)).is_some()
             }
-            Operation::CancelUpload(_) | Operation::SetRetention(_) => true,
+            Operation::CancelUpload(_) | Operation::RevokeToken(_) | Operation::SetRetention(_) => true,
             Operation::Ban(ban) => ban.channel.is_none(),
             Operation::DeleteMessage(DeleteMessage { target, .. })
             | Operation::EditMessage(EditMessage { target, .. }) => !chat.was_restored_without_text(*target),

@@ -76,7 +76,9 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
     }
     let unlogged_client =
         container::unlogged_client(std::process::id(), settings.stay, variable).filter(|_| at_terminal);
-    let is_guest = settings.post || is_beside_logged_client(state.as_ref(), unlogged_client.is_some());
+    let is_logged = unlogged_client.is_some();
+    let _mark = state.as_ref().filter(|_| is_logged).and_then(mark_as_logged);
+    let is_guest = settings.post || (!is_logged && state.as_ref().is_some_and(StateDir::has_logged_client));
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let (handle, events) = Client::start(&boot.context, &chat)?;
     let (start_job, jobs) = mpsc::channel();
@@ -143,14 +145,11 @@ fn warn_of_no_state() {
     eprintln!("cliente: {text}");
 }
 
-/// Whether another client, whose screen is logged, uses the state directory. If this is that client, it marks the directory.
-fn is_beside_logged_client(state: Option<&StateDir>, is_logged: bool) -> bool {
-    let Some(state) = state else { return false };
-    if is_logged && let Err(error) = state.note_logged_client() {
-        // The login reports a directory that cannot be written.
-        tracing::debug!(%error, "cannot mark the state directory");
-    }
-    !is_logged && state.has_logged_client()
+/// Tells other clients that one whose screen is logged uses the state directory, until the returned file is closed.
+fn mark_as_logged(state: &StateDir) -> Option<fs::File> {
+    // The login reports a directory that cannot be written.
+    let mark = state.note_logged_client();
+    mark.inspect_err(|error| tracing::debug!(%error, "cannot mark the state directory")).ok()
 }
 
 /// Reads the password and the token that the settings give.

@@ -22,7 +22,7 @@ const CLUSTERS: usize = 8;
 /// The maximum number of writes remembered while the positions stand still.
 const WRITTEN: usize = 4096;
 
-/// The file that marks the directory of a client whose screen is logged.
+/// The file that a client whose screen is logged keeps locked.
 const LOGGED: &str = "logged";
 
 /// The state directory.
@@ -75,15 +75,17 @@ impl StateDir {
         builder.recursive(true).mode(0o700).create(self.root.join("users"))
     }
 
-    /// Notes that a client whose screen is logged uses this directory.
-    pub(crate) fn note_logged_client(&self) -> io::Result<()> {
+    /// Notes that a client whose screen is logged uses this directory, until the returned file is closed.
+    pub(crate) fn note_logged_client(&self) -> io::Result<fs::File> {
         self.create()?;
-        fs::write(self.root.join(LOGGED), "")
+        let file = fs::File::options().read(true).append(true).create(true).open(self.root.join(LOGGED))?;
+        file.lock_shared()?;
+        Ok(file)
     }
 
     /// Whether such a client uses it. That one would print the lines in the history, and the messages of the last user.
     pub(crate) fn has_logged_client(&self) -> bool {
-        self.root.join(LOGGED).exists()
+        fs::File::options().write(true).open(self.root.join(LOGGED)).is_ok_and(|it| it.try_lock().is_err())
     }
 
     /// The user of the last run, if they did not log out.

@@ -1,8 +1,8 @@
 //! Replaces the keys of a running installation.
 //!
 //! Keys that are one rotation apart understand each other ([`papo_service::keys`]). So the Secret may change only when every
-//! pod has its current content. The Secret and each pod template record the last rotation, which shows whether
-//! an interrupted run has left pods behind.
+//! pod has its current content. Each pod template records its last rotation. The Secret records a rotation until
+//! all pods have followed, which shows whether a run was interrupted.
 
 use std::collections::BTreeMap;
 use std::fs::{self, Permissions};
@@ -42,7 +42,7 @@ struct Workload {
 ///
 /// # Errors
 /// Fails without a change if a pod is not ready, or if a restart would lose the messages. Also fails if the restart takes
-/// longer than `patience`; it is then safe to run again.
+/// longer than `patience`; running it again then only finishes the restart.
 pub async fn rotate(
     connection: &Connection,
     release: &str,
@@ -53,18 +53,22 @@ pub async fn rotate(
     let mut secret = secrets.get(name).await?;
     let users = Users { connection, release, secret: name, patience };
     users.check().await?;
-    if let Some(last) = secret.annotations().get(ROTATION) {
-        users.restart(last).await?;
+    if secret.annotations().contains_key(ROTATION) {
+        // Rotating once more would lock out the clients elsewhere.
+        println!("finishing an interrupted rotation of Secret {name}");
+    } else {
+        let rotated = next_keys(secret.data.get_or_insert_default());
+        rotated.map_err(|failure| Stop::Config(format!("Secret {name}: {failure}")))?;
+        // Unlike a counter, the version never repeats in a Secret that was deleted and created again.
+        let rotation = secret.resource_version().unwrap_or_default();
+        secret.annotations_mut().insert(ROTATION.to_owned(), rotation);
+        // This fails if another rotation has changed the Secret meanwhile.
+        secret = secrets.replace(name, &PostParams::default(), &secret).await?;
+        println!("Secret {name} has new keys");
     }
-    let rotated = next_keys(secret.data.get_or_insert_default());
-    rotated.map_err(|failure| Stop::Config(format!("Secret {name}: {failure}")))?;
-    // Unlike a counter, the version never repeats in a Secret that was deleted and created again.
-    let rotation = secret.resource_version().unwrap_or_default();
-    secret.annotations_mut().insert(ROTATION.to_owned(), rotation.clone());
-    // This fails if another rotation has changed the Secret meanwhile.
-    secrets.replace(name, &PostParams::default(), &secret).await?;
-    println!("Secret {name} has new keys");
+    let rotation = secret.annotations_mut().remove(ROTATION).unwrap_or_default();
     users.restart(&rotation).await?;
+    secrets.replace(name, &PostParams::default(), &secret).await?;
     println!("all pods have the new keys; clients elsewhere need {} before the next rotation", keys::CLIENTS);
     Ok(())
 }

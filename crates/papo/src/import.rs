@@ -168,8 +168,11 @@ fn import(boot: Boot<ImportSettings>) -> Result<(), Failure> {
             "There is no room for a copy of the backup's files, so they are checked while they are restored.",
         );
     }
+    // libzmq allows a context 1023 sockets, and monitors take some of them.
+    let second = boot.context.sibling();
+    let contexts = (0..in_flight).map(|number| if number < 512 { &boot.context } else { &second });
     let clients: Result<Vec<Client>, Failure> =
-        (0..in_flight).map(|_| Client::new(&boot.context, &brokers.addresses(), timeout)).collect();
+        contexts.map(|context| Client::new(context, &brokers.addresses(), timeout)).collect();
     let files = files_of(&source);
     let tallies: BTreeMap<&str, Tally> = files.iter().map(|file| (*file, Tally::default())).collect();
     let notes = take_all(&mut clients?, &source, &inspection, scope, &tallies);

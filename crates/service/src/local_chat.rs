@@ -13,6 +13,8 @@ use crate::{Ports, keys};
 const INSTALLED: &str = "/var/lib/papo";
 /// The id of `--data`. Other flags of that name have another meaning.
 const DATA: &str = "local_data";
+/// The ids of the flags that give the address of a chat.
+const ADDRESSES: [&str; 3] = ["broker", "from", "servidor"];
 
 // Flags of every tool that talks to a chat.
 #[expect(missing_docs, reason = "`clap` would use the comment as the program's description")]
@@ -21,7 +23,7 @@ pub struct LocalChat {
     /// The --ports of `papo local`; all default addresses move with it
     #[arg(long, global = true, value_name = "PORT", value_parser = clap::value_parser!(u16).range(Ports::RANGE))]
     ports: Option<u16>,
-    /// The --data of `papo local`, for its keys [default: ./papo-data, or else /var/lib/papo]
+    /// The --data of `papo local`, for its keys [default: ./papo-data, or else /var/lib/papo if no address is given]
     #[arg(id = DATA, long = "data", global = true, value_name = "DIR")]
     _data: Option<PathBuf>,
 }
@@ -58,7 +60,10 @@ pub(crate) fn default_keys(matches: &ArgMatches, has_flags: bool) -> Option<Path
     // The variable may be meant for another program: in a pod, it names the servidor's disk.
     let is_meant = matches.value_source(DATA) == Some(ValueSource::CommandLine);
     let given = matches.get_one::<PathBuf>(DATA).map(|data| in_data(data));
-    let installed = || Some(in_data(Path::new(INSTALLED))).filter(|path| File::open(path).is_ok());
+    // An address may be that of another chat, which would refuse these keys.
+    let is_local = !matches.ids().any(|id| ADDRESSES.contains(&id.as_str()));
+    let installed =
+        || Some(in_data(Path::new(INSTALLED))).filter(|path| is_local && File::open(path).is_ok());
     given.filter(|path| is_meant || path.exists()).or(nearby).or_else(installed)
 }
 

@@ -40,3 +40,18 @@ fn the_attached_client_warns_of_its_log_and_a_second_client_leaves_it_nothing_to
     assert!(!read("history").unwrap_or_default().contains("a secret"));
     in_pod(&harness, &["--user", "bia"]).see("you are logged in as bia");
 }
+
+#[test]
+fn the_mark_of_an_attached_client_that_has_ended_changes_nothing() {
+    let harness = Harness::new();
+    let state = harness.home.path().join(".local/state/papo");
+    fs::create_dir_all(&state).expect("there is room");
+    fs::write(state.join("logged"), "").expect("there is room");
+    let mut client = in_pod(&harness, &[]);
+    client.see("login> ");
+    client.type_in("ana\r");
+    client.see("ana> ");
+    client.type_in("/quit\r");
+    assert!(client.end().success());
+    assert_eq!(fs::read_to_string(state.join("current")).expect("it is saved"), "ana");
+}

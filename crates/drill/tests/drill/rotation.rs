@@ -92,7 +92,7 @@ async fn nothing_changes_while_a_pod_is_not_ready_or_outdated() {
 }
 
 #[tokio::test]
-async fn pods_that_an_interrupted_rotation_left_behind_restart_before_the_next() {
+async fn running_an_interrupted_rotation_again_only_finishes_it() {
     let (connection, objects) = installation(3);
     change(&objects, BROKER, |broker| broker["refuses"] = json!(true));
     assert!(matches!(run(&connection).await, Err(Stop::Rights(_))));
@@ -102,8 +102,12 @@ async fn pods_that_an_interrupted_rotation_left_behind_restart_before_the_next()
     assert_eq!(get(&objects, SECRET), interrupted, "the broker would be two generations behind");
 
     change(&objects, BROKER, |broker| broker["refuses"] = json!(false));
+    run(&connection).await.expect("finished");
+    assert_eq!(get(&objects, BROKER)["restarts"], 1);
+    assert_eq!(get(&objects, SECRET)["data"], interrupted["data"]);
+
     run(&connection).await.expect("rotated");
-    assert_eq!(get(&objects, BROKER)["restarts"], 2);
+    assert_ne!(get(&objects, SECRET)["data"], interrupted["data"]);
 }
 
 #[tokio::test]

@@ -111,3 +111,21 @@ fn replies_carry_a_clock_that_the_log_accepts() {
         assert!(told > applied && applied.receive(told) > told, "{told:?} after {applied:?}");
     }
 }
+
+#[test]
+fn a_guess_that_was_queued_before_the_pause_is_refused_even_if_right() {
+    let mut room = Room::open();
+    // Any waiting request can stand for the login.
+    assert!(room.ask().is_none(), "it waits");
+    let (&token, pending) = room.requests.pending.iter().next().expect("it waits");
+    let work = passwords::Work::Make { password: "secret".to_owned().into(), salt: salts()() };
+    room.requests.passwords.add(pending.deadline, Hashing { token, work });
+    assert!(room.requests.passwords.next(START).is_some(), "the job starts");
+    for _ in 0..10 {
+        room.requests.guesses.tried(START, pending.user(), false);
+    }
+    let right = Checked { against: papo_core::log::Index::default(), right: Some(0) };
+    let done = JobDone::Hash(Hashed { token, made: passwords::Made::Checked(right) });
+    let answer = room.requests.job_done(at(START), &mut room.replica, done);
+    assert_eq!(failure(answer.expect("somebody waits")), Some(Reason::RateLimited));
+}

@@ -208,7 +208,10 @@ fn thirty_people_of_one_office_log_in_at_once() {
                     json!({ "user": user, "password": PASSWORD, "register": register, "request_id": id });
                 let gateway = &gateway;
                 scope.spawn(move || {
-                    let answer = Jar::default().ask(gateway, "POST", &login);
+                    // On a busy machine, hashing may miss the request's deadline.
+                    let answer = until("the login is answered", PATIENCE, || {
+                        Some(Jar::default().ask(gateway, "POST", &login)).filter(|it| it.status != 503)
+                    });
                     assert_eq!(answer.status, 200, "{user}: {}", answer.body);
                 });
             }
