@@ -76,16 +76,16 @@ impl StateDir {
     }
 
     /// Notes that a client whose screen is logged uses this directory, until the returned file is closed.
-    pub(crate) fn note_logged_client(&self) -> io::Result<fs::File> {
+    pub(crate) fn note_logged_client(&self) -> io::Result<File> {
         self.create()?;
-        let file = fs::File::options().read(true).append(true).create(true).open(self.root.join(LOGGED))?;
+        let file = File::options().read(true).append(true).create(true).open(self.root.join(LOGGED))?;
         file.lock_shared()?;
         Ok(file)
     }
 
     /// Whether such a client uses it. That one would print the lines in the history, and the messages of the last user.
     pub(crate) fn has_logged_client(&self) -> bool {
-        fs::File::options().write(true).open(self.root.join(LOGGED)).is_ok_and(|it| it.try_lock().is_err())
+        File::options().write(true).open(self.root.join(LOGGED)).is_ok_and(|it| it.try_lock().is_err())
     }
 
     /// The user of the last run, if they did not log out.
