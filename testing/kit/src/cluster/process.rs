@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::io::retry_on_intr;
+use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
 
 use crate::until;
 
@@ -122,10 +123,13 @@ impl Process {
         Some(child.wait().expect("it is our child").into())
     }
 
-    /// Freezes it (SIGSTOP).
+    /// Freezes it (SIGSTOP), and waits until all its threads have stopped. On a busy machine, some go on writing after the signal.
     #[track_caller]
     pub fn stop(&self) {
         self.signal(Signal::STOP);
+        let pid = Pid::from_child(self.child.as_ref().expect("it got the signal"));
+        let stopped_or_ended = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
+        retry_on_intr(|| waitid(WaitId::Pid(pid), stopped_or_ended)).expect("it is our child");
     }
 
     /// Resumes it after [`Process::stop`] (SIGCONT).
