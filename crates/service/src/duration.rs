@@ -8,9 +8,9 @@ use jiff::fmt::friendly::SpanParser;
 pub fn duration(text: &str) -> Result<Duration, String> {
     const RIGHT: &str = "a number and its unit, as in 250ms, 5s, 2m or 1h30m";
     // jiff reads only about twenty digits, leading zeros included.
-    let zeros = text.len() - text.trim_start_matches('0').len();
-    let text = if zeros > 2 { &text[zeros - 1..] } else { text };
-    let duration = SpanParser::new().parse_unsigned_duration(text).map_err(|_| RIGHT)?;
+    let zeros =
+        text.as_bytes().windows(2).take_while(|two| two[0] == b'0' && two[1].is_ascii_digit()).count();
+    let duration = SpanParser::new().parse_unsigned_duration(&text[zeros..]).map_err(|_| RIGHT)?;
     if duration > Duration::from_millis(u64::MAX) {
         Err("too long".to_owned())
     } else if !duration.subsec_nanos().is_multiple_of(1_000_000) {
