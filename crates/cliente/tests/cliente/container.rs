@@ -50,6 +50,6 @@ fn the_mark_of_an_attached_client_that_has_ended_changes_nothing() {
     let mut client = in_pod(&harness, &[]);
     client.see("login> ");
     client.type_in("ana\r");
-    client.see("ana> ");
+    client.see("you are logged in as ana");
     assert_eq!(fs::read_to_string(state.join("current")).expect("it is saved"), "ana");
 }
