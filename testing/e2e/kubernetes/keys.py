@@ -34,7 +34,7 @@ def rotated(check: Checks, release: Release) -> None:
     check.that("the Job replaces the keys", secret(release) != before)
     staying = [pod["metadata"] for pod in release.pods() if "deletionTimestamp" not in pod["metadata"]]
     kept = [pod["labels"]["app.kubernetes.io/component"] for pod in staying if pod["uid"] in old]
-    check.that("and restarts every pod that has keys", kept == ["repair"], kept)
+    check.that("and restarts every pod that has keys", sorted(kept) == ["backup-files", "repair"], kept)
     release.explained("a drill could start")
 
 
