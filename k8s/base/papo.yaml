@@ -1525,6 +1525,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
+            - name: MIMALLOC_ALLOW_THP
+              value: "0"
             - name: PAPO_KEYS
               value: /keys/clients.yaml
           resources:

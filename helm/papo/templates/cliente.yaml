@@ -8,6 +8,8 @@ env:
   - { name: PAPO_STATE, value: /data }
   # For the command in its warning that the screen is logged.
   - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+  # Huge pages double a client's memory, and leave no room for a second one from `kubectl exec`.
+  - { name: MIMALLOC_ALLOW_THP, value: "0" }
   {{- with .Values.cliente.language }}
   - { name: PAPO_LANGUAGE, value: {{ . }} }
   {{- end }}

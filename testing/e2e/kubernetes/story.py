@@ -7,6 +7,7 @@ import functools
 import itertools
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -467,9 +468,10 @@ def exports(release):
 def export(release, pod):
     """The records that a servidor has, a line each."""
     # In its own pod: not everybody may ask a servidor directly.
-    *records, end = release.kubectl("exec", pod, "--", "papo", "export", "-", "--from=127.0.0.1:5570").splitlines()
-    assert "end" in json.loads(end), end
-    return records
+    lines = release.kubectl("exec", pod, "--", "papo", "export", "-", "--from=127.0.0.1:5570").splitlines()
+    assert "end" in json.loads(lines[-1]), lines[-1]
+    # The lines that end the records and the files begin with the length of the log, which grows with each election.
+    return [re.sub(r'^{"end":\d+,', "{", line) for line in lines]
 
 
 def nothing_stays(check, scene):
