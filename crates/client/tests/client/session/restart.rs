@@ -83,13 +83,7 @@ fn a_restored_history_is_shown_from_the_end_of_the_backup() {
 
 #[test]
 fn progress_is_sent_after_the_messages_that_it_covers() {
-    let mut harness = Harness::with(SessionOptions { progress: true, ..SessionOptions::default() });
-    harness.ask("login", Ask::login("ana"));
-    harness.answer_last(10, welcome("token"));
-    harness.answer_last(10, page(10, Vec::new(), geral()));
-    harness.pass(Duration::from_millis(250));
-    harness.answer_last(10, page(10, Vec::new(), geral()));
-    harness.clear();
+    let mut harness = reporting();
     harness.deliver(in_channel(11, "geral"), 0);
     let [Event::Message(shown), Event::Progress(saved)] = harness.events.as_slice() else {
         panic!("{:?}", harness.events)
