@@ -7,7 +7,6 @@ import functools
 import itertools
 import json
 import os
-import re
 import signal
 import subprocess
 import sys
@@ -470,8 +469,8 @@ def export(release, pod):
     # In its own pod: not everybody may ask a servidor directly.
     lines = release.kubectl("exec", pod, "--", "papo", "export", "-", "--from=127.0.0.1:5570").splitlines()
     assert "end" in json.loads(lines[-1]), lines[-1]
-    # The lines that end the records and the files begin with the length of the log, which grows with each election.
-    return [re.sub(r'^{"end":\d+,', "{", line) for line in lines]
+    # The lines that end the records and the files hold the length of the log, which grows with each election.
+    return [line for line in lines if not line.startswith('{"end":')]
 
 
 def nothing_stays(check, scene):
