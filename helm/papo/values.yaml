@@ -726,6 +726,8 @@ keys:
   mode: strict
   # -- Use this Secret instead of creating one. It must hold the four files that `papo keys` writes
   existingSecret: ""
+  # -- Install the suspended CronJob that replaces the keys. Its account may change the chat's workloads, and so reach any Secret in the namespace
+  rotationJob: true
   # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 10m, memory: 16Mi }

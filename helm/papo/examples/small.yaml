@@ -4,7 +4,7 @@
 #  * the terminal client for `kubectl attach`: people use the page;
 #  * the pod `repair`: if a rollout gets stuck, `drill status` names the pods to delete;
 #  * reserved capacity: on a crowded node the chat is slower, and busy servidores are evicted sooner.
-# A quota needs room for one more pod, for Jobs and rollouts. For 5 pods and no replication, install with --set servidor.replicas=1.
+# A quota needs room for two more pods: a Job and a rollout. For 5 pods and no replication, install with --set servidor.replicas=1.
 servidor:
   resources:
     requests: { cpu: 25m, memory: 64Mi }

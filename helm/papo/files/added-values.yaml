@@ -45,6 +45,7 @@ gateway:
 keys:
   mode: strict
   existingSecret: ""
+  rotationJob: true
   resources:
     requests: { cpu: 10m, memory: 16Mi }
     limits: { memory: 64Mi }

@@ -30,7 +30,7 @@ This converts such values to strings, in place. Takes a map of values. The keys 
 {{- end -}}
 {{- end -}}
 
-{{- /* A string, a whole number or a boolean as text. A float holds only 15 digits for certain. */ -}}
+{{- /* A string or a whole number as text. A float holds only 15 digits for certain. */ -}}
 {{- define "papo.text" -}}
 {{- if not (kindIs "float64" .) -}}
 {{- toString . -}}

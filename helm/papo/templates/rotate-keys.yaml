@@ -1,6 +1,7 @@
 {{- include "papo.defaults" . -}}
 {{- /* The pod takes the values and the network policy of `keys`, but has its own account: only this one may read the Secret. */ -}}
-{{- if not .Values.keys.existingSecret }}
+{{- /* With --reuse-values, the switch may be missing. */ -}}
+{{- if and (dig "rotationJob" true .Values.keys) (not .Values.keys.existingSecret) }}
 {{- $fullname := include "papo.fullname" . }}
 {{- $name := printf "%s-rotate-keys" $fullname }}
 {{- $secret := include "papo.keysName" . }}

@@ -49,15 +49,20 @@ class Numbers(unittest.TestCase):
                 self.assertNotRegex(json.dumps(numbers), rf"(\": |\[|, ){NUMBER}")
 
     def test_a_values_file_gives_text_too(self) -> None:
-        pod = from_file(f"broker: {{podLabels: {{a: {NUMBER}}}, extraArgs: [0], extraEnv: [{{name: A, value: true}}]}}").pod("broker")
+        pod = from_file(f"broker: {{podLabels: {{a: {NUMBER}}}, extraArgs: [0], extraEnv: [{{name: A, value: 1}}]}}").pod("broker")
         self.assertEqual(pod["metadata"]["labels"]["a"], str(NUMBER))
         self.assertEqual(container(pod)["args"][-1], "0")
-        self.assertEqual(environment(pod)["A"], "true")
+        self.assertEqual(environment(pod)["A"], "1")
 
     def test_a_number_that_yaml_may_have_changed_is_refused(self) -> None:
         for tag, words in (("1.10", "schema"), ("123456789012345678", "put it in quotes"), ("1234e56", "put it in quotes")):
             with self.subTest(tag), self.assertRaisesRegex(Refused, words):
                 from_file(f"image: {{tag: {tag}}}")
+
+    def test_a_word_that_yaml_reads_as_a_boolean_is_refused(self) -> None:
+        for value in ("nodeSelector: {chat: yes}", "extraArgs: [no]", "extraEnv: [{name: A, value: off}]"):
+            with self.subTest(value), self.assertRaisesRegex(Refused, "boolean"):
+                from_file(f"broker: {{{value}}}")
 
 
 if __name__ == "__main__":

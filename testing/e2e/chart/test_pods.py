@@ -82,7 +82,11 @@ class Whole(unittest.TestCase):
         self.assertCountEqual(rules["patch"], [name for name, pod in pods.items() if "PAPO_KEYS" in environment(pod)])
         self.assertEqual(rules["update"], ["chat-papo-keys"])
         self.assertTrue(objects.one("CronJob", "chat-papo-rotate-keys")["spec"]["suspend"])
-        self.assertEqual(render("keys.existingSecret=mine").of("CronJob"), [])
+
+    def test_rotating_keys_and_its_rights_can_be_left_out(self) -> None:
+        for setting, count in (("keys.existingSecret=mine", 0), ("keys.rotationJob=false", 0), ("keys.rotationJob=null", 4)):
+            with self.subTest(setting):
+                self.assertEqual([o["metadata"]["name"] for o in render(setting)].count("papo-rotate-keys"), count)
 
     def test_every_object_carries_the_labels_that_it_is_found_by(self):
         for o in rendered(*EVERYTHING):
@@ -124,6 +128,9 @@ class Whole(unittest.TestCase):
             with self.subTest(component):
                 self.assertEqual(environment(pod)["PAPO_HTTP"], "[::]:9100")
                 self.assertEqual(environment(pod).get("PAPO_LISTEN"), None if component == "cliente-automatico" else "::")
+
+    def test_the_terminal_uses_no_huge_pages_so_that_a_second_client_fits(self):
+        self.assertEqual(environment(rendered().pod("cliente"))["MIMALLOC_ALLOW_THP"], "0")
 
     def test_claims_outlive_the_release(self):
         (claim,) = rendered().of("PersistentVolumeClaim")
