@@ -6,7 +6,7 @@
 #   echo PAPO_BROKERS=2 >> .env && docker compose up -d      # .env keeps settings; --scale lasts only until the next `up` or `run`
 #   docker compose logs -f servidor referencia
 #   docker compose exec broker papo status
-#   docker compose --profile backup up -d         # with a backup every day
+#   echo COMPOSE_PROFILES=backup >> .env && docker compose up -d     # with a backup every day
 #   docker compose down -v                        # -v: and forget everything that was said
 #
 # docker-compose.host.yml publishes the ports of the wire protocol, for clients that run on the host.
