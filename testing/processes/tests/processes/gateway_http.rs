@@ -201,21 +201,24 @@ fn thirty_people_of_one_office_log_in_at_once() {
     let (_cluster, gateway) = start(&[]);
     let people: Vec<String> = (0..30).map(|number| format!("person{number}")).collect();
     for register in [true, false] {
-        std::thread::scope(|scope| {
-            for user in &people {
-                let id = format!("{user}-{register}");
-                let login =
-                    json!({ "user": user, "password": PASSWORD, "register": register, "request_id": id });
-                let gateway = &gateway;
-                scope.spawn(move || {
-                    // On a busy machine, hashing may miss the request's deadline.
-                    let answer = until("the login is answered", PATIENCE, || {
-                        Some(Jar::default().ask(gateway, "POST", &login)).filter(|it| it.status != 503)
-                    });
-                    assert_eq!(answer.status, 200, "{user}: {}", answer.body);
+        let log_in = |user: &str| {
+            let id = format!("{user}-{register}");
+            let login = json!({ "user": user, "password": PASSWORD, "register": register, "request_id": id });
+            Jar::default().ask(&gateway, "POST", &login)
+        };
+        let answers: Vec<_> = std::thread::scope(|scope| {
+            let asking: Vec<_> = people.iter().map(|user| scope.spawn(|| log_in(user))).collect();
+            asking.into_iter().map(|it| it.join().expect("it is answered")).collect()
+        });
+        // On a busy machine, hashing may miss the request's deadline. Repeats go one by one, since each counts towards the limit.
+        for (user, mut answer) in people.iter().zip(answers) {
+            if answer.status == 503 {
+                answer = until("the login is answered", PATIENCE, || {
+                    Some(log_in(user)).filter(|it| it.status != 503)
                 });
             }
-        });
+            assert_eq!(answer.status, 200, "{user}: {}", answer.body);
+        }
     }
 }
 
