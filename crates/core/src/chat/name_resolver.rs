@@ -60,6 +60,8 @@ impl NameResolver {
                     let Some(new) = name.name().cloned() else { continue };
                     *name = match self.id_of(chat, kind, &new) {
                         Some(id) => NameRef::ById(id),
+                        // An id is the index of an entry, so an entry that introduces its author has none left for a bot.
+                        None if self.names(kind).has(index) => NameRef::NONE,
                         None => self.introduce(kind, index, &new, salt.derive(number)),
                     };
                 }

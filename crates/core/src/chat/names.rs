@@ -97,9 +97,14 @@ impl Names {
         self.listed.retain(|listed| *listed != id);
     }
 
+    /// Whether a name has this id.
+    pub(super) fn has(&self, id: Index) -> bool {
+        self.by_id.contains_key(&id)
+    }
+
     /// Whether that account or channel was deleted.
     pub(super) fn is_deleted(&self, id: Index) -> bool {
-        id != 0 && !self.by_id.contains_key(&id)
+        id != 0 && !self.has(id)
     }
 
     /// Removes the names introduced up to the entry `last`.

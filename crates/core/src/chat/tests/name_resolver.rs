@@ -3,8 +3,9 @@
 use proptest::prelude::*;
 
 use super::support::*;
+use crate::chat::operation::CreateBot;
 use crate::chat::{ChatState, NameResolver};
-use crate::log::{Index, Name, NameRef, Payload};
+use crate::log::{Index, Name, NameKind, NameRef, Payload};
 
 /// Returns the author and the payload as a coordinator would put them into the next entry.
 fn resolve(
@@ -26,6 +27,15 @@ fn a_new_name_is_introduced_once_for_all_its_spellings() {
     assert!(matches!(author(3, name("bob")), NameRef::New(_)));
     let folded_by_other_tables = Name { display: "Ana".to_owned(), key: "äna".to_owned() };
     assert_eq!(author(4, folded_by_other_tables), NameRef::ById(1));
+}
+
+#[test]
+fn a_new_author_does_not_share_an_id_with_the_bot_that_they_ask_for() {
+    let (state, mut names) = (ChatState::new(), NameResolver::default());
+    let bot = Payload::Chat(CreateBot { name: name("robo").into() }.into());
+    names.resolve(&state, 1, Some(&name("ana")), bot, salt(1));
+    let ids = ["ana", "robo"].map(|user| names.id_of(&state, NameKind::User, &name(user)));
+    assert_eq!(ids, [Some(1), None]);
 }
 
 proptest! {
