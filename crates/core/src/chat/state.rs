@@ -224,6 +224,11 @@ impl ChatState {
         joined.map(|channel| (channel, self.channels.display(channel)))
     }
 
+    /// Whether the channel with this id was deleted.
+    pub fn is_deleted_channel(&self, channel: Index) -> bool {
+        self.channels.is_deleted(channel)
+    }
+
     /// A deleted channel whose texts are not all erased yet, if there is one.
     pub fn channel_to_purge(&self) -> Option<Index> {
         self.purging.first().copied()

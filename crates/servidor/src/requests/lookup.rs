@@ -127,6 +127,7 @@ pub(super) enum Found {
 #[derive(Debug)]
 pub(super) enum Material {
     Page {
+        timeline: Timeline,
         page: TimelinePage,
         asked: PageRange,
     },
@@ -148,8 +149,9 @@ impl Lookup {
         let reply = move |found| done(ReadDone { token, is_search, found });
         match self.read {
             Read::Page { query, asked } => {
+                let timeline = query.timeline;
                 views.page(query, move |found| {
-                    reply(found.map(|page| Found::Answer(Material::Page { page, asked })));
+                    reply(found.map(|page| Found::Answer(Material::Page { timeline, page, asked })));
                 });
             }
             Read::Since { query, applied, topics } => views.since(query, move |found| {

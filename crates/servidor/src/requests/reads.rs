@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use papo_access::{Step, find_mentions};
 use papo_core::chat::query::{Asker, Plan};
-use papo_core::chat::{Outcome, Refusal};
+use papo_core::chat::{Outcome, Refusal, Timeline};
 use papo_core::clock::Now;
 use papo_core::log::Entry;
 use papo_core::replica::{self, ClientRequest, Input, Replica, RequestToken};
@@ -297,7 +297,15 @@ impl<B> ClientRequests<B> {
         let service = pending.request.service();
         let chat = replica.chat();
         let (answer, index) = match found {
-            Ok(Material::Page { page, asked }) => (Ok(answers::history(chat, &page, asked)), page.applied),
+            // It was deleted while the disk was read, and its texts may not be erased yet.
+            Ok(Material::Page { timeline: Timeline::Channel(channel), .. })
+                if chat.is_deleted_channel(channel) =>
+            {
+                (Err(Failure::new(service, Refusal::NoSuchChannel.into())), chat.last_applied())
+            }
+            Ok(Material::Page { page, asked, .. }) => {
+                (Ok(answers::history(chat, &page, asked)), page.applied)
+            }
             Ok(Material::Since { since, applied, topics }) => {
                 (Ok(answers::sync(chat, &since, applied, topics)), applied)
             }
