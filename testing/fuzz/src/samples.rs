@@ -66,6 +66,7 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "color": "#a30200", "digest": if service == "hook" { "07" } else { "08" }.repeat(32), "identity": "07".repeat(32), "issuer": "https://sso.example",
             "session_seconds": 3600, "file": FILE, "size": 3, "offset": 0, "data": b"GIF", "len": 3, "last": true, "days": 30,
         }),
+        json!({}),
     ];
     let fields: Value =
         added[..version as usize].iter().filter_map(Value::as_object).flat_map(Clone::clone).collect();

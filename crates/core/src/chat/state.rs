@@ -33,7 +33,7 @@ use crate::log::{
 };
 
 /// The newest cluster version that this build supports. It cannot apply a log that needs a newer one.
-pub const CLUSTER_VERSION: u32 = 2;
+pub const CLUSTER_VERSION: u32 = 3;
 
 /// The state of the chat after some number of entries.
 ///

@@ -80,10 +80,43 @@ pub use reply::{OperationReply, Uncalled};
 pub use subscribe::SubscribeFields;
 
 /// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
-const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [&[
-    "login", "password", "logout", "channel", "publish", "message", "join", "leave", "delete", "subject",
-    "invite", "remove", "forget",
-]];
+const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [
+    &[
+        "login", "password", "logout", "channel", "publish", "message", "join", "leave", "delete", "subject",
+        "invite", "remove", "forget",
+    ],
+    &[
+        "edit",
+        "react",
+        "pin",
+        "rename",
+        "archive",
+        "unarchive",
+        "transfer",
+        "delete_channel",
+        "group",
+        "markers",
+        "profile",
+        "role",
+        "default_channel",
+        "invitation_link",
+        "revoke_invitation",
+        "notify",
+        "pause",
+        "subscribe",
+        "unsubscribe",
+        "bot",
+        "token",
+        "hook",
+        "revoke_token",
+        "sso_login",
+        "upload",
+        "chunk",
+        "cancel_upload",
+        "avatar",
+        "retention",
+    ],
+];
 
 /// Handles one kind of operation.
 pub trait OperationHandler {
