@@ -37,6 +37,8 @@ mod private;
 mod probes;
 mod push;
 mod release_2ec15c8;
+mod release_6275897;
+mod releases;
 mod restarts;
 mod restoring;
 mod retention;
