@@ -17,6 +17,7 @@ mod deleting;
 mod disks;
 mod file_faults;
 mod files;
+mod frozen_bot;
 mod full_disks;
 mod gateway_capacity;
 mod gateway_http;
