@@ -21,7 +21,7 @@ impl Received {
     /// Whether this is a login to a name with a password. Then the password must be checked, whatever the log decided.
     pub fn is_to_be_checked(&self, chat: &ChatState) -> bool {
         let takes_a_name = matches!(self.body, Body::Write(Operation::Login(_)));
-        takes_a_name && chat.password(&self.author()).is_some()
+        takes_a_name && chat.is_protected(&self.author())
     }
 
     /// Stores the hash of the password that is being set.
@@ -78,10 +78,10 @@ impl Received {
         }
     }
 
-    /// Returns the password that proves the author's name. Where registration is not open, unused names appear to have
-    /// one too. So strangers cannot find out which names are in use, not even from the response time.
+    /// Returns the password that proves the author's name. Bots, expelled people, and unused names where registration is not
+    /// open, appear to have one too. So strangers cannot tell them apart, not even from the response time.
     fn known_password(&self, chat: &ChatState) -> Option<Password> {
-        let is_open = self.access.registration == Registration::Open;
+        let is_open = self.access.registration == Registration::Open && !chat.is_protected(&self.author());
         chat.password(&self.author()).cloned().or_else(|| (!is_open).then(Password::unusable))
     }
 
@@ -89,7 +89,7 @@ impl Received {
         let Access { sender, registration, .. } = self.access;
         if registration != Registration::Open {
             Err(Reason::InvitationRequired)
-        } else if chat.password(author).is_some() {
+        } else if chat.is_protected(author) {
             Err(Refusal::UserExists.into())
         } else if sender == Sender::Client && !chat.has_account(author) {
             Err(Reason::PasswordRequired)

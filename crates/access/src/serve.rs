@@ -222,8 +222,16 @@ impl Received {
         let author = self.author();
         let Body::Write(operation) = &mut self.body else { return Ok(()) };
         let target = operation.handler().target_entry();
-        let record = entry.filter(|entry| Some(entry.index) == target).and_then(|entry| chat.record(entry));
+        let record = entry.filter(|entry| Some(entry.index) == target).and_then(|entry| chat.target(entry));
         operation.handler_mut().authorize(chat, &author, &record.ok_or(Refusal::NoSuchMessage)?)
+    }
+
+    /// Whether the sender may have lost the right to something that a read found, which began after the entry `began`.
+    pub fn may_have_lost_access(&self, chat: &ChatState, now: WallTime, began: Index) -> bool {
+        let has_ended = |session: &str| chat.verify_session(session, now).is_none();
+        self.lacks_key(chat)
+            || chat.access_narrowed_at(self.authenticated_user) > began
+            || self.authenticated_user.is_some() && self.session.as_deref().is_some_and(has_ended)
     }
 
     /// Converts the core's answer into the one for the author.
@@ -341,7 +349,7 @@ impl Received {
                     Requester::AuthenticatedOrOperator => self.access.sender != Sender::Operator,
                     requester => requester == Requester::Authenticated,
                 };
-                is_private || self.session.is_some() || chat.password(&self.author()).is_some()
+                is_private || self.session.is_some() || chat.is_protected(&self.author())
             }
             // These need a key instead.
             Body::Import { .. } | Body::Restore(_) | Body::Export { .. } => false,

@@ -10,7 +10,7 @@ use papo_core::chat::operation::{Mentions, Operation};
 use papo_core::chat::query::{MessagePage, Messages, PresentMessage};
 use papo_core::chat::{ConversationName, Record, Signal};
 use papo_core::clock::timestamp;
-use papo_core::log::Index;
+use papo_core::log::{Index, Name};
 
 /// Consecutive messages of one conversation, of one thread, or of a list of pins.
 ///
@@ -133,12 +133,10 @@ impl MessageList {
         }
         let Some(window) = &mut self.window else { return };
         if direction != Direction::Newer {
-            let first = page.messages.first().map(|message| message.index);
-            window.older = page.older.then(|| first.unwrap_or(index + 1));
+            window.older = page.older.then(|| page.first_index().unwrap_or(index + 1));
         }
         if direction != Direction::Older {
-            let last = page.messages.last().map(|message| message.index);
-            window.newer = page.newer.then(|| last.unwrap_or(0));
+            window.newer = page.newer.then(|| page.last_index().unwrap_or(0));
             window.through = index;
         }
         window.messages.extend(page.messages.into_iter().map(|it| (it.index, Item::fetched(it, index))));
@@ -211,7 +209,11 @@ impl Window {
             Some(conversation) => conversation,
             None => return false,
         };
-        if conversation != self.conversation {
+        // Records do not say which deleted account they are of, but their targets do.
+        let may_be_here = record.operation.text().is_none()
+            && conversation.name() == Name::DELETED_USER
+            && Name::id_in_handle(self.conversation.name()).is_some();
+        if conversation != self.conversation && !may_be_here {
             return false;
         }
         let (target, root) = match &record.operation {

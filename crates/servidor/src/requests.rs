@@ -27,7 +27,7 @@ use std::collections::HashMap;
 use papo_access::{Checked, Moment, Received};
 use papo_core::chat::{ConversationTopic, Live, Outcome, Signal, ViewUpdate};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
-use papo_core::log::{RequestId, Salt};
+use papo_core::log::{Index, RequestId, Salt};
 use papo_core::replica::{self, Answer as Verdict, Input, Replica, RequestToken};
 use papo_service::{Buckets, LogLimiter, LogLine, RateLimit};
 use papo_transport::Frames;
@@ -102,6 +102,8 @@ struct Pending<B> {
     checked: Option<Checked>,
     /// The write is in the log, and the answer waits for the password check.
     took_effect: bool,
+    /// The last applied entry when its read from the disk was planned.
+    planned_at: Index,
 }
 
 impl<B> Pending<B> {
@@ -111,7 +113,7 @@ impl<B> Pending<B> {
     }
 
     fn new(origin: Origin<B>, request: Received, fallback: RequestId, deadline: Instant) -> Self {
-        Self { origin, request, fallback, deadline, checked: None, took_effect: false }
+        Self { origin, request, fallback, deadline, checked: None, took_effect: false, planned_at: 0 }
     }
 }
 

@@ -175,7 +175,14 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     }
     for field in operation.fields_mut() {
         match field {
-            Field::ExistingName(kind, _, name) => *name = NameRef::ByName(refers(kind, name.display())?),
+            Field::ExistingName(kind, _, name) => {
+                // A backup has what was done in a conversation after the other account was deleted.
+                let deleted = Name::id_in_handle(name.display()).filter(|_| origin == Origin::Backup);
+                *name = match deleted {
+                    Some(user) if kind == NameKind::User => NameRef::ById(user),
+                    _ => NameRef::ByName(refers(kind, name.display())?),
+                };
+            }
             Field::NewName(kind, _, name) => *name = NameRef::ByName(takes(kind, name.display())?),
             Field::Text(_, Text::Erased(_)) | Field::InvitationGrant(_) if origin == Origin::Backup => {}
             Field::Text(_, text) => {

@@ -109,7 +109,7 @@ impl MemoryChat {
         let handler = operation.handler_mut();
         if let Some(target) = handler.target_entry() {
             let entry = self.tables.entry(target).filter(|entry| was_accepted(&self.tables, entry));
-            let record = entry.and_then(|entry| self.state.record(&entry)).ok_or(Refusal::NoSuchMessage)?;
+            let record = entry.and_then(|entry| self.state.target(&entry)).ok_or(Refusal::NoSuchMessage)?;
             handler.authorize(&self.state, &name(author), &record)?;
             handler.check_limits(&self.tables, self.user(author).unwrap_or(0))?;
         }

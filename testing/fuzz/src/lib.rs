@@ -16,6 +16,7 @@ mod bomb;
 pub mod chat;
 mod corruption;
 mod golden;
+mod orphans;
 pub mod samples;
 mod tables;
 pub mod values;
@@ -25,6 +26,7 @@ pub use bomb::bombs;
 pub use chat::MemoryChat;
 pub use corruption::{Corruption, corrupted, corruptions};
 pub use golden::golden;
+pub use orphans::Orphans;
 pub use tables::{MemoryRows, MemoryTables};
 
 use proptest::test_runner::{Config, FileFailurePersistence};

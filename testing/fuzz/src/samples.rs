@@ -6,7 +6,7 @@ use papo_core::chat::operation::{Extensions, Field, SendToChannel, StartUpload, 
 use papo_core::chat::query::{Query, QueryReply};
 use papo_core::chat::{
     CLUSTER_VERSION, ChatState, Expiry, FileId, FileLimits, FileUpkeep, Media, NameResolver, Operation,
-    Reservation, RestoreStep, Signal, SweptBlock, Timeline,
+    Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
 };
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameRef, Payload, RequestId, Salt};
@@ -318,9 +318,16 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
             ],
             refused: vec![7],
             block: Some(SweptBlock { first: 0, oldest: Some(TIME), as_of: (9, TIME) }),
+            account: None,
+        })),
+        Payload::Expire(Box::new(Expiry {
+            before: TIME,
+            conversations: vec![(Timeline::Pair(4, 5), vec![(6, None)])],
+            account: Some(SweptAccount { user: 4, is_finished: true }),
+            ..Expiry::default()
         })),
     ];
-    let upkeep = upkeep.into_iter().filter(|_| version >= 2).map(operator);
+    let upkeep = upkeep.into_iter().filter(|payload| payload.required_version() <= version).map(operator);
     let all = operators.into_iter().chain(logins).chain(people).chain(imported).chain(about_others);
     // These delete the channel and then Ana's account, so they must come last.
     let is_last = |(_, _, payload): &(_, _, Payload)| {

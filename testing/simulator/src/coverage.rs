@@ -107,6 +107,8 @@ happenings! {
     ChannelDeleted = "channel deleted",
     Purged = "texts of a deleted channel erased",
     Grouped = "group begun",
+    Expelled = "account expelled",
+    AccountDeleted = "account deleted",
     MarkersSaved = "read markers logged",
     FileSent = "message with files",
     LaterChunk = "second or later chunk of a file",

@@ -6,11 +6,12 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use papo_client::operation::{
-    DeleteMessage, EditMessage, Extensions, Mentions, Pin, React, SendMessage, SendToChannel,
+    DeleteAccount, DeleteMessage, EditMessage, Extensions, Mentions, Pin, React, SendMessage, SendToChannel,
+    SetPassword,
 };
 use papo_client::query::{Limit, MessagePage, Messages, PAGE_ITEMS};
 use papo_client::{MessageList, Operation, Record};
-use papo_core::chat::FileInfo;
+use papo_core::chat::{FileInfo, PasswordHash};
 use papo_core::log::Index;
 use proptest::prelude::*;
 
@@ -208,6 +209,27 @@ fn a_message_keeps_its_files_until_it_is_deleted() {
         list.apply(&world.records.pop_front().expect("it was published"));
         assert_eq!(list.get(root).expect("it is listed").files, vec![file.clone(); files]);
     }
+}
+
+#[test]
+fn the_list_of_a_deleted_account_takes_the_edits_of_its_own_messages_only() {
+    let mut world = World::new(1, true);
+    world.post("ana", false, Extensions::default());
+    let (_, opened) = world.chat.fetch(&world.conversation());
+    world.chat.write("ana", SetPassword { hash: Some(PasswordHash::new("$argon2id$")) });
+    world.chat.write("bia", DeleteAccount::default());
+    let link = Some(opened.messages[0].link.clone());
+    let mut list = MessageList::new("ana", Messages { link, ..Messages::default() });
+    let (index, page) = world.chat.fetch(&list.first_page());
+    list.add_page(index, page);
+    let of_eva =
+        world.chat.write("eva", SendMessage::new(name("ana").into(), "adeus".into())).expect("it is sent");
+    world.chat.write("eva", DeleteAccount::default());
+    assert!(!list.apply(&world.chat.missed(of_eva.index, false)));
+    assert!(list.apply(
+        &world.chat.write("ana", EditMessage::new(world.posted[0], "better".into())).expect("it is hers")
+    ));
+    assert!(list.messages().map(|message| message.message.as_deref()).eq([Some("better")]));
 }
 
 #[test]

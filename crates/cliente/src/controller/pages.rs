@@ -100,7 +100,7 @@ impl PageQuery {
         }
         self.page = Some(page);
         self.wanted = self.wanted.saturating_sub(older.messages.len());
-        self.query.before = older.messages.first().map(|first| first.index);
+        self.query.before = older.first_index();
         self.query.limit = Limit::new(self.wanted);
         older.older && self.wanted > 0 && self.query.before.is_some()
     }
@@ -161,8 +161,8 @@ impl<C: Chat> Controller<C> {
             self.mark(&of, thread, last.index);
         }
         if let (PageKind::Newest | PageKind::Older | PageKind::Around(_), None) = (kind, thread) {
-            if let Some(first) = page.messages.first() {
-                self.shown.insert(self.key_of(&of), first.index);
+            if let Some(first) = page.first_index() {
+                self.shown.insert(self.key_of(&of), first);
             }
             self.read_last = Some(of.clone());
         }

@@ -9,7 +9,7 @@
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -55,11 +55,11 @@ impl Hash for PasswordHash {
 
 /// A password that is in force.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(into = "StoredPassword", from = "StoredPassword")]
 pub struct Password {
     /// The entry that set it.
     pub set: Index,
-    /// The hash that it is checked against.
+    /// The hash that it is checked against. It is erasable, so a snapshot lacks it.
+    #[serde(skip)]
     pub hash: Arc<str>,
 }
 
@@ -68,40 +68,6 @@ impl Password {
     pub fn unusable() -> Self {
         let (salt, hash) = ("A".repeat(22), "A".repeat(43));
         Self { set: 0, hash: format!("$argon2id$v=19$m=19456,t=2,p=1${salt}${hash}").into() }
-    }
-}
-
-/// The hash of bots, and of people who use single sign-on. It matches no password, but unlike a name without a password, the
-/// account must be proven for everything.
-static ABSENT: LazyLock<Arc<str>> =
-    LazyLock::new(|| Password::unusable().hash.replacen("$A", "$B", 1).into());
-static UNUSABLE: LazyLock<Password> = LazyLock::new(Password::unusable);
-
-/// What a snapshot has of a password.
-#[derive(Serialize, Deserialize)]
-enum StoredPassword {
-    InEntry(Index),
-    Unusable(Index),
-    Absent(Index),
-}
-
-impl From<Password> for StoredPassword {
-    fn from(Password { set, hash }: Password) -> Self {
-        match hash {
-            _ if hash == UNUSABLE.hash => Self::Unusable(set),
-            _ if hash == *ABSENT => Self::Absent(set),
-            _ => Self::InEntry(set),
-        }
-    }
-}
-
-impl From<StoredPassword> for Password {
-    fn from(stored: StoredPassword) -> Self {
-        match stored {
-            StoredPassword::InEntry(set) => Self { set, hash: Arc::default() },
-            StoredPassword::Unusable(set) => Self { set, hash: Arc::clone(&UNUSABLE.hash) },
-            StoredPassword::Absent(set) => Self { set, hash: Arc::clone(&ABSENT) },
-        }
     }
 }
 
@@ -117,12 +83,27 @@ impl Eq for Password {}
 /// How one user proves a name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Account {
-    password: Option<Password>,
+    state: AccountState,
     /// Sessions that began before this entry are over.
     valid_from: Index,
     /// Sessions that were ended one by one, each with the time at which it would have expired.
     revoked_sessions: BTreeMap<u64, WallTime>,
     role: Role,
+}
+
+/// What proves an account, or why nothing does.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum AccountState {
+    /// It has only the session of its first login. In mode `open`, anybody can speak under its name.
+    #[default]
+    Unprotected,
+    Password(Password),
+    /// Only a token or single sign-on proves it.
+    Passwordless,
+    /// An administrator has removed it from the chat. Only an invitation ends that.
+    Expelled,
+    /// Only its id is left.
+    Deleted,
 }
 
 /// What a user may do in the whole chat.
@@ -143,26 +124,47 @@ pub(super) struct Accounts(BTreeMap<Index, Account>);
 impl Accounts {
     /// Reads the hashes that a snapshot lacks.
     pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
-        let passwords = self.0.values_mut().filter_map(|account| account.password.as_mut());
-        for password in passwords.filter(|password| password.hash.is_empty()) {
-            password.hash = texts.password_hash(password.set)?;
+        for account in self.0.values_mut() {
+            if let AccountState::Password(password) = &mut account.state {
+                password.hash = texts.password_hash(password.set)?;
+            }
         }
         Some(())
     }
 
+    fn get(&self, user: Index) -> Option<&Account> {
+        self.0.get(&user).filter(|account| account.state != AccountState::Deleted)
+    }
+
+    /// `None` for a name that nobody has registered.
+    pub(super) fn state(&self, user: Index) -> Option<&AccountState> {
+        Some(&self.0.get(&user)?.state)
+    }
+
     /// Whether the user has an account with which to prove the name.
     pub(super) fn has(&self, user: Index) -> bool {
-        self.0.contains_key(&user)
+        self.get(user).is_some()
+    }
+
+    /// Whether nobody can speak under the name without proving it.
+    pub(super) fn is_protected(&self, user: Index) -> bool {
+        self.get(user).is_some_and(|account| account.state != AccountState::Unprotected)
     }
 
     /// The entry that last replaced the user's account, if there is one.
     pub(super) fn valid_from(&self, user: Index) -> Option<Index> {
-        Some(self.0.get(&user)?.valid_from)
+        Some(self.get(user)?.valid_from)
     }
 
     /// The user's password, if there is one.
     pub(super) fn password(&self, user: Index) -> Option<&Password> {
-        self.0.get(&user)?.password.as_ref()
+        let AccountState::Password(password) = self.state(user)? else { return None };
+        Some(password)
+    }
+
+    /// The users whose accounts are in this state.
+    pub(super) fn all_in(&self, state: &AccountState) -> impl Iterator<Item = Index> {
+        self.0.iter().filter(move |(_, account)| account.state == *state).map(|(user, _)| *user)
     }
 
     /// The data to erase once the user's password is no longer in force.
@@ -172,38 +174,23 @@ impl Accounts {
 
     /// Creates the author's account, or replaces its password. All earlier sessions end.
     pub(super) fn set_password(&mut self, context: ApplyContext, hash: Option<&PasswordHash>) {
-        let hash = hash.map(|hash| hash.as_str().unwrap_or_default().into());
-        self.replace(context.author, hash.map(|hash| Password { set: context.index, hash }), context.index);
+        let password = |hash: &PasswordHash| Password {
+            set: context.index,
+            hash: hash.as_str().unwrap_or_default().into(),
+        };
+        let state = hash.map(password).map_or(AccountState::Unprotected, AccountState::Password);
+        self.set_state(context.author, state, context.index);
     }
 
-    /// Whether the user was banned from the chat. Only an invitation ends that.
-    pub(super) fn is_disabled(&self, user: Index) -> bool {
-        self.password(user).is_some_and(|password| password.hash == UNUSABLE.hash)
+    /// Creates the account, or changes its state at the entry `index`. All earlier sessions end.
+    pub(super) fn set_state(&mut self, user: Index, state: AccountState, index: Index) {
+        let role = if state == AccountState::Deleted { Role::Member } else { self.role(user) };
+        self.0.insert(user, Account { state, valid_from: index, revoked_sessions: BTreeMap::new(), role });
     }
 
-    /// Ends all sessions of the user, and disables the password.
-    pub(super) fn disable(&mut self, user: Index, index: Index) {
-        self.replace(user, Some(Password { set: index, ..Password::unusable() }), index);
-    }
-
-    /// Creates an account that no password opens. All earlier sessions of the name end.
-    pub(super) fn create_without_password(&mut self, user: Index, index: Index) {
-        self.replace(user, Some(Password { set: index, hash: Arc::clone(&ABSENT) }), index);
-    }
-
-    pub(super) fn is_without_password(&self, user: Index) -> bool {
-        self.password(user).is_some_and(|password| password.hash == *ABSENT)
-    }
-
-    /// Removes the account, because the name no longer belongs to the user.
+    /// Makes the name one that nobody has registered.
     pub(super) fn remove(&mut self, user: Index) {
         self.0.remove(&user);
-    }
-
-    fn replace(&mut self, user: Index, password: Option<Password>, valid_from: Index) {
-        let role = self.role(user);
-        let revoked_sessions = BTreeMap::new();
-        self.0.insert(user, Account { password, valid_from, revoked_sessions, role });
     }
 
     /// Whether the user is an administrator.
@@ -218,6 +205,10 @@ impl Accounts {
     /// The administrators.
     pub(super) fn admins(&self) -> impl Iterator<Item = Index> {
         self.0.iter().filter(|(_, account)| account.role != Role::Member).map(|(user, _)| *user)
+    }
+
+    pub(super) fn has_admin(&self) -> bool {
+        self.admins().next().is_some()
     }
 
     /// Changes the role of a user who has an account.
@@ -245,15 +236,15 @@ impl Accounts {
 
     /// Returns a session of the user that is valid from now on.
     pub(super) fn begin(&self, user: Index, now: WallTime, id: u64) -> Option<SessionClaims> {
-        let account = self.0.get(&user)?;
+        let account = self.get(user)?;
         // Without a password, a user whose session expires would lose the name.
-        let until = if account.password.is_some() { now.plus(SESSION_LIFETIME) } else { WallTime::NEVER };
+        let until = if self.is_protected(user) { now.plus(SESSION_LIFETIME) } else { WallTime::NEVER };
         Some(SessionClaims { user, valid_from: account.valid_from, until, id })
     }
 
     /// Whether a correctly signed session is still valid.
     pub(super) fn is_valid(&self, session: &SessionClaims, now: WallTime) -> bool {
-        let account = self.0.get(&session.user);
+        let account = self.get(session.user);
         account.is_some_and(|account| {
             session.valid_from == account.valid_from
                 && now < session.until

@@ -193,9 +193,7 @@ impl ChatState {
             Requester::Gateway => false,
             Requester::Authenticated => true,
             Requester::AuthenticatedOrOperator => author != OPERATOR,
-            Requester::Anybody | Requester::Named | Requester::Servidor => {
-                self.accounts.password(author).is_some()
-            }
+            Requester::Anybody | Requester::Named | Requester::Servidor => self.accounts.is_protected(author),
         }
     }
 
@@ -226,12 +224,19 @@ impl ChatState {
         let view_update =
             Some(ViewUpdate { index, timelines: timelines.unwrap_or_default(), erases, changes });
         let Some(conversation) = conversation else { return ApplyResult { view_update, ..result } };
+        let own = ConversationId::User(context.author);
+        // Nobody listens for a deleted account, and everybody might be able to guess its topic.
+        let conversation = match conversation {
+            ConversationId::User(other) if !self.is_deleted_partner(other) => conversation,
+            ConversationId::User(_) if self.private_topics.is_private(own) => own,
+            ConversationId::User(_) => return ApplyResult { view_update, ..result },
+            ConversationId::Channel(_) => conversation,
+        };
         let previous = self.tips.advance(conversation, index);
         if context.is_imported {
             return ApplyResult { view_update, ..result };
         }
         // A private message is copied to the author's own inbox, if the topic of that is secret.
-        let own = ConversationId::User(context.author);
         let is_sent = matches!(conversation, ConversationId::User(_)) && conversation != own;
         let copy = Some(own).filter(|own| is_sent && self.private_topics.is_private(*own));
         let copy = copy.map(|inbox| (self.topic(inbox), self.tips.advance(inbox, index)));

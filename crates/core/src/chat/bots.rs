@@ -4,9 +4,11 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::accounts::AccountState;
 use super::operation::ApplyContext;
 use super::outcome::Refusal;
 use super::state::ChatState;
+use super::tips::ConversationId;
 use super::tokens::{Purpose, Token};
 use crate::log::{Index, NameRef};
 
@@ -30,10 +32,8 @@ impl ChatState {
 
     /// Without an administrator, only an operator could make one, so then everybody with a password may.
     pub(super) fn may_create_bot(&self, user: Index) -> bool {
-        let is_person = !self.is_bot(user) && self.accounts.password(user).is_some();
-        user == OPERATOR
-            || self.accounts.is_admin(user)
-            || is_person && self.accounts.admins().next().is_none()
+        let is_person = !self.is_bot(user) && self.accounts.is_protected(user);
+        user == OPERATOR || self.accounts.is_admin(user) || is_person && !self.accounts.has_admin()
     }
 
     pub(super) fn may_manage_bot(&self, user: Index, bot: Index) -> bool {
@@ -65,16 +65,43 @@ impl ChatState {
         match name {
             NameRef::New(name) => self.users.introduce(user, name),
             _ if user == 0 || self.users.is_deleted(user) => return Err(Refusal::UserExists),
-            _ if bot == Bot::Hook && self.bots.get(&user) == Some(&Bot::Hook) => return Ok(user),
+            _ if bot == Bot::Hook && self.is_hook(user) && self.accounts.has(user) => return Ok(user),
             // A restore has reserved the name.
             _ if context.is_restored => {}
             _ if self.accounts.has(user) || self.users.is_listed(user) => return Err(Refusal::UserExists),
             _ => {}
         }
-        self.accounts.create_without_password(user, context.index);
+        self.accounts.set_state(user, AccountState::Passwordless, context.index);
         self.replace_topics_of(user, context.index);
         self.bots.insert(user, bot);
         Ok(user)
+    }
+
+    fn is_hook(&self, user: Index) -> bool {
+        self.bots.get(&user) == Some(&Bot::Hook)
+    }
+
+    /// Whether hooks had this name, and all of them have ended.
+    fn is_former_hook(&self, user: Index) -> bool {
+        self.has_inheritance() && self.is_hook(user) && !self.tokens.is_used_by(user)
+    }
+
+    /// Lets anybody register a name whose hooks have ended. Their messages keep it.
+    pub(super) fn free_name_of_hooks(&mut self, user: Index) {
+        if self.is_former_hook(user) {
+            self.accounts.remove(user);
+        }
+    }
+
+    /// Gives such a name to the person who registers it. Returns whether it was one.
+    pub(super) fn take_name_of_hooks(&mut self, user: Index) -> bool {
+        let is_free = self.is_former_hook(user);
+        if is_free {
+            self.bots.remove(&user);
+            // Clients of the old system know only the public topic of a name.
+            self.private_topics.make_public(ConversationId::User(user));
+        }
+        is_free
     }
 }
 

@@ -147,7 +147,7 @@ impl Live {
                 ConversationId::Channel(id) if chat.channels.is_listed(id) => {
                     (Some(chat.channels.name(id).into()), None)
                 }
-                ConversationId::User(id) if chat.users.is_listed(id) => (None, Some(user(id))),
+                ConversationId::User(id) if chat.is_partner(id) => (None, Some(chat.partner_ref(id))),
                 _ => continue,
             };
             let users = readers.iter().map(|reader| reader.0).filter(|id| chat.users.is_listed(*id));

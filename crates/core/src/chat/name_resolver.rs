@@ -51,7 +51,7 @@ impl NameResolver {
                         *hash = hash.salted(salt.derive(number));
                     }
                 }
-                Field::InvitationGrant(_) => {}
+                Field::InvitationGrant(_) | Field::ExistingName(_, _, NameRef::ById(_)) => {}
                 Field::ExistingName(kind, _, name) => {
                     let id = name.name().and_then(|name| self.id_of(chat, kind, name));
                     *name = id.map_or(NameRef::NONE, NameRef::ById);

@@ -150,6 +150,9 @@ refusals! {
     /// The servidores have no memory for more files. Only a servidor says so, never the log.
     TooManyFiles = 36, "too_many_files", "O chat tem tantos arquivos quantos cabem na memória dos servidores. Apague alguns, ou fale com quem o opera.",
         "The chat has as many files as the memory of its servidores holds. Delete some, or ask its operator.";
+    /// Nobody would be left to manage the private channel.
+    LastInChannel = 37, "last_in_channel", "Ninguém mais ficaria neste canal privado. Convide alguém antes, ou apague o canal.",
+        "Nobody would be left in this private channel. Invite somebody first, or delete the channel.";
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";

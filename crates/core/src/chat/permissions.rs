@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::accounts::AccountState;
 use super::bots::Bot;
 use super::erasable_text::ErasableText;
 use super::operation::ApplyContext;
@@ -53,7 +54,7 @@ pub struct ChannelInfo {
 /// The owner and the restrictions of a channel.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct ChannelAccess {
-    /// The user who created it, or the successor of an owner who left; 0 for none.
+    /// The user who created it or was given it last; 0 for none. They may be gone: see [`ChatState::owner_of`].
     pub(super) owner: Index,
     /// Only members see it.
     pub(super) is_private: bool,
@@ -73,16 +74,14 @@ impl ChatState {
     /// Whether the user may read that channel. `None` is an anonymous client.
     pub fn may_read(&self, user: Option<Index>, channel: Index) -> bool {
         let is_private = self.channel_access.get(&channel).is_some_and(|access| access.is_private);
-        !is_private || user.is_some_and(|user| self.channel_members.contains(&(user, channel)))
+        !is_private || user.is_some_and(|user| self.is_member(user, channel))
     }
 
     /// Whether the user may ban users, and delete messages of others, in that channel.
     pub fn may_moderate(&self, user: Index, channel: Index) -> bool {
-        let is_owner =
-            user != 0 && self.channel_access.get(&channel).is_some_and(|access| access.owner == user);
         self.may_read(Some(user), channel)
             && !self.is_group(channel)
-            && (is_owner || self.accounts.is_admin(user))
+            && (self.accounts.is_admin(user) || self.owner_of(channel) == Some(user))
     }
 
     /// Whether the user may make others members of that channel. Since version 2, every member of a public channel may.
@@ -95,25 +94,31 @@ impl ChatState {
     pub(super) fn may_set_default(&self, user: Index, channel: Index) -> bool {
         self.may_read(None, channel)
             && self.may_moderate(user, channel)
-            && (self.accounts.is_admin(user) || self.accounts.admins().next().is_none())
+            && (self.accounts.is_admin(user) || !self.accounts.has_admin())
     }
 
     /// Whether the user has joined that channel.
     pub fn is_member(&self, user: Index, channel: Index) -> bool {
-        self.channel_members.contains(&(user, channel))
+        self.memberships.contains(user, channel)
     }
 
     /// Whether an administrator has removed the user from the chat.
     pub fn is_removed(&self, user: Index) -> bool {
-        self.accounts.is_disabled(user)
+        self.accounts.state(user) == Some(&AccountState::Expelled)
     }
 
     /// Whether the conversation still exists, and the user may read it.
     pub(super) fn may_open(&self, user: Index, conversation: ConversationId) -> bool {
         match conversation {
             ConversationId::Channel(id) => self.channels.is_listed(id) && self.may_read(Some(user), id),
-            ConversationId::User(other) => self.users.is_listed(other),
+            ConversationId::User(other) => self.is_partner(other),
         }
+    }
+
+    /// The last entry that may have taken a conversation from this reader. `None` is an anonymous client.
+    pub fn access_narrowed_at(&self, user: Option<Index>) -> Index {
+        let left = user.and_then(|user| self.left_private_at.get(&user));
+        left.max(self.channel_deletions.last()).copied().unwrap_or(0)
     }
 
     pub(super) fn is_group(&self, channel: Index) -> bool {
@@ -125,7 +130,10 @@ impl ChatState {
     }
 
     pub(super) fn is_banned(&self, user: Index, channel: Index) -> bool {
-        self.channel_access.get(&channel).is_some_and(|access| access.banned.contains(&user))
+        // Without an owner, nobody might be left to manage the channel or to end the ban.
+        let inherits =
+            || self.has_inheritance() && self.accounts.is_admin(user) && self.owner_of(channel).is_none();
+        self.channel_access.get(&channel).is_some_and(|access| access.banned.contains(&user)) && !inherits()
     }
 
     /// The present name of a channel, if it differs from its first one.
@@ -136,12 +144,12 @@ impl ChatState {
 
     /// The members of a channel.
     pub fn members(&self, channel: Index) -> impl Iterator<Item = Index> {
-        self.channel_members.iter().filter(move |(_, joined)| *joined == channel).map(|(user, _)| *user)
+        self.memberships.members_of(channel)
     }
 
     /// The channels that the user has joined, oldest first.
     pub(super) fn channels_of(&self, user: Index) -> impl Iterator<Item = Index> {
-        self.channel_members.range((user, 0)..=(user, Index::MAX)).map(|(_, channel)| *channel)
+        self.memberships.channels_of(user)
     }
 
     /// The present names of the channels that the user may see, without groups, in the order in which they were created.
@@ -158,7 +166,6 @@ impl ChatState {
         let user = user.and_then(|user| self.id_of(NameKind::User, user));
         let channel = self.channels.find(channel).filter(|channel| self.may_read(user, *channel))?;
         let access = self.channel_access.get(&channel);
-        let owner = access.map(|access| access.owner).filter(|owner| *owner != 0);
         Some(ChannelInfo {
             channel: self.channels.display(channel).to_owned(),
             title: self.title(channel).map(str::to_owned),
@@ -167,7 +174,7 @@ impl ChatState {
             default: self.default_channels.contains(&channel),
             retention_days: self.retention_days(Some(channel)),
             subject: self.subjects.get(&channel).map(|subject| subject.text.to_string()),
-            owner: owner.map(|owner| self.users.display(owner).to_owned()),
+            owner: self.owner_of(channel).map(|owner| self.users.display(owner).to_owned()),
             private: access.is_some_and(|access| access.is_private),
             users: self.members(channel).map(|member| self.users.display(member).to_owned()).collect(),
         })
@@ -219,13 +226,18 @@ impl ChatState {
         }
     }
 
+    /// Refuses a user under whose name anybody can speak.
+    pub(super) fn require_protected(&self, user: Index) -> Result<(), Refusal> {
+        if self.accounts.is_protected(user) { Ok(()) } else { Err(Refusal::NoPassword) }
+    }
+
     /// Refuses an author who is no administrator.
     pub(super) fn require_admin(&self, context: ApplyContext) -> Result<(), Refusal> {
         context.require(self.accounts.is_admin(context.author))
     }
 
     pub(super) fn add_member(&mut self, user: Index, channel: Index) {
-        if self.channel_members.insert((user, channel)) {
+        if self.memberships.insert(user, channel) {
             self.note(Change::Joined { user, channel });
         }
     }
@@ -253,12 +265,14 @@ impl ChatState {
         if let Some(access) = self.channel_access.get_mut(&channel) {
             access.banned.remove(&user);
         }
+        self.pass_on(channel);
     }
 
     /// Ends the membership of a user. A private channel gets a new topic, and a new owner if its owner
     /// leaves.
     pub(super) fn leave(&mut self, user: Index, channel: Index, index: Index) {
-        self.channel_members.remove(&(user, channel));
+        self.memberships.remove(user, channel);
+        let has_inheritance = self.has_inheritance();
         self.private_topics.notify_devices(user, index);
         let Some(access) = self.channel_access.get_mut(&channel).filter(|access| access.is_private) else {
             return;
@@ -267,17 +281,19 @@ impl ChatState {
         if let Some(group) = &mut access.group {
             group.remove(&user);
         }
+        self.left_private_at.insert(user, index);
         if access.owner == user {
-            let next = self.channel_members.iter().find(|(_, joined)| *joined == channel);
-            access.owner = next.map_or(0, |(member, _)| *member);
+            // Before version 3, the first member inherited, active or not.
+            access.owner =
+                self.memberships.members_of(channel).next().filter(|_| !has_inheritance).unwrap_or(0);
+            self.pass_on(channel);
         }
     }
 
     /// Replaces every topic that ended sessions of the user may know.
     pub(super) fn replace_topics_of(&mut self, user: Index, index: Index) {
         self.private_topics.change(ConversationId::User(user), index);
-        for (_, channel) in self.channel_members.range((user, 0)..=(user, Index::MAX)) {
-            let channel = ConversationId::Channel(*channel);
+        for channel in self.memberships.channels_of(user).map(ConversationId::Channel) {
             if self.private_topics.is_private(channel) {
                 self.private_topics.change(channel, index);
             }

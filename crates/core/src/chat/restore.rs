@@ -59,6 +59,9 @@ pub struct Provenance {
     /// Whether the chat had read markers when it was written. If not, it counts as read.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub tracked: bool,
+    /// Whether it is an expulsion that may have decided who owns a channel. A restore repeats it even if it was lifted.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub binding: bool,
 }
 
 impl ChatState {
@@ -102,7 +105,8 @@ impl ChatState {
         let ids = [context.author].into_iter().chain(names.map(|(_, name)| name.id(entry.index))).collect();
         let ApplyContext { is_authenticated: authenticated, is_restored: restored, is_tracked, .. } = context;
         let tracked = is_tracked && record.operation.text().is_some();
-        Some((record, Provenance { ids, authenticated, restored, tracked }))
+        let binding = self.binding_expulsions.contains(&index);
+        Some((record, Provenance { ids, authenticated, restored, tracked, binding }))
     }
 
     /// Whether a restore brought this message without its text, because it is deleted.

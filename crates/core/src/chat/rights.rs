@@ -13,6 +13,9 @@ pub struct Rights {
     pub own: Vec<String>,
     /// What they may do to the messages of others.
     pub others: Vec<String>,
+    /// What else they may do to the messages of accounts that were removed from the chat, or deleted.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub departed: Vec<String>,
     /// What they may do to the conversation.
     pub here: Vec<String>,
 }
@@ -29,6 +32,8 @@ impl ChatState {
                 (takes_part && !is_archived, Some(channel), moderates, moderates && takes_part, is_archived)
             }
         };
+        let posts =
+            writes && !matches!(conversation, ConversationId::User(other) if self.is_deleted_partner(other));
         let allowed = |rights: &[(&str, bool)]| {
             let is_known = |name| name == "post" || Operation::introduced_in(name) <= self.cluster_version;
             let allowed = rights.iter().filter(|(name, is_allowed)| *is_allowed && is_known(*name));
@@ -40,11 +45,11 @@ impl ChatState {
                 ("delete", may_delete),
                 ("react", writes),
                 ("pin", writes),
-                ("reply", writes),
+                ("reply", posts),
             ])
         };
         let here = allowed(&[
-            ("post", writes),
+            ("post", posts),
             ("subject", writes && channel.is_some()),
             ("invite", channel.is_some_and(|channel| takes_part(channel) && self.may_invite(user, channel))),
             ("remove", manages),
@@ -57,6 +62,7 @@ impl ChatState {
             ("hook", manages && !is_archived),
             ("default_channel", writes && channel.is_some_and(|channel| self.may_set_default(user, channel))),
         ]);
-        Rights { own: on_message(writes, true), others: on_message(false, moderates), here }
+        let departed = allowed(&[("delete", self.inherits_messages(conversation))]);
+        Rights { own: on_message(writes, true), others: on_message(false, moderates), departed, here }
     }
 }

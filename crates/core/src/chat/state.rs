@@ -3,7 +3,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::accounts::{Accounts, Password};
+use super::accounts::{AccountState, Accounts, Password};
 use super::bots::{Bot, OPERATOR};
 use super::dedup_table::{DedupTable, RecordedOutcome};
 use super::desired_members::DesiredMembers;
@@ -13,12 +13,13 @@ use super::files::Files;
 use super::fingerprint::RequestKey;
 use super::invitation_links::InvitationLinks;
 use super::invitations::UsedInvitations;
+use super::memberships::Memberships;
 use super::names::Names;
 use super::operation::{Field, Operation};
 use super::permissions::ChannelAccess;
 use super::preferences::NotifyPreferences;
 use super::profiles::Profiles;
-use super::record::Record;
+use super::record::{Record, Timeline};
 use super::retention::Retention;
 use super::revisions::Revisions;
 use super::sessions::{SessionClaims, SessionKey};
@@ -62,8 +63,11 @@ pub struct ChatState {
     pub(super) channels: Names,
     /// The channels that new accounts join.
     pub(super) default_channels: BTreeSet<Index>,
-    /// Pairs of a user and a channel that the user joined.
-    pub(super) channel_members: BTreeSet<(Index, Index)>,
+    pub(super) memberships: Memberships,
+    /// The last entry by which each user left a private channel.
+    pub(super) left_private_at: BTreeMap<Index, Index>,
+    /// The expulsions that were in force while channels were inherited, and so may have decided who owns one.
+    pub(super) binding_expulsions: BTreeSet<Index>,
     /// The subjects of channels.
     pub(super) subjects: BTreeMap<Index, ErasableText>,
     pub(super) channel_access: BTreeMap<Index, ChannelAccess>,
@@ -78,6 +82,8 @@ pub struct ChatState {
     pub(super) textless: Revisions,
     /// The entry that put cluster version 2 in force, and with it mentions and read markers.
     pub(super) tracked_since: Option<Index>,
+    /// The conversations whose last message cannot be unread.
+    pub(super) backfilling: BTreeSet<Timeline>,
     /// What the entry that is being applied changes in the views. Empty between entries.
     #[serde(skip)]
     pub(super) changes: Vec<Change>,
@@ -135,7 +141,9 @@ impl ChatState {
             subscriptions: Subscriptions::default(),
             channels: Names::default(),
             default_channels: BTreeSet::new(),
-            channel_members: BTreeSet::new(),
+            memberships: Memberships::default(),
+            left_private_at: BTreeMap::new(),
+            binding_expulsions: BTreeSet::new(),
             subjects: BTreeMap::new(),
             channel_access: BTreeMap::new(),
             purging: BTreeSet::new(),
@@ -143,6 +151,7 @@ impl ChatState {
             revisions: Revisions::default(),
             textless: Revisions::default(),
             tracked_since: None,
+            backfilling: BTreeSet::new(),
             changes: Vec::new(),
             erasures: Vec::new(),
             files: Files::default(),
@@ -293,7 +302,8 @@ impl ChatState {
             if let Field::ExistingName(kind, _, name) | Field::NewName(kind, _, name) = field {
                 *name = match name {
                     NameRef::ByName(name) => self.canonical_name(kind, name).into(),
-                    NameRef::ById(0) => continue,
+                    // The index of a request is 0. Its ids are of deleted accounts, which no name would find again.
+                    NameRef::ById(id) if *id == 0 || index == 0 => continue,
                     _ => self.names(kind).name(name.id(index)).into(),
                 };
             }
@@ -338,6 +348,11 @@ impl ChatState {
         self.accounts.password(self.users.find(user)?)
     }
 
+    /// Whether nobody can speak under that name without proving it.
+    pub fn is_protected(&self, user: &Name) -> bool {
+        self.users.find(user).is_some_and(|user| self.accounts.is_protected(user))
+    }
+
     /// Whether the user has an account with which to prove the name.
     pub fn has_account(&self, user: &Name) -> bool {
         self.users.find(user).is_some_and(|user| self.accounts.has(user))
@@ -358,7 +373,7 @@ impl ChatState {
 
     /// Whether only a token or single sign-on proves that account.
     pub fn is_without_password(&self, user: Index) -> bool {
-        self.accounts.is_without_password(user)
+        self.accounts.state(user) == Some(&AccountState::Passwordless)
     }
 
     /// The name of the account that belongs to an identity of single sign-on.
@@ -435,7 +450,11 @@ impl ChatState {
             version <= CLUSTER_VERSION,
             "the log needs cluster version {version}, and this build supports {CLUSTER_VERSION} at most"
         );
+        let had_inheritance = self.has_inheritance();
         self.cluster_version = self.cluster_version.max(version);
+        if self.has_inheritance() && !had_inheritance {
+            self.begin_inheritance();
+        }
         if version >= 2 {
             self.tracked_since.get_or_insert(self.last_applied + 1);
         }

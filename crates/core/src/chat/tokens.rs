@@ -98,6 +98,11 @@ impl Tokens {
         self.by_id.values().filter(|token| is_meant(token)).count()
     }
 
+    /// Whether any hook posts under this account.
+    pub(super) fn is_used_by(&self, user: Index) -> bool {
+        self.hooks.iter().any(|(_, of, _)| *of == user)
+    }
+
     /// Whether a hook of this account posts to the channel.
     pub(super) fn has_hook(&self, channel: Index, user: Index) -> bool {
         self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().is_some()
@@ -151,7 +156,10 @@ impl ChatState {
                     self.replace_topics_of(token.user, self.last_applied + 1);
                     self.note(Change::Person { user: token.user });
                 }
-                Purpose::Hook(channel) => _ = self.tokens.hooks.remove(&(channel, token.user, id)),
+                Purpose::Hook(channel) => {
+                    self.tokens.hooks.remove(&(channel, token.user, id));
+                    self.free_name_of_hooks(token.user);
+                }
             }
         }
     }

@@ -125,6 +125,10 @@ impl PrivateTopics {
         self.topic_set_at.insert(of, index);
     }
 
+    pub(super) fn make_public(&mut self, of: ConversationId) {
+        self.topic_set_at.remove(&of);
+    }
+
     pub(super) fn drop_notices(&mut self, of: ConversationId) {
         self.notices.retain(|notice| notice.of != of);
     }
@@ -149,7 +153,7 @@ impl PrivateTopics {
 }
 
 impl ChatState {
-    /// Whether the chat has ever had a password or a private channel. Each gets a secret topic, and none is ever removed.
+    /// Whether the chat has ever had a password or a private channel. Each gets a secret topic, which it keeps.
     pub fn has_had_private_data(&self) -> bool {
         !self.private_topics.topic_set_at.is_empty()
     }

@@ -45,7 +45,8 @@ impl Hash for Name {
 pub enum NameRef {
     /// In requests, and in what users are shown.
     ByName(Name),
-    /// In the log; [`NameRef::NONE`] if the name was unused when the entry was appended.
+    /// In the log; [`NameRef::NONE`] if the name was unused when the entry was appended. A request has one only for a deleted
+    /// account, and never from its client.
     ById(Index),
     /// A new name. The index of the entry that holds it becomes its id.
     New(Text),
@@ -96,6 +97,16 @@ impl From<&str> for NameRef {
 impl Name {
     /// Shown in place of the name of a deleted account. No user can take it.
     pub const DELETED_USER: &str = "(conta apagada)";
+
+    /// Stands for one deleted account, where the placeholder would not say which. No name has a colon.
+    pub fn deleted_handle(user: Index) -> String {
+        format!("{}:{user}", Self::DELETED_USER)
+    }
+
+    /// The id in such a handle; `None` for any other text.
+    pub fn id_in_handle(text: &str) -> Option<Index> {
+        text.strip_prefix(Self::DELETED_USER)?.strip_prefix(':')?.parse().ok()
+    }
 
     pub(crate) fn to_text(&self, salt: Salt) -> Text {
         let Self { display, key } = self;

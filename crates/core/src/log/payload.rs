@@ -117,8 +117,11 @@ impl Payload {
     /// The cluster version that it needs. It is not appended until all voters support that version, because
     /// an older build could not even read it.
     pub fn required_version(&self) -> u32 {
-        let is_new = matches!(self, Self::Restore(_) | Self::Purge { .. } | Self::Files(_) | Self::Expire(_));
-        let own = if is_new { 2 } else { 0 };
+        let own = match self {
+            Self::Expire(expiry) if expiry.account.is_some() => 3,
+            Self::Restore(_) | Self::Purge { .. } | Self::Files(_) | Self::Expire(_) => 2,
+            _ => 0,
+        };
         self.operation().map_or(0, |operation| operation.handler().since_version()).max(own)
     }
 

@@ -2,6 +2,7 @@
 
 mod channels;
 mod files;
+mod inheritance;
 mod live;
 mod notifications;
 mod paging;
@@ -20,7 +21,11 @@ use serde_json::{Value, json};
 
 /// Everybody has a password. Ana owns `geral`, which Bia and Caio have joined, and the private `cofre`, in which Bia is.
 fn team() -> MemoryChat {
-    let mut chat = MemoryChat::new(TIME);
+    team_of_version(papo_core::chat::CLUSTER_VERSION)
+}
+
+fn team_of_version(cluster_version: u32) -> MemoryChat {
+    let mut chat = MemoryChat::of_version(cluster_version, TIME);
     for user in USERS {
         chat.must(user, "login", json!({"hash": "$argon2id$"}));
     }

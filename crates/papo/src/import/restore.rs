@@ -3,6 +3,7 @@
 //! First all names are reserved, so that nobody can register one while its private data arrives. Then the operations are
 //! applied again. Messages are sent many at a time, and everything else in the order of the log.
 
+mod deleted;
 mod survey;
 #[cfg(test)]
 mod tests;
@@ -28,6 +29,7 @@ use super::source::Source;
 use super::{Scope, Tally, stopped};
 use crate::ask::Chat;
 use crate::stage::Stage;
+use deleted::DeletedAccounts;
 use survey::{Party, PartyId, Survey};
 use uploads::Uploads;
 
@@ -54,6 +56,7 @@ pub(super) struct Restore<'a> {
     has_ids: bool,
     records: u64,
     survey: Survey,
+    deleted: DeletedAccounts,
     /// What became of the files.
     files: Option<String>,
     /// Whether it has brought an age at which messages are erased.
@@ -79,7 +82,8 @@ impl<'a> Restore<'a> {
                 clashes.join("\n")
             )));
         }
-        Ok(Self { source, sender, has_ids, records, survey, files: None, has_retention: false })
+        let deleted = DeletedAccounts::default();
+        Ok(Self { source, sender, has_ids, records, survey, deleted, files: None, has_retention: false })
     }
 
     /// Whether the backup has something that the chat lacks, and whether any of that is private.
@@ -147,6 +151,7 @@ impl<'a> Restore<'a> {
         let (mut group, last) = (Vec::new(), self.sender.known.last);
         for mut waiting in unresolved {
             let place = waiting.place;
+            self.deleted.name_in(&mut waiting.import.operation, &self.survey, chat)?;
             if self.survey.resolve_references(&mut waiting.import.operation)? {
                 group.push(waiting);
             } else {
@@ -221,7 +226,8 @@ impl<'a> Restore<'a> {
         let (parties, id) = (&self.survey.parties, Id::of_saved(&saved));
         let Saved { place, mut old, index, provenance, .. } = saved;
         let is_lifted = matches!(old.operation, Operation::Ban(Ban { channel: None, .. }))
-            && parties[&named[0]].expelled_at != Some(index);
+            && parties[&named[0]].expelled_at != Some(index)
+            && !provenance.as_ref().is_some_and(|provenance| provenance.binding);
         if is_lifted || self.survey.outdated.contains(&index) || self.survey.is_void(&old.operation) {
             return None;
         }
@@ -229,7 +235,11 @@ impl<'a> Restore<'a> {
         let is_gone = |id: &PartyId| id.0 == NameKind::Channel && parties[id].has_deletion;
         for ((_, name), id) in old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(&named)
         {
-            *name = if is_gone(id) { NameRef::NONE } else { parties[id].name.clone().into() };
+            *name = match &parties[id] {
+                _ if is_gone(id) => NameRef::NONE,
+                party if party.is_gone_at(index) => NameRef::ById(id.1),
+                party => party.name.clone().into(),
+            };
         }
         match &mut old.operation {
             Operation::SaveMarkers(batch) => batch.markers.retain(|it| it.channel != Some(NameRef::NONE)),

@@ -94,7 +94,9 @@ impl<B> ClientRequests<B> {
             Purpose::Upload(token) => self.chunk_is_put(now, replica, token, result.is_ok()),
             Purpose::Download { token, skip } => {
                 self.files.bucket_reads -= 1;
-                self.chunk_is_got(now, replica, token, skip, result.ok())
+                self.after_read(now, replica, token, |requests, replica| {
+                    requests.chunk_is_got(now, replica, token, skip, result.ok())
+                })
             }
             Purpose::Sweep(file, entry) => {
                 self.swept(now, replica, (file, entry), result.is_ok());

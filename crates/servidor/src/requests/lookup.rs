@@ -127,7 +127,6 @@ pub(super) enum Found {
 #[derive(Debug)]
 pub(super) enum Material {
     Page {
-        timeline: Timeline,
         page: TimelinePage,
         asked: PageRange,
     },
@@ -149,9 +148,8 @@ impl Lookup {
         let reply = move |found| done(ReadDone { token, is_search, found });
         match self.read {
             Read::Page { query, asked } => {
-                let timeline = query.timeline;
                 views.page(query, move |found| {
-                    reply(found.map(|page| Found::Answer(Material::Page { timeline, page, asked })));
+                    reply(found.map(|page| Found::Answer(Material::Page { page, asked })));
                 });
             }
             Read::Since { query, applied, topics } => views.since(query, move |found| {

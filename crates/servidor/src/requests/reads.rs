@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use papo_access::{Step, find_mentions};
 use papo_core::chat::query::{Asker, Plan};
-use papo_core::chat::{Outcome, Refusal, Timeline};
+use papo_core::chat::{Outcome, Refusal};
 use papo_core::clock::Now;
 use papo_core::log::Entry;
 use papo_core::replica::{self, ClientRequest, Input, Replica, RequestToken};
@@ -201,8 +201,9 @@ impl<B> ClientRequests<B> {
             self.metrics.answered(request.service(), "elsewhere");
             return self.elsewhere(now, replica, origin, request.service(), false);
         }
-        let deadline = self.pending.get(&token)?.deadline;
-        queue.add(deadline, Lookup { token, read });
+        let pending = self.pending.get_mut(&token)?;
+        pending.planned_at = replica.chat().last_applied();
+        queue.add(pending.deadline, Lookup { token, read });
         None
     }
 
@@ -233,7 +234,13 @@ impl<B> ClientRequests<B> {
     /// Continues a request whose job is finished.
     pub fn job_done(&mut self, now: Now, replica: &mut Replica, done: JobDone) -> Option<Outgoing<B>> {
         match done {
-            JobDone::Read(done) => self.read_done(now, replica, done),
+            JobDone::Read(done) => {
+                let queue = if done.is_search { &mut self.searches } else { &mut self.reads };
+                queue.finished();
+                self.after_read(now, replica, done.token, |requests, replica| {
+                    requests.read_done(now, replica, done)
+                })
+            }
             JobDone::Hash(done) => self.hashed(now, replica, done),
         }
     }
@@ -265,9 +272,26 @@ impl<B> ClientRequests<B> {
         self.reads.is_empty() && self.searches.is_empty() && self.passwords.is_empty() && self.files.is_idle()
     }
 
+    /// **Checks access once more after a read from the disk or the bucket**, and then lets `finish` use what was read.
+    ///
+    /// If the asker has lost anything meanwhile, the request begins again instead. So no query needs such a check of its own.
+    pub(super) fn after_read(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        token: RequestToken,
+        finish: impl FnOnce(&mut Self, &mut Replica) -> Option<Outgoing<B>>,
+    ) -> Option<Outgoing<B>> {
+        if let Some(Pending { request, planned_at, .. }) = self.pending.get_mut(&token)
+            && request.may_have_lost_access(replica.chat(), replica.agreed_time(now), *planned_at)
+        {
+            request.authenticated_user = None;
+            return self.readable(now, replica, token);
+        }
+        finish(self, replica)
+    }
+
     fn read_done(&mut self, now: Now, replica: &mut Replica, done: ReadDone) -> Option<Outgoing<B>> {
-        let queue = if done.is_search { &mut self.searches } else { &mut self.reads };
-        queue.finished();
         let found = match done.found {
             Ok(Found::Target(entry, limits)) => {
                 return self.authorize(now, replica, done.token, entry.as_deref(), limits);
@@ -290,22 +314,10 @@ impl<B> ClientRequests<B> {
             Err(error) => Err(error),
         };
         let pending = self.pending.remove(&done.token)?;
-        // The first password may have been set while the disk was read.
-        if pending.request.lacks_key(replica.chat()) {
-            return Some(self.ask_for_key(now, replica, pending.origin, &pending.request));
-        }
         let service = pending.request.service();
         let chat = replica.chat();
         let (answer, index) = match found {
-            // It was deleted while the disk was read, and its texts may not be erased yet.
-            Ok(Material::Page { timeline: Timeline::Channel(channel), .. })
-                if chat.is_deleted_channel(channel) =>
-            {
-                (Err(Failure::new(service, Refusal::NoSuchChannel.into())), chat.last_applied())
-            }
-            Ok(Material::Page { page, asked, .. }) => {
-                (Ok(answers::history(chat, &page, asked)), page.applied)
-            }
+            Ok(Material::Page { page, asked }) => (Ok(answers::history(chat, &page, asked)), page.applied),
             Ok(Material::Since { since, applied, topics }) => {
                 (Ok(answers::sync(chat, &since, applied, topics)), applied)
             }

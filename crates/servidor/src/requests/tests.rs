@@ -1,3 +1,5 @@
+mod lost_access;
+
 use std::sync::mpsc;
 
 use papo_service::Metrics as Registry;

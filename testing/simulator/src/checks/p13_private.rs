@@ -32,7 +32,7 @@ pub fn signalled(chat: &ChatState, topic: &ConversationTopic) -> Check {
 fn is_private(chat: &ChatState, topic: &ConversationTopic) -> bool {
     let Ok(name) = names::refer(topic.of.name()) else { return false };
     match topic.of {
-        ConversationName::User(_) => chat.password(&name).is_some(),
+        ConversationName::User(_) => chat.is_protected(&name),
         ConversationName::Channel(_) => {
             chat.id_of(NameKind::Channel, &name).is_some_and(|channel| !chat.may_read(None, channel))
         }

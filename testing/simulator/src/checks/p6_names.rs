@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use papo_core::chat::operation::Field;
 use papo_core::chat::{Operation, Outcome, Record};
-use papo_core::log::{Index, NameKind};
+use papo_core::log::{Index, Name, NameKind};
 use papo_wire::names;
 
 use super::{Check, broken};
@@ -58,6 +58,14 @@ impl Names {
             self.aliases.remove(channel).unwrap_or_default().iter().map(String::as_str).chain([channel])
         {
             self.winners.remove(&(NameKind::Channel, names::key(name)));
+        }
+    }
+
+    /// Frees the names of hooks for which `has_ended` holds.
+    pub fn give_back_ended_hooks(&mut self, has_ended: impl Fn(&Name) -> bool) {
+        for key in self.of_hooks.extract_if(|key| has_ended(&Name { display: key.clone(), key: key.clone() }))
+        {
+            self.winners.remove(&(NameKind::User, key));
         }
     }
 

@@ -1,6 +1,6 @@
-//! P12 for retention: nothing is erased before it has reached its age.
+//! P12 for retention: nothing is erased before it has reached its age, except between two deleted accounts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,9 +11,13 @@ use papo_core::log::{Entry, Index, NameRef, Payload};
 use super::p3_convergence::at;
 use super::{Check, broken};
 
-/// The days that were last set for each channel, and for the whole chat. This does not ask the core.
+/// What lets messages expire. This does not ask the core.
 #[derive(Clone, Debug, Default)]
-pub struct Ages(BTreeMap<Option<Index>, u32>);
+pub struct Ages {
+    /// The days that were last set for each channel, and for the whole chat.
+    days: BTreeMap<Option<Index>, u32>,
+    deleted_accounts: BTreeSet<Index>,
+}
 
 impl Ages {
     /// Records an entry that took effect. `log` holds the entries before it.
@@ -23,14 +27,19 @@ impl Ages {
     pub fn accepted(&mut self, entry: &Entry, log: &[Arc<Entry>]) -> Check {
         match &entry.payload {
             Payload::Chat(Operation::SetRetention(setting)) => {
-                self.0.insert(channel_of(entry), setting.days);
+                self.days.insert(channel_of(entry), setting.days);
+            }
+            Payload::Chat(Operation::DeleteAccount(deletion)) => {
+                self.deleted_accounts.insert(id_in(entry, deletion.user.as_ref().unwrap_or(&entry.author)));
             }
             Payload::Expire(expiry) => {
                 for erased in expiry.entries().map(|index| &log[at(index)]) {
-                    let ages = [None, channel_of(erased)].map(|of| self.0.get(&of).copied().unwrap_or(0));
+                    let ages = [None, channel_of(erased)].map(|of| self.days.get(&of).copied().unwrap_or(0));
                     let has_reached =
                         |days: u32| erased.time.plus(Duration::from_hours(24) * days) < entry.time;
-                    if !ages.into_iter().any(|days| days > 0 && has_reached(days)) {
+                    if !ages.into_iter().any(|days| days > 0 && has_reached(days))
+                        && !self.is_between_deleted(erased)
+                    {
                         return broken(
                             "P12 erased",
                             format!("{} erased {} too early", entry.index, erased.index),
@@ -42,6 +51,16 @@ impl Ages {
         }
         Ok(())
     }
+
+    fn is_between_deleted(&self, entry: &Entry) -> bool {
+        let conversation = entry.payload.operation().and_then(|operation| operation.handler().conversation());
+        let is_deleted = |user| self.deleted_accounts.contains(&id_in(entry, user));
+        matches!(conversation, Some(ConversationRef::User(other)) if is_deleted(other) && is_deleted(&entry.author))
+    }
+}
+
+const fn id_in(entry: &Entry, name: &NameRef) -> Index {
+    if let NameRef::ById(id) = name { *id } else { entry.index }
 }
 
 fn channel_of(entry: &Entry) -> Option<Index> {

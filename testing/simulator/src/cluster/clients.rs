@@ -63,6 +63,8 @@ pub struct Client {
     pub wordy: usize,
     /// Whether it uploads files.
     pub has_files: bool,
+    /// Whether half of its requests are about coming and going.
+    pub departs: bool,
     /// The share of its requests that it gives up after a few attempts.
     pub fickle: f64,
     /// The probes that it sends before anything else.
@@ -85,6 +87,7 @@ impl Client {
             request: None,
             wordy: 0,
             has_files: false,
+            departs: false,
             fickle: 0.1,
             probes: VecDeque::new(),
             commands: VecDeque::new(),
@@ -130,8 +133,12 @@ impl Client {
         let message = format!("message {} {}", self.counter, "o".repeat(self.wordy));
         let author =
             Author { name: &self.name, users: &USERS, channels: &CHANNELS, has_files: self.has_files };
-        let mut write =
-            write_request(&self.name, &format!("r{}", self.counter), author.draw(rng, log, &message));
+        let (name, operation) = if self.departs && rng.bool() {
+            author.draw_departure(rng, log, &message)
+        } else {
+            (author.name, author.draw(rng, log, &message))
+        };
+        let mut write = write_request(name, &format!("r{}", self.counter), operation);
         if !authorize(&mut write, log, salt(self.counter)) {
             return self.write(rng, log);
         }
@@ -151,7 +158,7 @@ fn authorize(write: &mut WriteRequest, log: &ReferenceLog, salt: Salt) -> bool {
     handler.use_random(salt);
     let Some(target) = handler.target_entry() else { return true };
     let said = log.messages().rev().find(|said| said.record.index == target);
-    let record = said.and_then(|_| log.chat.record(&log.entries()[at(target)]));
+    let record = said.and_then(|_| log.chat.target(&log.entries()[at(target)]));
     record.is_some_and(|record| handler.authorize(&log.chat, author, &record).is_ok())
 }
 

@@ -16,7 +16,7 @@ pub(super) struct Author<'a> {
     pub(super) has_files: bool,
 }
 
-impl Author<'_> {
+impl<'a> Author<'a> {
     /// Returns a random operation with this text. Most often it is a message, or about a recent one.
     pub(super) fn draw(&self, rng: &mut fastrand::Rng, log: &ReferenceLog, text: &str) -> Operation {
         if self.has_files && rng.bool() {
@@ -66,13 +66,46 @@ impl Author<'_> {
         Operation::read(service, keys).expect("its keys are among these").expect("it is in the list")
     }
 
-    /// Returns one of the last messages that were written, even if it is deleted by now.
-    pub(super) fn recent_message<'a>(
+    /// Returns an operation that makes somebody go, or gives them something to leave behind. Its author is this one, or an
+    /// operator, who has no name.
+    pub(super) fn draw_departure(
         &self,
         rng: &mut fastrand::Rng,
-        log: &'a ReferenceLog,
+        log: &ReferenceLog,
+        text: &str,
+    ) -> (&'a str, Operation) {
+        let mut pick = |names: &[&'a str]| names[rng.usize(..names.len())];
+        let [user, other] = [(); 2].map(|()| pick(self.users));
+        let channel = pick(self.channels);
+        let joined =
+            names::refer(self.name).map(|name| log.chat.joined(&name).map(|(_, it)| it).collect::<Vec<_>>());
+        let joined = rng.choice(joined.unwrap_or_default()).unwrap_or(channel);
+        let (service, keys) = match rng.u8(..24) {
+            _ if names::refer(self.name).is_ok_and(|name| !log.chat.has_account(&name)) => {
+                ("login", json!({"hash": "$argon2id$"}))
+            }
+            0..3 => ("channel", json!({"channel": channel, "private": rng.u8(..4) > 0})),
+            3..8 => ("invite", json!({"channel": joined, "user": user})),
+            8 | 9 => ("publish", json!({"channel": joined, "message": text})),
+            10 | 11 => ("message", json!({"dst": user, "message": text})),
+            12 => ("group", json!({"users": [user, other]})),
+            13 => ("transfer", json!({"channel": joined, "user": user})),
+            14..17 => ("leave", json!({"channel": joined})),
+            17..20 => ("remove", json!({"user": user})),
+            20 | 21 => ("forget", json!({"user": self.name})),
+            _ => ("role", json!({"user": user, "admin": rng.u8(..3) > 0})),
+        };
+        let operation = Operation::read(service, keys).expect("its keys").expect("it is in the list");
+        (if service == "role" { "" } else { self.name }, operation)
+    }
+
+    /// Returns one of the last messages that were written, even if it is deleted by now.
+    pub(super) fn recent_message<'log>(
+        &self,
+        rng: &mut fastrand::Rng,
+        log: &'log ReferenceLog,
         is_own: bool,
-    ) -> Option<&'a Record> {
+    ) -> Option<&'log Record> {
         let is_near = |record: &&Record| {
             let to = record.conversation().expect("it was delivered");
             let is_ours = [self.users, self.channels].concat().contains(&to.name());

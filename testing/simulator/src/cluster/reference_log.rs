@@ -10,6 +10,7 @@ use papo_core::chat::{
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Entry, Epoch, ErasableData, Index, Name, NameRef, Payload, RequestId};
 use papo_core::voters::{ServerId, VoterHistory, VoterSet};
+use papo_fuzz::Orphans;
 
 use crate::checks::agreement::Agreement;
 use crate::checks::files::Files;
@@ -22,7 +23,7 @@ use crate::checks::p8_delivery::Deliveries;
 use crate::checks::p10_refusal::Refusals;
 use crate::checks::p12_erased::Erased;
 use crate::checks::retention::Ages;
-use crate::checks::{p9_clock, p11_growth, p13_private, require};
+use crate::checks::{broken, p9_clock, p11_growth, p13_private, require};
 
 /// The one log, and the checkers of the promises about it.
 #[derive(Debug, Default)]
@@ -38,6 +39,7 @@ pub struct ReferenceLog {
     agreement: Agreement,
     erased: Erased,
     ages: Ages,
+    orphans: Orphans,
     /// The files, and what became of them.
     pub files: Files,
     /// The order of what pages have shown.
@@ -73,6 +75,7 @@ impl ReferenceLog {
         self.append_voters(entry);
         // Applying the entry may erase the name.
         let told = self.chat.record(entry).map(|record| record.operation);
+        self.names.give_back_ended_hooks(|name| !self.chat.has_account(name));
         let applied = self.chat.apply(entry);
         self.log.extend(entry, self.chat.digest());
         if let Some(key) = applied.key {
@@ -83,6 +86,7 @@ impl ReferenceLog {
         }
         if applied.retry_of.is_none() && applied.outcome == Outcome::Done {
             require(self.ages.accepted(entry, self.log.entries()));
+            self.check_orphans(entry);
         }
         self.note_files(entry, applied.retry_of.is_none() && applied.outcome == Outcome::Done);
         if applied.view_update.is_some()
@@ -108,6 +112,21 @@ impl ReferenceLog {
             require(self.deliveries.applied(*delivery));
         }
         applied.outcome
+    }
+
+    fn check_orphans(&mut self, entry: &Entry) {
+        self.orphans.accepted(entry);
+        // A first login takes nothing from anybody, and floods have thousands.
+        let is_new_name = matches!(
+            (&entry.author, entry.payload.operation()),
+            (NameRef::New(_), Some(Operation::Login(_)))
+        );
+        if self.chat.cluster_version() >= 3
+            && !is_new_name
+            && let Some(orphan) = self.orphans.find(&self.chat)
+        {
+            require(broken("nothing is orphaned", format!("after {}, {orphan}", entry.index)));
+        }
     }
 
     /// Records what an entry does to files. One that took no effect must not keep a name or bytes.

@@ -426,6 +426,8 @@ impl Cluster {
                 Operation::TransferChannel(_) => Happening::Transferred,
                 Operation::DeleteChannel(_) => Happening::ChannelDeleted,
                 Operation::CreateGroup(_) => Happening::Grouped,
+                Operation::Ban(ban) if ban.channel.is_none() => Happening::Expelled,
+                Operation::DeleteAccount(_) => Happening::AccountDeleted,
                 Operation::SaveMarkers(_) => Happening::MarkersSaved,
                 Operation::UploadChunk(chunk) if chunk.offset > 0 => Happening::LaterChunk,
                 _ if operation.extensions().is_some_and(|it| !it.files.is_empty()) => Happening::FileSent,

@@ -10,6 +10,8 @@ const FLOODS: u64 = 0xF100_D000;
 const CUTS: u64 = 0xC075_0000;
 /// Mixed into the seed for files, for the same reason. One plan in three has them.
 const FILES: u64 = 0xF11E_5000;
+/// Mixed into the seed for departures, for the same reason. One plan in four has them.
+const DEPARTURES: u64 = 0xDE9A_0000;
 /// Errors of a wrong clock, in milliseconds: about 76 years ahead, and about 32 years behind.
 const LIES: [i64; 2] = [2_400_000_000_000, -1_000_000_000_000];
 
@@ -33,6 +35,7 @@ pub(super) fn plan(seed: u64) -> Plan {
         services: None,
         limit: None,
         files: fastrand::Rng::with_seed(seed ^ FILES).u8(..3) == 0,
+        departures: fastrand::Rng::with_seed(seed ^ DEPARTURES).u8(..4) == 0,
         chaos,
         faults: faults(rng, count, chaos, grows),
         healing,

@@ -35,6 +35,9 @@ pub struct Plan {
     /// kept plans still lead to what they once found.
     #[serde(default)]
     pub files: bool,
+    /// Whether clients often leave channels, expel each other and delete their accounts. Like `files`, it changes no other plan.
+    #[serde(default)]
+    pub departures: bool,
     /// When the chaos ends.
     pub chaos: u64,
     /// The faults, ordered by time.

@@ -67,7 +67,7 @@ impl Run {
             let think = us(client.think);
             cluster.add_clients(1, client.requests, think / 2..think * 2);
             let added = cluster.clients.last_mut().expect("it was added");
-            (added.wordy, added.has_files) = (client.wordy, plan.files);
+            (added.wordy, added.has_files, added.departs) = (client.wordy, plan.files, plan.departures);
         }
         if let Some(services) = &plan.services {
             cluster.surround(services, plan.files, plan.seed);
@@ -98,9 +98,10 @@ impl Run {
         let what = "every client has its answer, and all servidores have applied the same log";
         self.cluster.until(what, RECOVERY, |cluster| cluster.clients_are_done() && cluster.is_settled());
         if self.plan.services.is_some() {
-            let what = "the texts of all deleted channels are erased";
+            let what = "the texts of all deleted channels, and those between deleted accounts, are erased";
             self.cluster.until(what, RECOVERY, |cluster| {
-                cluster.reference_log.chat.channel_to_purge().is_none() && cluster.is_settled()
+                let chat = &cluster.reference_log.chat;
+                chat.channel_to_purge().or(chat.account_to_sweep()).is_none() && cluster.is_settled()
             });
         }
         for node in (0..self.cluster.nodes.len()).filter(|node| self.cluster.nodes[*node].runs()) {

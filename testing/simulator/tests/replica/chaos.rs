@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use papo_simulator::campaign::{self, Findings, Progress};
 use papo_simulator::coverage::{Coverage, Happening};
-use papo_simulator::plan::{Plan, ServicesPlan};
+use papo_simulator::plan::{ClientPlan, Plan, ServicesPlan};
 use papo_simulator::regressions;
 use papo_simulator::run::verdict;
 use papo_simulator::shrink::shrink;
@@ -58,12 +58,29 @@ fn all_promises_hold_among_people_who_share_files() {
     holds_among_busy_people(true, &wanted);
 }
 
+#[test]
+fn nothing_is_orphaned_among_people_who_come_and_go() {
+    holds_often(&[Happening::Expelled, Happening::AccountDeleted], |seed| {
+        let clients = vec![ClientPlan { requests: 120, think: 5_000, wordy: 0 }; 5];
+        // Servidores erase by themselves only where they run with their services.
+        let services = ServicesPlan { people: 1, requests: 5, think: 5_000, wordy: 0, strict: false };
+        Plan { clients, services: Some(services), departures: true, ..Plan::drawn(seed) }
+    });
+}
+
 fn holds_among_busy_people(files: bool, wanted: &[Happening]) {
-    let (seeds, mut coverage) = (seeds(6), Coverage::default());
-    for seed in 0..seeds {
+    holds_often(wanted, |seed| {
         let services =
             ServicesPlan { people: 3, requests: 250, think: 5_000, wordy: 0, strict: seed % 2 == 0 };
-        let plan = Plan { clients: Vec::new(), services: Some(services), files, ..Plan::drawn(seed) };
+        Plan { clients: Vec::new(), services: Some(services), files, ..Plan::drawn(seed) }
+    });
+}
+
+/// Runs a few plans, in which each of `wanted` must happen several times.
+fn holds_often(wanted: &[Happening], plan: impl Fn(u64) -> Plan) {
+    let (seeds, mut coverage) = (seeds(6), Coverage::default());
+    for seed in 0..seeds {
+        let plan = plan(seed);
         match verdict(&plan, false) {
             Ok(happened) => coverage.merge(&happened),
             Err(broken) => panic!(

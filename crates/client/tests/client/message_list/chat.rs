@@ -48,7 +48,7 @@ impl Chat {
     pub(super) fn write(&mut self, user: &str, operation: impl Into<Operation>) -> Option<Arc<Record>> {
         let (user, mut operation) = (name(user), operation.into());
         if let Some(target) = operation.handler().target_entry() {
-            let target = self.state.record(&self.tables.entry(target)?)?;
+            let target = self.state.target(&self.tables.entry(target)?)?;
             operation.handler_mut().authorize(&self.state, &user, &target).ok()?;
         }
         self.append(Some(&user), operation.into())

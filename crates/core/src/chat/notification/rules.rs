@@ -98,7 +98,7 @@ pub(super) fn notifications(
             title.insert_str(0, "bot: ");
         }
         let route = match conversation {
-            ConversationId::User(other) => Route::Private(chat.users.display(other).to_owned()),
+            ConversationId::User(other) => Route::Private(chat.partner_name(other)),
             ConversationId::Channel(channel) => {
                 let name = chat.channels.display(channel);
                 let place = match chat.channel_access.get(&channel).and_then(|access| access.group.as_ref()) {

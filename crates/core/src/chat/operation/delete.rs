@@ -2,13 +2,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester, target};
-use crate::chat::names::Names;
 use crate::chat::views::Change;
-use crate::chat::{ChatState, Record, Refusal};
+use crate::chat::{ChatState, ConversationId, Record, Refusal};
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef};
 
-/// Deletes a message: the author's own, or any in a channel that the author moderates. Its text and files
-/// are erased from every disk. Users still see that there was a message.
+/// Deletes a message: the author's own, any in a channel that the author moderates, or that of an expelled or deleted account
+/// in a group or a private conversation. Its text and files are erased from every disk. Users still see that there was a message.
 ///
 /// Deleting it twice is allowed, except for a reply: clients count the deletions in a thread.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -18,7 +17,7 @@ pub struct DeleteMessage {
     /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub channel: Option<NameRef>,
-    /// The recipient of a private message. Set by the servidor; a client's value is ignored.
+    /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub dst: Option<NameRef>,
     /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
@@ -60,21 +59,21 @@ impl OperationHandler for DeleteMessage {
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
-        let conversation = entry.operation.text().and(entry.operation.handler().conversation());
-        let (channel, dst) = match conversation.ok_or(Refusal::NoSuchMessage)? {
-            ConversationRef::Channel(channel) => (Some(channel.clone()), None),
-            ConversationRef::User(user) => (None, Some(user.clone())),
+        let is_own = target::is_author(chat, author, entry);
+        let (channel, dst) = match entry.operation.text().and(entry.operation.handler().conversation()) {
+            // Authors can delete even where they can no longer read.
+            Some(ConversationRef::Channel(channel)) if is_own => (Some(channel.clone()), None),
+            _ => target::locate(chat, author, entry)?,
         };
-        if chat.user(author) != Some(&entry.from) {
-            let user = chat.id_of(NameKind::User, author).unwrap_or(0);
-            let channel = channel.as_ref().and_then(NameRef::name);
-            // A message that the author may not read is answered as if it did not exist.
-            let channel = channel
-                .and_then(|channel| chat.id_of(NameKind::Channel, channel))
-                .filter(|channel| chat.may_read(Some(user), *channel))
-                .ok_or(Refusal::NoSuchMessage)?;
-            if !chat.may_moderate(user, channel) {
-                return Err(Refusal::Denied);
+        if !is_own {
+            let id = |kind, name: &NameRef| name.name().and_then(|name| chat.id_of(kind, name)).unwrap_or(0);
+            let writer = id(NameKind::User, &entry.from.as_str().into());
+            let place = channel.as_ref().map(|channel| id(NameKind::Channel, channel));
+            let conversation = place.map_or(ConversationId::User(writer), ConversationId::Channel);
+            let moderates = |channel| chat.may_moderate(chat.users.find(author).unwrap_or(0), channel);
+            let inherits = chat.inherits_messages(conversation) && !chat.is_active(writer);
+            if !inherits && !place.is_some_and(moderates) {
+                return Err(if place.is_some() { Refusal::Denied } else { Refusal::NoSuchMessage });
             }
         }
         (self.channel, self.dst, self.thread) = (channel, dst, entry.thread());
@@ -86,11 +85,10 @@ impl OperationHandler for DeleteMessage {
     }
 
     fn apply(&self, chat: &mut ChatState, _: ApplyContext) -> Result<(), Refusal> {
-        let is_there = |names: &Names, name: &Option<NameRef>| {
-            name.as_ref().map_or(Ok(()), |name| names.require(name, Refusal::NoSuchMessage))
-        };
-        is_there(&chat.channels, &self.channel)?;
-        is_there(&chat.users, &self.dst)?;
+        self.channel.iter().try_for_each(|channel| chat.channels.require(channel, Refusal::NoSuchMessage))?;
+        if self.dst.as_ref().is_some_and(|dst| !chat.is_partner(dst.id(0))) {
+            return Err(Refusal::NoSuchMessage);
+        }
         if self.thread.is_some() {
             target::require_present(chat, self.target)?;
         }

@@ -3,14 +3,14 @@ use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::tokens::Purpose;
-use crate::chat::{ChatState, ConversationId, Refusal};
+use crate::chat::{ChatState, ConversationId, Refusal, Timeline};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
 
 /// Deletes a channel. Its names are erased at once, and are free again. Its texts are erased by the entries that follow
 /// ([`Payload::Purge`](crate::log::Payload::Purge)), because only the views know where they are.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteChannel {
-    /// The channel, which the author moderates.
+    /// The channel, which the author moderates. Administrators also delete private ones in which no active person is left.
     pub channel: NameRef,
 }
 
@@ -38,13 +38,16 @@ impl OperationHandler for DeleteChannel {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_moderator(context, &self.channel)?;
+        let channel = self.channel.id(context.index);
+        if !chat.may_delete_abandoned(context.author, channel) {
+            chat.require_moderator(context, &self.channel)?;
+        }
         // An import must not delete channels of this chat, and backups hold nothing of deleted ones.
         if context.is_imported {
             return Err(Refusal::Denied);
         }
         for user in chat.members(channel).collect::<Vec<_>>() {
-            chat.channel_members.remove(&(user, channel));
+            chat.memberships.remove(user, channel);
             chat.private_topics.notify(ConversationId::User(user), context.index);
         }
         for name in names_of(chat, channel) {
@@ -52,6 +55,7 @@ impl OperationHandler for DeleteChannel {
         }
         chat.channel_access.remove(&channel);
         chat.subjects.remove(&channel);
+        chat.backfilling.remove(&Timeline::Channel(channel));
         chat.default_channels.remove(&channel);
         chat.retention.remove_channel(channel);
         chat.revoke_tokens(|token| token.purpose == Purpose::Hook(channel));

@@ -75,7 +75,7 @@ impl OperationHandler for EditMessage {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         (self.channel, self.dst) = target::locate(chat, author, entry)?;
         self.thread = entry.thread();
-        if chat.user(author) != Some(&entry.from) {
+        if !target::is_author(chat, author, entry) {
             return Err(Refusal::Denied);
         }
         let is_empty = self.message.is_empty() && entry.files().next().is_none();

@@ -179,8 +179,13 @@ impl Extensions {
             mentions: self.mentions.ids(self.mentions_all),
             is_tracked,
         });
+        let timeline = Timeline::between(author, conversation.id(context.index));
+        if self.reply_to.is_none() && is_tracked {
+            chat.backfilling.remove(&timeline);
+        } else if self.reply_to.is_none() && chat.backfilling.insert(timeline) {
+            chat.note(Change::BackfillBegan);
+        }
         if self.expired && context.is_restored {
-            let timeline = Timeline::between(author, conversation.id(context.index));
             chat.note(Change::Expired { timeline, entries: vec![(context.index, self.reply_to)] });
         }
         Ok(())

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::accounts::AccountState;
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
@@ -9,7 +10,7 @@ use crate::log::{ErasableData, Index, NameKind, NameRef};
 /// Deletes an account: the author's own, that of their bot, or another user's if the author is an administrator.
 ///
 /// The name is erased, and free again. A later user of the name gets a new id and inherits nothing. Messages
-/// stay, under [a placeholder](crate::log::Name::DELETED_USER).
+/// stay, under [a placeholder](crate::log::Name::DELETED_USER). The last administrator must appoint another one first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteAccount {
     /// The user whose account is deleted; the author if absent.
@@ -59,13 +60,13 @@ impl OperationHandler for DeleteAccount {
         if !context.is_restored && (context.is_imported || !is_allowed) {
             return Err(Refusal::Denied);
         }
+        if !context.is_restored && chat.has_inheritance() && chat.accounts.admins().eq([user]) {
+            return Err(Refusal::LastAdmin);
+        }
         for channel in chat.channels_of(user).collect::<Vec<_>>() {
             chat.leave(user, channel, context.index);
             chat.note(Change::Left { user, channel, by: None });
         }
-        // Public channels get no new owner.
-        let owned = chat.channel_access.values_mut().filter(|access| access.owner == user);
-        owned.for_each(|access| access.owner = 0);
         chat.remove_display_name(user);
         chat.end_personal_files(user);
         chat.end_subscriptions(user, None);
@@ -75,8 +76,11 @@ impl OperationHandler for DeleteAccount {
         chat.unclaimed.remove(&user);
         chat.identities.retain(|_, of| *of != user);
         chat.preferences.remove(&user);
-        chat.accounts.remove(user);
+        chat.left_private_at.remove(&user);
+        chat.retention.note_deleted_account(user);
+        chat.accounts.set_state(user, AccountState::Deleted, context.index);
         chat.users.release_name(user);
+        chat.pass_on_all();
         Ok(())
     }
 }

@@ -7,7 +7,7 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::{Name, NameKind, NameRef};
 
 /// Leaves a channel. This is allowed even for a user who has not joined it. A user who leaves a private
-/// channel has to be invited again.
+/// channel has to be invited again. Its last active member can only delete it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Leave {
     /// Must exist and be visible to the author.
@@ -34,6 +34,9 @@ impl OperationHandler for Leave {
         let channel = self.channel.id(context.index);
         if !chat.may_read(Some(context.author), channel) {
             return Err(Refusal::NoSuchChannel);
+        }
+        if !context.is_imported && chat.is_last_member(context.author, channel) {
+            return Err(Refusal::LastInChannel);
         }
         if chat.is_member(context.author, channel) {
             chat.note(Change::Left { user: context.author, channel, by: None });

@@ -58,7 +58,10 @@ impl OperationHandler for Login {
         if self.grant.is_some_and(|grant| !chat.use_invitation(grant, context.is_restored)) {
             return Err(Refusal::InvitationUsed);
         }
-        if !context.is_imported || self.hash.is_some() {
+        let was_removed = chat.is_removed(context.author);
+        // The end of its hooks has undone the reservation of the name.
+        let must_lock = chat.take_name_of_hooks(context.author) && context.is_restored;
+        if !context.is_imported || self.hash.is_some() || must_lock {
             chat.accounts.set_password(context, self.hash.as_ref());
         }
         if self.grant.is_some_and(|grant| grant.is_admin) {
@@ -84,6 +87,9 @@ impl OperationHandler for Login {
             chat.join_default_channels(context.author);
         }
         chat.users.list(context.author);
+        if was_removed || self.grant.is_some_and(|grant| grant.is_admin) {
+            chat.pass_on_all();
+        }
         Ok(())
     }
 

@@ -44,7 +44,7 @@ impl OperationHandler for Logout {
             return Ok(());
         }
         chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
-        chat.accounts.password(context.author).ok_or(Refusal::NoPassword)?;
+        chat.require_protected(context.author)?;
         if self.all {
             chat.accounts.end_all(context);
         } else {

@@ -43,7 +43,7 @@ impl OperationHandler for SetPassword {
             return Err(Refusal::UserExists);
         }
         // The session may have ended after it was checked.
-        let is_disabled = chat.accounts.is_disabled(context.author);
+        let is_disabled = chat.is_removed(context.author);
         // A password would let somebody in whom the provider of single sign-on no longer does.
         if !context.is_restored && (is_disabled || chat.is_without_password(context.author)) {
             return Err(Refusal::Denied);

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::accounts::AccountState;
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, NameKind, NameRef};
@@ -59,7 +60,9 @@ impl OperationHandler for Ban {
             if !is_allowed && !context.is_restored {
                 return Err(Refusal::Denied);
             }
-            chat.accounts.disable(user, context.index);
+            chat.accounts.set_state(user, AccountState::Expelled, context.index);
+            chat.binding_expulsions.extend(chat.has_inheritance().then_some(context.index));
+            chat.pass_on_all();
             chat.replace_topics_of(user, context.index);
             chat.end_subscriptions(user, None);
             chat.revoke_tokens(|token| token.gives_access_to(user));
@@ -67,7 +70,7 @@ impl OperationHandler for Ban {
             return Ok(());
         };
         // Owners cannot be banned, but can leave.
-        let is_owner = chat.channel_access.get(&channel).is_some_and(|access| access.owner == user);
+        let is_owner = chat.owner_of(channel) == Some(user);
         if !context.is_restored && (user == context.author || is_owner) {
             return Err(Refusal::Denied);
         }

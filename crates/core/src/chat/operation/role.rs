@@ -42,7 +42,7 @@ impl OperationHandler for SetRole {
         let role = chat.accounts.role(user);
         match (self.admin, role) {
             _ if context.is_restored => {}
-            (true, _) if chat.accounts.password(user).is_none() => return Err(Refusal::NoPassword),
+            (true, _) if !chat.accounts.is_protected(user) => return Err(Refusal::NoPassword),
             (true, _) if chat.is_removed(user) || chat.is_bot(user) => return Err(Refusal::Denied),
             // Even the last administrator: an operator can appoint another.
             _ if is_operator => {}
@@ -66,6 +66,7 @@ impl ChatState {
         } else if !self.accounts.is_admin(user) {
             self.accounts.set_role(user, Role::Admin);
         }
+        self.pass_on_all();
         self.note(Change::Person { user });
     }
 }

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
-use crate::chat::accounts::Role;
+use crate::chat::accounts::{AccountState, Role};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Name, Text};
 
@@ -85,12 +85,14 @@ impl OperationHandler for SingleSignOn {
         if is_taken && !context.is_restored {
             return Err(Refusal::UserExists);
         }
-        context.require(user != 0 && !chat.is_removed(user) && !chat.is_bot(user))?;
+        context.require(user != 0 && !chat.is_removed(user))?;
+        chat.take_name_of_hooks(user);
+        context.require(!chat.is_bot(user))?;
         if chat.identities.insert(self.identity.clone(), user).is_none() {
             chat.identities.retain(|identity, of| *of != user || *identity == self.identity);
         }
-        if chat.accounts.password(user).is_none() {
-            chat.accounts.create_without_password(user, context.index);
+        if !chat.accounts.is_protected(user) {
+            chat.accounts.set_state(user, AccountState::Passwordless, context.index);
             chat.replace_topics_of(user, context.index);
         }
         match (self.admin, chat.accounts.role(user)) {

@@ -93,7 +93,7 @@ impl OperationHandler for Subscribe {
             }
         } else {
             // Without a password nobody can log out, so nothing would end it.
-            chat.accounts.password(user).ok_or(Refusal::NoPassword)?;
+            chat.require_protected(user)?;
             // The session may have ended after it was checked.
             let session = |valid_from| SessionClaims { user, valid_from, until: WallTime::NEVER, id: session_id };
             let has_ended = self.0.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time));

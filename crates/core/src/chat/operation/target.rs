@@ -24,11 +24,19 @@ pub(super) fn locate(
         }
         Some(ConversationRef::User(dst)) if me == Some(&message.from) => Some((None, Some(dst.clone()))),
         Some(ConversationRef::User(dst)) if me == Some(dst.display()) => {
-            Some((None, Some(message.from.as_str().into())))
+            let deleted = Name::id_in_handle(&message.from).map(NameRef::ById);
+            Some((None, Some(deleted.unwrap_or_else(|| message.from.as_str().into()))))
         }
         _ => None,
     };
     found.ok_or(Refusal::NoSuchMessage)
+}
+
+/// Whether the user wrote the message. A person who registers the name of a former hook did not write its messages.
+pub(super) fn is_author(chat: &ChatState, user: &Name, message: &Record) -> bool {
+    let is_of_bot = message.operation.extensions().is_some_and(|extensions| extensions.bot);
+    chat.user(user) == Some(&message.from)
+        && (!is_of_bot || chat.users.find(user).is_some_and(|user| chat.is_bot(user)))
 }
 
 pub(super) fn fields<'a>(channel: &'a mut Option<NameRef>, dst: &'a mut Option<NameRef>) -> Vec<Field<'a>> {
@@ -58,6 +66,7 @@ pub(super) fn require_changeable(
     require_present(chat, message)?;
     match conversation.ok_or(Refusal::NoSuchMessage)? {
         ConversationRef::Channel(channel) => chat.require_writer(context, channel).map(drop),
-        ConversationRef::User(user) => chat.users.require(user, Refusal::NoSuchRecipient),
+        ConversationRef::User(user) if chat.is_partner(user.id(0)) => Ok(()),
+        ConversationRef::User(_) => Err(Refusal::NoSuchRecipient),
     }
 }

@@ -61,7 +61,7 @@ impl OperationHandler for CreateToken {
         context.require(is_new && is_allowed && !chat.is_removed(user))?;
         if !context.is_restored {
             // Everybody may speak for a name without a password.
-            chat.accounts.password(user).ok_or(Refusal::NoPassword)?;
+            chat.require_protected(user)?;
             if chat.tokens.count(|token| token.user == user) >= MAX_TOKENS {
                 return Err(Refusal::TooManyTokens);
             }

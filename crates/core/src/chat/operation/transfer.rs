@@ -10,7 +10,7 @@ use crate::log::{NameKind, NameRef};
 pub struct TransferChannel {
     /// The channel, which the author moderates.
     pub channel: NameRef,
-    /// The new owner.
+    /// The new owner, who is not expelled.
     pub user: NameRef,
 }
 
@@ -42,8 +42,11 @@ impl OperationHandler for TransferChannel {
         let channel = chat.require_moderator(context, &self.channel)?;
         chat.users.require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
-        chat.admit(user, channel, context.index);
+        if !context.is_imported && chat.has_inheritance() && !chat.is_active(user) {
+            return Err(Refusal::Denied);
+        }
         chat.channel_access.entry(channel).or_default().owner = user;
+        chat.admit(user, channel, context.index);
         Ok(())
     }
 }

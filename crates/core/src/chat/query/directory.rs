@@ -1,11 +1,8 @@
-use std::collections::BTreeMap;
-
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::chat::Refusal;
-use crate::log::Index;
 
 /// Describes all channels and groups that the asker may see.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -16,6 +13,10 @@ pub struct Directory {}
 pub struct ChannelDirectory {
     /// In the order in which they were created.
     pub channels: Vec<ChannelEntry>,
+    /// For administrators: the private channels and groups in which no active person is left. They can delete these, but
+    /// not read them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub abandoned: Vec<String>,
 }
 
 /// One channel of the directory.
@@ -58,10 +59,6 @@ impl QueryHandler for Directory {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
-        let mut members = BTreeMap::<Index, u64>::new();
-        for (_, channel) in &chat.channel_members {
-            *members.entry(*channel).or_default() += 1;
-        }
         let entry = |id| {
             let subject = chat.subjects.get(&id).map(|subject| &*subject.text);
             let group = chat.channel_access.get(&id).and_then(|access| access.group.as_ref());
@@ -72,13 +69,15 @@ impl QueryHandler for Directory {
                 private: !chat.may_read(None, id),
                 archived: chat.is_archived(id),
                 group: group.is_some(),
-                joined: chat.channel_members.contains(&(user, id)),
+                joined: chat.is_member(user, id),
                 default: chat.default_channels.contains(&id),
-                members: members.get(&id).copied().unwrap_or(0),
+                members: chat.members(id).count() as u64,
                 users: group.into_iter().flatten().map(|user| chat.users.display(*user).to_owned()).collect(),
             }
         };
         let channels = chat.channels.listed().filter(|id| chat.may_read(Some(user), *id)).map(entry).collect();
-        Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels }))))
+        let abandoned = chat.channels.listed().filter(|id| chat.may_delete_abandoned(user, *id));
+        let abandoned = abandoned.map(|id| chat.title(id).unwrap_or_else(|| chat.channels.display(id)).to_owned()).collect();
+        Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned }))))
     }
 }

@@ -62,9 +62,10 @@ pub struct MessagePage {
     pub root: Option<PresentMessage>,
     /// What else happened in the stretch that the page covers.
     pub events: Vec<ChannelEvent>,
-    /// Whether there are older messages.
+    /// Whether there are older messages or events. Ask for them `before` the lowest index of the page, which is that of a
+    /// message unless it has only events.
     pub older: bool,
-    /// Whether there are newer messages.
+    /// The same for newer ones, with `after` and the highest index.
     pub newer: bool,
     /// `newer` if the page was read forwards, otherwise `older`.
     pub more: bool,
@@ -73,6 +74,18 @@ pub struct MessagePage {
     pub found: Option<Index>,
     /// What the asker may do here.
     pub may: Rights,
+}
+
+impl MessagePage {
+    /// The `before` of the page with what is older.
+    pub fn first_index(&self) -> Option<Index> {
+        self.messages.first().map(|message| message.index).or_else(|| Some(self.events.first()?.index))
+    }
+
+    /// The `after` of the page with what is newer.
+    pub fn last_index(&self) -> Option<Index> {
+        self.messages.last().map(|message| message.index).or_else(|| Some(self.events.last()?.index))
+    }
 }
 
 /// A message as it is now.
@@ -159,7 +172,7 @@ impl QueryHandler for Messages {
         Ok(Plan::read(
             move |tables| find::page(tables, user, conversation, query),
             move |found, chat, find_mentions| {
-                // A link may lead anywhere, and the asker may have been removed while the disk was read.
+                // A link may lead anywhere.
                 let found = found.filter(|found| chat.may_open(user, found.conversation));
                 let page = show::page(chat, user, found.ok_or(Refusal::NoSuchMessage)?, find_mentions);
                 Ok(QueryReply::Messages(Box::new(page)))

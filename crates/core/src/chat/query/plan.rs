@@ -47,7 +47,7 @@ impl Asker<'_> {
             let id = id.filter(|id| chat.may_read(self.user, *id));
             return id.map(ConversationId::Channel).ok_or(Refusal::NoSuchChannel);
         }
-        let other = with.and_then(|with| chat.users.find_listed(with.name()?));
+        let other = with.and_then(|with| chat.find_partner(with.name()?));
         other.map(ConversationId::User).ok_or(Refusal::NoSuchUser)
     }
 }
@@ -57,7 +57,7 @@ impl ChatState {
     pub(in crate::chat) fn conversation_keys(&self, of: ConversationId) -> (Option<String>, Option<String>) {
         match of {
             ConversationId::Channel(channel) => (Some(self.channels.display(channel).to_owned()), None),
-            ConversationId::User(user) => (None, Some(self.users.display(user).to_owned())),
+            ConversationId::User(user) => (None, Some(self.partner_name(user))),
         }
     }
 

@@ -42,7 +42,7 @@ impl QueryHandler for Presence {
             Some(names) => names.iter().filter_map(|name| chat.users.find_listed(name.name()?)).collect(),
             None => chat.users.listed().collect(),
         };
-        let shares_channel = |user| chat.channels_of(me).any(|id| chat.channel_members.contains(&(user, id)));
+        let shares_channel = |user| chat.channels_of(me).any(|id| chat.is_member(user, id));
         let online = wanted.into_iter().filter(|user| asker.live.is_online(*user, asker.now));
         let (mut visible, others): (Vec<_>, Vec<_>) =
             online.partition(|user| *user == me || shares_channel(*user));

@@ -107,7 +107,7 @@ fn page(chat: &ChatState, user: Index, found: Found, find_mentions: &dyn Fn(&mut
     let Found { hits, mut next, indexing } = found;
     let (mut messages, mut bytes) = (Vec::<SearchHit>::new(), 0);
     for hit in hits {
-        // The asker may have been removed, or the message deleted, while the disk was read.
+        // The sender of a private message may never have registered, and the message may have been deleted meanwhile.
         let conversation = hit.timeline.seen_by(user);
         let is_shown = chat.may_open(user, conversation) && !chat.is_deleted_message(hit.stored.entry.index);
         let message = is_shown.then(|| show::message(chat, &hit.stored, find_mentions)).flatten();

@@ -113,24 +113,7 @@ impl Reader<'_> {
         let joined = joined.unwrap_or(0);
         let upto = self.marker(of, None).max(joined);
         let mut counts = UnreadConversation { upto, joined, threads: self.threads(of, joined), ..Default::default() };
-        let mut rows = 0;
-        self.tables.scan(
-            List::Timeline(Timeline::between(self.user, of)),
-            ALL,
-            Order::Descending,
-            &mut |row| {
-                rows += 1;
-                if let RowKind::Message { author, is_tracked } = RowKind::of(row.value) {
-                    counts.last = counts.last.max(row.index);
-                    if !is_tracked || row.index <= upto {
-                        counts.upto = upto.max(row.index);
-                        return false;
-                    }
-                    counts.unread += u64::from(author != self.user);
-                }
-                counts.unread < Unread::MAX_COUNT && rows < MAX_ROWS
-            },
-        );
+        self.count_messages(Timeline::between(self.user, of), &mut counts);
         if counts.unread > 0 {
             let newer = counts.upto + 1..=*ALL.end();
             for mentioned in [self.user, EVERYBODY] {
@@ -141,6 +124,34 @@ impl Reader<'_> {
             }
         }
         counts
+    }
+
+    /// Goes back from the newest message to the marker. Messages that cannot be unread are skipped, and the marker moves over
+    /// those that no unread one precedes.
+    fn count_messages(&self, timeline: Timeline, counts: &mut UnreadConversation) {
+        let (marker, mut rows, mut end) = (counts.upto, 0, Some(*ALL.end()));
+        while let Some(last) = end.take().filter(|_| rows < MAX_ROWS) {
+            let mut untracked = None;
+            self.tables.scan(List::Timeline(timeline), 0..=last, Order::Descending, &mut |row| {
+                rows += 1;
+                if let RowKind::Message { author, is_tracked } = RowKind::of(row.value) {
+                    counts.last = counts.last.max(row.index);
+                    if row.index <= marker || !is_tracked {
+                        untracked = Some(row.index).filter(|index| *index > marker);
+                        return false;
+                    }
+                    if author != self.user {
+                        (counts.unread, counts.upto) = (counts.unread + 1, marker);
+                    }
+                }
+                counts.unread < Unread::MAX_COUNT && rows < MAX_ROWS
+            });
+            if let Some(index) = untracked {
+                counts.upto = counts.upto.max(index);
+                let run = self.tables.first(List::Backfills(timeline), 0..=index, Order::Descending);
+                end = run.map(|run| run.index - 1);
+            }
+        }
     }
 
     fn threads(&self, of: ConversationId, joined: Index) -> Vec<UnreadThread> {

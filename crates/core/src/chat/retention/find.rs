@@ -15,10 +15,11 @@ const BATCH: usize = 256;
 /// How many entries one read looks at. Other reads wait meanwhile.
 const LOOKS: usize = 1024;
 
-/// A search for what has expired in a channel, or in one block of the log.
+/// A search for what has expired in a channel, in one block of the log, or in the conversations of a deleted account.
 #[derive(Clone, Debug)]
 pub struct SweepRead {
     pub(super) channel: Option<Index>,
+    pub(super) account: Option<Index>,
     /// The entry that set the age.
     pub(super) setting: Index,
     pub(super) before: WallTime,
@@ -46,12 +47,13 @@ pub struct SweepReadDone {
 impl SweepRead {
     /// Reads the next entries.
     pub fn run(self, tables: &dyn Tables) -> SweepReadDone {
+        let timeline = self.channel.map(Timeline::Channel).or(self.account.map(Timeline::Inbox));
         let (mut done, mut looks) = (SweepReadDone { rest: self, due: Vec::new(), young: 0 }, LOOKS);
         while looks > 0
             && let Some(range) = done.rest.ranges.pop_front()
         {
             let end = *range.end();
-            let candidates = candidates(tables, done.rest.channel, range, looks);
+            let candidates = candidates(tables, timeline, range, looks);
             for index in candidates {
                 if let Some(entry) = tables.entry(index) {
                     done.examine(tables, &entry);
@@ -71,13 +73,13 @@ impl SweepRead {
 /// conversations and the refused texts too.
 fn candidates(
     tables: &dyn Tables,
-    channel: Option<Index>,
+    timeline: Option<Timeline>,
     range: RangeInclusive<Index>,
     count: usize,
 ) -> Vec<Index> {
-    let Some(channel) = channel else { return range.take(count).collect() };
+    let Some(timeline) = timeline else { return range.take(count).collect() };
     let mut found = Vec::new();
-    tables.scan(List::Timeline(Timeline::Channel(channel)), range, Order::Ascending, &mut |row| {
+    tables.scan(List::Timeline(timeline), range, Order::Ascending, &mut |row| {
         if !matches!(RowKind::of(row.value), RowKind::Event | RowKind::DeletedRoot) {
             found.push(row.index);
         }

@@ -3,11 +3,13 @@
 //! The coordinator finds them ([`Sweeper`]) and logs an [`Expiry`] for a few at a time, so every replica erases the same.
 //! Imported messages keep their old times, so age does not follow the index. The state therefore knows the oldest time in
 //! each block of the log, and nothing about a single expired message.
+//!
+//! The private conversations of two deleted accounts expire in the same way, at any age: nobody could read or delete them.
 
 mod find;
 mod sweeper;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use serde::{Deserialize, Serialize};
 
@@ -43,6 +45,18 @@ pub struct Expiry {
     pub refused: Vec<Index>,
     /// The block of the log that is finished with this.
     pub block: Option<SweptBlock>,
+    /// The deleted account, if they are of its conversations with other deleted ones. Then no age applies.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub account: Option<SweptAccount>,
+}
+
+/// A deleted account whose private conversations are being gone through.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct SweptAccount {
+    /// Its id.
+    pub user: Index,
+    /// Whether nothing is left after this step.
+    pub is_finished: bool,
 }
 
 /// What is left in a block of the log.
@@ -79,6 +93,8 @@ pub(super) struct Retention {
     oldest_own: Option<WallTime>,
     /// An edit may have been authorized just before its message expired.
     just_expired: VecDeque<Index>,
+    /// The deleted accounts that may still have messages with other deleted ones.
+    unswept_accounts: BTreeSet<Index>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -141,6 +157,10 @@ impl Retention {
         on.filter_map(|(channel, setting)| Some(((*channel)?, setting.days)))
     }
 
+    pub(super) fn note_deleted_account(&mut self, user: Index) {
+        self.unswept_accounts.insert(user);
+    }
+
     pub(super) fn remove_channel(&mut self, channel: Index) {
         self.settings.remove(&Some(channel));
     }
@@ -177,10 +197,29 @@ impl ChatState {
         }
     }
 
-    pub(super) fn expire(&mut self, expiry: &Expiry) -> Result<(), Refusal> {
+    /// A deleted account whose conversations with other deleted ones may not be erased yet.
+    pub fn account_to_sweep(&self) -> Option<Index> {
+        self.retention.unswept_accounts.first().copied().filter(|_| self.has_inheritance())
+    }
+
+    fn is_between_deleted(&self, timeline: Timeline) -> bool {
+        matches!(timeline, Timeline::Pair(one, other) if self.is_deleted_partner(one) && self.is_deleted_partner(other))
+    }
+
+    fn is_due(&self, expiry: &Expiry) -> bool {
+        if expiry.account.is_some() {
+            return expiry.conversations.iter().all(|(timeline, _)| self.is_between_deleted(*timeline));
+        }
         let setting = self.retention.settings.get(&expiry.channel).filter(|it| it.entry == expiry.setting);
-        if setting.and_then(|setting| setting.cutoff(self.time)).is_none_or(|cutoff| cutoff < expiry.before) {
+        setting.and_then(|setting| setting.cutoff(self.time)).is_some_and(|cutoff| cutoff >= expiry.before)
+    }
+
+    pub(super) fn expire(&mut self, expiry: &Expiry) -> Result<(), Refusal> {
+        if !self.is_due(expiry) {
             return Err(Refusal::Denied);
+        }
+        if let Some(SweptAccount { user, is_finished: true }) = expiry.account {
+            self.retention.unswept_accounts.remove(&user);
         }
         for entry in expiry.entries() {
             let edit = self.revision(entry);

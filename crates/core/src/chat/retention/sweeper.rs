@@ -1,14 +1,14 @@
 //! Decides where the coordinator looks for expired messages, and when.
 //!
 //! A round goes through the blocks of the log that have reached the age of the whole chat, and then through the channels
-//! with a shorter one. While nothing is due, nothing is read from the disk.
+//! with a shorter one. Deleted accounts come first. While nothing is due, nothing is read from the disk.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::{Bound, RangeInclusive};
 use std::time::Duration;
 
 use super::find::{SweepRead, SweepReadDone};
-use super::{BLOCK, Expiry, Setting, SweptBlock, earliest};
+use super::{BLOCK, Expiry, SweptAccount, SweptBlock, earliest};
 use crate::chat::{ChatState, ConversationId};
 use crate::clock::{Instant, WallTime};
 use crate::log::Index;
@@ -45,12 +45,14 @@ impl Sweeper {
     /// The result goes to [`Sweeper::read`]. If the entry from there is not applied, begin again with a new sweeper.
     pub fn next(&mut self, chat: &ChatState, now: Instant, time: WallTime) -> Option<SweepRead> {
         let retention = &chat.retention;
-        if now < self.rest.0 && retention.last_setting <= self.rest.1 {
+        if now < self.rest.0 && retention.last_setting <= self.rest.1 && chat.account_to_sweep().is_none() {
             return None;
         }
-        self.search.take_if(|search| !retention.is_in_force(search.channel, search.setting));
+        self.search.take_if(|it| it.account.is_none() && !retention.is_in_force(it.channel, it.setting));
         if self.search.is_none() {
-            self.search = self.next_block(chat, time).or_else(|| self.next_channel(chat, time));
+            self.search = next_account(chat)
+                .or_else(|| self.next_block(chat, time))
+                .or_else(|| self.next_channel(chat, time));
         }
         if self.search.is_none() {
             let rest = (REST_PER_ENTRY * std::mem::take(&mut self.young)).min(LONGEST_REST);
@@ -61,7 +63,10 @@ impl Sweeper {
 
     /// Takes the result of a read. Returns the entry to log, if there is anything to erase or to note.
     pub fn read(&mut self, chat: &ChatState, done: SweepReadDone) -> Option<Expiry> {
-        let SweepReadDone { rest, due, young } = done;
+        let SweepReadDone { rest, mut due, young } = done;
+        if rest.account.is_some() {
+            due.retain(|(timeline, _)| timeline.is_some_and(|timeline| chat.is_between_deleted(timeline)));
+        }
         self.young = self.young.saturating_add(young);
         let SweepRead { channel, setting, before, as_of, oldest, .. } = rest;
         let mut expiry = Expiry { channel, setting, before, ..Expiry::default() };
@@ -78,16 +83,18 @@ impl Sweeper {
             }
         }
         expiry.conversations = conversations.into_iter().collect();
+        let is_finished = !is_cut && rest.ranges.is_empty();
+        expiry.account = rest.account.map(|user| SweptAccount { user, is_finished });
         if is_cut {
             // The same read finds the others.
             return Some(expiry);
         }
-        if rest.ranges.is_empty() {
+        if is_finished {
             self.channels.extend(channel.map(|channel| (channel, Left { oldest, as_of })));
             expiry.block = rest.block.map(|first| SweptBlock { first, oldest, as_of });
         }
-        self.search = (!rest.ranges.is_empty()).then_some(rest);
-        let is_needed = expiry.block.is_some() || expiry.entries().next().is_some();
+        self.search = (!is_finished).then_some(rest);
+        let is_needed = is_finished && channel.is_none() || expiry.entries().next().is_some();
         is_needed.then_some(expiry)
     }
 
@@ -98,7 +105,7 @@ impl Sweeper {
             chat.retention.oldest.range(self.next_block..).find(|(_, oldest)| **oldest < before)?;
         self.next_block = first + BLOCK;
         let ranges = [indices_of(chat, first)].into();
-        Some(SweepRead { block: Some(first), ranges, ..search(chat, None, setting, before) })
+        Some(SweepRead { block: Some(first), ranges, ..search(chat, None, setting.entry, before) })
     }
 
     fn next_channel(&mut self, chat: &ChatState, time: WallTime) -> Option<SweepRead> {
@@ -109,7 +116,7 @@ impl Sweeper {
             .filter_map(|(channel, setting)| Some(((*channel)?, *setting, setting.cutoff(time)?)))
             .find(|(channel, _, before)| self.may_have_expired(chat, *channel, *before))?;
         self.last_channel = channel;
-        let mut read = search(chat, Some(channel), setting, before);
+        let mut read = search(chat, Some(channel), setting.entry, before);
         for (&first, &oldest) in retention.oldest.range(channel - channel % BLOCK..) {
             let indices = indices_of(chat, first);
             match read.ranges.back_mut() {
@@ -129,10 +136,15 @@ impl Sweeper {
     }
 }
 
+fn next_account(chat: &ChatState) -> Option<SweepRead> {
+    let (account, ranges) = (Some(chat.account_to_sweep()?), [1..=chat.last_applied()].into());
+    Some(SweepRead { account, ranges, ..search(chat, None, 0, chat.time().plus(Duration::from_micros(1))) })
+}
+
 /// A search that has nothing to read yet.
-fn search(chat: &ChatState, channel: Option<Index>, setting: Setting, before: WallTime) -> SweepRead {
+fn search(chat: &ChatState, channel: Option<Index>, setting: Index, before: WallTime) -> SweepRead {
     let (as_of, ranges) = ((chat.last_applied(), chat.time()), VecDeque::new());
-    SweepRead { channel, setting: setting.entry, before, as_of, block: None, ranges, oldest: None }
+    SweepRead { channel, account: None, setting, before, as_of, block: None, ranges, oldest: None }
 }
 
 /// The applied entries of a block.

@@ -60,6 +60,8 @@ pub enum List {
     /// The records that retention has taken out of a timeline, each with the [`RowKind`] that it had. So pages need not
     /// skip them, and `history` still has them.
     Expired(Timeline),
+    /// Where each run of messages begins that cannot be unread, such as imported ones. Counting skips such a run.
+    Backfills(Timeline),
 }
 
 impl List {
@@ -92,6 +94,7 @@ impl List {
             Self::Rewrites => (21, 0, 0),
             Self::Uploads(message) => (22, message, 0),
             Self::Expired(timeline) => of_timeline(30, timeline),
+            Self::Backfills(timeline) => of_timeline(33, timeline),
         }
     }
 }

@@ -13,6 +13,8 @@ pub enum Change {
     Posted { author: Index, thread: Option<Index>, mentions: Vec<Index>, is_tracked: bool },
     /// The message was first written in another log, at this time and Lamport clock.
     Imported { micros: u64, clock: u64 },
+    /// The message is the first of a run of messages that cannot be unread.
+    BackfillBegan,
     /// The message has the file whose upload this entry started.
     Attached { upload: Index },
     /// The entry holds the new text of a message.
@@ -137,6 +139,7 @@ impl Conversation<'_> {
                     self.mention(at, thread, author, mentions);
                 }
             }
+            Change::BackfillBegan => self.rows.put(List::Backfills(self.timeline), Row::new(at, 0)),
             Change::Edited { message, author, thread, ref mentions } => {
                 self.rows.put(List::Revisions, Row::new(message, at));
                 self.unmention(message);

@@ -145,7 +145,10 @@ fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
     let here = here.into_iter().chain([if is_archived { "unarchive" } else { "archive" }]);
     let mut tried: Vec<_> = here.map(|right| ("here", right, Value::Null)).collect();
     for message in list(&page["messages"]).iter().filter(|message| !message["message"].is_null()) {
-        let whose = if message["user"] == user { "own" } else { "others" };
+        let author = message["user"].as_str().expect("a name");
+        let is_active = chat.user(author).is_some_and(|author| !chat.state.is_removed(author));
+        let whose = [("own", author == user), ("others", is_active), ("departed", true)];
+        let (whose, _) = whose.into_iter().find(|(_, applies)| *applies).expect("the last one does");
         tried.extend(
             ["edit", "delete", "react", "pin", "reply"].map(|it| (whose, it, message["index"].clone())),
         );
@@ -158,7 +161,8 @@ fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
         let service = if matches!(*right, "post" | "reply") { post } else { right };
         let outcome =
             chat.would(user, Operation::read(service, keys).expect("its keys").expect("an operation"));
-        let may = list(&page["may"][whose]).contains(&json!(right));
+        let lists = [*whose].into_iter().chain((*whose == "departed").then_some("others"));
+        let may = lists.filter_map(|whose| page["may"][whose].as_array()).flatten().any(|it| it == right);
         assert_eq!(may, outcome.is_ok(), "{user} tries {right} ({whose}) in {place}: {outcome:?}");
     }
     tried.len()

@@ -41,6 +41,7 @@ fn walk(chat: &mut MemoryChat, direction: &str, limit: usize) -> (Vec<Index>, Ve
         assert!(found.is_sorted() && found.len() <= limit);
         messages.extend(&found);
         events.extend(indices(&page["events"]));
+        let found = if found.is_empty() { indices(&page["events"]) } else { found };
         if page["more"] == false {
             messages.sort_unstable();
             events.sort_unstable();
@@ -59,6 +60,32 @@ fn pages_in_either_direction_hold_every_message_and_event_once() {
             assert_eq!(walk(&mut chat, "before", limit), all);
             assert_eq!(walk(&mut chat, "after", limit), all);
         }
+    }
+}
+
+#[test]
+fn any_number_of_events_in_a_row_can_be_reached() {
+    let mut chat = team();
+    let (mut messages, mut events) = (Vec::new(), indices(&page(&mut chat, json!({}))["events"]));
+    for run in [130, 1100, 501, 500] {
+        for number in 0..run {
+            if number % 3 == 0 {
+                chat.must("caio", "leave", json!({"channel": "geral"}));
+            }
+            let (user, service) = if number % 3 == 0 { ("caio", "join") } else { ("ana", "subject") };
+            events.push(chat.must(user, service, json!({"channel": "geral", "subject": "tudo"})));
+        }
+        if run == 130 {
+            assert_eq!(indices(&page(&mut chat, json!({}))["events"]), events);
+        }
+        messages.push(say(&mut chat, "ana", "geral", "oi"));
+    }
+    for (direction, limit) in [("before", 1), ("before", 50), ("after", 1), ("after", 50)] {
+        assert_eq!(
+            walk(&mut chat, direction, limit),
+            (messages.clone(), events.clone()),
+            "{limit} {direction}"
+        );
     }
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use papo_core::chat::operation::{EditMessage, SendToChannel, SetRetention};
 use papo_core::chat::{CHUNK_BYTES, Expiry, Operation, Refusal, Signal, Sweeper, Timeline};
 use papo_core::clock::{Instant, Lamport, WallTime};
-use papo_core::log::{Index, NameKind, Payload};
+use papo_core::log::{Index, Name, NameKind, Payload};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
 use serde_json::{Value, json};
@@ -307,6 +307,7 @@ fn exactly_the_messages_that_are_old_enough_are_erased() {
                     keys["channel"].as_str().and_then(|it| chat.state.id_of(NameKind::Channel, &name(it)));
                 let days = [None, channel].into_iter().filter_map(|of| chat.state.retention_days(of)).min();
                 let is_old = days.is_some_and(|days| record.time < days_ago(&chat, days.into()));
+                let is_old = is_old || record.from == Name::DELETED_USER && keys["dst"] == Name::DELETED_USER;
                 let now = chat.record(record.index).expect("it keeps its place");
                 // The purge erases a deleted channel, whatever age it had.
                 if keys["channel"].is_null() || channel.is_some() {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use papo_core::chat::views::Change;
 use papo_core::chat::{ConversationId, Operation, Timeline};
-use papo_core::log::{NameKind, NameRef, Payload};
+use papo_core::log::{Name, NameKind, NameRef, Payload};
 use papo_fuzz::samples::name;
 
 use super::*;
@@ -101,7 +101,9 @@ fn counts_equal_those_of_a_naive_model_before_and_after_markers_are_logged() {
             for counts in list(&answer["conversations"]) {
                 let id = |kind, key: &str| chat.state.id_of(kind, &name(counts[key].as_str()?));
                 let channel = id(NameKind::Channel, "channel").map(ConversationId::Channel);
-                let of = channel.or_else(|| id(NameKind::User, "with").map(ConversationId::User));
+                let with =
+                    id(NameKind::User, "with").or_else(|| Name::id_in_handle(counts["with"].as_str()?));
+                let of = channel.or(with.map(ConversationId::User));
                 let found =
                     json!([[counts["unread"], counts["mentions"]], counts["last"], counts["threads"]]);
                 assert_eq!(
@@ -138,6 +140,31 @@ fn what_was_there_before_joining_is_read_in_threads_too() {
     chat.ask("dora", "read", json!({"channel": "geral", "thread": root, "upto": last}))
         .expect("it is public");
     assert_eq!(in_geral(&mut chat, "dora")["threads"], json!([]));
+}
+
+#[test]
+fn an_import_changes_no_count_however_large_it_is() {
+    let mut chat = team();
+    let import = |chat: &mut MemoryChat, count| {
+        let operation = papo_fuzz::samples::operation_at(1, "publish", "geral", "", "de 2019");
+        let old = Payload::Imported { operation, time: TIME.shifted(-1), clock: Default::default() };
+        let indices = (0..count).map(|_| chat.append(Some(&name("caio")), false, None, old.clone()));
+        indices.collect::<Result<Vec<_>, _>>().expect("they are imported")
+    };
+    let counts =
+        |chat: &mut MemoryChat| ["unread", "mentions", "upto"].map(|key| in_geral(chat, "bia")[key].as_u64());
+    let before = import(&mut chat, 2)[1];
+    let mention = json!({"channel": "geral", "message": "@bia", "mentions": ["bia"]});
+    let (mut calls, mut last) = (Vec::new(), 0);
+    for count in [1, 10_001, 2] {
+        calls.push(chat.must("ana", "publish", mention.clone()));
+        last = import(&mut chat, count)[count - 1];
+    }
+    assert_eq!(counts(&mut chat), [3, 3, before].map(Some));
+    chat.ask("bia", "read", json!({"channel": "geral", "upto": calls[1]})).expect("she is a member");
+    assert_eq!(counts(&mut chat), [1, 1, calls[2] - 1].map(Some));
+    chat.ask("bia", "read", json!({"channel": "geral", "upto": calls[2]})).expect("she is a member");
+    assert_eq!(counts(&mut chat), [0, 0, last].map(Some));
 }
 
 #[test]

@@ -34,9 +34,16 @@ pub(super) struct Party {
     pub(super) is_deleted: bool,
     /// Whether the backup has the record that deleted it.
     pub(super) has_deletion: bool,
+    /// That record, if it deleted an account.
+    pub(super) deleted_at: Option<Index>,
 }
 
 impl Party {
+    /// Whether it is an account that was deleted before that record. Only its id finds it then.
+    pub(super) fn is_gone_at(&self, index: Index) -> bool {
+        self.deleted_at.is_some_and(|deletion| deletion < index)
+    }
+
     pub(super) fn reservation(&self) -> Reservation {
         match (self.is_private, self.known_at.is_empty()) {
             (false, _) => Reservation::Open,
@@ -79,6 +86,9 @@ impl Survey {
             for index in saved.old.operation.handler_mut().references_mut() {
                 survey.referenced.set(&index.to_be_bytes(), 0)?;
             }
+            if matches!(saved.old.operation, Operation::DeleteAccount(_)) {
+                survey.referenced.set(&saved.index.to_be_bytes(), 0)?;
+            }
             let here = known.find_saved(&saved)?;
             survey.add(saved, here, known);
         }
@@ -101,10 +111,15 @@ impl Survey {
     /// Replaces indices of the backup by those here. Returns false if one is unknown.
     pub(super) fn resolve_references(&self, operation: &mut Operation) -> Result<bool, Failure> {
         for index in operation.handler_mut().references_mut() {
-            let Some(new @ 1..) = self.referenced.get(&index.to_be_bytes())? else { return Ok(false) };
+            let Some(new) = self.index_here(*index)? else { return Ok(false) };
             *index = new;
         }
         Ok(true)
+    }
+
+    /// The index here of a record to which others refer, once it has arrived.
+    pub(super) fn index_here(&self, old: Index) -> Result<Option<Index>, Failure> {
+        Ok(self.referenced.get(&old.to_be_bytes())?.filter(|new| *new != 0))
     }
 
     /// The author of a record, and the users and channels that its operation names.
@@ -144,10 +159,11 @@ impl Survey {
 
     /// `here` is the index that the record has in the chat.
     fn add(&mut self, mut saved: Saved, here: Option<Index>, known: &Known) {
-        let (author, named) = self.identify(&mut saved);
+        let (author, mut named) = self.identify(&mut saved);
         if self.is_void(&saved.old.operation) {
             return;
         }
+        named.retain(|id| !self.parties[id].is_gone_at(saved.index));
         let Some(subject) = named.first().copied().or(author) else { return };
         // Only for an account that the chat has from the same backups: another of that name is a clash.
         if here.is_none() && !self.party(subject).known_at.is_empty() && known.is_outdated(&saved) {
@@ -188,7 +204,8 @@ impl Survey {
                 true
             }
             Operation::DeleteAccount(_) => {
-                (subject.is_deleted, subject.has_deletion) = (true, true);
+                (subject.is_deleted, subject.has_deletion, subject.deleted_at) =
+                    (true, true, Some(saved.index));
                 true
             }
             Operation::CreateBot(_) | Operation::SingleSignOn(_) => {

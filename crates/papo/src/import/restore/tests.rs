@@ -1,4 +1,5 @@
 mod chat;
+mod departures;
 mod files;
 mod meanwhile;
 mod operator;

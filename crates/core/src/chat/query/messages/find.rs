@@ -8,8 +8,8 @@ use crate::chat::views::{ALL, List, Order, Row, RowKind, Tables, present};
 use crate::chat::{ConversationId, Timeline};
 use crate::log::{Entry, Index};
 
-/// The most events, and the most arrivals, on each side of a page's starting point.
-const MAX_EVENTS: usize = 100;
+/// The most events on each side of a page's starting point. The side ends where there are more.
+const MAX_EVENTS: usize = 500;
 
 /// A message and what belongs to it, with ids instead of names.
 pub(in crate::chat::query) struct Stored {
@@ -27,10 +27,15 @@ impl Stored {
     }
 }
 
-/// The messages on one side of a page's starting point, the nearest first.
+#[allow(clippy::large_enum_variant, reason = "nearly all items are messages")]
+pub(super) enum Item {
+    Message(Stored),
+    Event(Entry),
+}
+
+/// What is on one side of a page's starting point, the nearest first.
 pub(super) struct Side {
-    pub(super) messages: Vec<Stored>,
-    pub(super) events: Vec<Entry>,
+    pub(super) items: Vec<Item>,
     /// Whether there are more beyond them.
     pub(super) more: bool,
 }
@@ -81,8 +86,8 @@ pub(super) fn page(
     let mut older = finder.scan(list, 0..=split, Order::Descending, older);
     let mut newer = finder.scan(list, split + 1..=if is_forwards { last } else { end }, Order::Ascending, newer);
     // Each side gets half of the page, and what the other does not need.
-    newer.cut(limit - older.messages.len().min(limit.div_ceil(2)));
-    older.cut(limit - newer.messages.len());
+    newer.cut(limit - older.messages().count().min(limit.div_ceil(2)));
+    older.cut(limit - newer.messages().count());
     let (older, newer) = (finder.load(older), finder.load(newer));
     Some(Found { conversation, older, newer, is_forwards, root, linked })
 }
@@ -117,15 +122,28 @@ fn conversation_of(entry: &Entry, user: Index) -> Option<ConversationId> {
 /// A [`Side`] before its entries are read.
 #[derive(Default)]
 struct Indices {
-    messages: Vec<Index>,
-    events: Vec<Index>,
+    /// The nearest first, each with whether it is a message.
+    items: Vec<(Index, bool)>,
     more: bool,
 }
 
 impl Indices {
+    /// The positions of the messages.
+    fn messages(&self) -> impl Iterator<Item = usize> {
+        self.items.iter().enumerate().filter_map(|(position, (_, is_message))| is_message.then_some(position))
+    }
+
+    /// Keeps at most this many messages.
     fn cut(&mut self, count: usize) {
-        self.more |= self.messages.len() > count;
-        self.messages.truncate(count);
+        let first_omitted = self.messages().nth(count);
+        if let Some(position) = first_omitted {
+            self.end_at(if count == 0 { 0 } else { position });
+        }
+    }
+
+    fn end_at(&mut self, position: usize) {
+        self.items.truncate(position);
+        self.more = true;
     }
 }
 
@@ -148,45 +166,54 @@ impl Finder<'_> {
     }
 
     fn scan(&self, list: List, range: RangeInclusive<Index>, order: Order, count: usize) -> Indices {
-        let mut found = Indices::default();
+        let (mut found, mut messages) = (Indices::default(), 0);
         self.tables.scan(list, range.clone(), order, &mut |row| {
             match RowKind::of(row.value) {
-                kind if kind.is_shown() && found.messages.len() == count => found.more = true,
-                kind if kind.is_shown() => found.messages.push(row.index),
-                RowKind::Event if count > 0 && found.events.len() < MAX_EVENTS => found.events.push(row.index),
+                kind if kind.is_shown() && messages == count => found.more = true,
+                kind if kind.is_shown() => {
+                    found.items.push((row.index, true));
+                    messages += 1;
+                }
+                RowKind::Event if count > 0 => found.items.push((row.index, false)),
                 _ => {}
             }
-            !found.more
+            !found.more && found.items.len() - messages <= MAX_EVENTS
         });
         if let List::Timeline(Timeline::Channel(channel)) = list
             && count > 0
         {
             self.add_arrivals(channel, range, order, &mut found);
         }
+        let events = found.items.iter().enumerate().filter(|(_, (_, is_message))| !is_message);
+        if let Some(position) = events.map(|(position, _)| position).nth(MAX_EVENTS) {
+            found.end_at(position);
+        }
         found
     }
 
     /// Adds those who joined in the stretch of the range that was scanned.
     fn add_arrivals(&self, channel: Index, range: RangeInclusive<Index>, order: Order, found: &mut Indices) {
-        let range = match (found.messages.last().filter(|_| found.more), order) {
+        let range = match (found.items.last().filter(|_| found.more), order) {
             (None, _) => range,
-            (Some(last), Order::Ascending) => *range.start()..=*last,
-            (Some(last), Order::Descending) => *last..=*range.end(),
+            (Some((last, _)), Order::Ascending) => *range.start()..=*last,
+            (Some((last, _)), Order::Descending) => *last..=*range.end(),
         };
-        let most = found.events.len() + MAX_EVENTS;
+        let most = found.items.len() + MAX_EVENTS;
         self.tables.scan(List::Arrivals(channel), range, order, &mut |row| {
-            found.events.push(row.index);
-            found.events.len() < most
+            found.items.push((row.index, false));
+            found.items.len() <= most
         });
-        found.events.sort_unstable();
+        found.items.sort_unstable();
         if order == Order::Descending {
-            found.events.reverse();
+            found.items.reverse();
         }
     }
 
-    fn load(&self, Indices { messages, events, more }: Indices) -> Side {
-        let messages = messages.into_iter().filter_map(|index| self.stored(index)).collect();
-        Side { messages, events: events.into_iter().filter_map(|index| self.tables.entry(index)).collect(), more }
+    fn load(&self, Indices { items, more }: Indices) -> Side {
+        let load = |(index, is_message)| {
+            if is_message { self.stored(index).map(Item::Message) } else { self.tables.entry(index).map(Item::Event) }
+        };
+        Side { items: items.into_iter().filter_map(load).collect(), more }
     }
 
     fn stored(&self, index: Index) -> Option<Stored> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::find::{Found, Side, Stored};
+use super::find::{Found, Item, Side, Stored};
 use super::{ChannelEvent, MessagePage, PresentMessage};
 use crate::chat::operation::{Field, Operation};
 use crate::chat::query::PAGE_BYTES;
@@ -16,35 +16,38 @@ const OVERHEAD: usize = 384;
 pub(super) fn page(chat: &ChatState, user: Index, found: Found, find_mentions: &dyn Fn(&mut Record)) -> MessagePage {
     let Found { conversation, older, newer, is_forwards, root, linked } = found;
     let show = |stored: &Stored| message(chat, stored, find_mentions);
-    let sides = usize::from(!older.messages.is_empty()) + usize::from(!newer.messages.is_empty());
-    let side = |Side { messages, events, mut more }: Side| {
-        let (mut shown, mut bytes, mut reach) = (Vec::new(), 0, None);
-        for message in messages.iter().filter_map(show) {
-            bytes += size(&message);
-            if bytes > PAGE_BYTES / sides && !shown.is_empty() {
+    let sides = usize::from(!older.items.is_empty()) + usize::from(!newer.items.is_empty());
+    let side = |Side { items, mut more }: Side| {
+        let (mut messages, mut events, mut bytes, mut nearer_events) = (Vec::new(), Vec::new(), 0, None);
+        for item in &items {
+            let (message, event) = match item {
+                Item::Message(stored) => (show(stored), None),
+                Item::Event(entry) => (None, event(chat, entry)),
+            };
+            let is_first = bytes == 0;
+            bytes += message.as_ref().map_or(0, size) + event.as_ref().map_or(0, event_size);
+            if bytes > PAGE_BYTES / sides && !is_first {
                 more = true;
                 break;
             }
-            reach = Some(message.index);
-            shown.push(message);
+            nearer_events = message.is_some().then_some(events.len()).or(nearer_events);
+            messages.extend(message);
+            events.extend(event);
         }
-        (shown, events, more, reach)
+        // Events beyond the last message of a side belong to the next page.
+        events.truncate(nearer_events.filter(|_| more).unwrap_or(usize::MAX));
+        (messages, events, more)
     };
-    let (mut messages, older_events, older, first) = side(older);
-    let (later, newer_events, newer, last) = side(newer);
-    messages.reverse();
-    messages.extend(later);
-    // Events beyond the last message of a side belong to the next page.
-    let older_events = older_events.iter().rev().filter(|event| !older || first.is_some_and(|it| it < event.index));
-    let newer_events = newer_events.iter().filter(|event| !newer || last.is_some_and(|it| event.index < it));
+    let (older_messages, older_events, older) = side(older);
+    let (newer_messages, newer_events, newer) = side(newer);
     let (channel, with) = chat.conversation_keys(conversation);
     MessagePage {
         channel,
         title: chat.conversation_title(conversation),
         with,
-        messages,
+        messages: older_messages.into_iter().rev().chain(newer_messages).collect(),
         root: root.as_ref().and_then(show),
-        events: older_events.chain(newer_events).filter_map(|entry| event(chat, entry)).collect(),
+        events: older_events.into_iter().rev().chain(newer_events).collect(),
         older,
         newer,
         more: if is_forwards { newer } else { older },
@@ -97,6 +100,10 @@ pub(in crate::chat::query) fn size(message: &PresentMessage) -> usize {
     let texts = reactions.chain(&message.mentions).chain(&message.message).chain([&message.user]);
     let files = message.files.iter().map(|file| OVERHEAD + file.name.len());
     OVERHEAD + files.sum::<usize>() + texts.map(|text| text.len() + 3).sum::<usize>()
+}
+
+fn event_size(event: &ChannelEvent) -> usize {
+    OVERHEAD / 2 + event.by.len() + event.details.values().map(String::len).sum::<usize>()
 }
 
 fn event(chat: &ChatState, entry: &Entry) -> Option<ChannelEvent> {

@@ -9,7 +9,7 @@ use papo_core::chat::operation::{OperationReply, Requester, UploadChunk};
 use papo_core::chat::query::{Asker, Download, FilePart, Plan, Query, QueryReply};
 use papo_core::chat::{FileId, Media, Operation, Record, Refusal, Timeline, ViewUpdate};
 use papo_core::clock::Lamport;
-use papo_core::log::{Index, NameKind, RequestId};
+use papo_core::log::{Index, Name, NameKind, RequestId};
 use papo_fuzz::chat::{CHANNELS, USERS};
 use papo_fuzz::samples::{self, name};
 use papo_service::Failure;
@@ -155,6 +155,11 @@ impl MemoryChat {
             Value::Object(keys) => {
                 // A marker moves back to a message, which the counts do not notice.
                 keys.retain(|key, _| key != "request_id" && key != "upto");
+                if let Some(with) =
+                    keys.get_mut("with").filter(|with| with.as_str().and_then(Name::id_in_handle).is_some())
+                {
+                    *with = Name::DELETED_USER.into();
+                }
                 for (key, value) in keys {
                     let is_index =
                         ["index", "joined", "reply_to", "thread", "last", "found"].contains(&key.as_str());

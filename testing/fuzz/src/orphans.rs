@@ -1,0 +1,142 @@
+//! Checks that each message can be deleted, and each channel managed, by an active person.
+//!
+//! It asks the chat only what clients can ask. Two cases need somebody to act first. A channel that never had an owner, or has no
+//! active member, waits for an administrator, whom an operator can always appoint. A private conversation in which nobody is
+//! active is erased once both accounts are deleted, which an administrator can do.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use papo_core::chat::operation::{ConversationRef, DeleteMessage, OperationHandler};
+use papo_core::chat::query::{Asker, Directory, People, Plan, QueryHandler, QueryReply};
+use papo_core::chat::{ChatState, ConversationId, Live, Operation};
+use papo_core::clock::Instant;
+use papo_core::log::{Entry, Index, Name, NameKind, NameRef};
+
+/// What the check needs of the history.
+#[derive(Clone, Debug, Default)]
+pub struct Orphans {
+    /// One message of each author in each conversation. The others have the same rights.
+    messages: BTreeMap<(Index, ConversationId), Entry>,
+    /// The channels that have had an owner.
+    owned: BTreeSet<Index>,
+}
+
+impl Orphans {
+    /// Notes an entry that took effect.
+    pub fn accepted(&mut self, entry: &Entry) {
+        let id = |name: &NameRef| if let NameRef::ById(id) = name { *id } else { entry.index };
+        match entry.payload.operation() {
+            Some(Operation::CreateChannel(creation)) if entry.is_authenticated => {
+                self.owned.insert(id(&creation.channel));
+            }
+            Some(Operation::TransferChannel(transfer)) => {
+                self.owned.insert(id(&transfer.channel));
+            }
+            Some(operation) if operation.text().is_some() => {
+                let conversation = match operation.handler().conversation().expect("a message has one") {
+                    ConversationRef::Channel(channel) => ConversationId::Channel(id(channel)),
+                    ConversationRef::User(user) => ConversationId::User(id(user)),
+                };
+                self.messages.entry((id(&entry.author), conversation)).or_insert_with(|| entry.clone());
+            }
+            _ => {}
+        }
+    }
+
+    /// Describes the first orphan, if there is one.
+    pub fn find(&self, chat: &ChatState) -> Option<String> {
+        let actors = Actors::of(chat);
+        let mut settled = BTreeSet::new();
+        for name in chat.channels() {
+            // The name is erased already if a later entry deletes the channel.
+            let Some(channel) = chat.id_of(NameKind::Channel, &spelled(name)) else { continue };
+            let members: Vec<Index> = chat.members(channel).filter(|user| actors.has(*user)).collect();
+            let is_public = chat.may_read(None, channel);
+            let manages = |user: &Index| {
+                let rights = || chat.rights(*user, ConversationId::Channel(channel));
+                chat.may_read(Some(*user), channel) && rights().here.iter().any(|right| right == "transfer")
+            };
+            let about =
+                members.first().and_then(|user| chat.channel_info(Some(&actors.names[user]), &spelled(name)));
+            let waits = actors.admins.is_empty()
+                && (members.is_empty() || is_public && !self.owned.contains(&channel));
+            if waits || actors.may_delete_unread(chat, name) {
+                settled.insert(channel);
+            } else if !about.is_some_and(|about| about.group)
+                && !members.iter().chain(&actors.admins).chain(actors.names.keys()).any(manages)
+            {
+                return Some(format!("nobody manages the channel {name}"));
+            }
+        }
+        let is_orphan = |((author, conversation), entry): &(&(Index, ConversationId), &Entry)| {
+            let others: Vec<Index> = match *conversation {
+                ConversationId::Channel(id) if chat.is_deleted_channel(id) || settled.contains(&id) => {
+                    return false;
+                }
+                ConversationId::Channel(id) => chat.members(id).collect(),
+                ConversationId::User(user) if !actors.has(user) && !actors.has(*author) => return false,
+                ConversationId::User(user) => vec![user],
+            };
+            let record = chat.target(entry).expect("it is a message");
+            let deletes = |name| DeleteMessage::new(entry.index).authorize(chat, name, &record).is_ok();
+            let likely = [author].into_iter().chain(&others).filter_map(|user| actors.names.get(user));
+            !likely.chain(actors.names.values()).any(deletes)
+        };
+        self.messages
+            .iter()
+            .find(is_orphan)
+            .map(|(_, entry)| format!("nobody can delete message {}", entry.index))
+    }
+}
+
+/// The active people, and the bots for which one of them can make a token.
+struct Actors {
+    names: BTreeMap<Index, Name>,
+    admins: Vec<Index>,
+}
+
+impl Actors {
+    fn of(chat: &ChatState) -> Self {
+        let (mut people, mut after) = (Vec::new(), Some(0));
+        while after.is_some() {
+            let QueryReply::People(page) = ask(chat, None, &People { after }) else { unreachable!() };
+            people.extend(page.people.into_iter().filter(|person| !person.removed));
+            after = page.next;
+        }
+        let id = |name: &str| chat.id_of(NameKind::User, &spelled(name));
+        let admins: Vec<Index> = people.iter().filter(|it| it.admin).filter_map(|it| id(&it.user)).collect();
+        let is_kept = |owner: &String| people.iter().any(|person| person.user == *owner);
+        let actors = people
+            .iter()
+            .filter(|it| !it.bot || !admins.is_empty() || it.owner.as_ref().is_some_and(is_kept));
+        Self { names: actors.filter_map(|it| Some((id(&it.user)?, spelled(&it.user)))).collect(), admins }
+    }
+
+    fn has(&self, user: Index) -> bool {
+        self.names.contains_key(&user)
+    }
+
+    /// Whether the channel is among those that administrators are offered to delete.
+    fn may_delete_unread(&self, chat: &ChatState, channel: &str) -> bool {
+        let id = chat.id_of(NameKind::Channel, &spelled(channel));
+        self.admins.first().filter(|_| id.is_some_and(|id| !chat.may_read(None, id))).is_some_and(|admin| {
+            let QueryReply::Directory(directory) = ask(chat, Some(*admin), &Directory {}) else {
+                unreachable!()
+            };
+            directory.abandoned.iter().any(|name| chat.id_of(NameKind::Channel, &spelled(name)) == id)
+        })
+    }
+}
+
+/// The state finds a name by its displayed spelling too.
+fn spelled(display: &str) -> Name {
+    Name { display: display.to_owned(), key: String::new() }
+}
+
+fn ask(chat: &ChatState, user: Option<Index>, query: &dyn QueryHandler) -> QueryReply {
+    match query.plan(Asker { chat, live: &mut Live::default(), now: Instant::ZERO, time: chat.time(), user })
+    {
+        Ok(Plan::Reply(reply)) => reply,
+        other => panic!("the state answers this at once: {other:?}"),
+    }
+}
