@@ -27,6 +27,7 @@ import './stories/login.mjs';
 import './stories/tokens.mjs';
 import './stories/sso.mjs';
 import './stories/notifications.mjs';
+import './stories/upgrades.mjs';
 
 const CHANNEL = 'Equipe de campo';
 
@@ -265,21 +266,6 @@ test('a page reloads into another version with its draft and its outbox, even if
   }
   await settled(page, 'na fila');
   assert.deepEqual([await texts(page), await page.inputValue('textarea')], [['na fila'], 'um rascunho']);
-  await page.context().close();
-});
-
-test('administrators are told of an upgrade until it is finished', async () => {
-  const page = await enter(browser, `${address}/#convite=${chat.inviteAdmin()}`, 'Olga');
-  let isFinished = false;
-  await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => {
-    socket.send(isFinished ? text : text.replace(/"cluster_version":\d+/, '"cluster_version":1'));
-  }));
-  await go(page, '#/servidores');
-  await page.reload();
-  await page.waitForSelector('.upgrade:has-text("papo upgrade finish")');
-  await inspect(page, 'upgrade');
-  isFinished = true;
-  await page.waitForSelector('.upgrade', { state: 'hidden' });
   await page.context().close();
 });
 

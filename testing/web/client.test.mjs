@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Client } from '../../crates/gateway/page/logic/client.js';
-import { Session, VERSION_1 } from './session.mjs';
+import { Session } from './session.mjs';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
 /** Two tabs of one browser: each hears what the other stores. */
@@ -38,24 +38,8 @@ test('nothing is left when the session ends because another tab has logged out',
   assert.equal(shelf.length, 0);
 });
 
-test('a new browser looks for private conversations until it has found them', async () => {
-  const shelf = new Shelf();
-  const load = async () => {
-    const page = await Session.open(VERSION_1, shelf);
-    page.gateway.tell({ event: 'progress', positions: 'here' });
-    await page.wait(1000);
-    return page;
-  };
-  assert.equal((await load()).open('history').length, 1);
-  // The page was reloaded before the answer.
-  const page = await load();
-  await page.answer('history', { messages: [], more: false });
-  await page.wait(1000);
-  assert.equal((await load()).open('history').length, 0);
-});
-
 test('a shown channel that was left while the page was offline gets its details again, and so can be joined', async () => {
-  const session = await Session.open(VERSION_1);
+  const session = await Session.open();
   const { client, gateway } = session;
   client.show('#geral');
   while (session.open('about').length) await session.answer('about', { channel: 'geral', users: ['ana'] });

@@ -18,7 +18,6 @@ class World {
   answer = 'granted';
   subscription = null;
   key = keyOf(0xfb);
-  offersPush = true;
   refusal;
   /** The chat's subscriptions, by endpoint. */
   stored = new Map();
@@ -45,7 +44,7 @@ class World {
 
   async load({ user = 'ana', ...browser } = {}) {
     const connection = { ask: (service, keys) => this.ask(user, service, keys) };
-    const client = { user, connection, features: { hasAnswer: true, offers: () => this.offersPush }, changed() {} };
+    const client = { user, connection, changed() {} };
     const device = new Device(client, {
       permission: () => this.permission,
       requestPermission: async () => (this.permission = this.answer),
@@ -136,7 +135,6 @@ test('each cause has its own state, and an open page notifies wherever it can', 
     ['no_push_service', true, { pushManager: undefined }],
     ['subscription_failed', true, { pushManager: failing }],
     ['push_off', true, { key: undefined }],
-    ['upgrade_unfinished', true, { offersPush: false }],
     ['bad_endpoint', true, { refusal: 'bad_endpoint' }],
     ['not_stored', true, { refusal: 'not_ordered' }],
   ]) {

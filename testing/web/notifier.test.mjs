@@ -3,9 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Notifier } from '../../crates/gateway/page/logic/notifier.js';
 import { secondsUntilMorning } from '../../crates/gateway/page/logic/preferences.js';
-import { Session, VERSION_1, VERSION_2 } from './session.mjs';
+import { Session } from './session.mjs';
 
-const FEATURES = { ...VERSION_2, services: [...VERSION_2.services, 'people', 'preferences', 'notify', 'pause'] };
 const NO_PREFERENCES = { conversations: [], paused: false };
 
 /** A page of `ana`, and the notifications that it shows. */
@@ -13,9 +12,9 @@ class Page {
   shown = [];
   #index = 100;
 
-  static async open(preferences, features = FEATURES) {
+  static async open(preferences) {
     const page = new Page();
-    const session = (page.session = await Session.open(features));
+    const session = (page.session = await Session.open());
     page.preferences = session.client.preferences;
     const notifier = new Notifier(session.client, {
       show: (title, body, subject) => page.shown.push({ title, body, ...subject }),
@@ -79,11 +78,6 @@ test('levels and the pause decide what notifies', async () => {
     [level('none'), []],
     [{ ...level('all'), paused: true }, []],
   ]) assert.deepEqual((await Page.open(preferences)).hearAllKinds(), expected);
-});
-
-test('an unfinished upgrade is not asked for preferences, and notifies by the defaults', async () => {
-  const page = await Page.open({ paused: true }, VERSION_1);
-  assert.deepEqual(page.hearAllKinds(), ['mention', 'all', 'private']);
 });
 
 test('a notification has the display name and short, plain text', async () => {

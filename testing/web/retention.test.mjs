@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Session, VERSION_2 } from './session.mjs';
+import { Session } from './session.mjs';
 
 const DAY = 24 * 3600_000;
 const MAY = { own: [], others: [], here: [] };
@@ -11,7 +11,8 @@ const textsOf = ({ entries }) => entries.map(({ text }) => text);
 
 /** Shows `geral` with an old message, an old one that has replies, and a young one. */
 async function reading() {
-  const session = await Session.open({ ...VERSION_2, services: ['messages', 'retention', 'retention_policy', 'search'] });
+  const session = await Session.open();
+  await session.answer('unread', { index: 100, conversations: [] });
   await session.answer('retention_policy', { days: 0, channels: [] });
   session.client.show('#geral');
   await session.answer('messages', page([message(10, 40), message(20, 35, { replies: 2, files: [{ id: 'f' }] }), message(30, 1)]));

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { commandIn } from '../../crates/gateway/page/logic/commands.js';
 import { nameFilter } from '../../crates/gateway/page/logic/filters.js';
 import { excerptOf, splitAtMatches } from '../../crates/gateway/page/logic/highlights.js';
-import { Session, VERSION_2 } from './session.mjs';
+import { Session } from './session.mjs';
 import { Clock, Shelf } from './stand-ins.mjs';
 
 const marked = (parts) => parts.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('');
@@ -45,7 +45,7 @@ const happened = (index, service, target, keys) => ({ event: 'happened', channel
 const shown = ({ client }) => client.search.hits.map(({ index }) => index);
 
 async function searching(shelf) {
-  const session = await Session.open({ ...VERSION_2, services: [...VERSION_2.services, 'search'] }, shelf);
+  const session = await Session.open(shelf);
   session.client.search.watch(true);
   session.client.search.start('bolo');
   return session;

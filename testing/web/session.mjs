@@ -4,10 +4,6 @@ import { setImmediate as settle } from 'node:timers/promises';
 import { Client } from '../../crates/gateway/page/logic/client.js';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
-const FIRST = ['publish', 'message', 'delete', 'history'];
-export const VERSION_1 = { cluster_version: 1, supported_version: 2, services: FIRST };
-export const VERSION_2 = { ...VERSION_1, cluster_version: 2, services: [...FIRST, 'edit', 'react', 'messages', 'unread', 'read', 'typing', 'presence'] };
-
 export class Session {
   clock = new Clock();
   gateway = new Gateway();
@@ -20,11 +16,11 @@ export class Session {
     this.gateway.socket.onopen();
   }
 
-  /** Logs in, as a member of `geral`. @param {object} features @param {Shelf} [shelf] @param {object} [fileTools] @returns {Promise<Session>} */
-  static async open(features, shelf, fileTools) {
+  /** Logs in, as a member of `geral`. @param {Shelf} [shelf] @param {object} [fileTools] @returns {Promise<Session>} */
+  static async open(shelf, fileTools) {
     const session = new Session(shelf, fileTools);
     session.gateway.tell({ event: 'login', user: 'ana' }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 100 });
-    await session.answer('features', features);
+    await settle();
     return session;
   }
 

@@ -18,8 +18,8 @@ after(async () => {
 /** A time zone in which the run begins around noon. At midnight, a new day would split the groups of messages and of joins. */
 const timezoneId = `Etc/GMT${(new Date().getUTCHours() - 12).toLocaleString('en', { signDisplay: 'always' })}`;
 
-/** Waits until a page knows what the chat offers. A dialog that is opened earlier lacks some of its parts. @param {object} page */
-const informed = (page) => page.waitForSelector('papo-sidebar a[href="#/respostas"]', { state: 'attached' });
+/** Waits until a page is connected and knows the people. A dialog that is opened earlier lacks some of its parts. @param {object} page */
+const informed = (page) => page.waitForFunction(() => document.querySelector('papo-chat')?.client.people.hasAnswer);
 
 /** Registers somebody in a browser that closes with the test. @param {object} context @param {string} user @param {object} [options] */
 export async function arrive(context, user, options) {

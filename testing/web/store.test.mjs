@@ -47,13 +47,6 @@ test('messages that the user sees as they come are not new', () => {
   assert.equal(store.get('#geral').unread, 0);
 });
 
-test('an answer from another device means that the user has read', () => {
-  const store = follow();
-  store.apply(said(1, 'vem?'));
-  store.apply(said(2, 'vou', { from: 'ana' }));
-  assert.equal(store.get('#geral').unread, 0);
-});
-
 test('private conversations have the name of the other person', () => {
   const store = follow();
   store.apply(said(1, 'oi', { channel: undefined, to: 'ana' }));

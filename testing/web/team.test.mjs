@@ -3,9 +3,8 @@ import { test } from 'node:test';
 import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
 import { titleOf } from '../../crates/gateway/page/logic/store.js';
 import en from '../../crates/gateway/page/texts/en.js';
-import { Session, VERSION_1, VERSION_2 } from './session.mjs';
+import { Session } from './session.mjs';
 
-const TEAMS = { ...VERSION_2, services: [...VERSION_2.services, 'people', 'preferences'] };
 const timestamp = new Date(1_000_000).toISOString();
 const said = (index, keys) => ({ event: 'message', index, from: 'caio', channel: 'geral', text: `text ${index}`, timestamp, ...keys });
 const joined = (at, user) => ({ event: 'member_joined', channel: 'geral', user, at });
@@ -14,7 +13,7 @@ const refusal = (reason) => ({ event: 'answer', outcome: 'refused', reason });
 
 /** A page whose first requests are answered. `notices` collects what it tells the user. */
 async function open(people = [{ user: 'ana' }, { user: 'caio' }]) {
-  const page = await Session.open(TEAMS);
+  const page = await Session.open();
   page.notices = [];
   page.client.addEventListener('notice', ({ detail }) => page.notices.push(detail(en)));
   await page.answer('people', { people, index: 100 });
@@ -55,13 +54,6 @@ test('an unknown author causes one fetch of the people', async () => {
     assert.equal(page.open('people').length, fetches);
     if (fetches) await page.answer('people', { people: [{ user: 'ana' }], index });
   }
-});
-
-test('while an upgrade is unfinished, the people have plain names and no roles', async () => {
-  const page = await Session.open(VERSION_1);
-  await page.answer('users', { users: ['ana', 'caio'], index: 100 });
-  const { people } = page.client;
-  assert.deepEqual([people.all(), people.hasRoles, page.open('people')], [[{ user: 'ana' }, { user: 'caio' }], false, []]);
 });
 
 test('joins take their places, once, also if they overtake messages, and those in a row share a line', async () => {

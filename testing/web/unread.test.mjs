@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Session, VERSION_1, VERSION_2 } from './session.mjs';
+import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 
 const said = (index, keys) => ({ event: 'message', index, from: 'bia', channel: 'geral', text: 'oi', ...keys });
@@ -8,7 +9,7 @@ const counts = (index, keys) => ({ index, conversations: [{ channel: 'geral', un
 const unreadOf = ({ client }) => [client.store.get('#geral').unread, client.store.waiting()];
 
 test('the counts of the account include each message once, whether it comes before the answer or after it', async () => {
-  const page = await Session.open(VERSION_2);
+  const page = await Session.open();
   page.gateway.tell(said(101), said(104, { mentions: ['ana'] }));
   await page.answer('unread', counts(102, { unread: 5, mentions: 1, upto: 40, last: 101 }));
   assert.deepEqual(unreadOf(page), [6, 2]);
@@ -23,7 +24,7 @@ test('the counts of the account include each message once, whether it comes befo
 });
 
 test('markers are sent at most once a second, and again if the account has lost them', async () => {
-  const page = await Session.open(VERSION_2);
+  const page = await Session.open();
   await page.answer('unread', counts(100));
   page.client.show('#geral');
   page.client.store.attentive = true;
@@ -43,7 +44,7 @@ test('markers are sent at most once a second, and again if the account has lost 
 });
 
 test('the servidor says which replies are unread, and is not asked again about the threads of others', async () => {
-  const page = await Session.open(VERSION_2);
+  const page = await Session.open();
   const { store } = page.client;
   await page.answer('unread', counts(100));
   page.gateway.tell(said(101, { reply_to: 7 }), said(102, { reply_to: 8 }));
@@ -59,7 +60,7 @@ test('the servidor says which replies are unread, and is not asked again about t
 });
 
 test('deleting an unread message lowers the count', async () => {
-  const page = await Session.open(VERSION_2);
+  const page = await Session.open();
   await page.answer('unread', counts(100, { unread: 1, mentions: 1, last: 90 }));
   page.gateway.tell({ event: 'happened', service: 'delete', index: 101, target: 90, from: 'bia', channel: 'geral' });
   await page.wait(1000);
@@ -74,17 +75,23 @@ test('what release 2ec15c8 has left in a browser still opens, and the account le
   const stored = { state: { positions: 'here', conversations, hasDiscovered: true }, 'outbox:old': { request, written: 1 } };
   for (const [key, value] of Object.entries(stored)) shelf.setItem(`papo:ana:${key}`, JSON.stringify(value));
 
-  const page = await Session.open(VERSION_1, shelf);
+  const page = await Session.open(shelf);
   const { store } = page.client;
   assert.deepEqual([page.gateway.socket.sent[0].positions, page.open('publish')], ['here', [request]]);
   assert.deepEqual([unreadOf(page), store.lineOf(store.get('#geral'))], [[2, 1], 80]);
-  await page.wait(30_000);
-  assert.deepEqual(['unread', 'read', 'presence'].flatMap((service) => page.open(service)), [], 'the upgrade is unfinished');
-
-  await page.answer('features', VERSION_2);
   await page.answer('unread', counts(100, { unread: 60, last: 90 }));
   await page.wait(1000);
   assert.equal((await page.answer('read')).upto, 80);
   await page.answer('unread', counts(100, { unread: 2, mentions: 1, upto: 80, last: 90 }));
   assert.deepEqual(unreadOf(page), [2, 1]);
+});
+
+test('what release 0.2.0 has left in a browser still opens', async () => {
+  const shelf = new Shelf();
+  const conversations = { '@bia': { joined: true, heard: 90, last: 90, read: 80, since: 80, unread: 2, mentions: 0 } };
+  const features = { cluster_version: 2, supported_version: 2, services: ['publish'] };
+  const people = [{ user: 'bia', display_name: 'Bia Lima' }];
+  shelf.setItem('papo:ana:state', JSON.stringify({ positions: 'here', conversations, features, people, hasDiscovered: false }));
+  const { gateway, client } = await Session.open(shelf);
+  assert.deepEqual([gateway.socket.sent[0].positions, client.store.list().people.map(titleOf), client.waiting()], ['here', ['Bia Lima'], 2]);
 });

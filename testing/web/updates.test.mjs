@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
 import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
 import { Reloader } from '../../crates/gateway/page/logic/reloader.js';
-import { Session, VERSION_1 } from './session.mjs';
+import { Session } from './session.mjs';
 import { Clock, Shelf } from './stand-ins.mjs';
 
 /** Counts the reloads of a tab in half an hour. Each of them loads the old version again. */
@@ -34,30 +34,31 @@ test('a page does not reload while the user is busy, or if it could not remember
   assert.equal(await reloads(() => 'new', { shelf }), 0);
 });
 
-test('a page learns what the cluster offers, also when an upgrade is finished later', async () => {
-  const page = new Session();
-  const { clock, client: { features } } = page;
-  features.refresh();
-  const unfinished = { event: 'features', cluster_version: 1, supported_version: 2, services: ['publish'] };
-  for (const [event, isUpgrading, reacts] of [
-    [unfinished, true, false],
-    [{ event: 'answer', outcome: 'refused', reason: 'unknown_service' }, false, false],
-    [{ ...unfinished, cluster_version: 2, services: ['publish', 'react'] }, false, true],
-    [{ event: 'answer', outcome: 'failed', reason: 'unavailable' }, false, true],
-    [{ event: 'error' }, false, false],
+test('only cluster version 1 is too old for the page, which learns by itself when an upgrade is finished', async () => {
+  const page = await Session.open();
+  const { features } = page.client;
+  const version = (cluster_version) => ({ cluster_version, supported_version: 3 });
+  const failure = { event: 'answer', outcome: 'failed', reason: 'unavailable' };
+  for (const [answer, isTooOld, isUpgrading] of [
+    [failure, false, false],
+    [version(1), true, true],
+    [failure, true, true],
+    [version(2), false, true],
+    [version(3), false, false],
   ]) {
-    await page.answer('features', event);
-    assert.deepEqual([features.isUpgrading, features.offers('react'), features.offers('publish')], [isUpgrading, reacts, true]);
-    clock.tick(30_000);
+    await page.answer('features', answer);
+    assert.deepEqual([features.isTooOld, features.isUpgrading], [isTooOld, isUpgrading]);
+    await page.wait(isTooOld ? 3000 : 30_000);
   }
 });
 
 const message = (index, text) => ({ event: 'message', index, from: 'bia', to: 'ana', text, timestamp: `time of ${text}` });
 
 async function withMessage() {
-  const page = await Session.open(VERSION_1);
+  const page = await Session.open();
   const { clock, gateway, client } = page;
   const answer = (index, messages) => page.answer('messages', { index, messages, older: false, newer: false });
+  await page.answer('unread', { index: 15, conversations: [] });
   client.show('@bia');
   await answer(15, []);
   gateway.tell({ event: 'progress', positions: 'before' }, message(20, 'hoje'));

@@ -5,7 +5,7 @@ import { PART } from '../../crates/gateway/page/logic/files/transfer.js';
 import { awaitedIn, unsentElsewhere } from '../../crates/gateway/page/logic/pending.js';
 import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
 import en from '../../crates/gateway/page/texts/en.js';
-import { Session, VERSION_2 } from './session.mjs';
+import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 
 const ID = '#geral';
@@ -18,7 +18,7 @@ const fileOf = (name, size, keys) => ({ name, size, slice: (from, to) => ({ arra
 async function open(shelf = new Shelf()) {
   const parts = [];
   const put = (id, offset, { byteLength }, signal) => new Promise((answer) => parts.push({ id, offset, byteLength, signal, answer }));
-  const page = await Session.open(VERSION_2, shelf, { put, prepare: async (file) => ({ name: file.name, blob: file, location: 'none', ...file.prepared }) });
+  const page = await Session.open(shelf, { put, prepare: async (file) => ({ name: file.name, blob: file, location: 'none', ...file.prepared }) });
   const { client } = page;
   const { uploads } = client;
   const notices = [];

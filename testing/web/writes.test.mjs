@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { awaitedIn, withChanges } from '../../crates/gateway/page/logic/pending.js';
-import { Session, VERSION_1, VERSION_2 } from './session.mjs';
+import { Session } from './session.mjs';
 
 const ID = '#geral';
 const message = { index: 7, user: 'ana', message: 'oi', reactions: {}, replies: 0 };
@@ -10,10 +10,10 @@ const stored = (index) => ({ event: 'answer', outcome: 'stored', index });
 const refused = (reason) => ({ event: 'answer', outcome: 'refused', reason });
 
 /** Opens a page that shows one message, and its thread. */
-async function open(features = VERSION_2) {
-  const page = await Session.open(features);
+async function open() {
+  const page = await Session.open();
   const { client } = page;
-  if (features === VERSION_2) await page.answer('unread', { index: 100, conversations: [] });
+  await page.answer('unread', { index: 100, conversations: [] });
   client.show(ID, { thread: 7 });
   await page.answer('messages', { index: 100, messages: [message], older: false, newer: false, may });
   await page.answer('messages', { index: 100, messages: [], root: message, older: false, newer: false, may });
@@ -72,9 +72,8 @@ test('after a restore, no write refers to an old index', async () => {
   assert.deepEqual(kept, [['resposta', undefined, 'restored']]);
 });
 
-test('the page offers what the servidor allows and the cluster supports', async () => {
+test('the page offers what the servidor allows', async () => {
   const offered = ({ client, conversation }, own) => may.own.filter((action) => client.may(conversation, action, { index: 7, own }));
-  assert.deepEqual(offered(await open(VERSION_1), true), ['delete']);
   const opened = await open();
   assert.deepEqual([offered(opened, true), offered(opened, false)], [may.own, may.others]);
   opened.page.gateway.tell({ event: 'happened', service: 'archive', index: 101, from: 'bia', channel: 'geral' });
@@ -82,17 +81,13 @@ test('the page offers what the servidor allows and the cluster supports', async 
   assert.deepEqual([offered(opened, true), offered(opened, false)], [['delete'], []]);
 });
 
-test('a conversation that was read before an upgrade offers the new actions when the user returns', async () => {
-  const page = await Session.open(VERSION_1);
-  const { client } = page;
-  client.show('@bia');
-  await page.answer('messages', { index: 100, messages: [], may: { own: ['delete'] } });
-  client.show(null);
+test('a shown conversation gets the rights of a new cluster version', async () => {
+  const { page, client, conversation } = await open();
+  await page.answer('features', { cluster_version: 2, supported_version: 3 });
   await page.wait(30_000);
-  await page.answer('features', VERSION_2);
-  client.show('@bia');
-  await page.answer('messages', { index: 101, messages: [], may });
-  assert.ok(client.may(client.store.get('@bia'), 'edit', { index: 7, own: true }));
+  await page.answer('features', { cluster_version: 3, supported_version: 3 });
+  await page.answer('messages', { index: 101, messages: [], may: { ...may, here: ['post', 'rename'] } });
+  assert.ok(client.may(conversation, 'rename'));
 });
 
 test('typing is signalled every three seconds, and shown for five or until the message comes', async () => {

@@ -11,6 +11,7 @@ import { reloadFailedMedia } from './elements/picture.js';
 import { announceOutcome } from './elements/sso.js';
 import { watchUncalled } from './elements/uncalled.js';
 import { UnsentBar } from './elements/unsent.js';
+import { upgradeRequest } from './elements/upgrade.js';
 import { h } from './dom.js';
 import { put } from './files.js';
 import { acceptFiles, ignoreComposingKeys } from './input.js';
@@ -102,16 +103,24 @@ function showChat({ user, admin, registration }, isNewcomer = false) {
   /** Shows the login form if the session is over. After a change of the password there is a new session. @returns {Promise<boolean>} */
   const endIfOver = async () => {
     const isOver = await session('GET').then((now) => now.user !== user, ({ reason }) => reason === 'invalid_session');
-    if (isOver && page.isConnected) end({ user, reason: 'invalid_session' });
+    if (isOver && !signal.aborted) end({ user, reason: 'invalid_session' });
     return isOver;
   };
   client.addEventListener('session_rejected', async () => {
-    if (!(await endIfOver()) && page.isConnected) client.connection.restart();
+    if (!(await endIfOver()) && !signal.aborted) client.connection.restart();
   });
   client.addEventListener('logged_out', () => {
     history.replaceState(null, '', location.pathname + location.search);
     end({ note: t.login.loggedOutOffline });
   });
+  client.addEventListener('change', () => {
+    if (client.features.isTooOld) return void (page.isConnected && show(upgradeRequest()));
+    if (page.isConnected) return;
+    // The upgrade is finished. A new client repeats the reads that the chat has refused.
+    listening.abort();
+    client.end();
+    showChat({ user, admin, registration }, isNewcomer);
+  }, { signal });
   client.addEventListener('notice', (event) => showNotice(/** @type {CustomEvent} */ (event).detail(t)), { signal });
   addEventListener('storage', ({ key }) => {
     if (!/^(outbox|upload):/.test(client.drawer.keyOf(key) ?? '')) return;

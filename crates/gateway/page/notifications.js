@@ -89,19 +89,12 @@ export function watchNotifications(client, signal) {
   /** @param {string} name @param {(detail: any) => void} listener */
   const on = (name, listener) => client.addEventListener(name, (event) => listener(/** @type {CustomEvent} */ (event).detail), { signal });
   const sync = () => signal.aborted || device.sync();
-  /** Undefined until the chat has said it. @type {boolean | undefined} */
-  let offersPush;
 
   on('news', (message) => notifier.add(message));
   on('heard', (event) => notifier.hear(event));
   on('login', sync);
   on('restored', forgetRung);
-  on('change', () => {
-    notifier.update();
-    const before = offersPush;
-    if (client.features.hasAnswer) offersPush = client.features.offers('subscribe');
-    if (offersPush !== before) sync();
-  });
+  on('change', () => notifier.update());
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState !== 'visible') return;
     // Other devices' signals may be lost.

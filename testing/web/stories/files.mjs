@@ -154,11 +154,11 @@ test('files: in a thread, one is cancelled, and a reload says what it has interr
   assert.equal(await page.locator(`${MAIN} .file`).count(), 0);
 });
 
-test('files: the page says why it takes none that is too large, no folder, and none during an upgrade', async (context) => {
+test('files: the page says why it takes none that is too large, and no folder', async (context) => {
   const page = await arrive(context, 'Gilda', PHONE);
   await give(page, 'body', 'drop', { a: bytes('a') });
   await page.waitForSelector('.notice:has-text("abra uma conversa")');
-  let change = (text) => text.replace(/"max_file_size":\d+/, '"max_file_size":2048');
+  const change = (text) => text.replace(/"max_file_size":\d+/, '"max_file_size":2048');
   await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => socket.send(change(text))));
   await go(page, '#/p/Gilda');
   await page.reload();
@@ -173,15 +173,6 @@ test('files: the page says why it takes none that is too large, no folder, and n
   const data = { items: [], files: [new URL('.', import.meta.url).pathname], dragOperationsMask: 1 };
   for (const type of ['dragEnter', 'dragOver', 'drop']) await debug.send('Input.dispatchDragEvent', { type, x: 200, y: 400, data });
   await page.waitForSelector('.notice:has-text("stories é uma pasta")');
-
-  change = (text) => text.replace(/"cluster_version":\d+/, '"cluster_version":1').replace('"upload"', '"other"');
-  await page.reload();
-  // The clip is also hidden until the chat has answered.
-  await page.waitForFunction(() => document.querySelector('papo-composer')?.client.features.isUpgrading);
-  await page.waitForSelector(`${CLIP}[hidden]`, { state: 'attached' });
-  await give(page, FIELD, 'paste', { 'a.png': png(9, 9) });
-  await page.waitForSelector('.notice:has-text("atualização do chat")');
-  assert.equal(await page.locator('.upload').count(), 0);
 });
 
 test('files: a profile picture is set, replaced and removed for everybody', async (context) => {

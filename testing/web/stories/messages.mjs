@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as chat from '../chat.mjs';
-import { eventually, go, PHONE, point, say, texts } from '../people.mjs';
+import { eventually, go, PHONE, say, texts } from '../people.mjs';
 import { act, arrive, gone, MAIN, meet, message, PANEL, react, reply } from '../stage.mjs';
 import { openTerminal } from '../terminal.mjs';
 
@@ -97,46 +97,4 @@ test('two browsers and a terminal agree after edits, reactions and replies while
   for (const page of [ari, bel]) await agree(page, MAIN, channel);
   await bel.tap('.replies');
   for (const page of [ari, bel]) await agree(page, PANEL, [{ ...channel[0], replies: 0 }, ...thread]);
-});
-
-test('while an upgrade is unfinished, the new controls are absent, and the browser keeps what is unread', async (context) => {
-  const [noa, oto] = [await arrive(context, 'Noa'), await arrive(context, 'Oto')];
-  const added = ['edit', 'react', 'pin', 'rename', 'archive', 'unarchive', 'transfer', 'delete_channel', 'group', 'unread', 'read', 'typing', 'presence'];
-  const asked = new Set();
-  await meet('de antes', noa, oto);
-  await noa.routeWebSocket('**/chat', (socket) => {
-    const gateway = socket.connectToServer();
-    socket.onMessage((text) => {
-      asked.add(JSON.parse(text).service);
-      gateway.send(text);
-    });
-    gateway.onMessage((text) => {
-      const event = JSON.parse(text);
-      if (event.services) Object.assign(event, { cluster_version: 1, services: event.services.filter((name) => ![...added, 'messages'].includes(name)) });
-      socket.send(JSON.stringify(event));
-    });
-  });
-  await noa.addInitScript(() => sessionStorage.isOld ?? (localStorage.clear(), (sessionStorage.isOld = true)));
-  await noa.reload();
-  await say(noa, 'Como sempre');
-  // The history may arrive later, and move the message from under the pointer.
-  await eventually(async () => {
-    await point(noa, message('Como sempre'));
-    assert.ok(await noa.isVisible('.actions'));
-    assert.deepEqual(await noa.$$eval('.actions button:not([hidden])', (all) => all.map(({ dataset }) => dataset.action)), ['delete']);
-  });
-  await noa.click('.members');
-  await noa.waitForSelector('[name=leave]');
-  assert.equal(await noa.locator('[data-part=manage] button').count(), 1);
-
-  await go(noa, '#/');
-  await gone(noa, 'papo-conversation');
-  await say(oto, '@Noa, viu?');
-  await noa.waitForSelector('papo-sidebar a.unread .calls');
-  await noa.evaluate(() => localStorage.removeItem('papo:Noa:last'));
-  await noa.reload();
-  await noa.click('papo-sidebar a.unread:has-text("1 mensagem nova")');
-  await noa.waitForSelector('.line + article mark');
-  await gone(noa, 'papo-sidebar a.unread');
-  assert.deepEqual(added.filter((service) => asked.has(service)), []);
 });

@@ -193,20 +193,6 @@ test('names are offered, and the author learns of a mention that calls nobody', 
   await ursula.waitForSelector('mark:text-is("@all")');
 });
 
-test('while an upgrade is unfinished, the author learns that @all calls nobody', async (context) => {
-  const page = await arrive(context, 'Alba', EN);
-  await meet('upgrading', page);
-  await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => {
-    const event = JSON.parse(text);
-    socket.send(JSON.stringify({ ...event, services: event.services?.filter((name) => name !== 'people') }));
-  }));
-  await page.addInitScript(() => localStorage.clear());
-  await page.reload();
-  await say(page, 'lunch, @all?');
-  await page.waitForSelector('.uncalled:has-text("@all does not work here")');
-  await page.waitForSelector(`${message('lunch')}:not(:has(mark))`);
-});
-
 test('the back key closes only the topmost dialog, and a closed dialog costs no step', async (context) => {
   const page = await arrive(context, 'Betty', { ...EN, ...PHONE });
   await go(page, '#/');

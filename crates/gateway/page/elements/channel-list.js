@@ -43,12 +43,12 @@ export class ChannelList extends View {
   }
 
   update() {
-    const { store, directory: { channels, failure }, admin, features } = this.client;
+    const { store, directory: { channels, failure }, admin } = this.client;
     // A short list has the largest channels.
     const size = (/** @type {Listing} */ { members = 0 }) => (this.manages ? 0 : members);
     const sorted = [...(channels ?? [])].sort((a, b) => +!!a.archived - +!!b.archived || size(b) - size(a) || byName(nameOf(a), nameOf(b)));
     const found = search(sorted, channelIn(this.typed), (listing) => `${nameOf(listing)} ${listing.subject ?? ''}`);
-    const manages = this.manages && admin && features.offers('default_channel');
+    const manages = this.manages && admin;
     const items = found.slice(0, this.limit).map((listing) => ({ listing, manages, isJoined: !!store.find(`#${listing.channel}`)?.joined }));
     // A button keeps its listener while its row is drawn again, so a row whose buttons change is replaced.
     reconcile(this.#list, items, {
@@ -89,5 +89,5 @@ export function channelsPage(client) {
   const list = Object.assign(new ChannelList(), { client, manages: true });
   const create = button(t.browse.createButton, () => openCreation(client, channelIn(list.typed)), 'primary', { name: 'create' });
   return page(pageHeader(client, 'hash', t.team.channels.title, create), filterField(list, t.browse.search), list,
-    client.admin && client.features.offers('default_channel') && h('p', { class: 'hint' }, t.team.channels.starHint));
+    client.admin && h('p', { class: 'hint' }, t.team.channels.starHint));
 }

@@ -101,11 +101,11 @@ export class ChatPage extends View {
     if (first && location.hash.length < 3 && !document.querySelector('dialog[open]')) go(`#${first.channel}`);
   }
 
-  /** The pages differ by the user's role and the cluster's version, and one of them names the administrators. */
+  /** The pages differ by the user's role, and one of them names the administrators. */
   #findBasis() {
-    const { admin, features, people } = this.client;
+    const { admin, people } = this.client;
     const admins = !admin && location.hash === INVITATIONS && people.active().filter((person) => person.admin);
-    return JSON.stringify([admin, features.offers('people'), features.offers('tokens'), features.offers('search'), admins]);
+    return JSON.stringify([admin, admins]);
   }
 
   /** Shows what the address selects. @param {number} [found] the message to show there */
@@ -145,7 +145,7 @@ export class ChatPage extends View {
       case THREADS:
         return Object.assign(new ThreadsPage(), { client });
       case SEARCH:
-        return client.features.offers('search') ? Object.assign(new SearchPage(), { client }) : undefined;
+        return Object.assign(new SearchPage(), { client });
       case CHANNELS:
         return channelsPage(client);
       case PEOPLE:
@@ -153,7 +153,7 @@ export class ChatPage extends View {
       case INVITATIONS:
         return invitationsPage(client, this.registration);
       case TOKENS:
-        return client.features.offers('tokens') ? tokensPage(client) : undefined;
+        return tokensPage(client);
       case CLUSTER:
         return client.admin ? Object.assign(new ClusterPage(), { client }) : undefined;
     }
@@ -186,7 +186,7 @@ export class ChatPage extends View {
     const command = event.ctrlKey || event.metaKey;
     const isDialogOpen = !!document.querySelector('dialog[open]');
     const { client } = this;
-    const searchKey = command && !event.shiftKey && !event.altKey && !isDialogOpen && client.features.offers('search') && event.key.toLowerCase();
+    const searchKey = command && !event.shiftKey && !event.altKey && !isDialogOpen && event.key.toLowerCase();
     if (command && event.key.toLowerCase() === 'k') {
       if (!isDialogOpen) openSwitcher(client);
     } else if (searchKey === 'g') {

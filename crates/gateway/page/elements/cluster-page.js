@@ -1,6 +1,7 @@
 import { h } from '../dom.js';
 import { t } from '../settings.js';
 import { pageHeader } from './page.js';
+import { howToFinish } from './upgrade.js';
 import { View } from './view.js';
 
 /** The status of a servidor, as the chat's service `status` returns it. @typedef {Record<string, any>} Status */
@@ -18,9 +19,7 @@ export class ClusterPage extends View {
   #summary = h('div', { class: 'summary', role: 'status' });
   #facts = h('dl', { class: 'facts' });
   #table = h('tbody', null);
-  #upgrade = h('section', { class: 'card upgrade', hidden: true }, h('h2', null, t.upgrade.title), h('p', null, t.upgrade.rollBack),
-    h('p', null, t.upgrade.finish, ' ', h('code', null, 'papo upgrade finish'), t.upgrade.chart, ' ', h('code', null, 'upgrade.finish=true'),
-      '. ', t.upgrade.final));
+  #upgrade = h('section', { class: 'card upgrade', hidden: true }, h('h2', null, t.upgrade.title), h('p', null, t.upgrade.rollBack), howToFinish());
 
   build() {
     const { server, role, lag, clock, disk, uptime } = t.cluster;

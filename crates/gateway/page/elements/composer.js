@@ -68,10 +68,7 @@ export class Composer extends View {
 
   /** Why files cannot be attached here, if so. @returns {string | undefined} */
   get whyNoFiles() {
-    const { features } = this.client;
-    if (this.#kind !== 'field') return t.files.nowhere;
-    if (features.offers('upload')) return undefined;
-    return !features.hasAnswer ? t.errorText({ reason: 'offline' }) : features.isUpgrading ? t.files.upgrading : t.files.off;
+    return this.#kind === 'field' ? undefined : t.files.nowhere;
   }
 
   /** @param {File[]} files */
@@ -101,7 +98,6 @@ export class Composer extends View {
     this.#uncalled.update(client, conversation, thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
     this.#showEdits();
     this.#enableSending();
-    this.#attach.hidden = !client.features.offers('upload');
 
     const why = whyClosed(client, conversation);
     const kind = why ? 'ended' : this.#choose();

@@ -61,8 +61,8 @@ export class ConversationView extends View {
     this.#drawHeader();
     const { client, conversation } = this;
     const { panel: feed } = client.store;
-    Object.assign(this.#pins, { hidden: !client.features.offers('pin') || conversation.feed.loaded === 'failed', ariaExpanded: String(!!feed?.pinned) });
-    this.#search.hidden = !client.features.offers('search') || conversation.feed.loaded === 'failed';
+    Object.assign(this.#pins, { hidden: conversation.feed.loaded === 'failed', ariaExpanded: String(!!feed?.pinned) });
+    this.#search.hidden = conversation.feed.loaded === 'failed';
     const other = client.people.get(conversation.name);
     this.#manage.hidden = !client.admin || !other || other.user === client.user;
     if ((this.#panel?.timeline.feed ?? null) === feed) return;

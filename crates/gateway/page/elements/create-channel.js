@@ -12,8 +12,8 @@ import { checkbox } from './inputs.js';
  * @param {import('../logic/client.js').Client} client @param {string} name
  */
 export function openCreation(client, name) {
-  const { people, features, directory } = client;
-  const mayChoose = features.offers('default_channel') && (client.admin || !people.all().some(({ admin }) => admin));
+  const { people, directory } = client;
+  const mayChoose = client.admin || !people.all().some(({ admin }) => admin);
   const input = h('input', { name: 'channel', value: name, required: true, autofocus: !name, autocomplete: 'off', maxLength: 100 });
   const isDefault = h('input', { type: 'checkbox', name: 'default', checked: mayChoose && directory.channels?.length === 0 });
   const isPrivate = h('input', { type: 'checkbox', name: 'private', onchange: () => Object.assign(isDefault, { checked: false, disabled: isPrivate.checked }) });

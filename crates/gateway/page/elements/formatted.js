@@ -61,9 +61,8 @@ function drawNode({ type, children = [], text, href, user, start }, client, isIn
       return h('code', { dir: 'ltr' }, text);
     case 'block':
       return h('pre', { tabIndex: 0, dir: 'ltr' }, h('code', null, text?.replace(/\n$/, '')));
-    // A mention without a user calls everybody, once the upgrade is finished.
+    // A mention without a user calls everybody.
     case 'mention':
-      if (!user && !client.features.offers('people')) return text ?? '';
       return h(!user || user === client.user ? 'mark' : 'span', { class: 'mention', dir: 'auto', title: user ? `@${user}` : null },
         user ? `@${client.people.label(user)}` : text);
     case 'break':

@@ -26,9 +26,9 @@ export const loopbackWarning = () => isLoopback(location.hostname)
 
 /** An administrator is refused an invitation only if registration is closed. @param {Client} client @param {{reason?: string}} failure @returns {unknown} */
 export const whyNoInvitation = (client, failure) =>
-  (failure.reason === 'denied' && client.admin && client.people.hasRoles ? complaint(t.team.invite.closed) : failure);
+  (failure.reason === 'denied' && client.admin ? complaint(t.team.invite.closed) : failure);
 
-/** Creates, lists and revokes invitation links. While an upgrade is unfinished, it creates single invitations. */
+/** Creates, lists and revokes invitation links. */
 class Links extends View {
   /** @type {Link[] | undefined} */
   #links;
@@ -39,7 +39,6 @@ class Links extends View {
 
   build() {
     const texts = t.team.invite;
-    if (!this.client.features.offers('invitation_link')) return this.replaceChildren(this.#singleForm(), this.#namedForm());
     this.replaceChildren(this.#linkForm(), h('section', null, h('h2', null, texts.open), this.#note, this.#list), this.#namedForm());
     this.#fetch();
     this.#timer = setInterval(() => document.hidden || this.#fetch(), PAUSE);
@@ -86,14 +85,6 @@ class Links extends View {
     return h('section', { class: 'card' }, h('h2', null, texts.linkTitle), h('p', { class: 'hint' }, texts.linkHint),
       form(create, h('div', { class: 'options' },
         field(texts.uses, uses), h('div', { class: 'field' }, h('label', { htmlFor: days.id }, texts.expiry), days), submit)));
-  }
-
-  #singleForm() {
-    const texts = t.team.invite;
-    const result = h('div');
-    const create = async () => result.replaceChildren(copyField('invitation-link', texts.link, addressOfInvitation((await this.#create('invitation')).invitation)));
-    return h('section', { class: 'card' }, h('h2', null, texts.linkTitle), h('p', { class: 'hint' }, texts.singleHint),
-      form(create, h('div', null, h('button', { class: 'primary', name: 'create' }, texts.create))), result);
   }
 
   #namedForm() {

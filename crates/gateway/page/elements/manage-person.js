@@ -13,13 +13,12 @@ import { loopbackWarning, whyNoInvitation } from './invitations-page.js';
 export function openManagement(client, user) {
   const { admin, by_operator, removed, bot } = client.people.get(user) ?? {};
   const texts = t.team.manage;
-  const [hasRoles, isSelf] = [client.features.offers('role'), user === client.user];
+  const isSelf = user === client.user;
   const isProtected = !!by_operator && !isSelf;
-  // While an upgrade is unfinished, the list does not say who administers. The chat then refuses what is not allowed.
   const isMember = !admin && !isSelf;
   const actions = /** @type {const} */ ([
-    ['appoint', 'star', hasRoles && isMember && !bot && !removed, appoint],
-    ['dismiss', 'star', hasRoles && admin && !isProtected, dismiss],
+    ['appoint', 'star', isMember && !bot && !removed, appoint],
+    ['dismiss', 'star', admin && !isProtected, dismiss],
     ['reset', 'link', isMember && !bot && !removed, showLink('reset')],
     ['readmit', 'link', removed && !bot, showLink('readmit')],
     ['remove', 'leave', isMember && !bot && !removed, removeFromChat],

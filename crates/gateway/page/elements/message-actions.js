@@ -78,7 +78,7 @@ export class MessageActions {
       case 'take_back':
         return true;
       case 'link':
-        return !!entry.link && client.features.offers('messages');
+        return !!entry.link;
       case 'show':
         return !!feed.pinned;
       case 'pin':

@@ -49,8 +49,8 @@ class Bell extends View {
   }
 
   update() {
-    const { features, preferences } = this.client;
-    this.hidden = !features.offers('notify') || !this.#conversation.joined;
+    const { preferences } = this.client;
+    this.hidden = !this.#conversation.joined;
     const level = preferences.levelOf(this.#conversation);
     const label = `${t.notifications.title}: ${preferences.isPaused ? t.notifications.pausedShort : t.notifications.levels[level]}`;
     if (label === this.#button.title) return;

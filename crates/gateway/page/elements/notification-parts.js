@@ -86,9 +86,8 @@ export class PauseControl extends View {
   }
 
   update() {
-    const { features, preferences } = this.client;
+    const { preferences } = this.client;
     const { isPaused } = preferences;
-    this.hidden = !features.offers('pause');
     this.#saver.update();
     setText(this.#text, isPaused ? pauseText(preferences) : t.notifications.pause);
     if (isPaused === this.#isPaused) return;

@@ -81,7 +81,7 @@ export function openSwitcher(client) {
   const known = [...channels, ...people].sort((a, b) => +(a.id === shown) - +(b.id === shown) || +!!b.unread - +!!a.unread || b.last - a.last);
   const { nothing, title, search } = t.switcher;
   /** @param {string} typed @returns {Item[]} */
-  const extra = (typed) => (/^[^#@]/.test(typed) && client.features.offers('search')
+  const extra = (typed) => (/^[^#@]/.test(typed)
     ? [{ key: 'search', kind: 'search', name: t.search.typed, choose: () => searchFor(client, typed) }] : []);
   pickLive(client, { title, placeholder: search, nothing, extra },
     () => distinct([...known.map((conversation) => itemOf(client, conversation)), ...channelsOf(client), ...peopleOf(client)]));
@@ -116,7 +116,7 @@ export function pickConversation(client, title, choose) {
 export function openPeople(client) {
   const { nothing, title, search, several } = t.people;
   /** @type {Item[]} */
-  const first = client.features.offers('group') ? [{ kind: 'plus', name: several, choose: () => openGroup(client) }] : [];
+  const first = [{ kind: 'plus', name: several, choose: () => openGroup(client) }];
   pickLive(client, { title, placeholder: search, nothing },
     () => distinct([...first, ...client.store.list().people.map((conversation) => itemOf(client, conversation)), ...peopleOf(client)]));
   client.people.refresh();

@@ -24,9 +24,8 @@ export class ProfilePicture extends View {
   }
 
   update() {
-    const { people, features, user } = this.client;
+    const { people, user } = this.client;
     const [name, id] = [people.label(user), people.pictureOf(user)];
-    this.hidden = !features.offers('avatar') || (!id && !features.offers('upload'));
     if (this.#drawn === `${id} ${name}`) return;
     this.#drawn = `${id} ${name}`;
     this.#shown.replaceChildren(avatar(name, id));

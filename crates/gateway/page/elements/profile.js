@@ -29,11 +29,10 @@ function displayNameForm(client, name, saved) {
   return form(save, field(t.team.profile.displayName, h('span', { class: 'row' }, input, h('button', null, t.save)), result));
 }
 
-/** The section of the settings for the user's picture and display name. It is hidden while an upgrade is unfinished. @param {Client} client @returns {HTMLElement} */
+/** The section of the settings for the user's picture and display name. @param {Client} client @returns {HTMLElement} */
 export function profileSection(client) {
   const section = displayNameForm(client, 'display-name');
   section.prepend(h('h3', null, t.team.profile.title), Object.assign(new ProfilePicture(), { client }));
-  section.hidden = !client.features.offers('profile');
   return section;
 }
 
@@ -56,8 +55,7 @@ export class NameOffer extends View {
   }
 
   update() {
-    const { people, features, user } = this.client;
-    this.hidden = !features.offers('profile');
+    const { people, user } = this.client;
     // A name with a space is a full name already.
     if (people.get(user)?.display_name || user.includes(' ')) this.remove();
   }

@@ -48,9 +48,9 @@ export function confirmAsText({ conversation }, { kind, word }) {
  * Asks before a text calls all members of a large channel.
  * @param {Timeline} timeline @param {string} text @param {number} [thread] @returns {Promise<boolean>} whether it may be sent
  */
-export async function confirmCall({ client, conversation }, text, thread) {
+export async function confirmCall({ conversation }, text, thread) {
   const members = conversation.about?.users.length ?? 0;
-  const word = members > LARGE && isRoom(conversation) && !thread && client.features.offers('people') && callToAll(text);
+  const word = members > LARGE && isRoom(conversation) && !thread && callToAll(text);
   return !word || confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true });
 }
 
@@ -118,8 +118,6 @@ const ACTIONS = {
   },
 
   async search({ client }, { rest }) {
-    const { features } = client;
-    if (!features.offers('search')) throw complaint(t.errorText({ reason: features.hasAnswer ? 'upgrade_unfinished' : 'offline' }));
     openSearch(client, rest.replace(/\s+/g, ' '));
     return true;
   },

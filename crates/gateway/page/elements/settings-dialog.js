@@ -34,7 +34,7 @@ export function openSettings(client) {
     choice(t.settings.language, LANGUAGES, language, (chosen) => changeLanguage(/** @type {any} */ (chosen))),
     ssoSection(me),
     !me?.sso_only && !me?.bot && passwordForm(client.user),
-    client.features.offers('tokens') && h('section', null,
+    h('section', null,
       h('h3', null, t.tokens.title), h('p', { class: 'hint' }, t.tokens.hint), button(t.tokens.open, openTokens, '', { name: 'tokens' })),
     retentionSection(client),
     h('div', { class: 'buttons' },

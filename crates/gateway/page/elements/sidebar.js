@@ -26,7 +26,6 @@ export class Sidebar extends View {
   /** What a phone shows with the conversations, since it has no room beside them. */
   home = h('div', { class: 'home' });
   #self = h('span', { class: 'self' });
-  #search = button([icon('search'), t.search.submit], () => openSearch(this.client), 'jump', { name: 'search', title: `${t.search.title} (${modifier('G')})` });
 
   build() {
     const { client } = this;
@@ -41,7 +40,9 @@ export class Sidebar extends View {
     this.cluster = h('a', { href: CLUSTER, class: 'icon-button', title: cluster, 'aria-label': cluster }, icon('cluster'));
     this.replaceChildren(
       h('h1', null, 'Papo'),
-      h('div', { class: 'finders' }, this.#search, button([t.sidebar.jump, h('kbd', null, modifier('K'))], () => openSwitcher(client), 'jump')),
+      h('div', { class: 'finders' },
+        button([icon('search'), t.search.submit], () => openSearch(client), 'jump', { name: 'search', title: `${t.search.title} (${modifier('G')})` }),
+        button([t.sidebar.jump, h('kbd', null, modifier('K'))], () => openSwitcher(client), 'jump')),
       h('div', { class: 'scroller' }, h('nav', { 'aria-label': t.sidebar.label },
         this.places,
         h('header', null, h('h2', null, t.sidebar.channels), iconButton('plus', t.sidebar.browse, () => openChannels(client))),
@@ -56,7 +57,7 @@ export class Sidebar extends View {
 
   update() {
     const { client } = this;
-    const { store, features, drawer } = client;
+    const { store, drawer } = client;
     const { channels, people } = store.list();
     const begun = [...drawer.keys('draft:').map((key) => key.slice('draft:'.length)), ...client.uploads.inDraft().map(({ draft }) => draft)];
     const drafts = new Set(begun.map((draft) => draft.split('\n')[0]));
@@ -69,13 +70,12 @@ export class Sidebar extends View {
     /** @param {string} href @param {string} name @param {Item['kind']} kind @returns {Item} */
     const place = (href, name, kind, unread = 0) => ({ href, name, kind, unread, calls: unread, label: t.sidebar.unread(unread), isShown: location.hash === href });
     if (this.places) drawItems(this.places, [
-      ...(features.offers('unread') ? [place(THREADS, t.threads.title, 'thread', threads.reduce((sum, { counter }) => sum + counter.unread, 0))] : []),
+      place(THREADS, t.threads.title, 'thread', threads.reduce((sum, { counter }) => sum + counter.unread, 0)),
       place(CHANNELS, t.team.channels.title, 'search'), place(PEOPLE, t.team.people.title, 'people'), place(INVITATIONS, t.team.invite.title, 'link'),
     ]);
     this.#draw(this.channels, this.noChannels, this.moreChannels, [...channels.filter(isListed), ...ended.filter(isRoom)], drafts);
     this.#draw(this.people, this.noPeople, this.morePeople, [...people, ...ended.filter((one) => !isRoom(one))], drafts);
     this.classList.toggle('without-conversations', !channels.length && !people.length);
-    this.#search.hidden = !features.offers('search');
     if (this.cluster) this.cluster.hidden = !client.admin;
     if (this.cluster) this.cluster.ariaCurrent = location.hash === CLUSTER ? 'page' : null;
     const [name, picture] = [client.people.label(client.user), client.people.pictureOf(client.user)];

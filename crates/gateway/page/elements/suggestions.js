@@ -35,7 +35,7 @@ function people({ client, conversation, thread }, begun) {
   const { isChannel, about, name } = conversation;
   const members = new Set(isChannel ? about?.users : [name]);
   const others = begun && isChannel && about ? client.people.active().map(({ user }) => user).filter((user) => !members.has(user)) : [];
-  const callsAll = isChannel && !thread && client.features.offers('people');
+  const callsAll = isChannel && !thread;
   const words = new Map(Object.entries(callsAll ? t.composer.everybody : {}));
   // The English words also work in other languages.
   if (callsAll && begun) for (const [n, word] of ['all', 'here'].entries()) words.set(word, Object.values(t.composer.everybody)[n]);

@@ -42,7 +42,7 @@ export class Timeline extends View {
 
   /** The feed's version that the range belongs to. */
   #version = 0;
-  /** The versions of the people and channels that the rows name, and whether `@all` works. */
+  /** The versions of the people and channels that the rows name. */
   #names = '';
   /** The entries that have elements, including the user's writes. @type {Entry[]} */
   #drawn = [];
@@ -209,7 +209,7 @@ export class Timeline extends View {
     const line = (isOldest && !feed.older) || drawn[0]?.index <= (this.#line ?? 0) ? this.#line : null;
     const rows = rowsOf(this.#drawn, { line, thread, isApart: feed.pinned, found, editing: this.#editor?.index, threads: conversation.threads });
     const create = (/** @type {Row} */ row) => (row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client));
-    const names = `${client.people.version} ${client.directory.version} ${client.features.offers('people')}`;
+    const names = `${client.people.version} ${client.directory.version}`;
     const isRenamed = names !== this.#names;
     this.#names = names;
     reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame: isRenamed ? ({ type }) => type === 'editor' : isSame });

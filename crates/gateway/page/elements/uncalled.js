@@ -18,12 +18,8 @@ const latest = new WeakMap();
 /** Follows the answers to the user's messages, also after the user has gone elsewhere. @param {Client} client */
 export function watchUncalled(client) {
   client.addEventListener('heard', (event) => {
-    const { write, outcome, uncalled: reported = [] } = /** @type {CustomEvent} */ (event).detail;
-    if (!write?.request.message || outcome !== 'stored') return;
-    // While an upgrade is unfinished, the chat neither calls a whole channel nor says that it did not.
-    const word = !client.features.offers('people') && callToAll(write.request.message);
-    const uncalled = word ? [{ text: word }] : reported;
-    if (!uncalled.length) return;
+    const { write, outcome, uncalled = [] } = /** @type {CustomEvent} */ (event).detail;
+    if (!write?.request.message || outcome !== 'stored' || !uncalled.length) return;
     const conversation = client.store.get(client.store.idOf(write.request) ?? '');
     const earlier = (latest.get(conversation) ?? []).filter(({ text }) => !uncalled.some((/** @type {Uncalled} */ one) => one.text === text));
     latest.set(conversation, [...uncalled, ...earlier]);

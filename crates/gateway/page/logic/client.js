@@ -29,8 +29,6 @@ const FEW = 4;
 const FRAME = 16;
 /** How long changes are collected before they are saved, in milliseconds. */
 const SAVING = 500;
-/** The services that the actions in `may` need, where their names differ. @type {Record<string, string>} */
-const SERVICES = { post: 'publish', reply: 'edit' };
 
 /**
  * The chat as the page's elements use it: its state (`store`), and the user's actions.
@@ -45,9 +43,6 @@ export class Client extends EventTarget {
   #saving = false;
   #isOver = false;
   #isLearning = false;
-  #isDiscovering = false;
-  /** Whether the user's private conversations are known. A new browser has to find them once, unless the account lists them. */
-  #hasDiscovered = false;
   /** The number of missed messages that are new to this page. */
   #missed = 0;
   /** The writes that are stored, but have not arrived as events. @type {Write[]} */
@@ -65,14 +60,13 @@ export class Client extends EventTarget {
     this.user = user;
     this.#wasAdmin = admin;
     this.drawer = new Drawer(user, shelf);
-    const { positions, conversations, lastRecord, features, people, hasDiscovered = false } = this.drawer.get('state') ?? {};
-    this.#hasDiscovered = hasDiscovered;
+    const { positions, conversations, lastRecord, people } = this.drawer.get('state') ?? {};
     this.#replay = new Replay(lastRecord);
     const connection = new Connection({ connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event) });
     this.connection = connection;
-    this.features = new Features(() => connection.ask('features'), () => this.#featuresChanged(), features);
     /** @type {import('./people.js').Chat} */
-    const chat = { ask: (service, keys) => connection.ask(service, keys), features: this.features, changed: () => this.changed() };
+    const chat = { ask: (service, keys) => connection.ask(service, keys), changed: () => this.changed() };
+    this.features = new Features(chat, () => this.#upgraded());
     /** @type {Endings} */
     this.endings = new Endings(this);
     /** @type {People} */
@@ -85,11 +79,9 @@ export class Client extends EventTarget {
       user, saved: conversations, ask, recount: () => this.markers.refresh(), left: (channel) => this.endings.explain(channel),
       nameOf: (name) => this.people.label(name),
     });
-    this.store.isCountedByAccount = this.features.offers('unread');
     /** @type {Markers} */
     this.markers = new Markers(this.store, chat.ask, chat.changed);
-    const signal = (/** @type {string} */ service, /** @type {object} */ keys) => this.features.offers(service) && connection.signal(service, keys);
-    this.presence = new Presence(signal, () => this.#draw());
+    this.presence = new Presence((service, keys) => connection.signal(service, keys), () => this.#draw());
     /** @type {Preferences} */
     this.preferences = new Preferences(this);
     /** @type {Uploads} */
@@ -104,7 +96,7 @@ export class Client extends EventTarget {
 
   /** Whether the user is an administrator. @returns {boolean} */
   get admin() {
-    const person = this.people.hasRoles && this.people.get(this.user);
+    const person = this.people.hasAnswer && this.people.get(this.user);
     return person ? !!person.admin : this.#wasAdmin;
   }
 
@@ -143,6 +135,9 @@ export class Client extends EventTarget {
         this.presence.reset();
         this.people.refresh();
         this.features.refresh();
+        // The first messages wait for the counts, and catching up may take long.
+        if (!this.markers.hasAnswer) this.markers.refresh();
+        if (!this.directory.channels) this.directory.refresh();
         break;
       case 'offline':
         this.presence.reset();
@@ -185,22 +180,17 @@ export class Client extends EventTarget {
     // Signals of joins and leaves are not repeated. A channel that was left on another device has just lost its details.
     const shown = this.store.shown && this.store.get(this.store.shown);
     if (shown && (shown.about || !shown.joined)) this.loadAbout(shown.id);
-    this.#discover();
     const missed = this.#missed;
     if (missed) this.notice((t) => t.missed(missed));
     this.#missed = 0;
   }
 
-  #featuresChanged() {
-    const { store, features } = this;
-    store.isCountedByAccount = features.offers('unread');
-    if (!this.markers.hasAnswer) this.markers.refresh();
-    this.people.refresh();
+  /** The rules of another cluster version may list other conversations, and give other rights. */
+  #upgraded() {
+    const { store } = this;
+    this.markers.refresh();
     this.directory.refresh();
-    this.retention.refresh();
-    this.#discover();
-    if (store.shown && store.get(store.shown).may) this.#loadRights(store.shown);
-    this.changed();
+    if (store.shown) this.#loadRights(store.shown);
   }
 
   /** The chat was restored from a backup, so an index may now be that of another message. */
@@ -240,27 +230,6 @@ export class Client extends EventTarget {
     }
   }
 
-  /** Finds the user's private conversations. If that fails or the page is closed meanwhile, it begins again with the next connection. */
-  async #discover() {
-    if (this.#hasDiscovered || this.#isDiscovering || !this.features.hasAnswer || this.store.isCountedByAccount) return;
-    this.#isDiscovering = true;
-    try {
-      for (let before, more = true, pages = 0; more && pages < 20; pages++) {
-        const page = await this.connection.ask('history', { before, limit: LARGEST_PAGE });
-        this.store.discover(page.messages);
-        this.changed();
-        more = page.more;
-        before = Math.min(...page.messages.map(({ index }) => index));
-      }
-      this.#hasDiscovered = true;
-      this.changed();
-    } catch (failure) {
-      console.warn('the private conversations were not found', failure);
-    } finally {
-      this.#isDiscovering = false;
-    }
-  }
-
   /** Fetches the details of the user's channels, where they are unknown. */
   async #learn() {
     if (this.#isLearning) return;
@@ -281,9 +250,9 @@ export class Client extends EventTarget {
   }
 
   #loadShown() {
-    const { store, features, markers } = this;
+    const { store, markers } = this;
     // The first page should include all unread messages, so it waits for their number.
-    if (!store.shown || !features.hasAnswer || (store.isCountedByAccount && !markers.hasAnswer)) return;
+    if (!store.shown || !markers.hasAnswer) return;
     const conversation = store.get(store.shown);
     for (const feed of store.feedsOf(conversation)) {
       const unread = (feed.thread ? conversation.threads.get(feed.thread) : conversation)?.unread ?? 0;
@@ -323,10 +292,8 @@ export class Client extends EventTarget {
   save() {
     if (this.#isOver) return;
     this.#saving = false;
-    const [positions, conversations, features] = [this.connection.positions, this.store.save(), this.features.save()];
-    this.drawer.set('state', {
-      positions, conversations, features, people: this.people.save(), lastRecord: this.#replay.last, hasDiscovered: this.#hasDiscovered,
-    });
+    const [positions, conversations] = [this.connection.positions, this.store.save()];
+    this.drawer.set('state', { positions, conversations, people: this.people.save(), lastRecord: this.#replay.last });
   }
 
   /**
@@ -417,7 +384,7 @@ export class Client extends EventTarget {
    * @param {Conversation} conversation @param {string} action @param {Entry} [entry]
    */
   may({ may }, action, entry) {
-    if (!may || !this.features.offers(SERVICES[action] ?? action)) return false;
+    if (!may) return false;
     if (!entry) return may.here.includes(action);
     return entry.index !== Infinity && !entry.deleted && (entry.own ? may.own : may.others).includes(action);
   }

@@ -3,7 +3,7 @@
  * @typedef {'insecure' | 'home_screen' | 'unsupported' | 'blocked' | 'unasked' | 'unanswered' | 'off' | Reach} DeviceState
  */
 /**
- * @typedef {'checking' | 'subscribed' | 'no_worker' | 'no_push_service' | 'subscription_failed' | 'push_off' | 'upgrade_unfinished'
+ * @typedef {'checking' | 'subscribed' | 'no_worker' | 'no_push_service' | 'subscription_failed' | 'push_off'
  *   | 'bad_endpoint' | 'not_stored'} Reach
  */
 /**
@@ -97,7 +97,7 @@ export class Device {
       } catch (error) {
         const { reason } = /** @type {{reason?: string}} */ (error);
         console.warn('the push subscription failed', error);
-        this.#reach = reason === 'bad_endpoint' || reason === 'upgrade_unfinished' ? reason : reason ? 'not_stored' : 'subscription_failed';
+        this.#reach = reason === 'bad_endpoint' ? reason : reason ? 'not_stored' : 'subscription_failed';
         if (this.#reach !== 'bad_endpoint') this.#retryTimer = setTimeout(() => this.sync(), RETRY);
       }
       this.#client.changed();
@@ -107,13 +107,12 @@ export class Device {
 
   /** @returns {Promise<Reach>} */
   async #subscribe() {
-    const { connection, features, user } = this.#client;
+    const { connection, user } = this.#client;
     const { language, page } = this.#browser;
     const registration = await this.#browser.registration();
     if (!registration) return 'no_worker';
     const { pushManager } = registration;
     if (!pushManager) return 'no_push_service';
-    if (!features.offers('subscribe')) return features.hasAnswer ? 'upgrade_unfinished' : 'checking';
 
     const saved = this.#memory.get('subscription');
     let subscription = await inTime(pushManager.getSubscription());
@@ -139,14 +138,14 @@ export class Device {
 
   /** @returns {Promise<Reach>} */
   async #unsubscribe() {
-    const { connection, features } = this.#client;
+    const { connection } = this.#client;
     const pushManager = (await this.#browser.registration())?.pushManager;
     const subscription = pushManager && await inTime(pushManager.getSubscription());
     // A browser ends the subscription by itself when the permission is taken back.
     const endpoint = subscription?.endpoint ?? this.#memory.get('subscription')?.endpoint;
     this.#memory.set('subscription', undefined);
     // If this fails, the servidor learns it from the push service.
-    if (endpoint && features.offers('unsubscribe')) connection.ask('unsubscribe', { endpoint }).catch(() => {});
+    if (endpoint) connection.ask('unsubscribe', { endpoint }).catch(() => {});
     if (subscription) await inTime(subscription.unsubscribe());
     return 'checking';
   }

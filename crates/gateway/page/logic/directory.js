@@ -1,7 +1,7 @@
 import { throttle } from './throttle.js';
 
 /**
- * A channel, as the service `directory` reports it. While an upgrade is unfinished, the gateway knows only its name, and counts 0 members.
+ * A channel, as the service `directory` reports it.
  * @typedef {{channel: string, title?: string, subject?: string, private?: boolean, archived?: boolean, default?: boolean, joined?: boolean,
  *   members?: number}} Listing
  */

@@ -19,8 +19,8 @@ const SHAPES = {
   last: (route) => isText(route) && route.startsWith('#'),
   outbox: ({ request, written, uploads = [], files = [] }) => isText(request.service) && isText(request.request_id) && isText(request.channel ?? request.dst)
     && isText(request.message ?? '') && new Date(written).getTime() >= 0 && isList(uploads, isText) && isList(files, isFile),
-  state: ({ conversations = {}, features = { services: [] }, people = [], positions }) => isList(features.services, isText)
-    && isRecord(conversations) && isText(positions ?? '') && isList(people, ({ user }) => isText(user))
+  state: ({ conversations = {}, people = [], positions }) => isRecord(conversations)
+    && isText(positions ?? '') && isList(people, ({ user }) => isText(user))
     && Object.entries(conversations).every(([id, { group, title }]) => /^[#@]./s.test(id) && isList(group ?? [], isText) && isText(title ?? '')),
   upload: ({ key, draft, name, size, added, alive, info, failure = {}, location = 'none' }) => [key, draft, name].every(isText)
     && [size, added, alive].every(Number.isFinite) && (!info || isFile(info)) && isRecord(failure) && ['none', 'removed', 'possible'].includes(location),

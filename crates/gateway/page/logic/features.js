@@ -1,47 +1,31 @@
 /** How often the chat is asked, in milliseconds. Finishing an upgrade restarts nothing, so nothing else would show it. */
 const PAUSE = 30_000;
+/** The same while the user can only wait. */
+const SHORT_PAUSE = 3000;
+/** The first cluster version that has all services that the page uses. */
+const NEEDED_VERSION = 2;
 
-/** What the page assumes of a chat that does not know the request `features`. */
-const VERSION_1 = {
-  cluster_version: 1,
-  supported_version: 1,
-  services: [
-    'login', 'password', 'logout', 'channel', 'publish', 'message', 'join', 'leave', 'delete', 'subject', 'invite', 'remove', 'forget',
-    'users', 'channels', 'about', 'history', 'status', 'invitation',
-  ],
-};
-
-/** What the cluster supports now. */
+/** The cluster's version, as the service `features` reports it. */
 export class Features {
-  /** Whether the first request has ended. */
-  hasAnswer = false;
-  #known;
+  /** Whether servidores run a release whose features are still off. */
+  isUpgrading = false;
+  /** Undefined until the first answer. @type {number | undefined} */
+  #version;
   #isAsking = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
-  #ask;
-  #changed;
+  #chat;
+  #upgraded;
 
-  /** @param {() => Promise<any>} ask sends the request `features` @param {() => void} changed @param {typeof VERSION_1} [saved] */
-  constructor(ask, changed, saved = VERSION_1) {
-    this.#known = saved;
-    this.#ask = ask;
-    this.#changed = changed;
+  /** @param {import('./people.js').Chat} chat @param {() => void} upgraded is called when the version has changed */
+  constructor(chat, upgraded) {
+    this.#chat = chat;
+    this.#upgraded = upgraded;
   }
 
-  /** Whether a service can be used. Elements show a feature only then. @param {string} service @returns {boolean} */
-  offers(service) {
-    return this.#known.services.includes(service);
-  }
-
-  /** Whether servidores run a release whose features are still off. @returns {boolean} */
-  get isUpgrading() {
-    return this.#known.supported_version > this.#known.cluster_version;
-  }
-
-  /** What to assume at the next visit, until the chat answers. @returns {typeof VERSION_1} */
-  save() {
-    return this.#known;
+  /** Whether the page cannot work until the upgrade is finished. @returns {boolean} */
+  get isTooOld() {
+    return (this.#version ?? NEEDED_VERSION) < NEEDED_VERSION;
   }
 
   /** Asks now, and then regularly. @returns {Promise<void>} */
@@ -49,17 +33,13 @@ export class Features {
     if (this.#isAsking) return;
     this.#isAsking = true;
     clearTimeout(this.#timer);
-    const before = this.hasAnswer && JSON.stringify(this.#known);
-    try {
-      const { cluster_version, supported_version, services } = await this.#ask();
-      this.#known = { cluster_version, supported_version, services };
-    } catch (/** @type {any} */ error) {
-      // An older servidor or gateway has answered. Other failures say nothing about versions.
-      if (['unknown_service', 'other'].includes(error.reason)) this.#known = VERSION_1;
-    }
+    const before = this.#version;
+    // A failure says nothing about versions.
+    const answer = await this.#chat.ask('features').catch(() => undefined);
+    if (answer) [this.#version, this.isUpgrading] = [answer.cluster_version, answer.supported_version > answer.cluster_version];
     this.#isAsking = false;
-    this.hasAnswer = true;
-    this.#timer = setTimeout(() => this.refresh(), PAUSE);
-    if (JSON.stringify(this.#known) !== before) this.#changed();
+    this.#timer = setTimeout(() => this.refresh(), this.isTooOld ? SHORT_PAUSE : PAUSE);
+    if (before && before !== this.#version) this.#upgraded();
+    this.#chat.changed();
   }
 }

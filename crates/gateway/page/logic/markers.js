@@ -32,12 +32,12 @@ export class Markers {
 
   /** Fetches the counts. */
   refresh() {
-    if (this.#store.isCountedByAccount) this.#refresh();
+    this.#refresh();
   }
 
   /** Sends the markers that have moved. */
   send() {
-    if (this.#store.isCountedByAccount && this.hasAnswer && this.#unsent().length) this.#flush();
+    if (this.hasAnswer && this.#unsent().length) this.#flush();
   }
 
   /** @returns {{counter: Counter, place: object}[]} */

@@ -93,10 +93,10 @@ export class Notifier {
    * @param {ChatEvent} message @returns {boolean}
    */
   #mustWait(message) {
-    const { store, features, preferences } = this.#client;
+    const { store, preferences } = this.#client;
     const conversation = store.get(store.idOf(message) ?? '');
-    const isUncounted = store.isCountedByAccount && conversation.counted < message.index;
-    if (message.missed) return isUncounted || (features.offers('preferences') && !preferences.isCurrent);
+    const isUncounted = conversation.counted < message.index;
+    if (message.missed) return isUncounted || !preferences.isCurrent;
     if (!message.reply_to || preferences.isPaused || preferences.calls(conversation, message)) return false;
     return isUncounted && !conversation.threads.get(message.reply_to)?.isForeign;
   }

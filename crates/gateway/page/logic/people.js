@@ -10,7 +10,7 @@ import { throttle } from './throttle.js';
 /** Who wrote a message. @typedef {{from: string, bot?: boolean}} Author */
 /**
  * What a list needs of the client.
- * @typedef {{ask: import('./connection.js').Connection['ask'], features: import('./features.js').Features, changed: () => void}} Chat
+ * @typedef {{ask: import('./connection.js').Connection['ask'], changed: () => void}} Chat
  */
 
 /** What the chat calls all deleted accounts. */
@@ -25,12 +25,10 @@ const MOST_SAVED = 500;
 /** @param {string} user */
 const keyOf = (user) => user.normalize().toLowerCase();
 
-/** The chat's accounts, with their display names and roles. While an upgrade is unfinished, only their names are known. */
+/** The chat's accounts, with their display names and roles. */
 export class People {
   /** Whether the list has arrived since the page was loaded. */
   hasAnswer = false;
-  /** Whether that list says who administers. */
-  hasRoles = false;
   /** Counts the changes of the list. */
   version = 0;
   /** What to call deleted accounts, in the page's language. */
@@ -116,8 +114,7 @@ export class People {
 
   /** Fetches the list soon. The client dispatches `change` when it has arrived. */
   refresh() {
-    // Which service to ask is not known earlier. The client calls this again then.
-    if (this.#chat.features.hasAnswer) this.#refresh();
+    this.#refresh();
   }
 
   /** Fetches the list if somebody is missing from it. @param {string} user */
@@ -143,11 +140,10 @@ export class People {
   /** Fetches the list now. @returns {Promise<void>} */
   async fetch() {
     const number = ++this.#fetches;
-    const hasRoles = this.#chat.features.offers('people');
     try {
-      const people = await this.#list(hasRoles);
+      const people = await this.#list();
       if (number < this.#adopted) return;
-      [this.#adopted, this.hasRoles] = [number, hasRoles];
+      this.#adopted = number;
       this.#adopt(people);
       this.#fetched();
     } catch {
@@ -158,10 +154,9 @@ export class People {
     this.#chat.changed();
   }
 
-  /** @param {boolean} hasRoles @returns {Promise<Person[]>} */
-  async #list(hasRoles) {
+  /** @returns {Promise<Person[]>} */
+  async #list() {
     const { ask } = this.#chat;
-    if (!hasRoles) return (await ask('users')).users.map((/** @type {string} */ user) => ({ user }));
     for (let after, people = []; ;) {
       const page = await ask('people', { after });
       people.push(...page.people);

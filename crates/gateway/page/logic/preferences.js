@@ -31,7 +31,6 @@ export class Preferences {
   /** Whether the chat has answered on this connection. */
   isCurrent = false;
 
-  #isDue = false;
   #refresh = throttle(() => this.#fetch(), PAUSE);
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #pauseTimer;
@@ -43,8 +42,6 @@ export class Preferences {
   constructor(client) {
     this.#client = client;
     this.#known = client.drawer.get('preferences') ?? { conversations: [], paused: false };
-    // The service appears without a new connection when an upgrade is finished.
-    client.addEventListener('change', () => this.#isDue && this.refresh());
   }
 
   /** @param {ChatEvent} event @returns {void} */
@@ -53,10 +50,9 @@ export class Preferences {
     if (event === 'caught_up' || event === 'connected' || event === 'restored' || event === 'preferences_changed') this.refresh();
   }
 
-  /** Fetches the preferences as soon as the chat offers them. @returns {void} */
+  /** Fetches the preferences soon. @returns {void} */
   refresh() {
-    this.#isDue = !this.#client.features.offers('preferences');
-    if (!this.#isDue) this.#refresh();
+    this.#refresh();
   }
 
   /** @param {Conversation} conversation @returns {Level} */

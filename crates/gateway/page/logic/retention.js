@@ -49,7 +49,7 @@ export class Retention {
 
   /** Fetches the ages soon, and then regularly. */
   refresh() {
-    if (this.#client.features.offers('retention_policy')) this.#refresh();
+    this.#refresh();
   }
 
   /** @param {number} days @param {Conversation} [channel] without one, the age is that of the whole chat @returns {Promise<void>} */

@@ -61,8 +61,6 @@ export class Store {
   panel = null;
   /** Whether the user sees the newest message of the shown conversation, so that new messages count as read. */
   attentive = false;
-  /** Whether the account knows what is unread. Otherwise only this browser does. */
-  isCountedByAccount = false;
   #told = new Set();
   /** The newest index since the connection was lost. */
   #newest = 0;
@@ -263,8 +261,7 @@ export class Store {
     const isSeen = this.attentive && conversation.id === this.shown;
     if (!isSeen) count(conversation, message, this.user);
     conversation.last = Math.max(conversation.last, message.index);
-    // A user who has answered, perhaps on another device, has read the conversation. An account learns that from the device itself.
-    if (isSeen || (isOwn && !this.isCountedByAccount)) this.markRead(conversation.id);
+    if (isSeen) this.markRead(conversation.id);
     if (isSeen && !isOwn) conversation.isUnsent = true;
     return !isOwn && message.index > conversation.read;
   }
@@ -300,14 +297,6 @@ export class Store {
     Object.assign(conversation, { isPrivate, title, isArchived: archived, group: members, about: { subject, owner, users, isDefault } });
     // A new channel has the name of one that is gone.
     if (conversation.ending?.reason !== 'removed') conversation.ending = null;
-  }
-
-  /** Finds the private conversations in the records of `history`. @param {ChatEvent[]} records */
-  discover(records) {
-    for (const record of records) {
-      const conversation = this.get(this.idOf(record) ?? `@${this.user}`);
-      conversation.last = Math.max(conversation.last, record.index);
-    }
   }
 
   /** Marks everything in the conversation as read, except its threads. @param {string} id */

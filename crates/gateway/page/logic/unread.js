@@ -1,7 +1,4 @@
-/**
- * Counts unread messages. The account's counts come from `unread`, and later messages are added here. While an upgrade is unfinished
- * there is no `unread`, and only the messages that this browser has received count.
- */
+/** Counts unread messages. The account's counts come from `unread`, and later messages are added here. */
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./store.js').Conversation} Conversation */

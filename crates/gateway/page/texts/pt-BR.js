@@ -472,6 +472,8 @@ export default {
   upgrade: {
     title: 'A atualização não foi concluída',
     rollBack: 'O chat funciona, mas as novidades estão desligadas. Ainda dá para voltar à versão anterior sem perder nenhuma mensagem.',
+    required: 'Esta página só funciona depois que quem opera o chat concluir a atualização. Suas mensagens e seus rascunhos estão guardados.',
+    waiting: 'Quando ela for concluída, esta página continua sozinha.',
     finish: 'Para concluir, execute',
     chart: ' ou, no Kubernetes, defina no chart o valor',
     final: 'Depois disso não dá mais para voltar.',

@@ -27,8 +27,6 @@ export default {
   attach: 'Attach files',
   attached: 'Attached files',
   drop: 'Drop to attach',
-  off: 'This chat takes no files or pictures. Share a link instead.',
-  upgrading: 'Files and pictures work only once the upgrade of the chat is finished. Share a link instead.',
   nowhere: 'To send a file, open a conversation in which you can write.',
   behindDialog: 'To attach a file, close this dialog first.',
   folder: (name) => `${isolate(name)} is a folder. Compress it, or choose the files in it.`,

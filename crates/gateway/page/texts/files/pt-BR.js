@@ -26,8 +26,6 @@ export default {
   attach: 'Anexar arquivos',
   attached: 'Arquivos anexados',
   drop: 'Solte para anexar',
-  off: 'Este chat não aceita arquivos nem imagens. Compartilhe um link.',
-  upgrading: 'Arquivos e imagens só funcionam quando a atualização do chat for concluída. Compartilhe um link.',
   nowhere: 'Para enviar um arquivo, abra uma conversa em que você pode escrever.',
   behindDialog: 'Para anexar um arquivo, feche esta janela antes.',
   folder: (/** @type {string} */ name) => `${isolate(name)} é uma pasta. Compacte-a, ou escolha os arquivos dela.`,

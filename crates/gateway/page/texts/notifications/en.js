@@ -50,7 +50,6 @@ export default {
     subscription_failed: `${ONLY_OPEN}: the browser could not subscribe at its push service. `
       + 'That service may be turned off in the browser’s settings, or blocked by the network.',
     push_off: `${ONLY_OPEN}: the person who runs the chat has turned push off.`,
-    upgrade_unfinished: `${ONLY_OPEN}, until the upgrade of the chat is finished.`,
     bad_endpoint: `${ONLY_OPEN}: the chat refuses this browser’s push service, because its address is private or not HTTPS.`,
     not_stored: `${ONLY_OPEN}: the chat could not store this device. The page keeps trying.`,
   },

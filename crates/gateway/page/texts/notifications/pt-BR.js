@@ -50,7 +50,6 @@ export default {
     subscription_failed: `${ONLY_OPEN}: o navegador não conseguiu se inscrever no serviço de push dele. `
       + 'Esse serviço pode estar desligado nas configurações do navegador, ou bloqueado pela rede.',
     push_off: `${ONLY_OPEN}: quem cuida do chat desligou o push.`,
-    upgrade_unfinished: `${ONLY_OPEN}, até que a atualização do chat termine.`,
     bad_endpoint: `${ONLY_OPEN}: o chat recusa o serviço de push deste navegador, porque o endereço dele é privado ou não é HTTPS.`,
     not_stored: `${ONLY_OPEN}: o chat não conseguiu guardar este aparelho. A página continua tentando.`,
   },

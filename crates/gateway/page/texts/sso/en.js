@@ -11,7 +11,7 @@ const failures = {
   clock: 'The clocks of the chat and the login provider differ too much. The chat’s operator must set them right.',
   not_in_group: 'You are not in the group that may use this chat. Ask the login provider’s administrator to add you.',
   removed: 'An administrator has removed your account from this chat.',
-  upgrade_unfinished: 'Single sign-on works only once the upgrade of the chat is finished. Passwords of this chat still work.',
+  upgrade_unfinished: 'Single sign-on works only once the upgrade of the chat is finished. Ask its operator to run “papo upgrade finish”.',
   unavailable: 'The chat did not answer. Try again in a few seconds.',
   session_ended: 'Your session ended before the account was connected. Log in with your password, and connect it again.',
   already_connected: 'That login already belongs to another account of this chat. Use that account, or ask an administrator to delete it.',

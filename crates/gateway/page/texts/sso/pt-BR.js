@@ -11,7 +11,7 @@ const failures = {
   clock: 'Os relógios do chat e do provedor de login estão muito diferentes. Quem opera o chat precisa acertá-los.',
   not_in_group: 'Você não está no grupo que pode usar este chat. Peça a quem administra o provedor de login para incluir você.',
   removed: 'Um administrador removeu a sua conta deste chat.',
-  upgrade_unfinished: 'O login único só funciona depois que a atualização do chat for concluída. As senhas deste chat continuam valendo.',
+  upgrade_unfinished: 'O login único só funciona depois que a atualização do chat for concluída. Peça a quem o opera que execute “papo upgrade finish”.',
   unavailable: 'O chat não respondeu. Tente de novo em alguns segundos.',
   session_ended: 'Sua sessão terminou antes de a conta ser conectada. Entre com a sua senha e conecte de novo.',
   already_connected: 'Esse login já pertence a outra conta deste chat. Use aquela conta, ou peça a um administrador para apagá-la.',

@@ -94,7 +94,6 @@ export default {
     title: 'Convidar pessoas',
     linkTitle: 'Crie um link de convite',
     linkHint: 'Quem o abrir pode criar uma conta.',
-    singleHint: 'Com ele, uma pessoa cria uma conta, em até 7 dias.',
     namedTitle: 'Convidar uma pessoa pelo nome',
     namedHint: 'O link só cria uma conta com este nome. Ele vale uma vez, por 7 dias.',
     /** @type {Named} */
@@ -105,7 +104,6 @@ export default {
     /** @param {number} days @returns {string} */
     lifetime: (days) => (days === 1 ? '1 dia' : days ? `${days} dias` : 'Sem prazo'),
     create: 'Criar link',
-    link: 'Link do convite',
     /** @type {Named} */
     linkBy: (name) => `Link de ${name}`,
     open: 'Links que estão valendo',
