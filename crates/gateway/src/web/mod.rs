@@ -8,7 +8,6 @@ mod buffers;
 mod compatibility;
 mod cookie;
 mod emoji;
-mod fallback;
 mod files;
 mod forwarded;
 mod guard;

@@ -5,7 +5,6 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 
 use axum::extract::ws::Utf8Bytes;
 use papo_client::{Event, Record, json};
-use papo_wire::names;
 
 use super::{links, tree};
 
@@ -14,11 +13,9 @@ const CACHED: usize = 1024;
 
 /// What a page needs in its events.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Style<'a> {
+pub(super) struct Style {
     pub(super) has_trees: bool,
     pub(super) has_files: bool,
-    /// The page's user, if the gateway must find their mentions. Records of cluster version 1 have none.
-    pub(super) reader: Option<&'a str>,
 }
 
 /// Caches the records that are on their way to pages, by index. Clones share the cache.
@@ -32,14 +29,12 @@ struct Rendered {
     record: Weak<Record>,
     /// Without and with the tree, each without and with files.
     texts: [[Option<Utf8Bytes>; 2]; 2],
-    /// The text, folded like the key of a name.
-    folded: Option<String>,
 }
 
 impl Rendering {
     /// Returns the event as JSON text.
-    pub(super) fn text(&self, event: &Event, style: Style<'_>) -> Utf8Bytes {
-        let Event::Message(shown) = event else { return render(event, style, None) };
+    pub(super) fn text(&self, event: &Event, style: Style) -> Utf8Bytes {
+        let Event::Message(shown) = event else { return render(event, style) };
         let (mut cache, mut uncached) =
             (self.cache.lock().unwrap_or_else(PoisonError::into_inner), Rendered::default());
         let rendered = if shown.missed || shown.own.is_some() {
@@ -47,24 +42,8 @@ impl Rendering {
         } else {
             entry(&mut cache, &shown.record)
         };
-        if let Some(reader) =
-            style.reader.filter(|reader| style.has_trees && rendered.mentions(&shown.record, reader))
-        {
-            return render(event, style, Some(reader));
-        }
         let text = &mut rendered.texts[usize::from(style.has_trees)][usize::from(style.has_files)];
-        text.get_or_insert_with(|| render(event, style, None)).clone()
-    }
-}
-
-impl Rendered {
-    /// Whether a record without mentions mentions the reader. Only a text that contains the name is parsed.
-    fn mentions(&mut self, record: &Record, reader: &str) -> bool {
-        let has_none = record.operation.extensions().is_some_and(|extensions| extensions.mentions.is_empty());
-        record.text().filter(|text| has_none && text.contains('@')).is_some_and(|text| {
-            let folded = self.folded.get_or_insert_with(|| names::key(text));
-            folded.contains(&format!("@{}", names::key(reader))) && tree::mentions(text, reader)
-        })
+        text.get_or_insert_with(|| render(event, style)).clone()
     }
 }
 
@@ -79,11 +58,8 @@ fn entry<'a>(cache: &'a mut BTreeMap<u64, Rendered>, record: &Arc<Record>) -> &'
     cache.entry(record.index).or_default()
 }
 
-fn render(event: &Event, style: Style<'_>, mentioned: Option<&str>) -> Utf8Bytes {
+fn render(event: &Event, style: Style) -> Utf8Bytes {
     let mut object = json::event(event);
-    if let Some(user) = mentioned {
-        object["mentions"] = vec![user].into();
-    }
     if !style.has_files {
         links::replace_files(&mut object);
     }
@@ -98,11 +74,10 @@ mod tests {
     use papo_client::operation::SendToChannel;
     use papo_client::{ConversationName, Shown};
     use papo_core::clock::{Lamport, WallTime};
-    use serde_json::{Value, json};
 
     use super::*;
 
-    const TREES: Style<'_> = Style { has_trees: true, has_files: true, reader: None };
+    const TREES: Style = Style { has_trees: true, has_files: true };
 
     fn message(index: u64, text: &str) -> Event {
         let record = Record {
@@ -129,14 +104,5 @@ mod tests {
         drop(queue);
         rendering.text(&message(3, "três"), TREES);
         assert_eq!(rendering.cache.lock().expect("nobody panicked").len(), 1);
-    }
-
-    #[test]
-    fn mentions_of_the_reader_are_found_in_records_without_any() {
-        let (rendering, event) = (Rendering::default(), message(1, "@ZÉ `@bia`"));
-        for (reader, mentions) in [("Zé", json!(["Zé"])), ("bia", Value::Null)] {
-            let text = rendering.text(&event, Style { reader: Some(reader), ..TREES });
-            assert_eq!(serde_json::from_str::<Value>(&text).expect("it is JSON")["mentions"], mentions);
-        }
     }
 }

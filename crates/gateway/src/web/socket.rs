@@ -15,7 +15,7 @@ use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgr
 use axum::http::HeaderMap;
 use axum::http::header::SEC_WEBSOCKET_KEY;
 use axum::response::{IntoResponse, Response};
-use papo_client::{Answer, Event, RequestId, RequestOutcome, Saved, json};
+use papo_client::{Event, RequestId, RequestOutcome, Saved, json};
 use papo_service::Bucket;
 use papo_wire::names;
 use serde::Deserialize;
@@ -158,8 +158,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                     None => continue,
                 },
                 Some(Event::Answered(answered)) if answered.request == login => match answered.outcome {
-                    RequestOutcome::Stored(answer) => {
-                        relay.set_admin(matches!(answer, Answer::Done(_, done) if done.admin));
+                    RequestOutcome::Stored(_) => {
                         is_in = true;
                         continue;
                     }

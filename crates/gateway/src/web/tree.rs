@@ -1,6 +1,5 @@
 //! Adds to the texts in an event their trees, which pages show. A page never gets HTML.
 
-use papo_wire::names;
 use serde_json::{Value, json};
 
 /// Adds `tree` beside every text of an event.
@@ -20,10 +19,4 @@ fn add_tree(object: &mut Value) {
     let mentioned = object["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str);
     let tree = papo_markup::parse(text, |name| papo_client::mentioned(name, mentioned.clone()));
     object["tree"] = json!(tree);
-}
-
-/// Whether a text mentions the user.
-pub(super) fn mentions(text: &str, user: &str) -> bool {
-    let key = names::key(user);
-    !papo_markup::mentions(text, |name| (names::key(name) == key).then_some(())).is_empty()
 }
