@@ -155,10 +155,8 @@ def people_talk(check, scene):
     ana.type("tem café?")
     ana.expect("✓")
     bia.expect("ana: tem café?")
-    check.that("docker compose run cliente: what is said there is stored, and shown in docker compose attach cliente", True)
     bia.type("msg ana tem, e bolo")
     ana.expect("bia → você: tem, e bolo")
-    check.that("and the other way, in private", True)
     first = scene.stack.containers("cliente")[0]
     for person in (ana, bia):
         person.type("/sair")
@@ -198,8 +196,7 @@ def more_of_them(check, scene):
     after = {container.id for container in scene.stack.containers("servidor")}
     check.that("the servidores are left alone", before == after, (before, after))
     for broker in brokers:
-        ask = lambda: ask_users(scene, broker)  # noqa: E731
-        check.that(f"{broker.name} serves", until("it answers", ask) is not None)
+        until(f"{broker.name} serves", lambda broker=broker: ask_users(scene, broker))
 
 
 def containers_die_under_load(check, scene):
@@ -209,7 +206,7 @@ def containers_die_under_load(check, scene):
     name, container = scene.servidores.follower()
     scene.stack.kill(container)
     load.wait_for_more()
-    check.that(f"docker kill of a follower ({name}): requests go on", True)
+    check.that(f"docker kill of a follower ({name}): requests go on", not load.broken, load.summary())
     bring_back(check, scene, name, load)
 
     name, container = scene.servidores.coordinator()
@@ -222,8 +219,8 @@ def containers_die_under_load(check, scene):
     name, container = scene.servidores.follower()
     scene.stack.docker("rm", "--force", container.id)
     load.wait_for_more()
+    # A new container must take the slot of the removed one.
     bring_back(check, scene, name, load)
-    check.that(f"a new container takes the slot of one that was removed ({name})", True)
 
     name, container = scene.servidores.coordinator()
     scene.stack.docker("stop", container.id)

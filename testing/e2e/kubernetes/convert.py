@@ -64,8 +64,8 @@ class Scene(story.Scene):
 
 
 def nothing_is_lost(check, scene, when):
+    # This fails unless the logins of ana and bia still work.
     scene.talk()
-    check.that(f"{when}: the logins of ana and bia work", True)
 
     def stored():
         return [scene.stored(pod) for pod in SERVIDORES]

@@ -77,7 +77,6 @@ SECRET = "um bom segredo"
 def image(check, scene):
     provide_image(IMAGE, ".", os.environ.get("E2E_IMAGE"))
     provide_image(NEXT, ".", IMAGE)
-    check.that("the image is on every node", True)
 
 
 def install(check, scene):
@@ -131,29 +130,27 @@ def people(check, scene):
     ana.expect("cozinha foi criado")
     ana.type("tem café?")
     ana.expect("✓")
-    check.that("kubectl attach shows a client that one can talk with", True)
     ana.close()
+    # A person who lost the terminal finds the same client again.
     again = scene.terminal(*attach)
     again.type("ainda aqui")
     again.expect("✓")
-    check.that("who lost the terminal finds the same client again", True)
     again.press(b"\x03")
     again.expect("login> ")
     again.close()
-    check.that("leaving leads back to the login prompt", True)
     page = release.kubectl("get", "--raw", f"/api/v1/namespaces/{release.namespace}/services/papo-gateway:web/proxy/")
     check.that("the Service of the gateways serves the page", "<title>Papo</title>" in page, page)
     pods = release.pods("cliente")
     check.that("and the pod was never restarted", [restarts(pod) for pod in pods] == [0], [restarts(pod) for pod in pods])
     release.kubectl("rollout", "restart", "deploy/papo-cliente")
     release.kubectl("rollout", "status", "deploy/papo-cliente", "--timeout=2m")
+    # The login must outlive the pod: no password is asked for.
     back = scene.terminal(*attach)
     back.type("login ana")
     back.expect("você entrou como ana")
     back.press(b"\x03")
     back.expect("login> ")
     back.close()
-    check.that("who logged in there keeps their name when the pod is replaced", True)
 
 
 def without_helm(check, scene):
@@ -174,11 +171,9 @@ def without_helm(check, scene):
     # Objects that are no longer applied stay until they are deleted; Helm deletes them.
     applied.kubectl("delete", "job", "--selector=app.kubernetes.io/component=keys")
     apply()
-    until("all is well", is_well, applied.status)
-    check.that("helm template | kubectl apply: corrected values heal a chat that never had a majority", True)
+    until("corrected values heal a chat that never had a majority", is_well, applied.status)
     apply("--set-string=all.podAnnotations.v=2")
     applied.kubectl("rollout", "status", "statefulset/papo-servidor", "--timeout=3m", timeout=200)
-    check.that("and may be applied again with others", True)
 
     # What is applied is what `kubectl apply -k` applies, but for the name under which this test knows the image.
     manifests = applied.run("kubectl", "kustomize", "k8s").replace("image: papo:dev", f"image: {IMAGE}")
@@ -305,7 +300,7 @@ def few_drills(check, scene):
     for name in FEW_DRILLS:
         with Reports(name) as reports:
             code = drill(release, reports, "run", name, "--duration=2s", *LENIENT)
-            check.that(f"drill run {name} ends as it must", code == 0, f"exit code {code}")
+            check.that(f"drill run {name} {PASSES}", code == 0, f"exit code {code}")
     owners = release.kubectl("get", "statefulset/papo-servidor", "--output=jsonpath={.metadata.managedFields[*].manager}").split()
     check.that("the drills own no field of the StatefulSet afterwards", "helm" in owners and not {"papo-drill", "unknown"} & set(owners), owners)
 
@@ -325,7 +320,7 @@ def drills(check, scene):
     check.that("and nothing was replaced or deleted: every pod and every claim is the same", before == after, (before, after))
     with Reports("drills") as reports:
         code = drill(release, reports, "run", *DRILLS, "--allow-majority-loss", "--duration=5s", *LENIENT, timeout=3000)
-        check.that("every drill ends as it must", code == 0, f"exit code {code}")
+        check.that(f"every drill {PASSES}", code == 0, f"exit code {code}")
         kinds = {path.suffix for path in Path(reports).rglob("*") if path.is_file()}
         check.that("and is reported for people and for machines", {".txt", ".json", ".xml", ".html"} <= kinds, kinds)
         schema = json.loads((ROOT / "docs" / "drills" / "evidence.schema.json").read_text())
@@ -341,7 +336,7 @@ def drills(check, scene):
         with Reports(name) as reports:
             flags = [f"--node-off={commands[0]}", f"--node-on={commands[1]}", "--patience=10m", *LENIENT]
             code = drill(release, reports, "run", name, *flags)
-            check.that(f"drill run {name} ends as it must", code == 0, f"exit code {code}")
+            check.that(f"drill run {name} {PASSES}", code == 0, f"exit code {code}")
 
 
 def identities(release):
@@ -371,8 +366,7 @@ def full_disk(check, scene):
     said = small.explained("kind load docker-image papo:nosuch")
     check.that("drill status names the image, and how to load it", said.returncode == 3, said)
     small.helm("upgrade", small.name, CHART, *chosen, "--wait", "--timeout=5m", timeout=400)
-    check.that("helm upgrade with the right one heals it", True)
-    until("somebody coordinates", lambda: small.status()["healthy"])
+    until("helm upgrade with the right image heals it", lambda: small.status()["healthy"])
     with Reports("disk-full") as reports:
         code = drill(small, reports, "run", "disk-full", *LENIENT)
         check.that("drill run disk-full ends as it must", code == 0, f"exit code {code}")
@@ -407,9 +401,12 @@ referencia-kill all-front-kill disk-loss partition partition-policy drain rollin
 
 FEW_DRILLS = ["leader-kill", "disk-loss", "bad-rollout"]
 
-LENIENT = ["--seed=1", *(f"--{limit}={'1m' if SHORT else '5s'}" for limit in ("pause", "coordinator"))]
-"""One machine plays all nodes here, and builds meanwhile. Most waits that were measured there are below the second that is promised.
-The short story does not judge speed at all."""
+PAUSE = "1m" if SHORT else "5s"
+"""The longest pause and election that a drill accepts here. One machine plays all nodes and builds meanwhile, so these drills do not judge
+the one second of P7: the simulator does."""
+
+LENIENT = ["--seed=1", f"--pause={PAUSE}", f"--coordinator={PAUSE}"]
+PASSES = f"passes if pauses may last {PAUSE}, instead of the second of P7"
 
 NODE_COMMANDS = {"node-power": ("E2E_NODE_OFF", "E2E_NODE_ON"), "node-cable": ("E2E_NODE_CUT", "E2E_NODE_JOIN")}
 """Which variables name the commands that take a node away and bring it back."""
