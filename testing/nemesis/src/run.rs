@@ -102,6 +102,10 @@ pub fn run(settings: &Settings) -> Result<Report, Error> {
     let began = examination.timeline.mark(MomentKind::Fault, "the first round begins");
     let mut runner = Runner { cluster, log, coverage, examination, broken: Vec::new(), gentle: Vec::new() };
     runner.rounds(&schedule, settings.at_most);
+    if draw.passes > 0 {
+        runner.repeat_unseen(&draw);
+    }
+    runner.upgrade();
     let Runner { mut cluster, mut log, coverage, examination, mut broken, gentle, .. } = runner;
     let ended = examination.timeline.mark(MomentKind::Undone, "everything is healed");
 
@@ -162,7 +166,7 @@ impl Runner {
         let began = Instant::now();
         for (number, round) in (1..).zip(&schedule.rounds) {
             let is_over = began.elapsed() >= at_most && number > schedule.least;
-            if is_over || !self.broken.is_empty() || !self.cluster.complaints().is_empty() {
+            if is_over || self.has_failed() {
                 break;
             }
             self.log.note(format!("round {number}"));
@@ -172,7 +176,27 @@ impl Runner {
                 self.gentle.push((from, self.examination.timeline.now()));
             }
         }
-        self.upgrade();
+    }
+
+    /// Causes each kind of fault that was not observed again, alone, until it is. Faults can hide each other: a cut link carries
+    /// nothing while its sender is dead, and a dismissal is not agreed without a majority.
+    fn repeat_unseen(&mut self, draw: &Draw) {
+        let began = Instant::now();
+        // `upgrade` changes the releases.
+        for &kind in draw.kinds.iter().filter(|kind| **kind != FaultKind::Release) {
+            let mut alone = Draw { kinds: vec![kind], length: Duration::ZERO, passes: 1, ..draw.clone() };
+            while self.coverage.unseen().contains(&kind) && !self.has_failed() && began.elapsed() < PATIENCE {
+                alone.seed = alone.seed.wrapping_add(1);
+                let Some(mut round) = Schedule::draw(&alone).rounds.pop() else { break };
+                round.faults.truncate(1);
+                self.log.note(format!("once more, alone: {kind}"));
+                self.round(&round);
+            }
+        }
+    }
+
+    fn has_failed(&self) -> bool {
+        !self.broken.is_empty() || !self.cluster.complaints().is_empty()
     }
 
     fn round(&mut self, round: &Round) {
@@ -256,13 +280,6 @@ impl Runner {
 }
 
 impl Report {
-    /// Returns why the verdict is not pass, except for kinds of faults that were never observed. If this is empty, no violation
-    /// was found.
-    pub fn flaws(&self) -> Vec<&String> {
-        let doubts = self.coverage.doubts(self.whole);
-        self.because.iter().filter(|why| !doubts.contains(why)).collect()
-    }
-
     fn tell(&self, log: &mut RunLog) {
         log.line(format!("\n{}", self.coverage));
         log.line(verdict::counts(&self.evidence));
