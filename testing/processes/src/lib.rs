@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_kit::audit::Ledger;
-use papo_kit::cluster::{Cluster, PATIENCE};
+use papo_kit::cluster::{Cluster, PATIENCE, Shape, local};
 use papo_kit::{LoadRecord, LoadSettings, PlainClient, PlainReply, Timeline, until};
 use serde_json::Value;
 
@@ -14,6 +14,20 @@ const ANSWER: Duration = Duration::from_secs(8);
 #[track_caller]
 pub fn ask(asker: &mut PlainClient, service: &str, data: &Value) -> PlainReply {
     until(&format!("`{service}` is answered"), PATIENCE, || asker.ask(service, data, ANSWER))
+}
+
+/// Starts a cluster for [`Load::finish_unharmed`]. Its brokers wait as long as the test does. Usually they answer with an error after
+/// 5 s, so a machine that stalls for that long would fail a message.
+#[track_caller]
+pub fn patient_cluster() -> Cluster {
+    let shape = Shape::default();
+    let mut cluster = Cluster::lay_out(shape, &std::env::temp_dir(), &|_, _, port| local(port));
+    for broker in shape.brokers() {
+        cluster.process(&broker).add_arguments(&[format!("--deadline={}s", PATIENCE.as_secs())]);
+    }
+    cluster.start_all();
+    cluster.wait_until_whole();
+    cluster
 }
 
 /// Clients that talk to a cluster, for tests. Operations that fail panic.
@@ -65,7 +79,7 @@ impl Load {
     }
 
     /// Like [`Load::finish`], but panics if a message failed. If only one service is gone, clients must not notice (P7). The
-    /// simulator checks how long they wait, in virtual time.
+    /// simulator checks how long they wait, in virtual time. Use a [`patient_cluster`].
     #[track_caller]
     pub fn finish_unharmed(self) -> Ledger {
         let load = self.end();

@@ -8,7 +8,7 @@ use std::io::{BufRead, BufReader, Write as _};
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use papo_core::chat::{Timeline, ViewUpdate};
 use papo_core::log::{DiskWrite, Index};
@@ -103,16 +103,16 @@ fn a_full_disk_delays_unreported_writes_until_there_is_space() {
 }
 
 #[test]
-fn dropping_a_store_on_a_full_disk_is_quick_and_loses_no_reported_entry() {
+fn dropping_a_store_on_a_full_disk_does_not_wait_for_room_and_loses_no_reported_entry() {
     let disk = Disk::mount("4m");
     let started = open(disk.path());
     started.store(append(1, 0, 10));
     disk.fill();
     started.submit(big(10));
     expect_stalled(&started);
-    let begin = Instant::now();
-    drop(started);
-    assert!(begin.elapsed() < support::PATIENCE);
+    let dropping = std::thread::spawn(move || drop(started));
+    support::wait_until("the store is dropped", || dropping.is_finished());
+    dropping.join().unwrap();
     disk.make_room();
     assert_eq!(scan(disk.path()).unwrap(), (1..=10).map(|index| entry(1, index)).collect::<Vec<_>>());
 }

@@ -1,12 +1,12 @@
 use papo_kit::cluster::{Bot, Cluster};
-use papo_processes::Load;
+use papo_processes::{Load, patient_cluster};
 
 /// The number of requests that must succeed before the test continues. This shows that the chat works again.
 const MORE: u64 = 60;
 
 #[test]
 fn each_service_killed_in_turn_loses_nothing() {
-    let mut cluster = Cluster::start();
+    let mut cluster = patient_cluster();
     let load = Load::start(&cluster);
     let bot = Bot::start(&cluster, "bot", &["--users=4", "--rate=30"]);
     load.wait_for_more(MORE);

@@ -1,14 +1,10 @@
-use std::time::Duration;
-
-use papo_kit::cluster::Cluster;
+use papo_kit::cluster::PATIENCE;
 use papo_kit::until;
-use papo_processes::Load;
-
-const LIMIT: Duration = Duration::from_secs(30);
+use papo_processes::{Load, patient_cluster};
 
 #[test]
 fn a_replaced_coordinator_does_no_harm_when_it_resumes() {
-    let mut cluster = Cluster::start();
+    let mut cluster = patient_cluster();
     let load = Load::start(&cluster);
     load.wait_for_more(60);
     for _ in 0..2 {
@@ -16,7 +12,7 @@ fn a_replaced_coordinator_does_no_harm_when_it_resumes() {
         cluster.process(&old).stop();
         // The others notice its silence, and elect another coordinator.
         let others: Vec<String> = cluster.servidores().into_iter().filter(|name| *name != old).collect();
-        until("another servidor coordinates", LIMIT, || {
+        until("another servidor coordinates", PATIENCE, || {
             let status = cluster.status(&others[0])?;
             (others.contains(&status.coordinator)).then_some(())
         });
@@ -31,7 +27,7 @@ fn a_replaced_coordinator_does_no_harm_when_it_resumes() {
 
 #[test]
 fn a_frozen_follower_and_a_frozen_broker_do_not_block_the_chat() {
-    let mut cluster = Cluster::start();
+    let mut cluster = patient_cluster();
     let load = Load::start(&cluster);
     load.wait_for_more(60);
     let follower = cluster.follower();
