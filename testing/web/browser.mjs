@@ -16,6 +16,7 @@ import './stories/pins.mjs';
 import './stories/names.mjs';
 import './stories/membership.mjs';
 import './stories/administration.mjs';
+import './stories/departures.mjs';
 import './stories/writing.mjs';
 import './stories/files.mjs';
 import './stories/search.mjs';

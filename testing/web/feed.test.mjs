@@ -120,3 +120,22 @@ test('a conversation that is not shown keeps few messages, and loses none', asyn
   assert.ok(page.feed.entries.length < 400);
   assert.equal((await page.readAll()).length, 450);
 });
+
+test('a page without messages continues from its events, in both directions', async () => {
+  const page = new Page(new Servidor());
+  const { feed, requests } = page;
+  const answer = async (indexes) => {
+    const { keys, resolve } = requests.shift();
+    resolve({ index: 100, messages: [], events: indexes.map((index) => ({ index, service: 'join', by: 'bia' })), older: true, newer: true });
+    await settle();
+    return keys.before ?? keys.after;
+  };
+  feed.open();
+  await answer([50, 51]);
+  const asked = [];
+  for (const [load, indexes] of [['loadOlder', [40, 41]], ['loadOlder', [30]], ['loadNewer', [60, 61]], ['loadNewer', [70]]]) {
+    feed[load]();
+    asked.push(await answer(indexes));
+  }
+  assert.deepEqual([asked, feed.entries.map(({ index }) => index)], [[50, 40, 51, 61], [30, 40, 41, 50, 51, 60, 61, 70]]);
+});

@@ -133,5 +133,6 @@ test('an administrator appoints, dismisses, removes, lets back in and deletes, a
   await gone(admin, '[data-user=Beto]');
   await clarice.reload();
   await clarice.waitForSelector(`papo-composer :text("${t.team.ended.account()}")`);
-  await clarice.waitForSelector('papo-sidebar a[title=Beto] [data-icon=pencil], papo-sidebar a[title=Beto][aria-current]');
+  await clarice.waitForSelector(`papo-sidebar a[title="${t.team.deletedAccount}"][aria-current]`);
+  await clarice.waitForSelector('papo-composer :text("Um rascunho")');
 });

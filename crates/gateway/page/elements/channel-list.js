@@ -3,6 +3,7 @@ import { channelIn, isolate } from '../logic/names.js';
 import { search } from '../logic/text.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
+import { AbandonedChannels } from './abandoned-channels.js';
 import { openCreation } from './create-channel.js';
 import { filterField, isEqual, page, pageHeader, setText } from './page.js';
 import { View } from './view.js';
@@ -89,5 +90,5 @@ export function channelsPage(client) {
   const list = Object.assign(new ChannelList(), { client, manages: true });
   const create = button(t.browse.createButton, () => openCreation(client, channelIn(list.typed)), 'primary', { name: 'create' });
   return page(pageHeader(client, 'hash', t.team.channels.title, create), filterField(list, t.browse.search), list,
-    client.admin && h('p', { class: 'hint' }, t.team.channels.starHint));
+    client.admin && h('p', { class: 'hint' }, t.team.channels.starHint), Object.assign(new AbandonedChannels(), { client }));
 }

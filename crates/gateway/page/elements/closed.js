@@ -1,5 +1,4 @@
-import { DELETED } from '../logic/people.js';
-import { labelOf } from '../logic/store.js';
+import { isWithDeleted, labelOf } from '../logic/store.js';
 import { t } from '../settings.js';
 
 /**
@@ -12,6 +11,6 @@ export function whyClosed({ people }, conversation) {
   if (ending) return t.team.ended[ending.reason](labelOf(conversation), ending.reason === 'removed' ? people.inSentence(ending.by) : '');
   // Only a ban keeps somebody from joining an open channel, also one from before this browser's first visit.
   if (isChannel) return !joined && about && !isArchived && may && !may.here.includes('post') ? t.team.ended.removed(labelOf(conversation), '') : '';
-  if (name === DELETED) return t.team.ended.account('');
+  if (isWithDeleted(conversation)) return t.team.ended.account('');
   return people.get(name)?.removed ? t.team.ended.expelled(labelOf(conversation)) : '';
 }

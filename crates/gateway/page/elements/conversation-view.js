@@ -1,6 +1,6 @@
 import { button, h, icon, iconButton, isTouch, isTyping } from '../dom.js';
 import { isolate } from '../logic/names.js';
-import { titleOf } from '../logic/store.js';
+import { isWithDeleted, titleOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAbout } from './about-channel.js';
@@ -62,7 +62,7 @@ export class ConversationView extends View {
     const { client, conversation } = this;
     const { panel: feed } = client.store;
     Object.assign(this.#pins, { hidden: conversation.feed.loaded === 'failed', ariaExpanded: String(!!feed?.pinned) });
-    this.#search.hidden = conversation.feed.loaded === 'failed';
+    this.#search.hidden = conversation.feed.loaded === 'failed' || isWithDeleted(conversation);
     const other = client.people.get(conversation.name);
     this.#manage.hidden = !client.admin || !other || other.user === client.user;
     if ((this.#panel?.timeline.feed ?? null) === feed) return;
@@ -77,7 +77,7 @@ export class ConversationView extends View {
     const [kind, title, count] = [kindOf(client, conversation), titleOf(conversation), conversation.about?.users.length];
     const { isChannel, name, about, ending } = conversation;
     const days = client.retention.daysOf(conversation);
-    const facts = isChannel ? [about?.subject] : [title !== name && isolate(`@${name}`), kind === 'online' && t.online];
+    const facts = isChannel ? [about?.subject] : [title !== name && !isWithDeleted(conversation) && isolate(`@${name}`), kind === 'online' && t.online];
     const subject = [...facts, days && t.retention.brief(days)].filter(Boolean).join(' · ');
     this.#members.hidden = !!ending && !about;
     const picture = pictureOf(client, conversation);

@@ -4,6 +4,7 @@ import { channelIn, isolate } from '../logic/names.js';
 import { titleOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
+import { complaint } from './complaint.js';
 import { confirm, openDialog } from './dialog.js';
 import { field, form } from './forms.js';
 import { personInput } from './inputs.js';
@@ -46,8 +47,13 @@ async function rename(client, channel) {
 async function transfer(client, channel) {
   const [input, people] = personInput(client, 'owner', (user) => user !== channel.about?.owner);
   input.autofocus = true;
-  ask({ title: t.manage.transfer, text: t.manage.transferText, action: t.manage.transfer }, field(t.manage.newOwner, h('span', null, input, people)),
-    () => client.change('transfer', channel.name, { user: client.people.resolve(input.value) }));
+  const submit = () => {
+    const user = client.people.resolve(input.value);
+    return client.change('transfer', channel.name, { user }).catch((failure) => {
+      throw failure.reason === 'denied' && client.people.get(user)?.removed ? complaint(t.manage.removedOwner(client.people.inSentence(user))) : failure;
+    });
+  };
+  ask({ title: t.manage.transfer, text: t.manage.transferText, action: t.manage.transfer }, field(t.manage.newOwner, h('span', null, input, people)), submit);
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */

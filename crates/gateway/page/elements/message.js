@@ -43,8 +43,8 @@ export function drawRow(row, client) {
 
 /** @param {Extract<Row, {type: 'message'}>} row @param {Client} client */
 function drawMessage({ key, entry, first, isFound, replies, unread }, client) {
-  const { from, text, timestamp, own, edited, pinned, write, bot, color } = entry;
-  const author = client.people.author(entry);
+  const { from, text, timestamp, edited, pinned, write, bot, color } = entry;
+  const [author, own] = [client.people.author(entry), client.isAuthor(entry)];
   const name = client.people.hasAccount(entry)
     ? button(author, null, 'author', { tabIndex: -1, dir: 'auto', title: `@${from}`, 'data-action': 'talk' })
     : h('span', { class: 'author', dir: 'auto' }, author);

@@ -1,7 +1,7 @@
 /** What people see of notifications: the bell of a conversation, the offer in the sidebar, and the section in the settings. */
 import { button, h, icon, iconButton } from '../dom.js';
 import { defaultLevelOf } from '../logic/preferences.js';
-import { labelOf } from '../logic/store.js';
+import { isWithDeleted, labelOf } from '../logic/store.js';
 import { deviceOf } from '../notifications.js';
 import { t } from '../settings.js';
 import { openDialog } from './dialog.js';
@@ -50,7 +50,7 @@ class Bell extends View {
 
   update() {
     const { preferences } = this.client;
-    this.hidden = !this.#conversation.joined;
+    this.hidden = !this.#conversation.joined || isWithDeleted(this.#conversation);
     const level = preferences.levelOf(this.#conversation);
     const label = `${t.notifications.title}: ${preferences.isPaused ? t.notifications.pausedShort : t.notifications.levels[level]}`;
     if (label === this.#button.title) return;

@@ -1,6 +1,6 @@
 import { button, h, icon } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
-import { isRoom, titleOf } from '../logic/store.js';
+import { isRoom, isWithDeleted, titleOf } from '../logic/store.js';
 import { fold } from '../logic/text.js';
 import { go, SEARCH } from '../route.js';
 import { t } from '../settings.js';
@@ -21,7 +21,7 @@ const byName = new Intl.Collator(t.locale, { numeric: true }).compare;
 function itemOf(client, conversation) {
   const { id, name, group, isChannel, unread } = conversation;
   const title = titleOf(conversation);
-  const hint = unread ? t.sidebar.unread(unread) : !isChannel && title !== name ? isolate(`@${name}`) : '';
+  const hint = unread ? t.sidebar.unread(unread) : !isChannel && title !== name && !isWithDeleted(conversation) ? isolate(`@${name}`) : '';
   const [kind, picture] = [kindOf(client, conversation), pictureOf(client, conversation)];
   return { key: id, kind, picture, name: title, alias: group ? `${group.join(', ')},` : name, hint, choose: () => go(id) };
 }
@@ -106,7 +106,7 @@ export function pickPerson(client, title, choose) {
 export function pickConversation(client, title, choose) {
   const list = () => [
     ...channelsOf(client).map((item) => ({ ...item, choose: () => choose(item.key ?? '', item.name) })),
-    ...client.store.list().people.map((conversation) => ({ ...itemOf(client, conversation), choose: () => choose(conversation.id) })),
+    ...client.store.list().people.filter((one) => !isWithDeleted(one)).map((conversation) => ({ ...itemOf(client, conversation), choose: () => choose(conversation.id) })),
   ];
   pickLive(client, { title, placeholder: t.search.findConversation, nothing: t.switcher.nothing }, list);
   client.directory.refresh();

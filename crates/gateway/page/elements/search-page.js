@@ -1,5 +1,6 @@
 import { button, h, icon, iconButton, isTouch, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { isWithDeleted } from '../logic/store.js';
 import { SEARCH } from '../route.js';
 import { t } from '../settings.js';
 import { backButton, isEqual, setText } from './page.js';
@@ -24,7 +25,8 @@ export function openSearch(client, query) {
 /** Goes to the search, where the user adds words to the filter for a conversation. @param {Client} client @param {import('../logic/store.js').Conversation} conversation */
 export function searchIn(client, conversation) {
   client.search.forget();
-  begun.set(client, `${filterFor(conversation)} `);
+  // A deleted account has no name to filter by.
+  begun.set(client, isWithDeleted(conversation) ? '' : `${filterFor(conversation)} `);
   location.assign(SEARCH);
 }
 

@@ -2,7 +2,7 @@ import { button, h, icon, isTouch, reconcile } from '../dom.js';
 import { UnfinishedEdits } from '../logic/edits.js';
 import { hasContent } from '../logic/entry.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
-import { isSame, keyOf, rowsOf } from '../logic/rows.js';
+import { isSame, keyOf, rowsOf, rowStarts } from '../logic/rows.js';
 import { isRoom, labelOf } from '../logic/store.js';
 import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
@@ -15,9 +15,9 @@ import { View } from './view.js';
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 /** @typedef {import('../logic/rows.js').Row} Row */
 
-/** The number of entries shown at first, and added at a time. */
+/** The number of rows shown at first, and added at a time. */
 const STEP = 60;
-/** The maximum number of entries shown at once. Those far from the visible part are removed again. */
+/** The maximum number of rows shown at once. Those far from the visible part are removed again. */
 const MOST = 240;
 /** More entries are added when fewer pixels than this are left to scroll. */
 const AHEAD = 1200;
@@ -172,7 +172,8 @@ export class Timeline extends View {
 
   /** Starts with the message that a link has led to, or with the newest entries, including all unread ones. */
   #begin() {
-    const { entries, found, thread, version } = this.feed;
+    const { found, thread, version } = this.feed;
+    const entries = rowStarts(this.feed.entries);
     const unread = thread && this.conversation.threads.get(thread)?.unread;
     const firstUnread = unread && entries.filter(({ own, reply_to }) => reply_to && !own).at(-unread);
     if (firstUnread) this.#threadLine = firstUnread.index - 1;
@@ -196,10 +197,11 @@ export class Timeline extends View {
     const { client, conversation, feed } = this;
     const { entries, thread, found } = feed;
     let drawn = entries.filter(({ index }) => index >= (this.#from ?? 0) && index <= this.#to);
-    if (drawn.length > MOST) {
-      drawn = keepsEnd ? drawn.slice(-MOST) : drawn.slice(0, MOST);
+    const starts = rowStarts(drawn);
+    if (starts.length > MOST) {
+      drawn = keepsEnd ? drawn.slice(drawn.indexOf(starts[starts.length - MOST])) : drawn.slice(0, drawn.indexOf(starts[MOST]));
       this.#from = drawn[0].index;
-      if (!keepsEnd) this.#to = drawn[MOST - 1].index;
+      if (!keepsEnd) this.#to = drawn[drawn.length - 1].index;
     }
     const writes = client.writes(conversation);
     const awaited = this.#to === Infinity && !feed.newer && !feed.pinned ? awaitedIn(feed, writes, client.user, client.people.get(client.user)?.bot) : [];
@@ -290,7 +292,8 @@ export class Timeline extends View {
   }
 
   #extendUp() {
-    const { entries, failure } = this.feed;
+    const { failure } = this.feed;
+    const entries = rowStarts(this.feed.entries);
     // All entries of the range may have been deleted.
     const at = entries.findLastIndex(({ index }) => index < (this.#from ?? 0)) + 1;
     if (at <= STEP && !failure) this.feed.loadOlder();
@@ -301,7 +304,7 @@ export class Timeline extends View {
   }
 
   #extendDown() {
-    const { entries } = this.feed;
+    const entries = rowStarts(this.feed.entries);
     const end = entries.findIndex(({ index }) => index > this.#to) + STEP;
     this.#to = end < STEP || end >= entries.length ? Infinity : entries[end].index;
     this.#beQuiet();

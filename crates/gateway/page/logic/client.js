@@ -16,7 +16,8 @@ import { Preview } from './preview.js';
 import { Replay } from './replay.js';
 import { Retention } from './retention.js';
 import { Search } from './search.js';
-import { Store } from './store.js';
+import { isWithDeleted, Store } from './store.js';
+import { throttle } from './throttle.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').Entry} Entry */
@@ -29,13 +30,15 @@ const FEW = 4;
 const FRAME = 16;
 /** How long changes are collected before they are saved, in milliseconds. */
 const SAVING = 500;
+/** The minimum time between two checks of the shown channel's owner, in milliseconds. */
+const OWNER_PAUSE = 1000;
 
 /**
  * The chat as the page's elements use it: its state (`store`), and the user's actions.
  *
  * Dispatches `heard` for every event of the connection, `change` when the state has changed,
  * `news` for new messages, `notice` with a text for the user, `login` for each new
- * connection, `restored` when indexes have lost their meaning, `alias` with the id of the channel that the shown name belongs to,
+ * connection, `restored` when indexes have lost their meaning, `alias` with the id of the conversation that the shown name belongs to,
  * `draft` with the key of a draft that a message has returned to, and `session_rejected` when the session is no longer valid.
  */
 export class Client extends EventTarget {
@@ -50,6 +53,9 @@ export class Client extends EventTarget {
   #replay;
   /** Whether the user was an administrator when the page was loaded. */
   #wasAdmin;
+  #checkOwner = throttle(async () => {
+    if (this.store.shown?.startsWith('#')) await this.loadAbout(this.store.shown);
+  }, OWNER_PAUSE);
 
   /**
    * @param {{user: string, admin: boolean, connect: () => import('./connection.js').Socket, shelf: import('./drawer.js').Shelf,
@@ -77,7 +83,7 @@ export class Client extends EventTarget {
     const ask = (/** @type {object} */ keys) => connection.ask('messages', keys).finally(() => this.changed());
     this.store = new Store({
       user, saved: conversations, ask, recount: () => this.markers.refresh(), left: (channel) => this.endings.explain(channel),
-      nameOf: (name) => this.people.label(name),
+      outlived: (conversation) => this.endings.succeed(conversation), nameOf: (name) => this.people.label(name),
     });
     /** @type {Markers} */
     this.markers = new Markers(this.store, chat.ask, chat.changed);
@@ -162,6 +168,10 @@ export class Client extends EventTarget {
       case 'happened':
         if (isShown && HAPPENINGS.includes(event.service)) this.#loadRights(id);
         break;
+      case 'person':
+        // The person may have inherited a channel, which no event announces.
+        this.#checkOwner();
+        break;
       case 'typing':
         if (event.user) this.presence.startTyping(store.get(event.channel ? `#${event.channel}` : `@${event.user}`), event.thread ?? undefined, event.user);
         break;
@@ -190,6 +200,7 @@ export class Client extends EventTarget {
     const { store } = this;
     this.markers.refresh();
     this.directory.refresh();
+    this.#checkOwner();
     if (store.shown) this.#loadRights(store.shown);
   }
 
@@ -267,7 +278,7 @@ export class Client extends EventTarget {
       this.#changing = false;
       const { store } = this;
       const shown = store.shown ? store.get(store.shown) : undefined;
-      const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel ? one.name : []));
+      const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel && !isWithDeleted(one) ? one.name : []));
       this.presence.watch([...people, ...this.presence.listed, ...(shown?.about?.users ?? [])]);
       this.markers.send();
       this.preview.follow();
@@ -370,6 +381,7 @@ export class Client extends EventTarget {
       if (hasChanged) return await this.loadAbout(id);
       for (const user of answer.users) this.people.expect(user);
       const channel = store.get(`#${answer.channel ?? conversation.name}`);
+      if (conversation.about && conversation.about.owner !== answer.owner) this.#loadRights(id);
       if (channel === conversation) store.adoptDetails(conversation, answer);
       else if (conversation.id === store.shown) this.dispatchEvent(new CustomEvent('alias', { detail: channel.id }));
     } catch {
@@ -386,7 +398,14 @@ export class Client extends EventTarget {
   may({ may }, action, entry) {
     if (!may) return false;
     if (!entry) return may.here.includes(action);
-    return entry.index !== Infinity && !entry.deleted && (entry.own ? may.own : may.others).includes(action);
+    if (entry.index === Infinity || entry.deleted) return false;
+    if (this.isAuthor(entry)) return may.own.includes(action);
+    return may.others.includes(action) || (may.departed.includes(action) && this.people.hasDeparted(entry));
+  }
+
+  /** Whether the user wrote a message. A hook may have had the name before. @param {Entry} entry @returns {boolean} */
+  isAuthor(entry) {
+    return entry.own && this.people.hasAccount(entry);
   }
 
   /** @param {string} id @param {string} message @param {number} [thread] @param {import('./files/uploads.js').Upload[]} [uploads] */

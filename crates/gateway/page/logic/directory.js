@@ -13,6 +13,8 @@ const PAUSE = 500;
 export class Directory {
   /** Without groups. Undefined until the first answer. @type {Listing[] | undefined} */
   channels;
+  /** For administrators, the private channels and groups in which no active person is left. @type {string[]} */
+  abandoned = [];
   /** Why the last fetch failed. @type {import('./outbox.js').Failure | undefined} */
   failure;
   /** Counts the changes of the channels' names. */
@@ -37,7 +39,9 @@ export class Directory {
     const names = () => JSON.stringify(this.channels?.map(({ channel, title }) => [channel, title]));
     try {
       const before = names();
-      this.channels = (await ask('directory')).channels.filter((/** @type {{group: boolean}} */ { group }) => !group);
+      const { channels, abandoned = [] } = await ask('directory');
+      this.abandoned = abandoned;
+      this.channels = channels.filter((/** @type {{group: boolean}} */ { group }) => !group);
       this.failure = undefined;
       if (names() !== before) this.version += 1;
     } catch (/** @type {any} */ failure) {

@@ -1,5 +1,4 @@
-import { DELETED } from './people.js';
-import { labelOf } from './store.js';
+import { isWithDeleted, labelOf } from './store.js';
 
 /** @typedef {import('./store.js').Conversation} Conversation */
 /**
@@ -7,7 +6,7 @@ import { labelOf } from './store.js';
  * @typedef {{reason: 'removed', by: string} | {reason: 'deleted' | 'unknown' | 'account'}} Ending
  */
 
-/** The number of messages among which a removal is looked for. */
+/** The number of messages among which a removal is looked for, or a message that the page knows. */
 const RECENT = 50;
 
 /** Finds out why a conversation has ended, and says so. The chat itself only reports that the user is no longer in it. */
@@ -69,7 +68,7 @@ export class Endings {
     const { store, people } = this.#client;
     for (const conversation of store.conversations.values()) {
       const { isChannel, name, last } = conversation;
-      if (isChannel || name === DELETED) continue;
+      if (isChannel || isWithDeleted(conversation)) continue;
       if (people.get(name)) {
         // The name may be that of a new account.
         if (conversation.ending) conversation.feed.reset();
@@ -85,8 +84,39 @@ export class Endings {
     } catch (/** @type {any} */ failure) {
       if (failure.reason !== 'no_such_user') return;
       Object.assign(conversation, { ending: { reason: 'account' }, unread: 0, mentions: 0 });
+      // The counts name the conversation that has outlived the account.
+      this.#client.markers.refresh();
       this.#client.changed();
     }
+  }
+
+  /**
+   * Moves the user and their drafts to a conversation with a deleted account, from the one under the account's name. The chat has erased
+   * that name, so only a common message shows which one it was.
+   * @param {Conversation} successor @returns {Promise<void>}
+   */
+  async succeed(successor) {
+    const client = this.#client;
+    const { store, drawer } = client;
+    const candidates = [...store.conversations.values()].filter((one) => !one.isChannel && !isWithDeleted(one) && one.last)
+      .map((conversation) => ({ conversation, known: new Set([conversation.last, ...conversation.feed.entries.map(({ index }) => index)]) }));
+    if (!candidates.length) return;
+    // After a failure, both stay as they are: the old one says that its account was deleted.
+    /** @type {{index: number}[]} */
+    const messages = await store.fetch(successor.id, { limit: RECENT }).then((page) => page.messages, () => []);
+    const old = candidates.find(({ known }) => messages.some(({ index }) => known.has(index)))?.conversation;
+    if (!old) return;
+    const prefix = `draft:${old.id}`;
+    for (const key of drawer.keys(prefix).filter((key) => key.split('\n')[0] === prefix)) {
+      drawer.set(`draft:${successor.id}${key.slice(prefix.length)}`, drawer.get(key));
+      drawer.set(key, undefined);
+    }
+    store.vacate(old);
+    // The name may be that of a new account by now.
+    client.people.refresh();
+    client.markers.refresh();
+    if (old.id === store.shown) client.dispatchEvent(new CustomEvent('alias', { detail: successor.id }));
+    client.changed();
   }
 
   /** @param {Conversation} channel @returns {Promise<Ending | undefined>} nothing if the user has left on another device */

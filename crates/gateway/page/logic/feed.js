@@ -185,15 +185,18 @@ export class Feed {
     // A pin may belong on any page, so the oldest answer decides which pins are missing.
     if (this.pinned) this.through = Math.min(this.through, index);
     else if (before === undefined) this.through = index;
-    this.#first = Math.min(this.#first, messages[0]?.index ?? index);
-    this.#last = Math.max(this.#last, messages.at(-1)?.index ?? 0);
+    const happenings = (!this.thread && !this.pinned && events) || [];
+    // A page may end within a long run of events, and then have no message at all.
+    const indexes = [...messages, ...happenings].map((item) => item.index);
+    this.#first = Math.min(this.#first, index, ...indexes);
+    this.#last = Math.max(this.#last, ...indexes);
 
     const { user } = this.#source;
     const hasRoot = root && after === undefined && !older && (root.message !== null || root.replies > 0);
     /** @type {Entry[]} */
     const fetched = [
       ...(hasRoot ? [root, ...messages] : messages).map((/** @type {any} */ message) => ofMessage(message, user, index)),
-      ...((!this.thread && !this.pinned && events) || []).map((/** @type {any} */ happening) => ofHappening(happening, user, index)),
+      ...happenings.map((/** @type {any} */ happening) => ofHappening(happening, user, index)),
     ];
     const byIndex = new Map([...this.entries, ...fetched].map((entry) => [entry.index, entry]));
     this.entries = [...byIndex.values()].sort((a, b) => a.index - b.index);

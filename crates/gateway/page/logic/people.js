@@ -15,6 +15,8 @@ import { throttle } from './throttle.js';
 
 /** What the chat calls all deleted accounts. */
 export const DELETED = '(conta apagada)';
+/** Whether a name stands for a deleted account. A private conversation adds a number, which keeps several apart. @param {string} name */
+export const isDeleted = (name) => name === DELETED || name.startsWith(`${DELETED}:`);
 /** The minimum time between two fetches of the list, in milliseconds. */
 const PAUSE = 1000;
 /** The time until a list that could not be fetched is requested again, in milliseconds. */
@@ -40,6 +42,8 @@ export class People {
   #labels = new Map();
   /** Unknown names that have caused a fetch. One that stays unknown causes no more. @type {Set<string>} */
   #sought = new Set();
+  /** The names that have vanished from the list. Messages that were fetched earlier still carry them. @type {Set<string>} */
+  #vanished = new Set();
   #refresh = throttle(() => this.fetch(), PAUSE);
   /** The number of fetches begun, and the one whose answer is shown. Answers may overtake each other. */
   #fetches = 0;
@@ -56,12 +60,18 @@ export class People {
 
   /** What to call somebody: the display name, with the account's name if it could be taken for another person. @param {string} user @returns {string} */
   label(user) {
-    return user === DELETED ? this.deletedLabel : this.#labels.get(keyOf(user)) ?? user;
+    return isDeleted(user) ? this.deletedLabel : this.#labels.get(keyOf(user)) ?? user;
   }
 
   /** Whether a message's author has an account to write to. Hooks are not in the list. @param {Author} message @returns {boolean} */
   hasAccount({ from, bot }) {
-    return !bot || !!this.get(from)?.bot;
+    return from !== DELETED && (!bot || !!this.get(from)?.bot);
+  }
+
+  /** Whether a message's author was removed from the chat, or deleted. @param {Author} message @returns {boolean} */
+  hasDeparted({ from }) {
+    const person = this.get(from);
+    return person ? !!person.removed : from === DELETED || this.#vanished.has(keyOf(from));
   }
 
   /** What to call a message's author. A program never gets the display name of a person. @param {Author} message @returns {string} */
@@ -168,7 +178,9 @@ export class People {
   /** @param {Person[]} people */
   #adopt(people) {
     if (JSON.stringify(people) === JSON.stringify(this.all())) return;
+    const before = this.#people;
     this.#people = new Map(people.map((person) => [keyOf(person.user), person]));
+    for (const key of before.keys()) if (!this.#people.has(key)) this.#vanished.add(key);
     this.#labels = new Map(labelsOf(people).map((label, n) => [keyOf(people[n].user), label]));
     for (const { user } of people) this.#sought.delete(user);
     this.version += 1;

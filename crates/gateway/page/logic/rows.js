@@ -26,6 +26,9 @@ export const keyOf = (entry) => (entry.own && entry.request_id) || String(entry.
 /** Messages of one author within this time are shown as a group. */
 const GROUP = 5 * 60_000;
 
+/** The entries that begin a row. Hundreds of joins may share one, so entries say little about height. @param {Entry[]} entries @returns {Entry[]} */
+export const rowStarts = (entries) => entries.filter(({ service }, n) => service !== 'join' || entries[n - 1]?.service !== 'join');
+
 /**
  * Turns entries into rows: groups messages by author and joins that follow each other, and adds a line between days and one before the new messages.
  * @param {Entry[]} entries @param {Layout} layout @returns {Row[]}
@@ -58,7 +61,7 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
       drawsLine = false;
     }
     const previous = rows.at(-1);
-    if (service === 'join' && previous?.type === 'joins') previous.users = [...new Set([...previous.users, from])];
+    if (service === 'join' && previous?.type === 'joins') previous.users.push(from);
     else if (service === 'join') separate({ key: String(index), type: 'joins', users: [from] });
     else if (service) separate({ key: String(index), type: 'event', entry });
     else if (index === editing && hasContent(entry)) separate({ key: `editor ${index}`, type: 'editor' });
@@ -70,6 +73,7 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
     }
     if (index === thread) separate({ key: 'replies', type: 'replies', count: replies });
   }
+  for (const row of rows) if (row.type === 'joins') row.users = [...new Set(row.users)];
   return rows;
 }
 

@@ -1,6 +1,7 @@
 import { Feed } from './feed.js';
 import { Journal } from './journal.js';
 import { isolate } from './names.js';
+import { DELETED, isDeleted } from './people.js';
 import { adopt, advance, count, mentions, needsRecount, newCounter, threadOf } from './unread.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
@@ -18,7 +19,8 @@ import { adopt, advance, count, mentions, needsRecount, newCounter, threadOf } f
  * @property {import('./endings.js').Ending | null} ending
  * @property {(user: string) => string} nameOf  What to call a person.
  * @property {{subject: string | null, owner: string | null, users: string[], isDefault: boolean} | null} about
- * @property {{own: string[], others: string[], here: string[], index: number} | null} may  What the user may do, as of `index`.
+ * @property {{own: string[], others: string[], departed: string[], here: string[], index: number} | null} may  What the user may do,
+ *   as of `index`.
  * @property {Journal} journal
  * @property {Feed} feed
  * @property {Map<number, Counter>} threads  By the index of their first message.
@@ -45,6 +47,9 @@ export const titleOf = ({ group, title, name, isChannel, nameOf }) =>
 /** Whether people know the conversation as a channel, and not as a private conversation. @param {Conversation} conversation */
 export const isRoom = ({ isChannel, group }) => isChannel && !group;
 
+/** Whether it is a private conversation whose other account was deleted. @param {Conversation} conversation */
+export const isWithDeleted = ({ isChannel, name }) => !isChannel && isDeleted(name);
+
 /** The conversation's name within a sentence. @param {Conversation} conversation */
 export const labelOf = (conversation) => (isRoom(conversation) ? '#' : '') + isolate(titleOf(conversation));
 
@@ -67,19 +72,21 @@ export class Store {
   #ask;
   #recount;
   #left;
+  #outlived;
   #nameOf;
 
   /**
    * `ask` sends the request `messages`. `recount` is called when the account's counts must be fetched again, and `left` when the user
-   * is no longer in a channel.
+   * is no longer in a channel. `outlived` gets each conversation with a deleted account that is new to the page.
    * @param {{user: string, saved?: Record<string, Partial<Conversation>>, ask: (keys: object) => Promise<ChatEvent>, recount?: () => void,
-   *   left?: (channel: Conversation) => void, nameOf?: Conversation['nameOf']}} options
+   *   left?: (channel: Conversation) => void, outlived?: (conversation: Conversation) => void, nameOf?: Conversation['nameOf']}} options
    */
-  constructor({ user, saved = {}, ask, recount = () => {}, left = () => {}, nameOf = (user) => user }) {
+  constructor({ user, saved = {}, ask, recount = () => {}, left = () => {}, outlived = () => {}, nameOf = (user) => user }) {
     this.user = user;
     this.#ask = ask;
     this.#recount = recount;
     this.#left = left;
+    this.#outlived = outlived;
     this.#nameOf = nameOf;
     // Release 2ec15c8 saved neither `last` nor `since`.
     for (const [id, kept] of Object.entries(saved)) Object.assign(this.get(id), { last: kept.heard ?? 0, since: kept.read ?? 0 }, kept);
@@ -114,7 +121,9 @@ export class Store {
   async fetch(id, keys) {
     const conversation = this.get(id);
     const page = await this.#ask({ ...placeOf(conversation), ...keys });
-    if (page.index >= (conversation.may?.index ?? 0)) conversation.may = { own: [], others: [], here: [], ...page.may, index: page.index };
+    if (page.index >= (conversation.may?.index ?? 0)) {
+      conversation.may = { own: [], others: [], departed: [], here: [], ...page.may, index: page.index };
+    }
     // A new channel has the name of one that the user was removed from.
     if (conversation.isChannel && conversation.may?.index === page.index && page.may?.here?.includes('post')) conversation.ending = null;
     const newest = page.messages.at(-1);
@@ -233,6 +242,8 @@ export class Store {
     conversation.journal.clear();
     Object.assign(conversation, { may: null, counted: 0, threads: new Map() });
     if (conversation.isChannel) conversation.isPrivate = null;
+    // The account may be back, or have another number.
+    if (isWithDeleted(conversation)) Object.assign(conversation, newCounter());
     if (Math.max(conversation.heard, conversation.last) <= index) return;
     for (const key of /** @type {const} */ (['heard', 'last', 'read'])) conversation[key] = Math.min(conversation[key], index);
     Object.assign(conversation, { line: null, unread: 0, mentions: 0 });
@@ -242,8 +253,14 @@ export class Store {
   #hear(event) {
     this.#newest = Math.max(this.#newest, event.index);
     const id = this.idOf(event);
-    if (!id) return;
-    const conversation = this.get(id);
+    if (id !== `@${DELETED}`) return id ? this.#hearIn(this.get(id), event) : undefined;
+    // The event does not say which deleted account it means. A change affects only its target, so each of them can get it.
+    if (event.target) for (const conversation of [...this.conversations.values()].filter(isWithDeleted)) this.#hearIn(conversation, event);
+    this.#recount();
+  }
+
+  /** @param {Conversation} conversation @param {ChatEvent} event @returns {ChatEvent | undefined} a message that the user has not seen */
+  #hearIn(conversation, event) {
     if (!conversation.journal.add(event)) return;
     for (const feed of this.feedsOf(conversation)) feed.apply(event);
     if (conversation.id !== this.shown) conversation.feed.rest();
@@ -278,11 +295,16 @@ export class Store {
   /** The user has read on some device. @param {ChatEvent} signal */
   #hearRead(signal) {
     const conversation = this.get(this.idOf(signal) ?? '');
+    if (conversation.id === `@${DELETED}`) return this.#recount();
     if (!advance(signal.thread ? threadOf(conversation, signal.thread) : conversation, signal.upto)) this.#recount();
   }
 
   /** Adopts the answer to `unread`. @param {ChatEvent} answer */
   adoptCounts({ conversations, index }) {
+    for (const reported of conversations) {
+      const conversation = this.get(this.idOf(reported) ?? '');
+      if (isWithDeleted(conversation) && !conversation.last && reported.last) this.#outlived(conversation);
+    }
     for (const reported of conversations) {
       const conversation = this.get(this.idOf(reported) ?? '');
       adopt(conversation, reported, index, this.user);
@@ -297,6 +319,12 @@ export class Store {
     Object.assign(conversation, { isPrivate, title, isArchived: archived, group: members, about: { subject, owner, users, isDefault } });
     // A new channel has the name of one that is gone.
     if (conversation.ending?.reason !== 'removed') conversation.ending = null;
+  }
+
+  /** Empties a private conversation whose messages are now in one with a deleted account. @param {Conversation} conversation */
+  vacate(conversation) {
+    Object.assign(conversation, { ending: { reason: 'account' }, may: null, line: null, threads: new Map(), ...newCounter() });
+    this.#forget(conversation);
   }
 
   /** Marks everything in the conversation as read, except its threads. @param {string} id */
@@ -381,8 +409,8 @@ export class Store {
 /** @param {string} id */
 const keyOf = (id) => id.normalize().toLowerCase();
 
-/** @param {Conversation} conversation */
-const isListed = ({ isChannel, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending);
+/** Release 0.2.0 saved one conversation for all deleted accounts, which cannot be read. @param {Conversation} conversation */
+const isListed = ({ isChannel, name, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending && name !== DELETED);
 
 /** Applies what an event changes about a channel. @param {Conversation} conversation @param {ChatEvent} event */
 function change(conversation, { service, from, user = from, subject, title, bot }) {

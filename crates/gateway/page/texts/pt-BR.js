@@ -34,6 +34,7 @@ const errors = {
   removed: 'Você foi tirado deste canal. Quem cuida dele pode incluir você de novo.',
   expired: 'Passou mais de um dia. Talvez já tenha chegado: confira antes de enviar de novo.',
   last_admin: 'O chat precisa de alguém que o administre. Nomeie outra pessoa antes.',
+  last_member: 'Você é a última pessoa neste canal privado, por isso não pode sair. Escolha “Apagar o canal” na lista de quem está nele, ou adicione alguém antes.',
   no_password: 'Esse nome não tem senha, por isso não pode administrar o chat.',
   too_many_invitations: 'Já há 100 links de convite em aberto. Revogue um antes.',
   no_such_invitation: 'Esse link de convite se esgotou, venceu ou foi revogado.',
@@ -246,6 +247,8 @@ export default {
     renameText: 'Links e scripts com o nome antigo continuam funcionando.',
     transfer: 'Passar o canal',
     transferText: 'Essa pessoa passa a cuidar do canal, no lugar de quem cuida hoje.',
+    /** @param {string} name */
+    removedOwner: (name) => `${name} não está mais no chat, e não pode cuidar de um canal.`,
     newOwner: 'Quem vai cuidar do canal',
     archive: 'Arquivar o canal',
     /** @param {string} name */

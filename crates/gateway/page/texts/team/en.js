@@ -42,6 +42,13 @@ export default {
     starHint: 'Everybody who creates an account joins the channels that you mark with a star.',
   },
 
+  abandoned: {
+    title: 'Abandoned private channels and groups',
+    hint: 'No active person is left in these. You cannot read them, but you can delete them.',
+    deleteNamed: (name) => `Delete #${name}`,
+    deleteText: 'Its messages and files are erased, also for a removed member whom you let back in. This cannot be undone.',
+  },
+
   people: {
     title: 'All people',
     admin: 'administrator',
@@ -113,7 +120,7 @@ export default {
     archived: (place, by) => `${by} archived ${place}.`,
     deleted: (place) => `${place} was deleted.`,
     unknown: (place) => `You are no longer in ${place}: you were removed or left it on another device, or it was deleted.`,
-    account: () => 'This person’s account was deleted.',
+    account: () => 'This person’s account was deleted, so you cannot write to them any more.',
     expelled: (name) => `${name} was removed from the chat, and gets no messages.`,
   },
 };

@@ -50,6 +50,14 @@ export default {
     starHint: 'Quem cria uma conta já entra nos canais que você marca com uma estrela.',
   },
 
+  abandoned: {
+    title: 'Canais privados e grupos abandonados',
+    hint: 'Não resta ninguém ativo neles. Você não pode lê-los, mas pode apagá-los.',
+    /** @type {Named} */
+    deleteNamed: (name) => `Apagar #${name}`,
+    deleteText: 'As mensagens e os arquivos dele são apagados, também para quem saiu do chat e você deixar voltar. Não dá para voltar atrás.',
+  },
+
   people: {
     title: 'Todas as pessoas',
     admin: 'administra o chat',
@@ -137,7 +145,7 @@ export default {
     archived: (place, by) => `${by} arquivou ${place}.`,
     deleted: (place) => `${place} foi apagado.`,
     unknown: (place) => `Você não está mais em ${place}: tiraram você, você saiu em outro aparelho, ou o canal foi apagado.`,
-    account: () => 'A conta dessa pessoa foi apagada.',
+    account: () => 'A conta dessa pessoa foi apagada, por isso não dá mais para escrever a ela.',
     expelled: (name) => `${name} não está mais no chat, e não recebe mensagens.`,
   },
 };
