@@ -32,6 +32,7 @@ mod names;
 mod operator_backup;
 mod operators;
 
+mod orphans;
 mod partitions;
 mod peace;
 mod private;
