@@ -35,8 +35,14 @@ impl ChatState {
         let posts =
             writes && !matches!(conversation, ConversationId::User(other) if self.is_deleted_partner(other));
         let allowed = |rights: &[(&str, bool)]| {
-            let is_known = |name| name == "post" || Operation::introduced_in(name) <= self.cluster_version;
-            let allowed = rights.iter().filter(|(name, is_allowed)| *is_allowed && is_known(*name));
+            let since = |name| match name {
+                "post" => 1,
+                "reply" => 2,
+                name => Operation::introduced_in(name),
+            };
+            let allowed = rights
+                .iter()
+                .filter(|(name, is_allowed)| *is_allowed && since(*name) <= self.cluster_version);
             allowed.map(|(name, _)| (*name).to_owned()).collect()
         };
         let on_message = |may_edit, may_delete| {
