@@ -126,7 +126,7 @@ fn a_guess_that_was_queued_before_the_pause_is_refused_even_if_right() {
     for _ in 0..10 {
         room.requests.guesses.tried(START, pending.user(), false);
     }
-    let right = Checked { against: papo_core::log::Index::default(), right: Some(0) };
+    let right = Checked { against: Index::default(), right: Some(0) };
     let done = JobDone::Hash(Hashed { token, made: passwords::Made::Checked(right) });
     let answer = room.requests.job_done(at(START), &mut room.replica, done);
     assert_eq!(failure(answer.expect("somebody waits")), Some(Reason::RateLimited));

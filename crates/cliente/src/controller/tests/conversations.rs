@@ -137,7 +137,7 @@ fn people_see_a_renamed_channel_by_its_title_and_scripts_by_its_first_name() {
             title: Some("praça".to_owned()),
             ..Default::default()
         };
-        harness.learn(ChannelDirectory { channels: vec![entry] });
+        harness.learn(ChannelDirectory { channels: vec![entry], abandoned: Vec::new() });
         lines.extend(harness.lines());
         harness.deliver(21, "bia", RenameChannel::new("geral".into(), "feira".into()));
         harness.say(22, "bia", "geral", "nova");
@@ -161,6 +161,7 @@ fn a_group_is_entered_and_named_by_its_people() {
     assert!(harness.controller.is_busy(), "the prompt waits for the names");
     let users = ["ana", "bia", "caio"].map(str::to_owned).into();
     harness.learn(ChannelDirectory {
+        abandoned: Vec::new(),
         channels: vec![ChannelEntry { channel, group: true, users, ..Default::default() }],
     });
     assert_eq!(harness.controller.prompt(), "ana@bia,caio> ");

@@ -116,7 +116,10 @@ fn the_first_screen_says_where_to_go() {
             harness.tell(Event::Following { channel: "geral".to_owned(), after: 0 });
         }
         let geral = ChannelEntry { channel: "geral".to_owned(), ..ChannelEntry::default() };
-        harness.learn(ChannelDirectory { channels: exists.then_some(geral).into_iter().collect() });
+        harness.learn(ChannelDirectory {
+            channels: exists.then_some(geral).into_iter().collect(),
+            abandoned: Vec::new(),
+        });
         harness.tell(Event::CaughtUp { upto: 9, missed: 0 });
         (0..2).for_each(|_| harness.wait(1));
         let [_, first, more] = &harness.lines()[..] else { panic!("the login and two lines") };

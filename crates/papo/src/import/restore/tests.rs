@@ -8,7 +8,8 @@ mod retention;
 use std::io::Write;
 use std::path::Path;
 
-use papo_core::chat::Operation;
+use papo_core::chat::{CLUSTER_VERSION, Operation};
+use papo_core::log::Payload;
 use papo_fuzz::chat::USERS;
 use papo_fuzz::{corrupted, corruptions, samples};
 use proptest::prelude::*;
@@ -50,7 +51,10 @@ fn import_with(chat: &mut MemoryChat, source: &Source, scope: Scope) -> Result<S
 
 /// Ana administers the chat. Bia owns the private channel, in which Caio is. Dora has no password.
 fn team() -> MemoryChat {
-    let mut chat = MemoryChat::new();
+    team_in(MemoryChat::new())
+}
+
+fn team_in(mut chat: MemoryChat) -> MemoryChat {
     chat.invite("ana", true);
     for user in ["bia", "caio"] {
         chat.must(user, "login", json!({"hash": format!("$argon2id${user}")}));
@@ -214,7 +218,8 @@ fn damage_is_named_and_the_habits_of_editors_are_none() {
 
 #[test]
 fn a_backup_without_ids_restores_the_last_state_and_names_what_it_lacks() {
-    let mut original = team();
+    // Releases without ids passed no channel on at an expulsion.
+    let mut original = team_in(MemoryChat::of_version(2));
     original.must("bia", "forget", json!({}));
     for user in ["ana", "dora"] {
         original.must("caio", "invite", json!({"channel": "cofre", "user": user}));
@@ -235,6 +240,9 @@ fn a_backup_without_ids_restores_the_last_state_and_names_what_it_lacks() {
     let mut restored = MemoryChat::new();
     let notes = import(&mut restored, &stream(backup)).expect("it is restored");
     assert!(notes.contains("does not hold"), "{notes}");
+    original
+        .append(None, false, None, Payload::RaiseClusterVersion(CLUSTER_VERSION))
+        .expect("it is never refused");
     assert_same(&restored, &original);
 }
 

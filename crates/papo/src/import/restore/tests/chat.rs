@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use papo_core::chat::operation::{OperationReply, Requester, UploadChunk};
 use papo_core::chat::query::{Asker, Download, FilePart, Plan, Query, QueryReply};
-use papo_core::chat::{FileId, Media, Operation, Record, Refusal, Timeline, ViewUpdate};
+use papo_core::chat::{CLUSTER_VERSION, FileId, Media, Operation, Record, Refusal, Timeline, ViewUpdate};
 use papo_core::clock::Lamport;
 use papo_core::log::{Index, Name, NameKind, RequestId};
 use papo_fuzz::chat::{CHANNELS, USERS};
@@ -52,11 +52,15 @@ impl DerefMut for MemoryChat {
 
 impl MemoryChat {
     pub(super) fn new() -> Self {
+        Self::of_version(CLUSTER_VERSION)
+    }
+
+    pub(super) fn of_version(cluster_version: u32) -> Self {
         // No two chats write an entry at the same time.
         static CHATS: AtomicI64 = AtomicI64::new(0);
         let time = samples::TIME.shifted(CHATS.fetch_add(1000, Ordering::Relaxed));
         Self {
-            chat: papo_fuzz::MemoryChat::new(time),
+            chat: papo_fuzz::MemoryChat::of_version(cluster_version, time),
             answers_left: usize::MAX,
             during_export: None,
             during_downloads: None,
