@@ -10,6 +10,8 @@ const [, , address, user, channel] = process.argv;
 const browser = await launch();
 const page = await enter(browser, address, user);
 await join(page, channel);
+// It would reload into another release whenever the test pauses for long enough, and then no old page would meet new gateways.
+await page.route('**/version', (route) => route.fulfill({ status: 503 }));
 page.on('load', () => assert.fail('the page was loaded again'));
 
 await page.exposeFunction('printLine', (line) => console.log(line));

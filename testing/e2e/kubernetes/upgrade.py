@@ -1,6 +1,7 @@
 """The previous release, with its own chart and image, is upgraded to this one, rolled back, upgraded and finished.
 
-Its bots, its terminal client and its page talk all the while. One line a check; exit code 1 if any failed.
+Its bots, its terminal client and its page talk all the while, and each release reads the threads, edits and files of the one before.
+One line a check; exit code 1 if any failed.
 """
 
 import json
@@ -20,9 +21,11 @@ from kubernetes import story  # noqa: E402
 from kubernetes.bots import Bots  # noqa: E402
 from kubernetes.cluster import provide_image  # noqa: E402
 from kubernetes.page import Page  # noqa: E402
+from kubernetes.threads import Threads  # noqa: E402
 from stack import until  # noqa: E402
 
-PREVIOUS = "2ec15c8"
+PREVIOUS = "6275897"
+PREVIOUS_RELEASE, PREVIOUS_CLUSTER_VERSION = "0.2.0", 2
 OLD, NEW = "papo:e2e-previous", story.IMAGE
 CHANNEL = "cozinha"
 
@@ -31,6 +34,7 @@ class Scene(story.Scene):
     def __init__(self):
         super().__init__()
         self.page = Page(self.release)
+        self.threads = Threads(self.page.port)
         self.bots = None
         self.ana = None
         self.said = []
@@ -69,6 +73,12 @@ class Scene(story.Scene):
         self.talk()
 
 
+def continue_threads(check, scene, when):
+    scene.threads.write(when)
+    found = scene.threads.read()
+    check.that(f"{when}: all {len(found)} threads have their edit and their file", found == scene.threads.written, found)
+
+
 def install(check, scene):
     release = scene.release
     release.create_namespace()
@@ -81,7 +91,7 @@ def install(check, scene):
         release.helm("install", release.name, f"{source}/{story.CHART}", *values, "--wait", "--timeout=5m", timeout=400)
     until("somebody coordinates", lambda: release.status()["healthy"])
     version = scene.papo("--version")
-    check.that(f"{PREVIOUS} runs", "0.1.0" in version, version)
+    check.that(f"{PREVIOUS} runs", PREVIOUS_RELEASE in version, version)
 
     scene.bots = Bots(release, OLD, "bots", rate=100, users=10)
     # In the pod of the bots, which no upgrade replaces.
@@ -93,28 +103,36 @@ def install(check, scene):
     scene.ana.expect(f"{CHANNEL} foi criado")
     scene.page.open("bia", CHANNEL)
     scene.talk()
+    scene.threads.open("caio", story.SECRET)
+    continue_threads(check, scene, f"on {PREVIOUS}")
 
 
 def upgrade(check, scene, reuse):
     notes = scene.helm("upgrade", scene.release.name, story.CHART, reuse, f"--set=image.tag={NEW.split(':')[1]}")
     scene.wait_for(NEW)
     state = json.loads(scene.papo("upgrade", "--json"))
-    check.that(f"helm upgrade {reuse} leaves the cluster version as it was", state["cluster_version"] == 1 and not state["finished"], state)
+    is_unfinished = state["cluster_version"] == PREVIOUS_CLUSTER_VERSION and not state["finished"]
+    check.that(f"helm upgrade {reuse} leaves the cluster version as it was", is_unfinished, state)
     check.that("and its notes say how to finish", "papo upgrade finish" in notes, notes)
+    ended = scene.release.helm("test", scene.release.name, "--filter=name=papo-test-status", check=False)
+    check.that("helm test passes before the finish", ended.returncode == 0, ended.stdout + ended.stderr)
+    continue_threads(check, scene, f"after {reuse}")
 
 
 def roll_back(check, scene):
     scene.helm("rollback", scene.release.name, "1")
     scene.wait_for(OLD)
     version = scene.papo("--version")
-    check.that(f"helm rollback: {PREVIOUS} runs again, on the same disks", "0.1.0" in version, version)
+    check.that(f"helm rollback: {PREVIOUS} runs again, on the same disks", PREVIOUS_RELEASE in version, version)
+    continue_threads(check, scene, "after the rollback")
 
 
 def finish(check, scene):
     scene.helm("upgrade", scene.release.name, story.CHART, "--reset-then-reuse-values", "--set=upgrade.finish=true")
     state = json.loads(scene.papo("upgrade", "--json"))
-    check.that("upgrade.finish raises the cluster version", state["cluster_version"] > 1 and state["finished"], state)
+    check.that("upgrade.finish raises the cluster version", state["cluster_version"] > PREVIOUS_CLUSTER_VERSION and state["finished"], state)
     scene.talk()
+    continue_threads(check, scene, "after the finish")
 
 
 def nothing_is_lost(check, scene):

@@ -133,8 +133,7 @@ pub fn run(settings: &Settings) -> Result<Report, Error> {
     // A run that ended early because something is broken did not have to draw every kind.
     let whole = draw.passes > 0 && broken.is_empty();
     let mut doubts = coverage.doubts(whole);
-    // With the previous release the upgrade is never finished, so the cluster offers no files.
-    if load.files > 0.0 && previous.is_none() && evidence.files.kept == 0 {
+    if load.files > 0.0 && evidence.files.kept == 0 {
         doubts.push("no file was kept, so none could be lost".to_owned());
     }
     let (verdict, because) = verdict::conclude(&evidence, &exports, broken, doubts);

@@ -8,17 +8,23 @@ use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use papo_core::chat::CLUSTER_VERSION;
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, ProcessExit, Shape, beside, local};
-use papo_kit::{PlainClient, PlainReply, until};
-use papo_processes::{Load, ask};
+use papo_kit::until;
+use papo_processes::Load;
 use serde_json::{Value, json};
 
 use crate::deleting::telling;
+use crate::releases::{cluster_versions, finish_upgrade};
 use people::{CHANNEL, People};
 
 const GATEWAY: &str = "gateway";
 /// The number of acknowledged messages that show that the chat works.
 const MORE: u64 = 20;
+/// The same for files.
+const MORE_FILES: u64 = 1;
+/// Writes and deletes the threads.
+const AUTHOR: &str = "caio";
 
 #[test]
 #[ignore = "needs Chromium and the previous release: make upgrade-test ARGS=processes"]
@@ -29,33 +35,34 @@ fn an_upgrade_a_rollback_and_a_finished_upgrade_lose_nothing() {
     assert_ne!(release(previous.join("papo")), release(beside("papo")), "both are the same release");
 
     let mut story = Story::begin(previous);
-    let written_by_old = story.publish("um segredo da versão antiga");
+    let version = cluster_versions(&story.cluster);
+    assert_eq!(version, [CLUSTER_VERSION - 1; 3], "only the release before can be rolled back to");
+    let written_by_old = story.write("da versão antiga");
 
     println!("upgrading");
     story.replace_each(None);
-    assert_eq!(story.finished(), [false; 3], "the upgrade finished by itself");
-    story.delete(written_by_old);
-    let written_by_new = story.publish("um segredo da versão nova");
+    assert_eq!(cluster_versions(&story.cluster), version, "the upgrade finished by itself");
+    story.read_and_delete(&written_by_old);
+    let written_by_new = story.write("da versão nova");
 
     println!("rolling back");
     story.replace_each(Some(previous));
-    story.delete(written_by_new);
-    let written_after_rollback = story.publish("um segredo depois da volta");
+    story.read_and_delete(&written_by_new);
+    let written_after_rollback = story.write("depois da volta");
 
     println!("upgrading again");
     story.replace_each(None);
-    assert_eq!(story.finished(), [false; 3], "the upgrade finished by itself");
+    assert_eq!(cluster_versions(&story.cluster), version, "the upgrade finished by itself");
 
     println!("finishing");
     story.finish();
-    story.load.wait_for_files(8);
-    story.delete(written_after_rollback);
+    story.read_and_delete(&written_after_rollback);
     story.assert_disk_is_refused_by(previous);
 
     story.people.talk();
     let said = story.people.assert_all_shown_once();
-    let history = request(&story.cluster, "history", &json!({ "channel": CHANNEL, "limit": 200 }));
-    let stored = history.data["messages"].as_array().expect("a page").iter();
+    let history = story.call("history", &json!({ "channel": CHANNEL, "limit": 200 }));
+    let stored = history["messages"].as_array().expect("a page").iter();
     assert_eq!(stored.filter_map(|record| record["message"].as_str()).collect::<Vec<_>>(), said);
     println!("the page and the terminal: {} messages, each shown and stored once", said.len());
     let ledger = story.load.finish();
@@ -67,14 +74,19 @@ struct Story {
     load: Load,
     gateway: Gateway,
     cluster: Cluster,
-    /// Of the author of the messages that are deleted.
-    session: Value,
+    /// Of [`AUTHOR`].
+    session: String,
 }
 
-#[derive(Clone, Copy)]
-struct Message {
-    index: u64,
-    text: &'static str,
+/// An edited message with a reaction, and a reply with a file. One release writes it, and another reads and erases it.
+struct Thread {
+    root: u64,
+    reply: u64,
+    /// The text of the root.
+    text: String,
+    file: String,
+    /// The content of the file.
+    attached: String,
 }
 
 impl Story {
@@ -90,13 +102,8 @@ impl Story {
         gateway.process().start();
         until("the old gateway listens", PATIENCE, || TcpStream::connect(local(gateway.port())).ok());
 
-        let login = json!({ "user": "caio", "password": "um bom segredo", "request_id": "login" });
-        let session = request(&cluster, "login", &login).data["session"].clone();
-        request(
-            &cluster,
-            "channel",
-            &json!({ "session": session, "channel": CHANNEL, "request_id": "channel" }),
-        );
+        let session = gateway.session(AUTHOR);
+        gateway.call(&session, "channel", &json!({ "channel": CHANNEL })).ok();
         let people = People::enter(&cluster, &gateway, previous);
         Self { people, load: Load::with_files(&cluster, 4.0), gateway, cluster, session }
     }
@@ -117,57 +124,74 @@ impl Story {
             self.process(name).start();
             self.cluster.wait_until_whole();
             self.load.wait_for_more(MORE);
+            self.load.wait_for_files(MORE_FILES);
             self.people.assert_all_shown_once();
         }
     }
 
-    /// Returns for each servidor whether the newest cluster version is in force.
-    fn finished(&self) -> Vec<bool> {
-        let is_finished = |servidor: &String| {
-            let status = ask(&mut self.cluster.plain_client(servidor), "status", &json!({})).data;
-            status["cluster_version"] == status["supported_version"].as_u64().expect("a version")
-        };
-        self.cluster.servidores().iter().map(is_finished).collect()
-    }
-
     fn finish(&mut self) {
         self.people.talk();
-        let mut papo = Command::new(beside("papo"));
-        papo.args(["upgrade", "finish"]).env("PAPO_KEYS", &self.cluster.reach().keys);
-        let output = papo.env("PAPO_FROM", local(self.cluster.port("servidor-1")).to_string()).output();
-        let output = output.expect("it runs");
-        assert!(output.status.success(), "{output:?}");
-        until("every servidor has the new cluster version", PATIENCE, || {
-            (self.finished() == [true; 3]).then_some(())
-        });
+        finish_upgrade(&self.cluster);
         self.load.wait_for_more(MORE);
+        self.load.wait_for_files(MORE_FILES);
     }
 
-    fn publish(&mut self, text: &'static str) -> Message {
-        // Request ids are never erased, so this one must differ from the text.
-        let id = text.to_uppercase();
-        let data = json!({ "session": self.session, "channel": CHANNEL, "message": text, "request_id": id });
-        let index = request(&self.cluster, "publish", &data).index();
-        self.wait_for_text(text, true);
-        Message { index, text }
+    #[track_caller]
+    fn call(&self, service: &str, data: &Value) -> Value {
+        self.gateway.call(&self.session, service, data).ok()
     }
 
-    fn delete(&mut self, Message { index, text }: Message) {
-        let data =
-            json!({ "session": self.session, "target": index, "request_id": format!("delete {index}") });
-        request(&self.cluster, "delete", &data);
+    fn write(&mut self, when: &str) -> Thread {
+        let [draft, text, attached] =
+            ["um rascunho", "um segredo", "um anexo"].map(|what| format!("{what} {when}"));
+        let index = |answer: Value| answer["index"].as_u64().expect("an index");
+        let root = index(self.call("publish", &json!({ "channel": CHANNEL, "message": draft })));
+        self.wait_for_text(&draft, true);
+        self.call("edit", &json!({ "target": root, "message": text }));
+        self.wait_for_text(&text, true);
+        self.wait_for_text(&draft, false);
+        self.call("react", &json!({ "target": root, "emoji": "🎉" }));
+
+        let upload = until("the upload has an outcome", PATIENCE, || {
+            Some(self.gateway.upload(&self.session, "anexo.txt", attached.as_bytes()))
+                .filter(|it| it.status != 503)
+        });
+        let file = upload.ok()["file"].as_str().expect("an id").to_owned();
+        let reply = json!({ "channel": CHANNEL, "message": "", "reply_to": root, "files": [file] });
+        let reply = index(self.call("publish", &reply));
+        self.wait_for_disks(&attached, true);
+        Thread { root, reply, text, file, attached }
+    }
+
+    fn read_and_delete(&mut self, Thread { root, reply, text, file, attached }: &Thread) {
+        let page = self.call("messages", &json!({ "channel": CHANNEL, "thread": root }));
+        assert_eq!(page["root"]["message"], *text);
+        assert_eq!(page["root"]["reactions"], json!({ "🎉": [AUTHOR] }));
+        assert_eq!(page["messages"][0]["files"][0]["id"], *file);
+        let download = until("the download has an outcome", PATIENCE, || {
+            Some(self.gateway.download(&self.session, file, &[])).filter(|it| it.status != 503)
+        });
+        assert_eq!(download.bytes, attached.as_bytes());
+
+        for target in [reply, root] {
+            self.call("delete", &json!({ "target": target }));
+        }
         self.wait_for_text(text, false);
+        self.wait_for_disks(attached, false);
     }
 
-    fn wait_for_text(&mut self, text: &str, is_there: bool) {
-        let what = format!("{text:?} is {}", if is_there { "on" } else { "gone from" });
+    fn wait_for_disks(&self, text: &str, is_there: bool) {
         for servidor in self.cluster.servidores() {
-            until(&format!("{what} the disk of {servidor}"), PATIENCE, || {
+            until(&format!("{} the disk of {servidor}", presence(text, is_there)), PATIENCE, || {
                 (telling(&self.cluster.data(&servidor), &[text]).is_empty() != is_there).then_some(())
             });
         }
-        until(&format!("{what} the page"), PATIENCE, || {
-            (self.people.on_page().iter().any(|shown| shown == text) == is_there).then_some(())
+    }
+
+    fn wait_for_text(&mut self, text: &str, is_there: bool) {
+        self.wait_for_disks(text, is_there);
+        until(&format!("{} the page", presence(text, is_there)), PATIENCE, || {
+            (self.people.on_page().iter().any(|shown| shown.starts_with(text)) == is_there).then_some(())
         });
     }
 
@@ -183,7 +207,7 @@ impl Story {
         let reason = servidor.log_tail(1);
         println!("the old servidor: {exit:?}, {reason}");
         assert_eq!(exit, ProcessExit::Exited(74), "{reason}");
-        assert!(reason.contains("run the version that wrote it"), "{reason}");
+        assert!(reason.contains("a newer release of Papo wrote it"), "{reason}");
         let after = files(&data);
         let changed = before.keys().chain(after.keys()).find(|file| before.get(*file) != after.get(*file));
         assert_eq!(changed, None, "the old servidor changed the disk");
@@ -196,16 +220,8 @@ impl Story {
     }
 }
 
-/// Repeats a request until it has an outcome, which must be success. An election may still be going on.
-#[track_caller]
-fn request(cluster: &Cluster, service: &str, data: &Value) -> PlainReply {
-    let mut client = PlainClient::new(cluster.port("broker-1"));
-    let reply = until(&format!("`{service}` has an outcome"), PATIENCE, || {
-        Some(ask(&mut client, service, data))
-            .filter(|reply| !["unknown", "not_ordered", "unavailable"].contains(&reply.reason()))
-    });
-    assert!(reply.is_ok(), "{reply:?}");
-    reply
+fn presence(text: &str, is_there: bool) -> String {
+    format!("{text:?} is {}", if is_there { "on" } else { "gone from" })
 }
 
 /// Returns the files that hold data. SQLite creates an empty WAL and its index (`-shm`) even if it only reads.
