@@ -20,6 +20,7 @@ use serde::Serialize;
 
 use crate::ask::{Client, hint};
 use crate::members;
+use crate::upgrade::FINISH;
 
 /// Shows which servidores are alive, which one coordinates, how far each has applied the log, and their clocks and disks
 ///
@@ -43,6 +44,9 @@ pub(crate) struct StatusSettings {
     /// invisible in the chat
     #[arg(long)]
     write: bool,
+    /// Fail if the chat has a lower cluster version than this, because an upgrade is unfinished
+    #[arg(long, value_name = "VERSION")]
+    min_cluster_version: Option<u32>,
     /// Timeout for each answer
     #[arg(long, value_name = "TIME", default_value = "2s", value_parser = papo_service::duration)]
     timeout: Duration,
@@ -114,7 +118,8 @@ fn show(boot: Boot<StatusSettings>) -> Result<(), Failure> {
         print!("{}", table::render(&overview, SystemTime::now()));
     }
     let hint = if overview.servidores.is_empty() && !overview.are_keys_refused { hint(&context) } else { "" };
-    overview.trouble().map_or(Ok(()), |trouble| Err(Failure::failed(trouble + hint)))
+    let outdated = || overview.outdated(settings.min_cluster_version?);
+    overview.trouble().or_else(outdated).map_or(Ok(()), |trouble| Err(Failure::failed(trouble + hint)))
 }
 
 impl Overview {
@@ -132,6 +137,17 @@ impl Overview {
             format!("{trouble}, and keys are refused. {KEYS_REMEDY}")
         } else {
             trouble
+        })
+    }
+
+    /// Asks for the finish of an upgrade, if the cluster version is below `least`.
+    fn outdated(&self, least: u32) -> Option<String> {
+        let version = self.cluster_version;
+        (version < least).then(|| {
+            format!(
+                "the chat is at cluster version {version}, and needs at least version {least}: run `{FINISH}`. If a servidor still \
+                 runs an earlier release, first stop all, replace them and start them (docs/upgrading.md)"
+            )
         })
     }
 }

@@ -7,7 +7,7 @@ import shutil
 import tempfile
 import unittest
 
-from chart import CHART, KNOWS_KINDS, Refused, container, manifests, parse, render, rendered, run
+from chart import CHART, KNOWS_KINDS, Refused, container, environment, manifests, parse, render, rendered, run
 from test_server import cluster_answers
 
 (VALUES,) = parse((CHART / "values.yaml").read_text())
@@ -40,6 +40,14 @@ class OldValues(unittest.TestCase):
     def test_finishing_and_backups_restart_nothing(self):
         before, after = rendered().pods(), render("upgrade.finish=true", "backup.enabled=true").pods()
         self.assertEqual({name: after[name] for name in before}, before)
+
+
+class ClusterVersion(unittest.TestCase):
+    def test_helm_test_requires_cluster_version_2(self):
+        """The process test `release_2ec15c8` shows that this command then asks for `papo upgrade finish`."""
+        pod = rendered().one("Pod", "papo-test-status")
+        self.assertEqual(container(pod)["args"][:2], ["status", "--write"])
+        self.assertEqual(environment(pod)["PAPO_MIN_CLUSTER_VERSION"], "2")
 
 
 @unittest.skipUnless(cluster_answers(), "no cluster answers")

@@ -1,8 +1,10 @@
 //! Today's programs open what release 2ec15c8 stored. `testing/releases/2ec15c8/README.md` describes it.
 
+use papo_kit::cluster::PATIENCE;
+use papo_kit::until;
 use serde_json::{Value, json};
 
-use crate::releases::{Release, cluster_versions, finish_upgrade};
+use crate::releases::{Release, cluster_versions, finish_upgrade, papo};
 
 const RELEASE: Release = Release("2ec15c8");
 
@@ -63,4 +65,22 @@ fn one_finish_takes_the_disks_to_the_newest_cluster_version() {
     assert_eq!(thread["root"]["message"], root["message"]);
     assert_eq!(thread["messages"][0]["message"], reply["message"]);
     chat.assert_equal_digests();
+}
+
+/// `helm test` runs this command with this variable.
+#[test]
+fn the_check_of_the_chart_fails_until_the_upgrade_is_finished() {
+    let chat = RELEASE.start();
+    let check = || {
+        let mut papo = papo(&chat.cluster);
+        papo.args(["status", "--write", "--timeout=60s"]).env("PAPO_MIN_CLUSTER_VERSION", "2");
+        papo.output().expect("it runs")
+    };
+    let refused = until("the check asks for the finish", PATIENCE, || {
+        Some(check())
+            .filter(|output| String::from_utf8_lossy(&output.stderr).contains("run `papo upgrade finish`"))
+    });
+    assert_eq!(refused.status.code(), Some(1));
+    finish_upgrade(&chat.cluster);
+    until("the check passes", PATIENCE, || check().status.success().then_some(()));
 }
