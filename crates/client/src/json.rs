@@ -6,6 +6,7 @@
 use papo_core::chat::Signal;
 use papo_core::chat::query::{Audience, Query};
 use papo_core::clock::timestamp;
+use papo_wire::json::Bounds;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use thiserror::Error;
@@ -44,7 +45,7 @@ struct Invitation {
 /// # Errors
 /// Fails if the JSON is invalid, a key is missing or wrong, or the service is not available.
 pub fn ask(text: &str) -> Result<(RequestId, Ask), BadAsk> {
-    let object: Value = serde_json::from_str(text)?;
+    let object = Bounds::REQUEST.parse(text.as_bytes())?;
     let Head { service, request_id } = Head::deserialize(&object)?;
     let id = request_id.map_or_else(RequestId::random, |id| RequestId::from(id.as_str()));
     let ask = match Service::parse(&service) {

@@ -12,12 +12,20 @@ mod inline;
 mod mrkdwn;
 mod rich_text;
 
+use papo_wire::json::Bounds;
 use papo_wire::limits::MESSAGE_BYTES;
 use serde_json::Value;
 use thiserror::Error;
 
 use crate::fields::{items, paragraphs, text};
 use crate::mrkdwn::{Dialect, convert};
+
+/// What is built of a payload: at most 7 MiB. Real payloads fill a message with far fewer values, so shorter lists change nothing.
+const BOUNDS: Bounds = Bounds {
+    keys: Some(&["text", "mrkdwn", "blocks", "attachments", "fallback"]),
+    shorten_after: 8000,
+    values: 10_000,
+};
 
 /// What a hook publishes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +42,9 @@ pub enum PayloadError {
     /// The body, or the form field `payload`, is not JSON.
     #[error("The body is neither valid JSON nor a form with JSON in its field `payload`: {0}.")]
     Json(#[from] serde_json::Error),
+    /// Even with its lists shortened, the JSON would take too much memory.
+    #[error("The JSON has too many values: the limit is {}, not counting the ends of long lists.", BOUNDS.values)]
+    TooManyValues,
     /// The JSON is a list, a string or a number.
     #[error("The JSON must be an object, such as {{\"text\": \"Hello\"}}.")]
     NoObject,
@@ -51,6 +62,12 @@ impl PayloadError {
                 error.line(),
                 error.column()
             ),
+            Self::TooManyValues => {
+                format!(
+                    "O JSON tem valores demais: o máximo é {}, sem contar o fim das listas longas.",
+                    BOUNDS.values
+                )
+            }
             Self::NoObject => r#"O JSON deve ser um objeto, como {"text": "Olá"}."#.to_owned(),
             Self::NoText => {
                 "O pedido não tem texto: `text`, `attachments` e `blocks` faltam ou estão vazios.".to_owned()
@@ -63,14 +80,15 @@ impl Message {
     /// Reads JSON, or a form with JSON in its field `payload`. It needs no content type, because `curl -d` calls everything a form.
     ///
     /// # Errors
-    /// Fails if the body is not a JSON object, or has nothing to show.
+    /// Fails if the body is not a JSON object, has too many values, or has nothing to show.
     pub fn read(body: &[u8]) -> Result<Self, PayloadError> {
         let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body);
         let is_json = body.trim_ascii_start().starts_with(b"{");
         let field =
             if is_json { None } else { form_urlencoded::parse(body).find(|(key, _)| key == "payload") };
-        let payload: Value =
-            serde_json::from_slice(field.as_ref().map_or(body, |(_, json)| json.as_bytes()))?;
+        let payload = BOUNDS
+            .parse(field.as_ref().map_or(body, |(_, json)| json.as_bytes()))
+            .map_err(|error| if error.is_data() { PayloadError::TooManyValues } else { error.into() })?;
         if !payload.is_object() {
             return Err(PayloadError::NoObject);
         }

@@ -39,7 +39,8 @@ fn section(section: &Value) -> String {
         // Emphasis cannot begin or end inside a word.
         let is_inside =
             before && !own.starts_with(char::is_whitespace) || after && !own.ends_with(char::is_whitespace);
-        own.split('\n').map(|line| styled(element, line, is_inside)).collect::<Vec<_>>().join("\n")
+        // Each line of a link repeats its address.
+        until_full(own.split('\n').map(|line| styled(element, line, is_inside))).join("\n")
     });
     until_full(parts).concat().trim().to_owned()
 }

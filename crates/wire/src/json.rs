@@ -1,9 +1,12 @@
 //! The `data` of requests, replies and publications as JSON, for the HTTP API. Keys and checks are those of the wire.
 
+mod bounded;
+
 use papo_core::chat::Record;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
+pub use self::bounded::Bounds;
 use crate::record::Flat;
 use crate::reply::Reply;
 use crate::request::{BadRequest, Request};

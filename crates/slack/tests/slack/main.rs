@@ -2,6 +2,7 @@
 
 mod fuzz;
 mod layout;
+mod memory;
 mod senders;
 mod texts;
 

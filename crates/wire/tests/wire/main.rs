@@ -3,6 +3,7 @@
 mod anything_goes;
 mod bad_requests;
 mod between_services;
+mod bounded_json;
 mod files;
 mod fuzz;
 mod golden;

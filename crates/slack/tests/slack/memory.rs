@@ -1,0 +1,52 @@
+//! No payload takes much more memory than its body.
+
+use papo_fuzz::{Counting, peak_of};
+use papo_markup::OMISSION;
+use papo_slack::Message;
+use serde_json::json;
+
+#[global_allocator]
+static ALLOCATOR: Counting = Counting;
+
+#[track_caller]
+fn read_within_bounds(body: &str) -> Message {
+    let (message, peak) = peak_of(|| Message::read(body.as_bytes()));
+    assert!(peak < 10 << 20, "{peak} bytes for a body of {}", body.len());
+    message.expect("it has a text")
+}
+
+#[test]
+fn many_small_values_take_little_memory_and_hide_no_text() {
+    for item in [r#"{"a":{"b":{"c":0}}}"#, r#"{"":{"":{"":{"":{"":{"":{"":{}}}}}}}}"#, "[[0]]", "0"] {
+        let items = vec![item; 1_000_000 / (item.len() + 1)].join(",");
+        for key in ["rows", "blocks", "attachments"] {
+            assert_eq!(
+                read_within_bounds(&format!(r#"{{"{key}":[{items}],"text":"report"}}"#)).text,
+                "report"
+            );
+        }
+    }
+}
+
+#[test]
+fn seven_thousand_alerts_give_the_same_message_as_their_beginning() {
+    let alert = |number| {
+        let fields = json!([{ "title": "host", "value": format!("node-{number}"), "short": true }]);
+        json!({ "title": format!("Alert {number}"), "text": "disk is full", "color": "danger", "fields": fields })
+    };
+    let body = |count: u32| {
+        json!({ "attachments": Vec::from_iter((0..count).map(alert)), "text": "firing" }).to_string()
+    };
+    let message = read_within_bounds(&body(7000));
+    assert!(message.text.starts_with("firing") && message.text.ends_with(OMISSION));
+    assert_eq!(message, read_within_bounds(&body(300)));
+    let form = form_urlencoded::Serializer::new(String::new()).append_pair("payload", &body(4000)).finish();
+    assert_eq!(message, read_within_bounds(&form));
+}
+
+#[test]
+fn a_link_of_many_lines_does_not_repeat_its_address_without_end() {
+    let link = json!({ "type": "link", "text": "a\n".repeat(2000), "url": format!("https://a.org/{}", "x".repeat(4000)) });
+    let body = json!({ "blocks": [{ "type": "rich_text", "elements": [{ "elements": [link] }] }] });
+    assert!(read_within_bounds(&body.to_string()).text.starts_with("[a](https://a.org/"));
+}
