@@ -32,7 +32,8 @@ impl Received {
         if outlasts && self.has_token() { Err(Refusal::Denied.into()) } else { Ok(()) }
     }
 
-    /// Makes the request a message of its hook, in the hook's channel. A hook can do nothing else.
+    /// Makes the request a message of its hook, in the hook's channel. Otherwise a hook can only ask for `features`, which
+    /// shows a gateway that the token is valid.
     pub(crate) fn prove_hook(&mut self, chat: &ChatState) -> Result<(), Reason> {
         let hook = self.session.as_deref().and_then(|token| chat.verify_hook(token));
         match (hook, &mut self.0.body) {
@@ -43,6 +44,7 @@ impl Received {
                 (self.author, self.authenticated_user) = (Some(chat.account_name(user)), Some(user));
                 Ok(())
             }
+            (Some(_), Body::Features) => Ok(()),
             _ => Err(Reason::InvalidSession),
         }
     }

@@ -208,7 +208,10 @@ fn a_hook_posts_to_its_channel_and_does_nothing_else() {
     }
     assert_eq!(chat.0.tries("alertas", "login", json!({})), Err(Refusal::UserExists));
 
+    assert!(chat.ask(&private, "features", json!({})).is_ok(), "a gateway checks the token this way");
+
     chat.ask(&chat.session("bia"), "revoke_token", json!({"id": id})).expect("it is hers");
+    assert_eq!(chat.ask(&private, "features", json!({})), INVALID);
     assert_eq!([chat.say(&private), chat.say(&public)], [INVALID, Ok(Value::Null)]);
     let on_its_way = chat.0.tries("alertas", "publish", json!({"channel": "cofre", "message": "oi"}));
     assert_eq!(on_its_way, Err(Refusal::NoSuchChannel));
