@@ -25,6 +25,8 @@ use crate::settings::BrokerSettings;
 
 /// The most messages read from one socket before the other gets its turn, so that neither side can starve the other.
 const BATCH: usize = 256;
+/// What the unfinished requests of all clients may take: 90 chunks of files, or the longest message that is still answered.
+const UNFINISHED_BYTES: usize = 24 << 20;
 /// The loop turns at least this often, to show that it is alive.
 const IDLE: Duration = Duration::from_millis(500);
 /// A loop that has not turned for this long is stuck.
@@ -71,7 +73,13 @@ impl<N: Net> Broker<N> {
         let policy = settings.policy();
         let admits = settings.mode.admits();
         let share = settings.share();
-        let options = SocketOptions { max_message: REFUSED_BYTES, admits, share, ..SocketOptions::default() };
+        let options = SocketOptions {
+            max_message: REFUSED_BYTES,
+            admits,
+            share,
+            unfinished_bytes: UNFINISHED_BYTES,
+            ..SocketOptions::default()
+        };
         let clients = net.open(Kind::Router, &options)?;
         // The queue has room for all requests that one servidor may have in flight, and for the replies to its heartbeats.
         // Answers may be long lists.

@@ -35,6 +35,8 @@ const SHOW_EVERY: Duration = Duration::from_secs(1);
 const LAST_TURNS: usize = 40;
 /// The longest frame that a subscriber may send, in bytes: far beyond the longest topic.
 const LONGEST_TOPIC: usize = 4096;
+/// What the unfinished subscriptions of all subscribers may take.
+const UNFINISHED_BYTES: usize = 8 << 20;
 
 /// The event loop: forwards publications as [`FanOut`] decides, and handles subscriptions as [`judge`] decides.
 #[derive(Debug)]
@@ -64,6 +66,7 @@ impl<N: Net> Proxy<N> {
         let towards_subscribers = SocketOptions {
             max_message: LONGEST_TOPIC,
             send_queue: queue,
+            unfinished_bytes: UNFINISHED_BYTES,
             admits: settings.mode.admits(),
             share: Share::of_clients(
                 usize::try_from(settings.connections_per_address).expect("a word has 32 bits or more"),

@@ -18,6 +18,8 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// Idle connections are kept to this many services. Users can name any number, and each connection takes a file descriptor.
 const POOLED_SERVICES: usize = 16;
 const IDLE_PER_SERVICE: usize = 8;
+/// Users choose the services, and hyper would keep 400 KiB of the head of each answer.
+const MAX_HEAD: usize = 16 * 1024;
 const MAX_ANSWER: usize = 4096;
 
 /// What a push service has answered.
@@ -46,6 +48,7 @@ impl HttpClient {
         let connector = tls.https_or_http().enable_http1().wrap_connector(Connector::new(Some(guard)));
         let pool = |idle| {
             let mut builder = Client::builder(TokioExecutor::new());
+            builder.http1_max_buf_size(MAX_HEAD);
             builder.pool_timer(TokioTimer::new()).pool_max_idle_per_host(idle).build(connector.clone())
         };
         Self { pooled: pool(IDLE_PER_SERVICE), unpooled: pool(0), pooled_services: BTreeSet::new() }

@@ -1,5 +1,6 @@
 //! The HTTP pages of a process: health checks for Kubernetes, metrics for Prometheus.
 
+use std::collections::VecDeque;
 use std::io;
 use std::net::{SocketAddr, TcpListener};
 
@@ -9,9 +10,19 @@ use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use axum::serve::Listener;
+use hyper::server::conn::http1;
+use hyper_util::rt::TokioIo;
+use hyper_util::service::TowerToHyperService;
 use papo_transport::listening_address;
+use tokio::task::{JoinHandle, yield_now};
 
 use crate::{Health, Metrics, Shutdown};
+
+/// The most connections. A further one closes the oldest, so that idle ones cannot make a probe fail.
+const CONNECTIONS: usize = 64;
+/// The buffer of a connection, which limits the head of a request. No body is read.
+const BUFFER: usize = 16 * 1024;
 
 /// What the pages show.
 #[derive(Clone)]
@@ -36,7 +47,24 @@ pub(crate) async fn serve(listener: TcpListener, shown: Shown) -> io::Result<()>
         .route("/startupz", get(startupz))
         .route("/metrics", get(metrics))
         .with_state(shown);
-    axum::serve(tokio::net::TcpListener::from_std(listener)?, router).await
+    let mut listener = tokio::net::TcpListener::from_std(listener)?;
+    let mut connections = VecDeque::<JoinHandle<_>>::new();
+    loop {
+        // axum's `accept` waits out a lack of open files.
+        let (stream, _) = Listener::accept(&mut listener).await;
+        connections.retain(|connection| !connection.is_finished());
+        if connections.len() == CONNECTIONS
+            && let Some(oldest) = connections.pop_front()
+        {
+            oldest.abort();
+        }
+        let service = TowerToHyperService::new(router.clone());
+        let connection =
+            http1::Builder::new().max_buf_size(BUFFER).serve_connection(TokioIo::new(stream), service);
+        connections.push_back(tokio::spawn(connection));
+        // A request that has arrived is answered before later connections can displace it.
+        yield_now().await;
+    }
 }
 
 async fn livez(State(shown): State<Shown>) -> Response {

@@ -76,6 +76,9 @@ pub struct SocketOptions {
     pub admits: Admits,
     /// How much of a listening socket one remote address may use.
     pub share: Share,
+    /// The bytes of unfinished messages that all peers of a listening socket may hold together. Beyond it, the peer that holds the most
+    /// is disconnected.
+    pub unfinished_bytes: usize,
 }
 
 /// The most that all peers at one remote address may use of a socket together. Beyond it, connections and subscriptions
@@ -110,6 +113,7 @@ impl Default for SocketOptions {
             receive_queue: 1000,
             admits: Admits::Services,
             share: Share::ALL,
+            unfinished_bytes: usize::MAX,
         }
     }
 }

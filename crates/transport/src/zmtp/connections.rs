@@ -8,9 +8,10 @@
 //! Some open files are reserved for the rest of the process. Connections beyond that are refused at once, counted, and
 //! logged. libzmq would go on asking the system for a file that it cannot have.
 //!
-//! One remote address may only use a [share](crate::Share) of all that.
+//! One remote address may only use a [share](crate::Share) of all that. Unfinished handshakes and messages are also limited for all
+//! addresses together. There the oldest or the largest gives way, so that those who stall cannot lock out the others.
 
-use std::collections::{HashMap, HashSet, VecDeque};
+use std::collections::{BTreeSet, HashMap, HashSet, VecDeque};
 use std::io::{self, Read};
 use std::net::SocketAddr;
 use std::os::fd::{AsRawFd, RawFd};
@@ -26,14 +27,18 @@ use super::door::Door;
 use super::frame::Violation;
 use super::mechanism::Side;
 use super::peer::{Outgoing, Peer};
-use super::session::{Sign, ZmtpSession};
+use super::session::{FRAME, Sign, ZmtpSession};
 use super::shares::{Home, Shares};
 use crate::any_address::listening_address;
+use crate::keys::Admits;
 use crate::net::{Audience, Frames, SocketOptions};
 use crate::refusals::Refusals;
 
 /// A peer that has not finished its handshake by then is disconnected.
 const HANDSHAKE: Duration = Duration::from_secs(5);
+/// The most unfinished handshakes at a port for clients, and at any other. Each may take 6 KiB, and needs no key.
+const MOST_CLIENT_HANDSHAKES: usize = 4096;
+const MOST_HANDSHAKES: usize = 256;
 /// How long to wait before accepting again when the process has no file left for a connection.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 /// How long a peer that [is paused](crate::Net::pause) is not read.
@@ -77,6 +82,10 @@ pub(crate) struct Connections {
     unread: Vec<Token>,
     /// The deadlines of handshakes, in ascending order.
     handshakes: VecDeque<(Instant, Token)>,
+    /// Peers whose handshake is unfinished, oldest first.
+    strangers: BTreeSet<Token>,
+    /// The bytes of all unfinished messages.
+    unfinished_bytes: usize,
     /// Peers that are paused, in the order in which their pauses end.
     paused: VecDeque<(Instant, Token)>,
     accept_at: Option<Instant>,
@@ -121,6 +130,8 @@ impl Connections {
             unflushed_messages: 0,
             unread: Vec::new(),
             handshakes: VecDeque::new(),
+            strangers: BTreeSet::new(),
+            unfinished_bytes: 0,
             paused: VecDeque::new(),
             accept_at: None,
             is_full: false,
@@ -355,6 +366,14 @@ impl Connections {
         self.peers.insert(token, Peer::new(stream, address, session));
         self.queue(token, opening.into());
         self.handshakes.push_back((now + HANDSHAKE, token));
+        self.strangers.insert(token);
+        let is_for_clients = !matches!(self.options.admits, Admits::Services | Admits::Operators);
+        if self.strangers.len() > if is_for_clients { MOST_CLIENT_HANDSHAKES } else { MOST_HANDSHAKES }
+            && let Some(oldest) = self.strangers.pop_first()
+        {
+            self.refused += 1;
+            self.drop_peer(oldest, &"too many unfinished handshakes");
+        }
     }
 
     /// Reads from a peer until nothing is left or its turn is over. Returns false if the owner is too far behind to begin.
@@ -377,6 +396,7 @@ impl Connections {
                     let is_drained = read < buffer.len() && !peer.has_ended;
                     budget = budget.saturating_sub(read);
                     self.take(token, &buffer[..read]);
+                    self.limit_unfinished();
                     if is_drained {
                         return true;
                     }
@@ -391,10 +411,15 @@ impl Connections {
     fn take(&mut self, token: Token, bytes: &[u8]) {
         let Some(peer) = self.peers.get_mut(&token) else { return };
         let mut signs = Vec::new();
+        self.unfinished_bytes -= peer.session.unfinished_bytes();
         let result = peer.session.input(bytes, &mut signs);
+        self.unfinished_bytes += peer.session.unfinished_bytes();
         for sign in signs {
             match sign {
-                Sign::Opened => debug!(peer = %peer.address, "connected"),
+                Sign::Opened => {
+                    self.strangers.remove(&token);
+                    debug!(peer = %peer.address, "connected");
+                }
                 Sign::Message(frames) => {
                     peer.has_spoken = true;
                     self.arrived_bytes += length(&frames);
@@ -426,6 +451,16 @@ impl Connections {
         }
     }
 
+    fn limit_unfinished(&mut self) {
+        while self.unfinished_bytes > self.options.unfinished_bytes
+            && let Some((&token, _)) =
+                self.peers.iter().max_by_key(|(_, peer)| peer.session.unfinished_bytes())
+        {
+            self.garbage += 1;
+            self.drop_peer(token, &"too many unfinished messages of all peers together");
+        }
+    }
+
     fn expire_handshakes(&mut self, now: Instant) {
         while let Some((_, token)) = self.handshakes.pop_front_if(|(due, _)| *due <= now) {
             if self.peers.get(&token).is_some_and(|peer| !peer.session.is_open()) {
@@ -438,6 +473,8 @@ impl Connections {
         let Some(mut peer) = self.peers.remove(&token) else { return };
         debug!(peer = %peer.address, %reason, "disconnected");
         peer.leave(&mut self.shares);
+        self.strangers.remove(&token);
+        self.unfinished_bytes -= peer.session.unfinished_bytes();
         // Dropping the stream would be enough, but mio expects this call.
         let _ = self.poll.registry().deregister(&mut peer.stream);
         if peer.has_spoken {
@@ -450,8 +487,9 @@ impl Connections {
     }
 }
 
+/// The memory of a message. Empty frames take some too.
 fn length(frames: &Frames) -> usize {
-    frames.iter().map(Vec::len).sum()
+    frames.iter().map(|frame| frame.len() + FRAME).sum()
 }
 
 /// Whether the error concerns only one connection, which ended while it waited to be accepted.
@@ -481,6 +519,28 @@ mod tests {
             connections.drive();
         }
         assert_eq!(connections.unread.len(), 1);
+    }
+
+    #[test]
+    fn the_oldest_unfinished_handshake_gives_way() {
+        let mut connections = Connections::new(Side::Router, SocketOptions::default()).unwrap();
+        let address =
+            connections.bind(([127, 0, 0, 1], 0).into(), Door::open(), Refusals::default()).unwrap();
+        let mut silent = Vec::new();
+        while connections.next_peer < FIRST_PEER + MOST_HANDSHAKES + 2 {
+            if silent.len() == connections.next_peer - FIRST_PEER {
+                silent.push(std::net::TcpStream::connect(address).unwrap());
+            }
+            // Without `drive`, no handshake runs out of time.
+            connections.accept(Instant::now());
+        }
+        assert_eq!((connections.peers.len(), connections.refused), (MOST_HANDSHAKES, 2));
+        assert_eq!(connections.peers.keys().min(), Some(&Token(FIRST_PEER + 2)));
+    }
+
+    #[test]
+    fn empty_frames_count_towards_what_is_read_ahead() {
+        assert!(length(&vec![Vec::new(); 1000]) >= 1000 * size_of::<Vec<u8>>());
     }
 
     #[test]

@@ -15,7 +15,7 @@ const HANDSHAKE_FRAME: usize = 4096;
 const MOST_KEPT: usize = 16 * 1024;
 /// How many frames of the maximum length a message may hold, and what each frame counts in addition to its bytes.
 const LONGEST_FRAMES: usize = 4;
-const FRAME: usize = 64;
+pub(super) const FRAME: usize = 64;
 /// The reason of the ERROR for refused keys, after its length. libzmq reports only ZAP's status codes to its owner.
 const AUTHENTICATION_FAILED: &[u8] = b"\x03400";
 
