@@ -13,6 +13,10 @@ const TLS: u64 = 16 * KIB;
 const TRANSFER: u64 = 160 * KIB;
 /// Transfers get at most one part in this many of the memory that is not fixed.
 const TRANSFER_SHARE: u64 = 8;
+/// What requests in progress may hold, for each connection. Pages leave that much of their part unused.
+const REQUEST: usize = 8 * 1024;
+/// What they may hold in any gateway: a few of the largest bodies.
+const LEAST_REQUESTS: usize = 8 * 1024 * 1024;
 /// How many downloads may run for each upload. Previews get as many places as uploads.
 const DOWNLOADS: usize = 4;
 
@@ -43,6 +47,11 @@ impl Capacity {
         Self { pages, connections: pages + spare, uploads, downloads: DOWNLOADS * uploads, previews: uploads }
     }
 
+    /// The bytes that all requests in progress may hold together.
+    pub(crate) fn request_bytes(self) -> usize {
+        (self.connections * REQUEST).max(LEAST_REQUESTS)
+    }
+
     /// Applies the operator's own limit, if there is one.
     pub(crate) fn with_connections(self, connections: Option<u32>) -> Self {
         connections.map_or(self, |most| Self { pages: most as usize, connections: most as usize, ..self })
@@ -67,6 +76,7 @@ mod tests {
     #[test]
     fn the_documented_figures_hold() {
         assert_eq!(Capacity::of(128 * MIB, false).pages / 100, 10);
+        assert_eq!(Capacity::of(128 * MIB, false).request_bytes().div_ceil(1 << 20), 10);
         assert!(Capacity::of(480 * MIB, false).pages >= 5000);
         let large = Capacity::of(u64::MAX, false);
         assert_eq!((large.pages, large.uploads, large.downloads, large.previews), (10_000, 64, 256, 64));

@@ -39,7 +39,7 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
     let listener = std::net::TcpListener::bind(listening_address(settings.listen))
         .map_err(|error| Failure::config(format!("listen: cannot listen on {}: {error}", settings.listen)))?;
     let address: SocketAddr = listener.local_addr()?;
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let runtime = web::runtime()?;
     runtime.block_on(web::serve(listener, &settings, people, transfers, admission, &shutdown, || {
         tracing::info!(page = %address, most_pages = capacity.pages, "listening");
         health.set_started();

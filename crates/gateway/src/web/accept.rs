@@ -12,6 +12,7 @@ use tower::Layer;
 
 use super::buffers;
 use super::limits::{Limits, Place};
+use super::meter::{Meter, Metered};
 
 /// Closes connections of addresses that have too many, and those for which there is no memory.
 #[derive(Clone)]
@@ -22,16 +23,20 @@ pub(super) struct LimitedAcceptor {
 }
 
 impl<S> Accept<TcpStream, S> for LimitedAcceptor {
-    type Stream = TcpStream;
+    type Stream = Metered;
     /// The service holds the place until the connection ends, or becomes a WebSocket.
-    type Service = AddExtension<S, Option<Arc<Place>>>;
+    type Service = AddExtension<AddExtension<S, Option<Arc<Place>>>, Arc<Meter>>;
     type Future = Ready<io::Result<(Self::Stream, Self::Service)>>;
 
     fn accept(&self, stream: TcpStream, service: S) -> Self::Future {
         // Otherwise an event would wait until the one before it is acknowledged.
         let _gone = stream.set_nodelay(true);
         buffers::limit_unsent(&stream);
-        ready(self.place(&stream).map(|place| (stream, Extension(place).layer(service))))
+        ready(self.place(&stream).map(|place| {
+            let meter = Arc::<Meter>::default();
+            let service = Extension(Arc::clone(&meter)).layer(Extension(place).layer(service));
+            (Metered { stream, meter }, service)
+        }))
     }
 }
 

@@ -6,24 +6,29 @@ use papo_service::Metrics;
 use prometheus_client::metrics::counter::Counter;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
+use super::budget::Budget;
 use crate::capacity::Capacity;
 
-/// The places for pages and event streams.
+/// The places for pages and event streams, and the memory for requests.
 #[derive(Debug)]
 pub(crate) struct Admission {
     /// The most connections of all kinds.
     pub(super) connections: usize,
+    pub(super) budget: Arc<Budget>,
     places: Arc<Semaphore>,
     turned_away: Counter,
 }
 
 impl Admission {
-    pub(crate) fn new(Capacity { pages, connections, .. }: Capacity, metrics: &Metrics) -> Self {
+    pub(crate) fn new(capacity: Capacity, metrics: &Metrics) -> Self {
+        let Capacity { pages, connections, .. } = capacity;
         metrics.gauge("session_limit", "The most pages and event streams that it admits").set(pages as i64);
+        let turned_away = metrics.counter("turned_away", "Requests refused because the gateway was full");
         Self {
             connections,
+            budget: Arc::new(Budget::new(capacity.request_bytes(), turned_away.clone())),
             places: Arc::new(Semaphore::new(pages)),
-            turned_away: metrics.counter("turned_away", "Requests refused because the gateway was full"),
+            turned_away,
         }
     }
 

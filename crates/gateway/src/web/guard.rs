@@ -13,6 +13,7 @@ use papo_transport::Home;
 use tokio::time::timeout;
 
 use super::api::{self, Refused};
+use super::charge::Charge;
 use super::forwarded::Forwarded;
 use super::language::Language;
 use super::problems::{Problem, RETRY_SECONDS};
@@ -90,6 +91,7 @@ pub(super) async fn check(
         Some(program) => program_refusal(&web, &request, &visit).map(|refused| program.respond(refused)),
         None => refusal(&web, &request, &visit, visitor.home),
     };
+    let charge = Charge::begin(&web, visitor.home, &mut request);
     let mut response = if let Some(mut refusal) = refusal {
         // Otherwise the idle connections of those who were turned away would keep the gateway full.
         if refusal.status() == StatusCode::SERVICE_UNAVAILABLE && request.version() < Version::HTTP_2 {
@@ -100,15 +102,12 @@ pub(super) async fn check(
         request.extensions_mut().insert(visitor);
         // A transfer lasts as long as it moves, and has its own time limits.
         let patience = if api::is_transfer(request.uri().path()) { Duration::MAX } else { PATIENCE };
-        timeout(patience, next.run(request)).await.unwrap_or_else(|_| {
-            let refused = Refused::new(
-                Reason::Unknown,
-                "The request took too long. It may have taken effect.",
-                "O pedido demorou demais. Ele pode ter tido efeito.",
-            );
-            let status = StatusCode::REQUEST_TIMEOUT;
-            program.map_or_else(|| status.into_response(), |it| it.respond(refused.with_status(status)))
-        })
+        tokio::select! {
+            // The handler first: while it still reads the body, it knows that nothing has taken effect.
+            biased;
+            response = timeout(patience, next.run(request)) => response.unwrap_or_else(|_| too_slow(program)),
+            () = charge.lease.revoked() => no_memory(program),
+        }
     };
     for (name, value) in HEADERS {
         response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
@@ -116,7 +115,26 @@ pub(super) async fn check(
     if pins_https {
         response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
-    response
+    charge.end(response, program.is_none()).await
+}
+
+fn too_slow(program: Option<Program>) -> Response {
+    let refused = Refused::new(
+        Reason::Unknown,
+        "The request took too long. It may have taken effect.",
+        "O pedido demorou demais. Ele pode ter tido efeito.",
+    );
+    let status = StatusCode::REQUEST_TIMEOUT;
+    program.map_or_else(|| status.into_response(), |it| it.respond(refused.with_status(status)))
+}
+
+fn no_memory(program: Option<Program>) -> Response {
+    let refused = Refused::new(
+        Reason::Unknown,
+        "The gateway has no memory for so many requests at once. This one may have taken effect.",
+        "O gateway não tem memória para tantos pedidos ao mesmo tempo. Este pode ter tido efeito.",
+    );
+    program.map_or_else(|| Problem::GatewayFull.into_response(), |it| it.respond(refused))
 }
 
 /// Programs prove themselves with tokens, which no browser adds by itself, so they may use any host name.

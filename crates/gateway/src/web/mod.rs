@@ -4,7 +4,9 @@ mod accept;
 mod admission;
 mod api;
 mod body;
+mod budget;
 mod buffers;
+mod charge;
 mod compatibility;
 mod cookie;
 mod emoji;
@@ -15,6 +17,7 @@ mod hooks;
 mod language;
 mod limits;
 mod links;
+mod meter;
 mod oidc;
 mod presence;
 mod problems;
@@ -26,6 +29,7 @@ mod status;
 mod timeouts;
 mod tls;
 mod tree;
+mod turns;
 mod visit;
 
 use std::net::{SocketAddr, TcpListener};
@@ -33,12 +37,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use axum::extract::DefaultBodyLimit;
+use axum::middleware::from_fn;
 use axum::routing::{any, get};
 use axum_server::Handle;
 use papo_service::{Failure, Shutdown};
 use papo_wire::request::Registration;
-use tokio::sync::watch;
+use tokio::sync::{Semaphore, watch};
 
 use self::accept::LimitedAcceptor;
 pub(crate) use self::admission::Admission;
@@ -49,6 +53,7 @@ pub(crate) use self::oidc::OidcSettings;
 use self::problems::ProblemLog;
 use self::rendering::Rendering;
 use self::timeouts::Timeouts;
+pub(crate) use self::turns::runtime;
 use self::visit::Exposure;
 use crate::GatewaySettings;
 use crate::people::People;
@@ -57,8 +62,6 @@ use crate::people::People;
 const SESSION: &str = "/session";
 /// The path of the WebSocket.
 const CHAT: &str = "/chat";
-/// The maximum size of a request's body in bytes. The API and hooks have their own limits.
-const BODY: usize = 16 * 1024;
 /// How long open requests may take after a shutdown was requested.
 const GRACE: Duration = Duration::from_secs(3);
 
@@ -74,6 +77,8 @@ struct Web {
     streams: Arc<Streams>,
     transfers: Arc<Transfers>,
     wrong_tokens: Arc<hooks::WrongTokens>,
+    /// The turn to parse the payload of a hook.
+    parsing: Arc<Semaphore>,
     rendering: Rendering,
     oidc: Option<Arc<oidc::Provider>>,
     /// Becomes true when the process must stop.
@@ -109,12 +114,13 @@ pub(crate) async fn serve(
         streams: Arc::new(Streams::new(settings.streams_per_account)),
         transfers: Arc::new(transfers),
         wrong_tokens: Arc::new(hooks::WrongTokens::new()),
+        parsing: Arc::new(Semaphore::new(1)),
         rendering: Rendering::default(),
         oidc: oidc::start(&settings.oidc)?,
         stopping,
     };
     let acceptor = LimitedAcceptor { limits: Arc::clone(&web.limits), behind_proxy: settings.behind_proxy };
-    let service = router(web).into_make_service_with_connect_info::<SocketAddr>();
+    let service = turns::accept_in_turns(router(web).into_make_service_with_connect_info::<SocketAddr>());
     let server = Timeouts::new(settings.behind_proxy).apply(axum_server::from_tcp(listener)?.handle(handle));
     let server = buffers::limit(server);
     let certificate = tls::certificate(settings).await?;
@@ -132,14 +138,14 @@ fn router(web: Web) -> Router {
             SESSION,
             get(sessions::renew).post(sessions::begin).put(sessions::change).delete(sessions::end),
         )
+        .merge(oidc::routes())
+        .route_layer(from_fn(body::read_ahead))
         .route(CHAT, any(socket::open))
         .route(api::ROUTE, any(api::serve))
         .route("/version", get(files::version))
         .route("/emoji.json", get(emoji::serve))
         .merge(hooks::routes())
-        .merge(oidc::routes())
         .fallback(files::serve)
-        .layer(DefaultBodyLimit::max(BODY))
         .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check))
         .with_state(web)
 }

@@ -64,7 +64,7 @@ fn render(event: &Event, style: Style) -> Utf8Bytes {
         links::replace_files(&mut object);
     }
     if style.has_trees {
-        tree::add_trees(&mut object);
+        return tree::with_trees(&object).into();
     }
     object.to_string().into()
 }

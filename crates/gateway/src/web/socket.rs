@@ -17,6 +17,7 @@ use axum::http::header::SEC_WEBSOCKET_KEY;
 use axum::response::{IntoResponse, Response};
 use papo_client::{Event, RequestId, RequestOutcome, Saved, json};
 use papo_service::Bucket;
+use papo_wire::json::Bounds;
 use papo_wire::names;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -27,6 +28,7 @@ use super::compatibility::{Filtered, Understands};
 use super::cookie::{Cookies, Proof};
 use super::guard::Visitor;
 use super::limits::PagePlace;
+use super::meter::Meter;
 use super::problems::Problem;
 use super::relay::Relay;
 use super::{Web, sessions};
@@ -82,6 +84,7 @@ impl Resume {
 pub(super) async fn open(
     State(web): State<Web>,
     Extension(visitor): Extension<Visitor>,
+    Extension(meter): Extension<Arc<Meter>>,
     headers: HeaderMap,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Response {
@@ -107,9 +110,17 @@ pub(super) async fn open(
     let upgrade = upgrade.read_buffer_size(BUFFER).write_buffer_size(0);
     upgrade.max_frame_size(REQUEST).max_message_size(REQUEST).on_upgrade(async move |mut socket| {
         let _place = place;
-        let end = converse(&mut socket, web, proof).await;
-        // If the page has gone, nothing is left to do.
-        let _gone = close(&mut socket, end).await;
+        let lease = web.admission.budget.lease(visitor.home);
+        meter.start(lease.clone());
+        let serve = async {
+            let end = converse(&mut socket, web, proof, &meter).await;
+            close(&mut socket, end).await
+        };
+        tokio::select! {
+            // If the page has gone, nothing is left to do.
+            _gone = serve => {}
+            () = lease.revoked() => {}
+        }
     })
 }
 
@@ -128,12 +139,14 @@ async fn close(socket: &mut WebSocket, end: End) -> Result<(), axum::Error> {
     Ok(())
 }
 
-async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
+async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Meter) -> End {
     let (positions, mut relay) = match timeout(FIRST_WORD, socket.recv()).await {
-        Ok(Some(Ok(Message::Text(text)))) => match serde_json::from_str::<Resume>(&text) {
-            Ok(resume) => (resume.positions(), Relay::new(resume.understands, web.rendering.clone())),
-            Err(_) => return Some((code::MALFORMED, "resume first")),
-        },
+        Ok(Some(Ok(Message::Text(text)))) => {
+            match Bounds::REQUEST.parse(text.as_bytes()).and_then(Resume::deserialize) {
+                Ok(resume) => (resume.positions(), Relay::new(resume.understands, web.rendering.clone())),
+                Err(_) => return Some((code::MALFORMED, "resume first")),
+            }
+        }
         Ok(_) => return None,
         Err(_) => return Some((code::TOO_SLOW, "nothing was said")),
     };
@@ -160,6 +173,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
                 Some(Event::Answered(answered)) if answered.request == login => match answered.outcome {
                     RequestOutcome::Stored(_) => {
                         is_in = true;
+                        meter.reset();
                         continue;
                     }
                     RequestOutcome::Refused(_) => return Some((code::NO_SESSION, "log in again")),
@@ -197,6 +211,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof) -> End {
             frame = socket.recv(), if is_in => match frame {
                 Some(Ok(Message::Text(text))) => {
                     limits.admit_request(&mut requests).await;
+                    meter.reset();
                     match take(&person, &mut relay, &text) {
                         Some(mistake) => mistake.to_string().into(),
                         None => continue,
@@ -267,7 +282,8 @@ fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<Value> {
             None
         }
         Err(mistake) => {
-            let request: Option<Value> = serde_json::from_str(text).ok();
+            let request =
+                Bounds { keys: Some(&["request_id"]), ..Bounds::REQUEST }.parse(text.as_bytes()).ok();
             let id = request.and_then(|mut request| request.get_mut("request_id").map(Value::take));
             Some(json!({ "event": "error", "request_id": id, "text": mistake.to_string() }))
         }

@@ -27,6 +27,7 @@ mod hooks;
 mod importing;
 mod judged;
 mod majority;
+mod memory;
 mod metrics;
 mod names;
 mod operator_backup;

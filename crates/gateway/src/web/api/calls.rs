@@ -8,6 +8,7 @@ use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
 use papo_client::query::Audience;
 use papo_client::{Failure, Operation, Reason, Refusal, Service};
+use papo_wire::json::Bounds;
 use papo_wire::reply::Reply;
 use papo_wire::request::{Body, Registration, Request};
 use papo_wire::{json, text};
@@ -84,11 +85,19 @@ fn data(headers: &HeaderMap, body: &[u8]) -> Result<Map<String, Value>, Refused>
     let mut data = match body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii_end() {
         [] => Map::new(),
         // As a `Value`, because the errors of other types would quote the body.
-        body => match serde_json::from_slice(body) {
+        body => match Bounds::REQUEST.parse(body) {
             Ok(Value::Object(data)) => data,
             Ok(_) => {
                 let english = "The body must be a JSON object.";
                 return Err(Refused::new(Reason::BadRequest, english, "O corpo deve ser um objeto JSON."));
+            }
+            Err(error) if error.is_data() => {
+                let most = Bounds::REQUEST.values;
+                return Err(Refused::new(
+                    Reason::BadRequest,
+                    format!("The body has too many values: the limit is {most}."),
+                    format!("O corpo tem valores demais: o máximo é {most}."),
+                ));
             }
             Err(error) => {
                 let (line, column) = (error.line(), error.column());
@@ -146,6 +155,8 @@ async fn log_in(web: &Web, service: Service, data: Map<String, Value>) -> Result
         }
         request.register = false;
     }
+    // The parsed keys may be far larger than the body, and a login can wait for seconds.
+    drop(data);
     succeeded(web.people.call(request).await)
 }
 

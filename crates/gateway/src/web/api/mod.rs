@@ -20,6 +20,7 @@ use papo_wire::limits::REQUEST_BYTES;
 pub(crate) use self::files::Transfers;
 pub(super) use self::refused::Refused;
 pub(super) use self::streams::Streams;
+use super::budget::Lease;
 use super::guard::Visitor;
 use super::language::Language;
 use super::{Web, body};
@@ -46,7 +47,7 @@ pub(super) async fn serve(
         return files::serve(&web, visitor, &head, body).await;
     }
     // Read first even if the request is refused, or its connection could not be used again.
-    let answer = match body::read(body, REQUEST_BYTES).await {
+    let answer = match body::read(body, REQUEST_BYTES, Lease::of(&head.extensions)).await {
         Ok(body) => route(&web, visitor, &head, &body).await,
         Err(unread) => Err(unread.into()),
     };

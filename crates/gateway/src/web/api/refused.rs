@@ -14,7 +14,7 @@ use papo_wire::limits::REQUEST_BYTES;
 use papo_wire::reply::Reply;
 use papo_wire::request::BadRequest;
 
-use crate::web::body::Unread;
+use crate::web::body::{NO_MEMORY, Unread};
 use crate::web::language::Language;
 use crate::web::status;
 
@@ -136,6 +136,7 @@ impl From<Unread> for Refused {
                 "The body did not arrive completely.",
                 "O corpo não chegou por inteiro.",
             ),
+            Unread::NoMemory => Self::new(Reason::Unavailable, NO_MEMORY.0, NO_MEMORY.1),
         }
     }
 }

@@ -4,6 +4,8 @@
 
 mod wrong_tokens;
 
+use std::sync::Arc;
+
 use axum::body::{Body, Bytes};
 use axum::extract::State;
 use axum::http::header::{ALLOW, CONTENT_ENCODING, RETRY_AFTER, USER_AGENT};
@@ -11,7 +13,7 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::any;
 use axum::{Extension, Router};
-use papo_client::{Failure, Reason, Refusal};
+use papo_client::{Answer, Failure, Reason, Refusal};
 use papo_core::chat::HOOK_PREFIX;
 use papo_core::chat::operation::{Extensions, SendToChannel};
 use papo_slack::{Message, PayloadError};
@@ -19,7 +21,8 @@ use papo_transport::Home;
 use papo_wire::request::{self, Request};
 
 pub(super) use self::wrong_tokens::WrongTokens;
-use super::body::{self, Unread};
+use super::body::{self, NO_MEMORY, Unread};
+use super::budget::Lease;
 use super::guard::Visitor;
 use super::language::Language;
 use super::{Web, status};
@@ -29,6 +32,8 @@ const PATH: &str = "/hooks";
 const DIGITS: usize = 40;
 /// The most bytes of a body. A group of a thousand alerts fits, although only its beginning is shown.
 const BODY: usize = 1024 * 1024;
+/// The cluster version from which every servidor checks the token of a hook that asks for `features`.
+const CHECKS_TOKENS: u32 = 3;
 /// The headers that are the same in every attempt of one delivery.
 const DELIVERY_IDS: [&str; 2] = ["idempotency-key", "x-gitea-delivery"];
 
@@ -51,16 +56,22 @@ pub(super) fn routes() -> Router<Web> {
 async fn serve(
     State(web): State<Web>,
     Extension(visitor): Extension<Visitor>,
+    Extension(lease): Extension<Lease>,
     method: Method,
     uri: Uri,
     headers: HeaderMap,
     body: Body,
 ) -> Response {
     let token = uri.path().trim_start_matches(PATH).trim_matches('/');
-    let outcome = match (method, body::read(body, BODY).await) {
-        (Method::POST, Ok(body)) => deliver(web, visitor.home, token, &headers, body).await,
-        (Method::POST, Err(unread)) => Err(Refused::Unread(unread)),
-        _ => Err(Refused::Method),
+    let outcome = match admit(&web, visitor.home, &method, token, &headers).await {
+        Ok(()) => match body::read(body, BODY, &lease).await {
+            Ok(body) => deliver(&web, visitor.home, token, &headers, body).await,
+            Err(unread) => Err(Refused::Unread(unread)),
+        },
+        Err(refused) => {
+            body::drain(body, &lease);
+            Err(refused)
+        }
     };
     match outcome {
         // Alertmanager and Grafana compare these two bytes.
@@ -69,33 +80,79 @@ async fn serve(
     }
 }
 
-async fn deliver(web: Web, home: Home, token: &str, headers: &HeaderMap, body: Bytes) -> Result<(), Refused> {
-    let wrong_tokens = &*web.wrong_tokens;
-    let wrong =
-        || if wrong_tokens.count(home, token) { Refused::WrongToken } else { Refused::TooManyWrongTokens };
+/// Checks everything that needs no body, so that the body of a stranger is never kept.
+async fn admit(
+    web: &Web,
+    home: Home,
+    method: &Method,
+    token: &str,
+    headers: &HeaderMap,
+) -> Result<(), Refused> {
+    if method != Method::POST {
+        return Err(Refused::Method);
+    }
     // A servidor would also accept a person's token or session, which do not belong in an address.
     if !is_hook_token(token) {
-        return Err(wrong());
+        return Err(wrong_token(web, home, token));
     }
-    if !wrong_tokens.admit(home, token).await {
+    if !web.wrong_tokens.admit(home, token).await {
         return Err(Refused::TooManyWrongTokens);
     }
     web.limits.admit_call(home, token).map_err(Refused::Chat)?;
     if headers.get(CONTENT_ENCODING).is_some_and(|name| !name.as_bytes().eq_ignore_ascii_case(b"identity")) {
         return Err(Refused::Compressed);
     }
-    // A large payload would hold up all other connections.
-    let message = tokio::task::spawn_blocking(move || Message::read(&body)).await;
-    let message = message.map_err(|_| Refused::Chat(Failure::new(None, Reason::Internal)))?;
-    let request = publication(token, headers, message.map_err(Refused::Payload)?);
-    match web.people.call(request).await.answer {
+    if web.wrong_tokens.is_trusted(token) { Ok(()) } else { check_token(web, home, token).await }
+}
+
+async fn check_token(web: &Web, home: Home, token: &str) -> Result<(), Refused> {
+    let features = |session| web.people.call(Request { session, ..Request::new(request::Body::Features) });
+    match features(Some(token.to_owned())).await.answer {
         Ok(_) => {
-            wrong_tokens.trust(token);
+            web.wrong_tokens.trust(token);
             Ok(())
         }
-        Err(failure) if failure.reason == Reason::InvalidSession => Err(wrong()),
+        Err(failure) if failure.reason == Reason::InvalidSession => match features(None).await.answer {
+            Ok(Answer::Features(chat)) if chat.cluster_version >= CHECKS_TOKENS => {
+                Err(wrong_token(web, home, token))
+            }
+            // Older servidores refuse right tokens too, so only the message itself can tell.
+            Ok(_) => Ok(()),
+            Err(failure) => Err(Refused::Chat(failure)),
+        },
         Err(failure) => Err(Refused::Chat(failure)),
     }
+}
+
+async fn deliver(
+    web: &Web,
+    home: Home,
+    token: &str,
+    headers: &HeaderMap,
+    body: Bytes,
+) -> Result<(), Refused> {
+    let request = publication(token, headers, parse(web, body).await?);
+    match web.people.call(request).await.answer {
+        Ok(_) => {
+            web.wrong_tokens.trust(token);
+            Ok(())
+        }
+        Err(failure) if failure.reason == Reason::InvalidSession => Err(wrong_token(web, home, token)),
+        Err(failure) => Err(Refused::Chat(failure)),
+    }
+}
+
+/// Parses on another thread, because a large payload would hold up all other connections. Each may take megabytes, so they take turns.
+async fn parse(web: &Web, body: Bytes) -> Result<Message, Refused> {
+    let turn = Arc::clone(&web.parsing).acquire_owned().await.expect("nobody closes it");
+    // The thread keeps the turn, because it goes on even if the sender leaves.
+    let parsed = tokio::task::spawn_blocking(move || (Message::read(&body), turn)).await;
+    let (message, _) = parsed.map_err(|_| Refused::Chat(Failure::new(None, Reason::Internal)))?;
+    message.map_err(Refused::Payload)
+}
+
+fn wrong_token(web: &Web, home: Home, token: &str) -> Refused {
+    if web.wrong_tokens.count(home, token) { Refused::WrongToken } else { Refused::TooManyWrongTokens }
 }
 
 fn is_hook_token(token: &str) -> bool {
@@ -152,6 +209,7 @@ impl Refused {
             Self::TooManyWrongTokens => StatusCode::TOO_MANY_REQUESTS,
             Self::Compressed => StatusCode::UNSUPPORTED_MEDIA_TYPE,
             Self::Unread(Unread::TooLarge) => StatusCode::PAYLOAD_TOO_LARGE,
+            Self::Unread(Unread::NoMemory) => StatusCode::SERVICE_UNAVAILABLE,
             Self::Unread(Unread::Broken) | Self::Payload(_) => StatusCode::BAD_REQUEST,
             // As Slack answers.
             Self::Chat(failure) if failure.reason == Refusal::Archived.into() => StatusCode::GONE,
@@ -178,6 +236,7 @@ impl Refused {
                 ("The body is too large: the limit is 1 MiB.", "O corpo é grande demais: o máximo é 1 MiB.")
             }
             Self::Unread(Unread::Broken) => ("The body is incomplete.", "O corpo chegou incompleto."),
+            Self::Unread(Unread::NoMemory) => NO_MEMORY,
             Self::Payload(error) => return language.pick(error.to_string(), error.description()),
             Self::Chat(failure) => match failure.reason {
                 Reason::IdReused => (

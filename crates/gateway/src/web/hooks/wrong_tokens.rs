@@ -25,7 +25,7 @@ struct State {
     wrong: Buckets<Home>,
     /// When the pause of each address ends.
     paused: HashMap<Home, Instant>,
-    /// The hashes of the tokens whose last message was stored.
+    /// The hashes of the tokens that the chat has accepted.
     trusted: HashSet<blake3::Hash>,
 }
 
@@ -46,6 +46,11 @@ impl WrongTokens {
     /// Counts a wrong token. Returns false if there were too many from this address.
     pub(super) fn count(&self, home: Home, token: &str) -> bool {
         self.state().count(self.clock.now().instant, home, token)
+    }
+
+    /// Whether the chat accepted this token when it was last used.
+    pub(super) fn is_trusted(&self, token: &str) -> bool {
+        self.state().trusted.contains(&hash(token))
     }
 
     /// Exempts a token until it turns out to be revoked.

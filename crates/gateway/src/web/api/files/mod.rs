@@ -28,13 +28,14 @@ use papo_wire::limits::SESSION_BYTES;
 use tokio::sync::Semaphore;
 
 use self::caller::Caller;
-use self::places::Places;
+use self::places::{Place, Places};
 pub(super) use self::refusals::name_limit;
 pub(super) use self::upload::PART_BYTES;
 use super::Refused;
 use super::credentials::bearer;
 use crate::GatewaySettings;
 use crate::capacity::Capacity;
+use crate::web::budget::Lease;
 use crate::web::cookie::Cookies;
 use crate::web::guard::Visitor;
 use crate::web::language::Language;
@@ -99,6 +100,15 @@ struct Transfer<'a> {
     caller: Caller,
 }
 
+impl Transfer<'_> {
+    /// Waits for a place. That covers the transfer's memory, so from then on no other request can displace it.
+    async fn take_place(&self, places: &Places, patience: Duration) -> Result<Place, Refused> {
+        let place = places.take(self.caller.bearer(), self.visitor.home, patience).await?;
+        Lease::of(&self.head.extensions).set(0);
+        Ok(place)
+    }
+}
+
 /// Answers a request for [`PATH`], or for a file below it.
 pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, mut body: Body) -> Response {
     let answer = route(web, visitor, head, &mut body).await;
@@ -112,7 +122,7 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, mut body: B
         if head.version < Version::HTTP_2 {
             response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
         }
-        body::drain_file(body);
+        body::drain_file(body, Lease::of(&head.extensions));
     }
     response
 }

@@ -48,12 +48,12 @@ struct Pump {
 
 /// Returns the bytes in `range`. Waits for the first, so that a chat that cannot give any causes a status, not a broken body.
 pub(super) async fn start(transfer: &Transfer<'_>, file: FileId, range: Range<u64>) -> Result<Body, Refused> {
-    let Transfer { transfers, visitor, head, caller } = transfer;
+    let Transfer { transfers, head, caller, .. } = transfer;
     // The buffers of a slow reader hide its progress for a long time.
     let stall = 2 * transfers.stall;
     let length = range.end - range.start;
     let places = if length <= PREVIEW_BYTES { &transfers.previews } else { &transfers.downloads };
-    let place = places.take(caller.bearer(), visitor.home, stall).await?;
+    let place = transfer.take_place(places, stall).await?;
     let (frames, mut receiver) = channel(1);
     let pump = Pump {
         caller: caller.clone(),
