@@ -5,6 +5,7 @@ mod all_faults;
 mod announcements;
 mod api;
 mod api_events;
+mod api_services;
 mod backup_files;
 mod bad_input;
 mod bad_installation;

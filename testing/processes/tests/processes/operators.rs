@@ -20,7 +20,7 @@ fn at(cluster: &Cluster, flag: &str, name: &str) -> String {
     format!("--{flag}={}", local(cluster.port(name)))
 }
 
-fn operate(cluster: &Cluster, arguments: &[&str]) -> Result<String, String> {
+pub(crate) fn operate(cluster: &Cluster, arguments: &[&str]) -> Result<String, String> {
     papo(&cluster.reach().keys, &[arguments, &[&at(cluster, "from", "servidor-1")]].concat())
 }
 

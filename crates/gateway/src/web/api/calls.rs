@@ -143,7 +143,10 @@ fn request(service: Service, mut data: Map<String, Value>, bearer: &str) -> Resu
     }
     let sets_password = matches!(request.body, Body::Write(Operation::SetPassword(_)));
     let new = request.new.filter(|_| sets_password);
-    Ok(Request { password: None, invitation: None, register: false, new, ..request })
+    // Servidores treat a request without `register` as if registration were closed, and then administrators may not invite.
+    let register =
+        matches!(request.body, Body::Invitation { .. } | Body::Write(Operation::CreateInvitationLink(_)));
+    Ok(Request { password: None, invitation: None, register, new, ..request })
 }
 
 /// Logs in with a password. A bearer is ignored: it may be the expired session that this login replaces.

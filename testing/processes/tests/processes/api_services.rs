@@ -1,0 +1,197 @@
+//! Every service of the HTTP API can succeed there.
+
+use std::collections::BTreeSet;
+use std::net::TcpListener;
+
+use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, Shape, local};
+use serde_json::{Value, json};
+
+use crate::operators::operate;
+
+const PASSWORD: &str = "um bom segredo";
+const PICTURE: &[u8] = b"GIF89a\x01\0\x01\0\0\0\0,\0\0\0\0\x01\0\x01\0\0\x02\x02D\x01\0;";
+/// The browser's keys in the example of RFC 8291.
+const P256DH: &str =
+    "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
+const AUTH: &str = "BTBZMqHH6r4Tts7J_aSIgg";
+
+fn start(flag: &str) -> Cluster {
+    let shape = Shape { servidores: 1, brokers: 1, proxies: 1, ..Shape::default() };
+    let mut cluster = Cluster::lay_out(shape, &std::env::temp_dir(), &|_, _, port| local(port));
+    cluster.process("servidor-1").add_arguments(&[flag.to_owned()]);
+    cluster.start_all();
+    cluster.wait_until_whole();
+    cluster
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().expect("a text").to_owned()
+}
+
+fn enter(gateway: &Gateway, user: &str, invitation: &str) -> ApiAnswer {
+    gateway.call("none", "login", &json!({ "user": user, "password": PASSWORD, "invitation": invitation }))
+}
+
+/// Returns the session of Ana, whom an operator has invited as an administrator.
+fn administrator(cluster: &Cluster, gateway: &Gateway) -> String {
+    let printed = operate(cluster, &["invite", "--admin"]).expect("an operator may");
+    text(&enter(gateway, "ana", printed.trim()).ok()["session"])
+}
+
+/// Remembers which operations of the OpenAPI document have succeeded.
+struct Coverage<'a> {
+    gateway: &'a Gateway,
+    succeeded: BTreeSet<String>,
+}
+
+impl Coverage<'_> {
+    #[track_caller]
+    fn call(&mut self, bearer: &str, service: &str, data: &Value) -> Value {
+        self.note(&format!("post /api/v1/{service}"), self.gateway.call(bearer, service, data)).body
+    }
+
+    #[track_caller]
+    fn note(&mut self, operation: &str, answer: ApiAnswer) -> ApiAnswer {
+        assert_eq!(answer.status, 200, "{operation}: {}", answer.body);
+        self.succeeded.insert(operation.to_owned());
+        answer
+    }
+
+    fn missing(&self) -> Vec<String> {
+        let document = self.gateway.send("GET /api/v1/openapi.json", &[], b"").ok();
+        let mut offered = BTreeSet::new();
+        for (path, item) in document["paths"].as_object().expect("it has paths") {
+            let methods = item.as_object().expect("an object").keys().filter(|key| *key != "parameters");
+            offered.extend(methods.map(|method| format!("{method} {path}")));
+        }
+        offered.symmetric_difference(&self.succeeded).cloned().collect()
+    }
+}
+
+#[test]
+fn every_operation_of_the_openapi_document_succeeds() {
+    let push_service = TcpListener::bind(local(0)).expect("there is a port");
+    let push_address = push_service.local_addr().expect("it is bound");
+    let cluster = start(&format!("--push-allow={push_address}"));
+    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let mut api = Coverage { gateway: &gateway, succeeded: BTreeSet::new() };
+    let (ana, bia, caio) =
+        (administrator(&cluster, &gateway), gateway.session("bia"), gateway.session("caio"));
+
+    let geral = json!({ "channel": "geral" });
+    api.call(&ana, "channel", &geral);
+    api.call(&bia, "join", &geral);
+    let mut events = gateway.events(&bia, None).expect("it opens");
+    let target = api.call(&ana, "publish", &json!({ "channel": "geral", "message": "olá" }))["index"].take();
+    assert_eq!(events.texts(1), ["olá"]);
+    api.succeeded.insert("get /api/v1/events".to_owned());
+
+    let hook = api.call(&ana, "hook", &json!({ "channel": "geral", "name": "alertas" }));
+    let post = format!("POST /hooks/{}", text(&hook["token"]));
+    api.note("post /hooks/{token}", gateway.send(&post, &[], br#"{"text": "fogo"}"#));
+
+    let file = api.note("post /api/v1/files", gateway.upload(&ana, "a.gif", PICTURE)).body["file"].take();
+    assert_eq!(api.note("get /api/v1/files/{id}", gateway.download(&ana, &text(&file), &[])).bytes, PICTURE);
+    let unsent = api.call(&ana, "upload", &json!({ "name": "b.gif", "size": PICTURE.len() }))["file"].take();
+    let put = format!("PUT /api/v1/files/{}?offset=0", text(&unsent));
+    api.note(
+        "put /api/v1/files/{id}",
+        gateway.send(&put, &[&format!("authorization: Bearer {ana}")], PICTURE),
+    );
+
+    api.call(&ana, "invitation_link", &json!({ "uses": 1 }));
+    let link = api.call(&ana, "invitations", &json!({}))["invitations"][0]["id"].take();
+    let endpoint = format!("http://{push_address}/ana");
+    let subscription = json!({
+        "endpoint": endpoint, "p256dh": P256DH, "auth": AUTH, "language": "en", "page": "http://localhost/",
+    });
+    for (service, data) in [
+        ("login", json!({})),
+        ("invitation", json!({})),
+        ("revoke_invitation", json!({ "id": link })),
+        ("role", json!({ "user": "bia", "admin": true })),
+        ("profile", json!({ "display_name": "Ana Lima" })),
+        ("file", json!({ "file": file })),
+        ("avatar", json!({ "file": file })),
+        ("cancel_upload", json!({ "file": unsent })),
+        ("bot", json!({ "name": "pong" })),
+        ("token", json!({ "bot": "pong", "name": "laptop" })),
+        ("revoke_token", json!({ "id": hook["id"] })),
+        ("subscribe", subscription),
+        ("push", json!({ "endpoint": endpoint })),
+        ("unsubscribe", json!({ "endpoint": endpoint })),
+        ("notify", json!({ "channel": "geral", "level": "all" })),
+        ("pause", json!({ "seconds": 60 })),
+        ("presence", json!({ "users": ["bia"] })),
+        ("message", json!({ "dst": "bia", "message": "oi" })),
+        ("group", json!({ "users": ["bia", "caio"] })),
+        ("edit", json!({ "target": target, "message": "olá de novo" })),
+        ("react", json!({ "target": target, "emoji": "👍" })),
+        ("pin", json!({ "target": target })),
+        ("read", json!({ "channel": "geral", "upto": target })),
+        ("search", json!({ "query": "olá" })),
+        ("sync", json!({ "since": 0 })),
+        ("delete", json!({ "target": target })),
+        ("subject", json!({ "channel": "geral", "subject": "tudo" })),
+        ("retention", json!({ "channel": "geral", "days": 90 })),
+        ("channel", json!({ "channel": "cofre", "private": true })),
+        ("invite", json!({ "channel": "cofre", "user": "bia" })),
+        ("invite", json!({ "channel": "cofre", "user": "caio" })),
+        ("remove", json!({ "channel": "cofre", "user": "caio" })),
+        ("rename", json!({ "channel": "cofre", "title": "sala" })),
+        ("archive", json!({ "channel": "sala" })),
+        ("unarchive", json!({ "channel": "sala" })),
+        ("transfer", json!({ "channel": "sala", "user": "bia" })),
+        ("leave", json!({ "channel": "sala" })),
+    ] {
+        api.call(&ana, service, &data);
+    }
+    for service in ["about", "history", "messages", "typing", "default_channel"] {
+        api.call(&ana, service, &geral);
+    }
+    for service in [
+        "channels",
+        "directory",
+        "features",
+        "people",
+        "preferences",
+        "retention_policy",
+        "storage",
+        "tokens",
+        "unread",
+        "users",
+    ] {
+        api.call(&ana, service, &json!({}));
+    }
+    api.call(&bia, "delete_channel", &json!({ "channel": "sala" }));
+    api.call(&bia, "password", &json!({ "new": "outro segredo" }));
+    api.call(&caio, "forget", &json!({}));
+    api.call(&ana, "logout", &json!({}));
+    assert_eq!(api.missing(), [""; 0], "each operation of the document needs a request here");
+}
+
+#[test]
+fn administrators_invite_unless_registration_is_closed() {
+    let kinds =
+        [("invitation", json!({})), ("invitation_link", json!({})), ("invitation", json!({ "for": "bia" }))];
+    for registration in ["open", "invite", "closed"] {
+        let cluster = start(&format!("--registration={registration}"));
+        let gateway = Gateway::start(&cluster, "gateway", &["--registration=invite"]);
+        let ana = administrator(&cluster, &gateway);
+        // The last invitation lets Bia set a new password.
+        for ((service, data), user) in kinds.iter().zip(["bia", "caio", "bia"]) {
+            let answer = gateway.call(&ana, service, data);
+            if registration == "closed" {
+                assert_eq!(answer.refusal(), (403, "denied"), "{service} {data}");
+                continue;
+            }
+            let member = text(&enter(&gateway, user, &text(&answer.ok()["invitation"])).ok()["session"]);
+            assert_eq!(gateway.call(&member, service, data).refusal(), (403, "denied"), "{service} {data}");
+        }
+        for service in ["login", "invitation"] {
+            gateway.call(&ana, service, &json!({ "user": "eva", "register": true }));
+        }
+        let users = gateway.call(&ana, "users", &json!({})).ok()["users"].take();
+        assert!(!users.as_array().expect("a list").contains(&json!("eva")), "a bearer has registered a name");
+    }
+}
