@@ -110,8 +110,8 @@ export const texts = (page) => page.$$eval('article .text', (all) => all.map(({ 
 /** Waits until the chat has stored a message, and the page shows it. On its author's page, its formatting and its link may come later. */
 export const settled = (page, text) => page.waitForSelector(`article:not(.pending):has-text("${text}")`);
 
-/** Sends requests in no certain order, on some connections of their own: on each, the chat takes one after another. */
-export const request = (page, requests) => page.evaluate(async (requests) => {
+/** Sends requests on connections of their own. On each, the chat takes one after another, from the last to the first. */
+export const request = (page, requests, connections = 16) => page.evaluate(async ({ requests, connections }) => {
   const sendAll = () => new Promise((done, fail) => {
     const socket = new WebSocket(`ws://${location.host}/chat`);
     const next = () => {
@@ -133,5 +133,5 @@ export const request = (page, requests) => page.evaluate(async (requests) => {
       else fail(new Error(description));
     };
   });
-  await Promise.all(Array.from({ length: Math.min(16, requests.length) }, sendAll));
-}, requests);
+  await Promise.all(Array.from({ length: Math.min(connections, requests.length) }, sendAll));
+}, { requests, connections });

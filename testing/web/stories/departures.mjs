@@ -26,8 +26,10 @@ for (const [locale, size, n] of [['pt-BR', WIDE, 1], ['en', PHONE, 2]]) {
     await stays.fill('textarea', 'Um rascunho');
     await request(await arriveAsAdmin(context, `Zeladora${n}`), [{ service: 'forget', user: `Parte${n}` }]);
     // No signal announces it. The page asks when the user returns to it.
-    await stays.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-    await stays.waitForSelector(`h1[title="${t.team.deletedAccount}"]`);
+    await eventually(async () => {
+      await stays.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+      await stays.waitForSelector(`h1[title="${t.team.deletedAccount}"]`, { timeout: 5000 });
+    });
     for (const text of [t.team.ended.account(), 'Um rascunho']) await stays.waitForSelector(`papo-composer :text("${text}")`);
 
     await act(stays, message('Até logo'), 'edit');
@@ -71,7 +73,7 @@ for (const [locale, size, n] of [['pt-BR', WIDE, 1], ['en', PHONE, 2]]) {
     await gone(heir, 'dialog.small');
     await heir.click('[name=leave]');
     await heir.click('dialog.small .danger');
-    await heir.waitForSelector(`.notice:has-text("${t.errorText({ reason: 'last_member' })}")`);
+    await heir.waitForSelector(`.notice:has-text("${t.errorText({ reason: 'last_in_channel' })}")`);
     await inspect(heir, `last-member-${locale}`);
 
     await request(admin, [{ service: 'remove', user: `Herdeira${n}` }]);
@@ -84,17 +86,15 @@ for (const [locale, size, n] of [['pt-BR', WIDE, 1], ['en', PHONE, 2]]) {
   });
 }
 
-test('a message is reached through more events than a page holds, even if they share one row', { timeout: 300_000 }, async (context) => {
+test('a message is reached through more events than a page holds, even if they share one row', async (context) => {
   const [page, restless] = [await arrive(context, 'Paciente'), await arrive(context, 'Inquieto')];
   await meet('catraca', page);
   await say(page, 'Antes de tudo');
   await page.waitForSelector(message('Antes de tudo'));
-  await go(page, '#/');
-  await restless.evaluate(async () => {
-    const { connection } = document.querySelector('papo-chat').client;
-    for (let n = 0; n < 520; n++) for (const service of ['join', 'leave']) await connection.ask(service, { channel: 'catraca' });
-  });
-  await page.reload();
-  await go(page, '#/c/catraca');
+  // Open pages would follow each of these changes.
+  for (const each of [page, restless]) await each.goto(`${address}/version`);
+  await request(restless, Array.from({ length: 2 * 520 }, (_, n) => ({ service: n % 2 ? 'join' : 'leave', channel: 'catraca' })), 1);
+  await page.goto(`${address}/#/c/catraca`);
+  await page.waitForSelector('.event:has-text("Inquieto")');
   await page.waitForSelector(message('Antes de tudo'));
 });

@@ -49,8 +49,11 @@ async function transfer(client, channel) {
   input.autofocus = true;
   const submit = () => {
     const user = client.people.resolve(input.value);
-    return client.change('transfer', channel.name, { user }).catch((failure) => {
-      throw failure.reason === 'denied' && client.people.get(user)?.removed ? complaint(t.manage.removedOwner(client.people.inSentence(user))) : failure;
+    return client.change('transfer', channel.name, { user }).catch(async (failure) => {
+      if (failure.reason !== 'denied') throw failure;
+      // The refusal does not say whether it concerns the user or the new owner.
+      await client.people.fetch();
+      throw client.people.get(user)?.removed ? complaint(t.manage.removedOwner(client.people.inSentence(user))) : failure;
     });
   };
   ask({ title: t.manage.transfer, text: t.manage.transferText, action: t.manage.transfer }, field(t.manage.newOwner, h('span', null, input, people)), submit);

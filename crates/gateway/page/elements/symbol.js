@@ -22,7 +22,8 @@ export const botTag = (kind) => kind === 'bot' && h('span', { class: 'bot-tag' }
 /** A person's picture, over the first letter of the name on a colour that depends only on the name. @param {string} name @param {string} [id] of the picture */
 export function avatar(name, id) {
   const hue = [...name.toLowerCase()].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 360, 7);
-  const element = h('span', { class: 'avatar', 'aria-hidden': 'true' }, (/[^\p{Cf}\s]/u.exec(name)?.[0] ?? '').toUpperCase());
+  const letter = name === t.team.deletedAccount ? '?' : /[^\p{Cf}\s]/u.exec(name)?.[0] ?? '';
+  const element = h('span', { class: 'avatar', 'aria-hidden': 'true' }, letter.toUpperCase());
   element.style.setProperty('--hue', String(hue));
   if (id) element.append(picture(id, ''));
   return element;

@@ -3,7 +3,7 @@ import { UnfinishedEdits } from '../logic/edits.js';
 import { hasContent } from '../logic/entry.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
 import { isSame, keyOf, rowsOf, rowStarts } from '../logic/rows.js';
-import { isRoom, labelOf } from '../logic/store.js';
+import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
 import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
 import { openAbout } from './about-channel.js';
@@ -245,7 +245,8 @@ export class Timeline extends View {
       this.#intro.replaceChildren(h('p', null, t.pins.nothing));
     } else if (kind === 'begin') {
       const { isChannel, group, name } = conversation;
-      const hint = group ? t.about.group : isChannel ? t.timeline.channelHint : name === client.user ? t.timeline.selfHint : t.timeline.privateHint;
+      const hint = group ? t.about.group : isChannel ? t.timeline.channelHint : name === client.user ? t.timeline.selfHint
+        : isWithDeleted(conversation) ? t.timeline.outlivedHint : t.timeline.privateHint;
       const title = isChannel && !group ? t.timeline.beginChannel(label) : t.timeline.beginPrivate((group ?? [name]).map((user) => client.people.inSentence(user)));
       const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
         : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation, 'invite'));

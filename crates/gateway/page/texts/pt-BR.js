@@ -34,7 +34,7 @@ const errors = {
   removed: 'Você foi tirado deste canal. Quem cuida dele pode incluir você de novo.',
   expired: 'Passou mais de um dia. Talvez já tenha chegado: confira antes de enviar de novo.',
   last_admin: 'O chat precisa de alguém que o administre. Nomeie outra pessoa antes.',
-  last_member: 'Você é a última pessoa neste canal privado, por isso não pode sair. Escolha “Apagar o canal” na lista de quem está nele, ou adicione alguém antes.',
+  last_in_channel: 'Você é a última pessoa ativa neste canal privado, por isso não pode sair. Escolha “Apagar o canal” na lista de quem está nele, ou adicione alguém antes.',
   no_password: 'Esse nome não tem senha, por isso não pode administrar o chat.',
   too_many_invitations: 'Já há 100 links de convite em aberto. Revogue um antes.',
   no_such_invitation: 'Esse link de convite se esgotou, venceu ou foi revogado.',
@@ -178,6 +178,7 @@ export default {
     /** @param {string[]} names */
     beginPrivate: (names) => list.format(['Você', ...names]),
     privateHint: 'Só vocês dois veem esta conversa.',
+    outlivedHint: 'Agora só você vê esta conversa.',
     selfHint: 'Um lugar para suas anotações. Só você vê.',
     /** @param {string} from @param {string} [user] */
     invited: (from, user) => `${from} incluiu ${user}`,
