@@ -8,6 +8,7 @@
 //! A gateway stores nothing. The page keeps its own positions and unsent messages, and can continue at any other
 //! gateway. Servidores manage accounts and permissions: for them a gateway is a client with its own key.
 
+mod backlog;
 mod capacity;
 pub mod people;
 mod settings;

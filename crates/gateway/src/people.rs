@@ -22,6 +22,8 @@ use prometheus_client::metrics::gauge::Gauge;
 use tokio::sync::mpsc::{Receiver, Sender, channel};
 use tokio::sync::oneshot;
 
+use crate::backlog::{Backlog, Held};
+
 /// The number of events queued for one connection. A client that falls behind further is disconnected, and fetches the
 /// rest when it reconnects.
 const QUEUE: usize = 4096;
@@ -38,11 +40,14 @@ const TIMING: Timing = Timing {
 /// How long a call is retried. Programs that send alerts wait little longer.
 const CALL: Duration = Duration::from_secs(9);
 
+/// Where the events of one session go.
+type Queue = (Sender<(Event, Option<Held>)>, Arc<Backlog>);
+
 /// Opens sessions. Clones share everything.
 #[derive(Clone, Debug)]
 pub struct People {
     client: Handle,
-    present: Arc<Mutex<HashMap<SessionId, Sender<Event>>>>,
+    present: Arc<Mutex<HashMap<SessionId, Queue>>>,
     connected: Gauge,
 }
 
@@ -50,7 +55,8 @@ pub struct People {
 #[derive(Debug)]
 pub struct Person {
     session: SessionId,
-    events: Receiver<Event>,
+    events: Receiver<(Event, Option<Held>)>,
+    pub(crate) backlog: Arc<Backlog>,
     people: People,
 }
 
@@ -81,9 +87,10 @@ impl People {
         // Locked before the session is opened, so that its first events find it.
         let mut present = lock(&self.present);
         let session = self.client.open(options);
-        present.insert(session, sender);
+        let backlog = Arc::default();
+        present.insert(session, (sender, Arc::clone(&backlog)));
         self.connected.inc();
-        Person { session, events, people: self.clone() }
+        Person { session, events, backlog, people: self.clone() }
     }
 
     /// Sends a request with its own credentials, without a login. It is retried through an election, and takes effect once.
@@ -113,6 +120,11 @@ impl Person {
 
     /// Waits for the next event. Returns `None` if the connection was too slow and its queue overflowed.
     pub async fn next(&mut self) -> Option<Event> {
+        self.next_held().await.map(|(event, _)| event)
+    }
+
+    /// The same, with the event's part of the backlog.
+    pub(crate) async fn next_held(&mut self) -> Option<(Event, Option<Held>)> {
         self.events.recv().await
     }
 
@@ -137,12 +149,15 @@ impl Drop for Person {
 }
 
 /// Forwards each event to its session's connection.
-fn distribute(events: &Events, present: &Mutex<HashMap<SessionId, Sender<Event>>>, too_slow: &Counter) {
+fn distribute(events: &Events, present: &Mutex<HashMap<SessionId, Queue>>, too_slow: &Counter) {
     while let Some(first) = events.next() {
         let mut present = lock(present);
         let more = std::iter::from_fn(|| events.next_now().ok()).take(QUEUE);
         for (session, event) in std::iter::once(first).chain(more) {
-            let is_full = present.get(&session).is_some_and(|person| person.try_send(event).is_err());
+            let is_full = present.get(&session).is_some_and(|(queue, backlog)| {
+                let held = backlog.hold(&event);
+                queue.try_send((event, held)).is_err()
+            });
             if is_full && present.remove(&session).is_some() {
                 too_slow.inc();
             }

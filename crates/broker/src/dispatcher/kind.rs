@@ -10,7 +10,7 @@ pub(crate) enum Kind {
     /// A write that may be longer than others, because it carries a chunk of a file.
     Chunk,
     /// A read for the coordinator. It is about read markers or presence, or about the state of files: a browser that asks for a
-    /// picture cannot say what it has seen.
+    /// picture cannot say what it has seen. Nor can a hook, whose token `features` checks.
     Live,
     /// A read whose answer carries a chunk of a file.
     Download,
@@ -23,7 +23,7 @@ impl Kind {
         match service_of(payload) {
             Ok(Service::CHUNK | Service::RESTORE) => Self::Chunk,
             Ok(Service::DOWNLOAD) => Self::Download,
-            Ok(Service::FILE | Service::STORAGE) => Self::Live,
+            Ok(Service::FILE | Service::STORAGE | Service::FEATURES) => Self::Live,
             Ok(service) if service.is_write() => Self::Write,
             Ok(service) if service.is_live() => Self::Live,
             Err(bad) if Failure::from(&bad).reason == Reason::UnknownService => Self::Write,

@@ -1,4 +1,4 @@
-//! The memory of all requests in progress: their heads, bodies and unsent answers, and the unfinished messages of pages.
+//! The memory of all requests in progress: their heads, bodies and unsent answers, and the same of pages' messages.
 //!
 //! Nobody waits for memory, because then slow senders could lock everybody out. Instead the address that holds the most loses its oldest
 //! lease. An ordinary request ends within milliseconds, so it is rarely the oldest, even at the address of a flood.

@@ -24,6 +24,7 @@ use serde_json::{Value, json};
 use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{interval, timeout};
 
+use super::budget::Lease;
 use super::compatibility::{Filtered, Understands};
 use super::cookie::{Cookies, Proof};
 use super::guard::Visitor;
@@ -110,16 +111,17 @@ pub(super) async fn open(
     let upgrade = upgrade.read_buffer_size(BUFFER).write_buffer_size(0);
     upgrade.max_frame_size(REQUEST).max_message_size(REQUEST).on_upgrade(async move |mut socket| {
         let _place = place;
-        let lease = web.admission.budget.lease(visitor.home);
-        meter.start(lease.clone());
+        let [requests, answers] = [(); 2].map(|()| web.admission.budget.lease(visitor.home));
+        meter.start(requests.clone());
         let serve = async {
-            let end = converse(&mut socket, web, proof, &meter).await;
+            let end = converse(&mut socket, web, proof, &meter, answers.clone()).await;
             close(&mut socket, end).await
         };
         tokio::select! {
             // If the page has gone, nothing is left to do.
             _gone = serve => {}
-            () = lease.revoked() => {}
+            () = requests.revoked() => {}
+            () = answers.revoked() => {}
         }
     })
 }
@@ -139,7 +141,7 @@ async fn close(socket: &mut WebSocket, end: End) -> Result<(), axum::Error> {
     Ok(())
 }
 
-async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Meter) -> End {
+async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Meter, answers: Lease) -> End {
     let (positions, mut relay) = match timeout(FIRST_WORD, socket.recv()).await {
         Ok(Some(Ok(Message::Text(text)))) => {
             match Bounds::REQUEST.parse(text.as_bytes()).and_then(Resume::deserialize) {
@@ -155,6 +157,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
         return Some((code::NO_SESSION, "log in again"));
     }
     let mut person = web.people.join(true);
+    person.backlog.watch(move |bytes| answers.set(bytes));
     let login = RequestId::random();
     person.ask(login.clone(), proof.ask(positions));
     // Created once per connection, not once per message.
@@ -164,8 +167,9 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
     let mut is_in = false;
     let mut unsaid = Unsaid::default();
     loop {
+        let mut held = None;
         let next = tokio::select! {
-            event = person.next() => match event {
+            event = person.next_held() => match event.map(|(event, bytes)| { held = bytes; event }) {
                 Some(Event::Progress(positions)) => match unsaid.take(positions) {
                     Some(first) => relay.text(&Event::Progress(first)),
                     None => continue,
@@ -234,6 +238,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
             _ = &mut stopping => return Some((code::GOING_AWAY, "come back")),
         };
         unsaid.silence = 0;
+        held.iter_mut().for_each(|held| held.add(next.len()));
         if socket.send(Message::Text(next)).await.is_err() {
             return None;
         }

@@ -49,7 +49,7 @@ fn wait_until_open_at_most(most: usize, streams: &[TcpStream]) {
 
 /// Checks that a flood loses its memory, and an open page does not.
 #[track_caller]
-fn assert_gives_way(flood: impl FnOnce(&Gateway) -> Vec<TcpStream>) {
+fn assert_gives_way<T>(flood: impl FnOnce(&Gateway) -> Vec<T>) {
     let (cluster, http_port) = (small_cluster(), free_port());
     let gateway = Gateway::start(&cluster, "gateway", &[LIMIT, &format!("--http={}", local(http_port))]);
     let mut page = gateway.open(&gateway.register("ana"), &Value::Null);
@@ -60,7 +60,7 @@ fn assert_gives_way(flood: impl FnOnce(&Gateway) -> Vec<TcpStream>) {
         metric(http_port, "papo_gateway_turned_away_total").filter(|count| *count > 0.0)
     });
     page.say(&json!({ "service": "users" }));
-    assert_eq!(page.event("users")["users"], json!(["ana"]));
+    assert_eq!(page.event("users")["users"][0], "ana");
 }
 
 #[test]
@@ -132,6 +132,26 @@ fn unfinished_websocket_messages_give_way() {
         stream
     };
     assert_gives_way(|gateway| (0..100).map(|_| open(gateway)).collect());
+}
+
+#[test]
+fn unread_answers_of_pages_give_way() {
+    assert_gives_way(|gateway| {
+        let cookie = gateway.register("bia");
+        let session = gateway.session("bia");
+        gateway.call(&session, "channel", &json!({ "channel": "geral" })).ok();
+        for _ in 0..60 {
+            gateway.call(&session, "publish", &json!({ "channel": "geral", "message": "m".repeat(8000) })).ok();
+        }
+        // One page counts for a quarter of the budget at most.
+        let open = |_| {
+            let mut page = gateway.open(&cookie, &Value::Null);
+            page.event("caught_up");
+            (0..20).for_each(|_| page.say(&json!({ "service": "messages", "channel": "geral", "limit": 60 })));
+            page
+        };
+        (0..5).map(open).collect::<Vec<_>>()
+    });
 }
 
 #[test]
