@@ -69,6 +69,8 @@ impl ChatState {
             // A restore has reserved the name.
             _ if context.is_restored => {}
             _ if self.accounts.has(user) || self.users.is_listed(user) => return Err(Refusal::UserExists),
+            // Nothing would tell its messages from those of the hooks that had the name.
+            _ if bot != Bot::Hook && self.is_hook(user) => return Err(Refusal::UserExists),
             _ => {}
         }
         self.accounts.set_state(user, AccountState::Passwordless, context.index);
@@ -93,15 +95,14 @@ impl ChatState {
         }
     }
 
-    /// Gives such a name to the person who registers it. Returns whether it was one.
-    pub(super) fn take_name_of_hooks(&mut self, user: Index) -> bool {
-        let is_free = self.is_former_hook(user);
-        if is_free {
+    /// Gives such a name to the person who registers it.
+    pub(super) fn take_name_of_hooks(&mut self, user: Index) {
+        if self.is_former_hook(user) {
             self.bots.remove(&user);
+            self.named_by_hooks.insert(user);
             // Clients of the old system know only the public topic of a name.
             self.private_topics.make_public(ConversationId::User(user));
         }
-        is_free
     }
 }
 

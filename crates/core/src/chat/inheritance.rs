@@ -38,9 +38,11 @@ impl ChatState {
             && (owner == OPERATOR || self.is_active_person(owner) || self.accounts.has_admin())
     }
 
-    /// The member with the oldest active account. A bot inherits only if no person can.
+    /// The active member whose name came first. Bots, and imported people who have never logged in, inherit only if nobody else can.
     fn heir(&self, channel: Index) -> Option<Index> {
-        let person = self.members(channel).find(|member| self.is_active_person(*member));
+        let person = self
+            .members(channel)
+            .find(|member| self.is_active_person(*member) && !self.unclaimed.contains(member));
         person.or_else(|| self.members(channel).find(|member| self.is_active(*member)))
     }
 

@@ -54,6 +54,8 @@ pub struct ChatState {
     /// The users who were imported from another system, and have not logged in here yet.
     pub(super) unclaimed: BTreeSet<Index>,
     pub(super) bots: BTreeMap<Index, Bot>,
+    /// The people who have registered the name of former hooks.
+    pub(super) named_by_hooks: BTreeSet<Index>,
     pub(super) tokens: Tokens,
     /// The account of each identity at a provider of single sign-on.
     pub(super) identities: BTreeMap<String, Index>,
@@ -134,6 +136,7 @@ impl ChatState {
             accounts: Accounts::default(),
             unclaimed: BTreeSet::new(),
             bots: BTreeMap::new(),
+            named_by_hooks: BTreeSet::new(),
             tokens: Tokens::default(),
             identities: BTreeMap::new(),
             profiles: Profiles::default(),

@@ -80,7 +80,7 @@ export class Client extends EventTarget {
     this.directory = new Directory(chat);
     /** @type {Preview} */
     this.preview = new Preview(this);
-    const ask = (/** @type {object} */ keys) => connection.ask('messages', keys).finally(() => this.changed());
+    const ask = (/** @type {object} */ keys) => connection.ask('messages', { ...keys, all_events: true }).finally(() => this.changed());
     this.store = new Store({
       user, saved: conversations, ask, recount: () => this.markers.refresh(), left: (channel) => this.endings.explain(channel),
       outlived: (conversation) => this.endings.succeed(conversation), nameOf: (name) => this.people.label(name),

@@ -12,7 +12,7 @@ mod uploads;
 use std::collections::BTreeMap;
 
 use papo_core::chat::operation::{Ban, DeleteAccount, Field, Leave};
-use papo_core::chat::{Operation, Refusal, RestoreStep};
+use papo_core::chat::{Operation, Refusal, Reservation, RestoreStep};
 use papo_core::log::{Index, Name, NameKind, NameRef};
 use papo_service::Failure;
 use papo_wire::reply::Reason;
@@ -151,6 +151,10 @@ impl<'a> Restore<'a> {
         let (mut group, last) = (Vec::new(), self.sender.known.last);
         for mut waiting in unresolved {
             let place = waiting.place;
+            // The end of its hooks has freed the name again.
+            if let Some(id) = self.survey.takeovers.get(&waiting.original.index) {
+                reserve(chat, &self.survey.parties[id], Reservation::Locked)?;
+            }
             self.deleted.name_in(&mut waiting.import.operation, &self.survey, chat)?;
             if self.survey.resolve_references(&mut waiting.import.operation)? {
                 group.push(waiting);
@@ -198,14 +202,7 @@ impl<'a> Restore<'a> {
     fn reserve_names(&self, chat: &mut impl Chat) -> Result<(), Failure> {
         for (&(kind, _), party) in self.survey.parties.iter().filter(|(_, party)| party.is_pending) {
             if kind == NameKind::User {
-                let body = Body::Restore(RestoreStep::Reserve(party.reservation()));
-                // A remembered answer would hide that somebody has registered the name since.
-                let request_id = Some(uuid::Uuid::new_v4().to_string());
-                require(
-                    chat,
-                    party,
-                    Request { author: Some(party.name.clone()), request_id, ..Request::new(body) },
-                )?;
+                reserve(chat, party, party.reservation())?;
             }
             let known = &self.sender.known;
             let exists = kind == NameKind::Channel && known.channels.contains_key(&party.name.key);
@@ -333,6 +330,13 @@ fn request(import: &Import, id: Id, original: &Original) -> Request {
     let Import { author, operation, time, clock } = import.clone();
     let body = Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated, is_tracked });
     Request { author, request_id: Some(id.to_string()), ..Request::new(body) }
+}
+
+fn reserve(chat: &mut impl Chat, party: &Party, reservation: Reservation) -> Result<(), Failure> {
+    let body = Body::Restore(RestoreStep::Reserve(reservation));
+    // A remembered answer would hide that somebody has registered the name since.
+    let request_id = Some(uuid::Uuid::new_v4().to_string());
+    require(chat, party, Request { author: Some(party.name.clone()), request_id, ..Request::new(body) })
 }
 
 /// Sends a request about a user or a channel, without which the restore cannot go on.

@@ -141,13 +141,16 @@ fn unread_answers_of_pages_give_way() {
         let session = gateway.session("bia");
         gateway.call(&session, "channel", &json!({ "channel": "geral" })).ok();
         for _ in 0..60 {
-            gateway.call(&session, "publish", &json!({ "channel": "geral", "message": "m".repeat(8000) })).ok();
+            gateway
+                .call(&session, "publish", &json!({ "channel": "geral", "message": "m".repeat(8000) }))
+                .ok();
         }
         // One page counts for a quarter of the budget at most.
         let open = |_| {
             let mut page = gateway.open(&cookie, &Value::Null);
             page.event("caught_up");
-            (0..20).for_each(|_| page.say(&json!({ "service": "messages", "channel": "geral", "limit": 60 })));
+            (0..20)
+                .for_each(|_| page.say(&json!({ "service": "messages", "channel": "geral", "limit": 60 })));
             page
         };
         (0..5).map(open).collect::<Vec<_>>()

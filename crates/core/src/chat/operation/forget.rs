@@ -44,7 +44,8 @@ impl OperationHandler for DeleteAccount {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         let user = self.deleted_user(context);
         // The entry that made a bot has its name in a field. One that adopted an older name may have made a channel.
-        let of_bot = (chat.is_bot(user) && chat.channels.is_deleted(user)).then_some(ErasableData::ChannelName(user));
+        let was_bot = chat.is_bot(user) || chat.named_by_hooks.contains(&user);
+        let of_bot = (was_bot && chat.channels.is_deleted(user)).then_some(ErasableData::ChannelName(user));
         [ErasableData::Name(user)].into_iter().chain(of_bot).chain(chat.accounts.password_data_to_erase(user)).collect()
     }
 
@@ -73,6 +74,7 @@ impl OperationHandler for DeleteAccount {
         chat.revoke_invitation_links(|_, link| link.author == user);
         chat.revoke_tokens(|token| token.gives_access_to(user));
         chat.bots.remove(&user);
+        chat.named_by_hooks.remove(&user);
         chat.unclaimed.remove(&user);
         chat.identities.retain(|_, of| *of != user);
         chat.preferences.remove(&user);

@@ -59,9 +59,8 @@ impl OperationHandler for Login {
             return Err(Refusal::InvitationUsed);
         }
         let was_removed = chat.is_removed(context.author);
-        // The end of its hooks has undone the reservation of the name.
-        let must_lock = chat.take_name_of_hooks(context.author) && context.is_restored;
-        if !context.is_imported || self.hash.is_some() || must_lock {
+        chat.take_name_of_hooks(context.author);
+        if !context.is_imported || self.hash.is_some() {
             chat.accounts.set_password(context, self.hash.as_ref());
         }
         if self.grant.is_some_and(|grant| grant.is_admin) {

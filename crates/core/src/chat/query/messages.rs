@@ -38,6 +38,9 @@ pub struct Messages {
     /// The messages around the one with this link, in its conversation or thread. It replaces all keys above.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
+    /// Whether the page ends where it has no room for more events, instead of leaving them out. It may then have no message.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub all_events: bool,
     /// The most messages to return.
     #[serde(default)]
     pub limit: Limit,
@@ -62,10 +65,13 @@ pub struct MessagePage {
     pub root: Option<PresentMessage>,
     /// What else happened in the stretch that the page covers.
     pub events: Vec<ChannelEvent>,
-    /// Whether there are older messages or events. Ask for them `before` the lowest index of the page, which is that of a
-    /// message unless it has only events.
+    /// Whether some of that is left out, because there are over 500 events. Ask with `all_events` to get it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub events_omitted: bool,
+    /// Whether there are older messages, or with `all_events` older events. Ask for them `before` the first message, or the
+    /// first event of a page without messages.
     pub older: bool,
-    /// The same for newer ones, with `after` and the highest index.
+    /// The same for newer ones, with `after` and the last message or event.
     pub newer: bool,
     /// `newer` if the page was read forwards, otherwise `older`.
     pub more: bool,
@@ -164,7 +170,7 @@ impl QueryHandler for Messages {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let (user, query) = (asker.user()?, self.clone());
+        let (user, query, all_events) = (asker.user()?, self.clone(), self.all_events);
         let conversation = match self.link {
             Some(_) => None,
             None => Some(asker.conversation(self.channel.as_ref(), self.with.as_ref())?),
@@ -174,7 +180,7 @@ impl QueryHandler for Messages {
             move |found, chat, find_mentions| {
                 // A link may lead anywhere.
                 let found = found.filter(|found| chat.may_open(user, found.conversation));
-                let page = show::page(chat, user, found.ok_or(Refusal::NoSuchMessage)?, find_mentions);
+                let page = show::page(chat, user, found.ok_or(Refusal::NoSuchMessage)?, all_events, find_mentions);
                 Ok(QueryReply::Messages(Box::new(page)))
             },
         ))

@@ -224,6 +224,14 @@ fn an_edit_for_a_deleted_account_is_published_only_on_the_secret_inbox_of_its_au
 }
 
 #[test]
+fn a_private_message_of_somebody_who_never_registered_can_be_deleted() {
+    let mut chat = team();
+    let target = tell(&mut chat, "visitante", "ana", "propaganda");
+    chat.must("ana", "delete", json!({"target": target}));
+    assert!(!is_stored(&chat, "propaganda"));
+}
+
+#[test]
 fn the_members_of_a_group_delete_the_messages_of_those_who_are_gone() {
     let mut chat = administered(team());
     chat.must("ana", "group", json!({"users": ["bia", "caio", "dora"]}));
@@ -282,6 +290,7 @@ fn the_name_of_a_hook_is_free_once_its_last_hook_has_ended() {
     make_hook(&mut replaced, "geral");
     say(&mut replaced, "maria", "geral", "outro alerta");
     assert_eq!(replaced.tries("maria", "login", json!({})), Err(Refusal::UserExists));
+    assert_eq!(chat.tries("bia", "bot", json!({"name": "maria"})), Err(Refusal::UserExists));
     chat.clone().must("maria", "sso_login", json!({"identity": "dela"}));
 
     chat.must("maria", "login", json!({}));
@@ -297,6 +306,8 @@ fn the_name_of_a_hook_is_free_once_its_last_hook_has_ended() {
     let shown = page(&mut chat, json!({}));
     let authors: Vec<_> = list(&shown["messages"]).iter().map(|it| [&it["user"], &it["bot"]]).collect();
     assert_eq!(json!(authors), json!([["maria", true], ["maria", null]]));
+    forget(&mut chat, "maria");
+    assert!(!is_stored(&chat, "maria"));
 }
 
 #[test]

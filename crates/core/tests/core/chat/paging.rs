@@ -35,7 +35,7 @@ fn walk(chat: &mut MemoryChat, direction: &str, limit: usize) -> (Vec<Index>, Ve
     let (mut messages, mut events) = (Vec::new(), Vec::new());
     let mut from = if direction == "after" { 0 } else { u64::MAX };
     loop {
-        let page = page(chat, json!({direction: from, "limit": limit}));
+        let page = page(chat, json!({direction: from, "limit": limit, "all_events": true}));
         assert!(page["messages"].to_string().len() <= PAGE_BYTES);
         let found = indices(&page["messages"]);
         assert!(found.is_sorted() && found.len() <= limit);
@@ -76,10 +76,15 @@ fn any_number_of_events_in_a_row_can_be_reached() {
             events.push(chat.must(user, service, json!({"channel": "geral", "subject": "tudo"})));
         }
         if run == 130 {
-            assert_eq!(indices(&page(&mut chat, json!({}))["events"]), events);
+            let whole = page(&mut chat, json!({}));
+            assert_eq!((indices(&whole["events"]), &whole["events_omitted"]), (events.clone(), &Value::Null));
         }
         messages.push(say(&mut chat, "ana", "geral", "oi"));
     }
+    // Clients of earlier releases could not go on from a page without messages.
+    let plain = page(&mut chat, json!({}));
+    assert_eq!((indices(&plain["messages"]), list(&plain["events"]).len()), (messages.clone(), 500));
+    assert_eq!((&plain["older"], &plain["events_omitted"]), (&json!(false), &json!(true)));
     for (direction, limit) in [("before", 1), ("before", 50), ("after", 1), ("after", 50)] {
         assert_eq!(
             walk(&mut chat, direction, limit),

@@ -72,6 +72,10 @@ pub(super) struct Survey {
     pub(super) last_traces: HashMap<Index, Vec<(PartyId, PartyId)>>,
     /// For each channel, the parties of its records that the chat lacks. They are pending unless the backup deletes it.
     pending_in: BTreeMap<PartyId, BTreeSet<PartyId>>,
+    /// The names of hooks that no person has registered so far.
+    hooks: HashSet<PartyId>,
+    /// The logins by which people took the names of ended hooks.
+    pub(super) takeovers: HashMap<Index, PartyId>,
     pub(super) names: Names,
 }
 
@@ -179,10 +183,16 @@ impl Survey {
             name.known_at.extend(here);
         }
         if let (Operation::CreateHook(_), [_, name]) = (&saved.old.operation, &named[..]) {
+            self.hooks.insert(*name);
             // The hook introduces the name.
             let name = self.party(*name);
             (name.is_listed, name.has_password) = (true, true);
             name.known_at.extend(here);
+        }
+        if matches!(saved.old.operation, Operation::Login(_) | Operation::SingleSignOn(_))
+            && self.hooks.remove(&subject)
+        {
+            self.takeovers.insert(saved.index, subject);
         }
         let subject = self.party(subject);
         let gives_rights = match &saved.old.operation {

@@ -8,8 +8,8 @@ use crate::chat::views::{ALL, List, Order, Row, RowKind, Tables, present};
 use crate::chat::{ConversationId, Timeline};
 use crate::log::{Entry, Index};
 
-/// The most events on each side of a page's starting point. The side ends where there are more.
-const MAX_EVENTS: usize = 500;
+/// The most events on each side of a page's starting point. One more is read, which shows that they do not all fit.
+pub(super) const MAX_EVENTS: usize = 500;
 
 /// A message and what belongs to it, with ids instead of names.
 pub(in crate::chat::query) struct Stored {
@@ -137,13 +137,9 @@ impl Indices {
     fn cut(&mut self, count: usize) {
         let first_omitted = self.messages().nth(count);
         if let Some(position) = first_omitted {
-            self.end_at(if count == 0 { 0 } else { position });
+            self.items.truncate(if count == 0 { 0 } else { position });
+            self.more = true;
         }
-    }
-
-    fn end_at(&mut self, position: usize) {
-        self.items.truncate(position);
-        self.more = true;
     }
 }
 
@@ -174,19 +170,15 @@ impl Finder<'_> {
                     found.items.push((row.index, true));
                     messages += 1;
                 }
-                RowKind::Event if count > 0 => found.items.push((row.index, false)),
+                RowKind::Event if count > 0 && found.items.len() - messages <= MAX_EVENTS => found.items.push((row.index, false)),
                 _ => {}
             }
-            !found.more && found.items.len() - messages <= MAX_EVENTS
+            !found.more
         });
         if let List::Timeline(Timeline::Channel(channel)) = list
             && count > 0
         {
             self.add_arrivals(channel, range, order, &mut found);
-        }
-        let events = found.items.iter().enumerate().filter(|(_, (_, is_message))| !is_message);
-        if let Some(position) = events.map(|(position, _)| position).nth(MAX_EVENTS) {
-            found.end_at(position);
         }
         found
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::find::{Found, Item, Side, Stored};
+use super::find::{Found, Item, MAX_EVENTS, Side, Stored};
 use super::{ChannelEvent, MessagePage, PresentMessage};
 use crate::chat::operation::{Field, Operation};
 use crate::chat::query::PAGE_BYTES;
@@ -13,46 +13,80 @@ use crate::log::{Entry, Index, NameKind};
 /// Upper bound for the keys, numbers and times of one message, in bytes.
 const OVERHEAD: usize = 384;
 
-pub(super) fn page(chat: &ChatState, user: Index, found: Found, find_mentions: &dyn Fn(&mut Record)) -> MessagePage {
+pub(super) fn page(chat: &ChatState, user: Index, found: Found, all_events: bool, find_mentions: &dyn Fn(&mut Record)) -> MessagePage {
     let Found { conversation, older, newer, is_forwards, root, linked } = found;
     let show = |stored: &Stored| message(chat, stored, find_mentions);
     let sides = usize::from(!older.items.is_empty()) + usize::from(!newer.items.is_empty());
-    let side = |Side { items, mut more }: Side| {
-        let (mut messages, mut events, mut bytes, mut nearer_events) = (Vec::new(), Vec::new(), 0, None);
-        for item in &items {
-            let (message, event) = match item {
-                Item::Message(stored) => (show(stored), None),
-                Item::Event(entry) => (None, event(chat, entry)),
-            };
-            let is_first = bytes == 0;
-            bytes += message.as_ref().map_or(0, size) + event.as_ref().map_or(0, event_size);
-            if bytes > PAGE_BYTES / sides && !is_first {
-                more = true;
-                break;
-            }
-            nearer_events = message.is_some().then_some(events.len()).or(nearer_events);
-            messages.extend(message);
-            events.extend(event);
-        }
-        // Events beyond the last message of a side belong to the next page.
-        events.truncate(nearer_events.filter(|_| more).unwrap_or(usize::MAX));
-        (messages, events, more)
-    };
-    let (older_messages, older_events, older) = side(older);
-    let (newer_messages, newer_events, newer) = side(newer);
+    let [older, newer] = [older, newer].map(|side| Shown::of(chat, &side, PAGE_BYTES / sides.max(1), all_events, &show));
     let (channel, with) = chat.conversation_keys(conversation);
     MessagePage {
         channel,
         title: chat.conversation_title(conversation),
         with,
-        messages: older_messages.into_iter().rev().chain(newer_messages).collect(),
+        messages: older.messages.into_iter().rev().chain(newer.messages).collect(),
         root: root.as_ref().and_then(show),
-        events: older_events.into_iter().rev().chain(newer_events).collect(),
-        older,
-        newer,
-        more: if is_forwards { newer } else { older },
+        events: older.events.into_iter().rev().chain(newer.events).collect(),
+        events_omitted: older.omits_events || newer.omits_events,
+        older: older.more,
+        newer: newer.more,
+        more: if is_forwards { newer.more } else { older.more },
         found: linked,
         may: chat.rights(user, conversation),
+    }
+}
+
+/// What fits of one side of a page, the nearest first.
+#[derive(Default)]
+struct Shown {
+    messages: Vec<PresentMessage>,
+    events: Vec<ChannelEvent>,
+    more: bool,
+    omits_events: bool,
+}
+
+impl Shown {
+    /// Messages may take `budget` bytes, and events half as many besides.
+    fn of(
+        chat: &ChatState,
+        side: &Side,
+        budget: usize,
+        all_events: bool,
+        show: &dyn Fn(&Stored) -> Option<PresentMessage>,
+    ) -> Self {
+        let mut shown = Self { more: side.more, ..Self::default() };
+        let (mut message_bytes, mut event_bytes, mut at_last_message) = (0, 0, None);
+        for item in &side.items {
+            match item {
+                Item::Message(stored) => {
+                    let Some(message) = show(stored) else { continue };
+                    message_bytes += size(&message);
+                    if message_bytes > budget && !shown.messages.is_empty() {
+                        shown.more = true;
+                        break;
+                    }
+                    shown.messages.push(message);
+                    at_last_message = Some((shown.events.len(), shown.omits_events));
+                }
+                Item::Event(entry) => {
+                    let Some(event) = event(chat, entry) else { continue };
+                    event_bytes += event_size(&event);
+                    if shown.events.len() < MAX_EVENTS && event_bytes <= budget / 2 {
+                        shown.events.push(event);
+                    } else if all_events {
+                        shown.more = true;
+                        break;
+                    } else {
+                        shown.omits_events = true;
+                    }
+                }
+            }
+        }
+        // Events beyond the last message belong to the next page.
+        if let Some((events, omits_events)) = at_last_message.filter(|_| shown.more) {
+            shown.events.truncate(events);
+            shown.omits_events = omits_events;
+        }
+        shown
     }
 }
 

@@ -69,7 +69,18 @@ fn a_person_keeps_the_name_of_a_former_hook() {
     original.must("eva", "login", json!({}));
     original.must("ana", "message", json!({"dst": "eva", "message": "segredo"}));
     assert_restored(&mut original);
-    let mut restored = MemoryChat::new();
-    import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
-    assert!(restored.tries("eva", "login", json!({})).is_err(), "a stranger gets her private message");
+
+    // A stranger tries the name wherever the restore is interrupted, and after its end.
+    let (backup, mut completed) = (stream(exported(&mut original)), 0);
+    for answers_left in 1..40 {
+        let mut restored = MemoryChat::new();
+        restored.answers_left = answers_left;
+        completed += usize::from(import(&mut restored, &backup).is_ok());
+        restored.forget_requests();
+        if restored.tries("eva", "login", json!({"hash": "$argon2id$x"})).is_ok() {
+            import(&mut restored, &backup).expect_err("her private message must not go to a stranger");
+            assert!(!restored.has_private_data("eva"));
+        }
+    }
+    assert!(completed > 0);
 }
