@@ -9,7 +9,7 @@ mod ports;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use papo_transport::{ZmqContext, ZmqNet};
+use papo_transport::{Frames, ZmqContext, ZmqNet};
 
 pub use self::chat::FakeChat;
 use self::front::{FakeService, Front};
@@ -78,15 +78,18 @@ impl Fake {
     /// Publishes a message from another user.
     pub fn say(&self, from: &str, channel: &str, text: &str) {
         let mut chat = self.chat();
-        let frames = chat.publish(from, channel, text);
+        self.send(&chat.publish(from, channel, text));
+    }
+
+    /// Sends a publication, which is lost for a client whose subscription has not arrived yet.
+    pub fn send(&self, frames: &Frames) {
         self.lock_proxies().iter().for_each(|proxy| proxy.send(frames.clone()));
     }
 
     /// Publishes a private message from another user.
     pub fn whisper(&self, from: &str, to: &str, text: &str) {
         let mut chat = self.chat();
-        let frames = chat.message(from, to, text);
-        self.lock_proxies().iter().for_each(|proxy| proxy.send(frames.clone()));
+        self.send(&chat.message(from, to, text));
     }
 
     fn broker(&self, address: SocketAddr) -> Front {

@@ -52,13 +52,22 @@ fn messages_that_wait_for_the_next_prompt_are_printed_before_the_end() {
     let harness = Harness::new();
     let mut terminal = start_with_signals(&harness, &["--user", "ana", "--channel", "geral"]);
     terminal.see("ana@#geral> ");
+    // A client that is still catching up would hold the next message back.
+    harness.fake.say("bia", "geral", "antes");
+    terminal.see("antes");
+    terminal.see("ana@#geral> ");
     harness.fake.silence_broker(0, true);
     terminal.type_in("/canais\r");
     // The line has ended.
     terminal.see("canais");
     terminal.see("\n");
-    harness.fake.say("bia", "geral", "no meio");
-    until("the note of it", || harness.has_noted("ana", "geral", harness.fake.chat().records()[0].index));
+    let publication = harness.fake.chat().publish("bia", "geral", "no meio");
+    let index = harness.fake.chat().records()[1].index;
+    until("the note of it", || {
+        // Without a broker, the client cannot fetch a publication that was lost.
+        harness.fake.send(&publication);
+        harness.has_noted("ana", "geral", index)
+    });
     terminal.type_in("\x03");
     terminal.see("no meio");
 }
