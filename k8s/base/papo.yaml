@@ -1650,6 +1650,8 @@ spec:
               value: '[::]:8080'
             - name: PAPO_HTTP
               value: '[::]:9100'
+            - name: MIMALLOC_ALLOW_THP
+              value: "0"
             - name: PAPO_KEYS
               value: /keys/gateways.yaml
           ports:

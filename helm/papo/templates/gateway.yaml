@@ -17,6 +17,8 @@ env:
   {{- include "papo.clientEnv" . | nindent 2 }}
   - { name: PAPO_LISTEN, value: "[::]:8080" }
   - { name: PAPO_HTTP, value: "[::]:9100" }
+  # Huge pages take 16 MiB more, which a gateway needs in a flood.
+  - { name: MIMALLOC_ALLOW_THP, value: "0" }
   {{- if include "papo.gateway.isBehindProxy" . }}
   - { name: PAPO_BEHIND_PROXY, value: "true" }
   {{- end }}

@@ -15,6 +15,8 @@ pub(crate) struct Admission {
     /// The most connections of all kinds.
     pub(super) connections: usize,
     pub(super) budget: Arc<Budget>,
+    /// For the tables of HTTP/2 connections.
+    pub(super) tables: Arc<Budget>,
     places: Arc<Semaphore>,
     turned_away: Counter,
 }
@@ -27,6 +29,8 @@ impl Admission {
         Self {
             connections,
             budget: Arc::new(Budget::new(capacity.request_bytes(), turned_away.clone())),
+            // Closing an idle connection turns nobody away, so it is not counted.
+            tables: Arc::new(Budget::new(capacity.request_bytes(), Counter::default())),
             places: Arc::new(Semaphore::new(pages)),
             turned_away,
         }

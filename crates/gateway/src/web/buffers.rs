@@ -10,7 +10,7 @@ const BUFFER: usize = 32 * 1024;
 /// What a client may send ahead on an HTTP/2 stream: 5 MB/s at a round trip of 50 ms.
 const WINDOW: u32 = 256 * 1024;
 /// The requests at once on one HTTP/2 connection: the event streams of an account, and some more.
-const STREAMS: u32 = 128;
+pub(super) const STREAMS: u32 = 128;
 
 pub(super) fn limit(mut server: Server<SocketAddr>) -> Server<SocketAddr> {
     server.http_builder().http1().max_buf_size(BUFFER);

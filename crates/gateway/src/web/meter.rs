@@ -11,6 +11,7 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
 
 use super::budget::Lease;
+use super::http2::Tables;
 
 /// So much of a message is part of what every page may take.
 const FREE: usize = 8 * 1024;
@@ -24,6 +25,7 @@ const READ: usize = 15 * 1024;
 pub(super) struct Meter {
     lease: OnceLock<Lease>,
     bytes: AtomicUsize,
+    pub(super) tables: Arc<Tables>,
 }
 
 impl Meter {

@@ -14,6 +14,7 @@ mod files;
 mod forwarded;
 mod guard;
 mod hooks;
+mod http2;
 mod language;
 mod limits;
 mod links;

@@ -145,15 +145,18 @@ fn unread_answers_of_pages_give_way() {
                 .call(&session, "publish", &json!({ "channel": "geral", "message": "m".repeat(8000) }))
                 .ok();
         }
-        // One page counts for a quarter of the budget at most.
+        // Each is left with an answer that its socket cannot take.
         let open = |_| {
             let mut page = gateway.open(&cookie, &Value::Null);
             page.event("caught_up");
-            (0..20)
-                .for_each(|_| page.say(&json!({ "service": "messages", "channel": "geral", "limit": 60 })));
+            for _ in 0..2 {
+                page.say(&json!({ "service": "messages", "channel": "geral", "limit": 60 }));
+                // This waits behind it, so that a slow machine is not buried under retries.
+                gateway.call(&session, "messages", &json!({ "channel": "geral", "limit": 1 }));
+            }
             page
         };
-        (0..5).map(open).collect::<Vec<_>>()
+        (0..20).map(open).collect::<Vec<_>>()
     });
 }
 
@@ -165,6 +168,32 @@ fn unread_http2_answers_give_way() {
         requests.extend([&b"\0\0\x0c\x01\x05\0\0\0"[..], &[stream], b"\x82\x86\x04\x08/version"].concat());
     }
     assert_gives_way(|gateway| stall(gateway.port(), 40, &requests));
+}
+
+#[test]
+fn idle_http2_connections_give_way_after_many_requests() {
+    let (_cluster, gateway, ana, _) = start();
+    let mut requests = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0".to_vec();
+    for stream in (1..240).step_by(2) {
+        requests.extend([&b"\0\0\x0c\x01\x05\0\0\0"[..], &[stream], b"\x82\x86\x04\x08/version"].concat());
+    }
+    // One after the other, so that the requests themselves fit.
+    let served = |_| {
+        let mut stream = stall(gateway.port(), 1, &requests).remove(0);
+        let mut head = [0; 9];
+        while head[4] & 1 == 0 || head[8] != 239 {
+            stream.read_exact(&mut head).expect("the newest connection is served");
+            stream
+                .read_exact(&mut vec![0; usize::from(u16::from_be_bytes([head[1], head[2]]))])
+                .expect("a whole frame");
+        }
+        stream
+    };
+    let connections: Vec<_> = (0..70).map(served).collect();
+    // Unanswered pings close them too, but only after 40 s, and then the newest as well.
+    wait_until_open_at_most(62, &connections);
+    assert!(is_closed(&connections[0]) && !is_closed(&connections[69]));
+    gateway.call(&ana, "users", &json!({})).ok();
 }
 
 #[test]
