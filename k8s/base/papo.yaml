@@ -1255,6 +1255,8 @@ spec:
               value: '::'
             - name: PAPO_HTTP
               value: '[::]:9100'
+            - name: MIMALLOC_ALLOW_THP
+              value: "0"
             - name: PAPO_MODE
               value: strict
             - name: PAPO_GRACE
@@ -1929,6 +1931,8 @@ spec:
               value: '::'
             - name: PAPO_HTTP
               value: '[::]:9100'
+            - name: MIMALLOC_ALLOW_THP
+              value: "0"
             - name: PAPO_KEYS
               value: /keys/services.yaml
           ports:

@@ -5,6 +5,8 @@ credential: services
 env:
   - { name: PAPO_LISTEN, value: "::" }
   - { name: PAPO_HTTP, value: "[::]:9100" }
+  # With huge pages, a flood of unfinished requests takes 35 MiB more.
+  - { name: MIMALLOC_ALLOW_THP, value: "0" }
   - { name: PAPO_MODE, value: {{ .Values.keys.mode }} }
   - { name: PAPO_GRACE, value: {{ .Values.broker.graceSeconds }}s }
 ports:

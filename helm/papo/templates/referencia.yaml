@@ -5,6 +5,8 @@ credential: services
 env:
   - { name: PAPO_LISTEN, value: "::" }
   - { name: PAPO_HTTP, value: "[::]:9100" }
+  # Huge pages would take most of its memory, and leave too little for a flood of handshakes.
+  - { name: MIMALLOC_ALLOW_THP, value: "0" }
 ports:
   - { name: referencia, containerPort: 5560 }
   - { name: http, containerPort: 9100 }
