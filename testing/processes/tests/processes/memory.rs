@@ -190,10 +190,9 @@ fn idle_http2_connections_give_way_after_many_requests() {
         stream
     };
     let connections: Vec<_> = (0..70).map(served).collect();
-    // Unanswered pings close them too, but only after 40 s, and then the newest as well.
-    wait_until_open_at_most(62, &connections);
-    assert!(is_closed(&connections[0]) && !is_closed(&connections[69]));
     gateway.call(&ana, "users", &json!({})).ok();
+    // The first gave way ten connections ago. Waiting would prove nothing, because unanswered pings close them all in the end.
+    assert!(is_closed(&connections[0]) && !is_closed(&connections[69]));
 }
 
 #[test]

@@ -84,7 +84,10 @@ impl<'a> Author<'a> {
             _ if names::refer(self.name).is_ok_and(|name| !log.chat.has_account(&name)) => {
                 ("login", json!({"hash": "$argon2id$"}))
             }
-            0..3 => ("channel", json!({"channel": channel, "private": rng.u8(..4) > 0})),
+            // Under a name of its own, because the few common ones are soon taken.
+            0..3 => {
+                ("channel", json!({"channel": format!("sala {}", rng.u8(..)), "private": rng.u8(..4) > 0}))
+            }
             3..8 => ("invite", json!({"channel": joined, "user": user})),
             8 | 9 => ("publish", json!({"channel": joined, "message": text})),
             10 | 11 => ("message", json!({"dst": user, "message": text})),
