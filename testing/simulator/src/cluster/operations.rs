@@ -1,6 +1,7 @@
 //! Draws the operations that clients request.
 
 use papo_core::chat::{ChatState, ConversationName, Operation, Record};
+use papo_core::log::NameKind;
 use papo_wire::names;
 use serde_json::json;
 
@@ -77,26 +78,26 @@ impl<'a> Author<'a> {
         let mut pick = |names: &[&'a str]| names[rng.usize(..names.len())];
         let [user, other] = [(); 2].map(|()| pick(self.users));
         let channel = pick(self.channels);
-        let joined =
-            names::refer(self.name).map(|name| log.chat.joined(&name).map(|(_, it)| it).collect::<Vec<_>>());
-        let joined = rng.choice(joined.unwrap_or_default()).unwrap_or(channel);
+        let (chat, name) = (&log.chat, names::refer(self.name).expect("it is a name"));
+        let joined = rng.choice(chat.joined(&name).map(|(_, it)| it).collect::<Vec<_>>()).unwrap_or(channel);
+        let is_expelled = chat.id_of(NameKind::User, &name).is_some_and(|id| chat.is_removed(id));
         let (service, keys) = match rng.u8(..24) {
-            _ if names::refer(self.name).is_ok_and(|name| !log.chat.has_account(&name)) => {
-                ("login", json!({"hash": "$argon2id$"}))
-            }
+            _ if !chat.has_account(&name) => ("login", json!({"hash": "$argon2id$"})),
+            // Otherwise soon everybody would be expelled.
+            ..8 if is_expelled => ("forget", json!({"user": self.name})),
+            ..6 if chat.is_admin(&name) => ("remove", json!({"user": user})),
             // Under a name of its own, because the few common ones are soon taken.
-            0..3 => {
+            0..4 => {
                 ("channel", json!({"channel": format!("sala {}", rng.u8(..)), "private": rng.u8(..4) > 0}))
             }
-            3..8 => ("invite", json!({"channel": joined, "user": user})),
-            8 | 9 => ("publish", json!({"channel": joined, "message": text})),
-            10 | 11 => ("message", json!({"dst": user, "message": text})),
-            12 => ("group", json!({"users": [user, other]})),
-            13 => ("transfer", json!({"channel": joined, "user": user})),
-            14..17 => ("leave", json!({"channel": joined})),
-            17..20 => ("remove", json!({"user": user})),
-            20 | 21 => ("forget", json!({"user": self.name})),
-            _ => ("role", json!({"user": user, "admin": rng.u8(..3) > 0})),
+            4..12 => ("invite", json!({"channel": joined, "user": user})),
+            12 | 13 => ("publish", json!({"channel": joined, "message": text})),
+            14 | 15 => ("message", json!({"dst": user, "message": text})),
+            16 => ("group", json!({"users": [user, other]})),
+            17 => ("transfer", json!({"channel": joined, "user": user})),
+            18 | 19 => ("leave", json!({"channel": joined})),
+            20 => ("forget", json!({"user": self.name})),
+            _ => ("role", json!({"user": self.users[0], "admin": rng.u8(..6) > 0})),
         };
         let operation = Operation::read(service, keys).expect("its keys").expect("it is in the list");
         (if service == "role" { "" } else { self.name }, operation)
