@@ -79,7 +79,7 @@ impl ChatState {
         Ok(user)
     }
 
-    fn is_hook(&self, user: Index) -> bool {
+    pub(super) fn is_hook(&self, user: Index) -> bool {
         self.bots.get(&user) == Some(&Bot::Hook)
     }
 

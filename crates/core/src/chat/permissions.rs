@@ -9,7 +9,6 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::accounts::AccountState;
-use super::bots::Bot;
 use super::erasable_text::ErasableText;
 use super::operation::ApplyContext;
 use super::outcome::Refusal;
@@ -192,7 +191,7 @@ impl ChatState {
         if context.is_imported {
             return Ok(channel);
         }
-        if self.bots.get(&context.author) == Some(&Bot::Hook) {
+        if self.is_hook(context.author) {
             return self
                 .tokens
                 .has_hook(channel, context.author)
