@@ -23,13 +23,12 @@
 //!
 //! | module | what it decides |
 //! |---|---|
-//! | [`log`] | what an entry is; which entries are in memory, which can still be dropped, and what is written to disk |
-//! | [`voters`] | who the voters are at each position of the log |
-//! | [`clock`] | three kinds of time as three types: monotonic, wall and Lamport; Cristian's algorithm; the agreed time |
-//! | [`replica`] | how one servidor takes part: electing, appending, committing, catching up, transferring leadership |
+//! | [`clock`], [`voters`] | re-exported from [`papo_replica`], which replicates any state machine and knows nothing of the chat |
+//! | [`log`] | what an entry holds: names, erasable texts, operations |
 //! | [`chat`] | what committed entries mean: names, channels, messages, retries, sessions |
+//! | [`replica`] | how the chat is replicated: its state machine, what is published, snapshots |
 //!
-//! [`replica::Replica`] brings them together. Its module documentation explains how to drive it.
+//! [`replica::Replica`] brings them together. [`papo_replica::replica`] explains how to drive it.
 //!
 //! # Limitations
 //!
@@ -41,8 +40,8 @@
 //! state does not depend on the Unicode tables of a build.
 
 pub mod chat;
-pub mod clock;
 mod hash;
 pub mod log;
 pub mod replica;
-pub mod voters;
+
+pub use papo_replica::{clock, voters};

@@ -1,5 +1,6 @@
 use super::bots::OPERATOR;
 use super::dedup_table::RecordedOutcome;
+use super::digest;
 use super::fingerprint::{ContentHash, RequestKey};
 use super::operation::{ApplyContext, Field, Operation, Requester};
 use super::outcome::{Outcome, Refusal};
@@ -59,7 +60,7 @@ impl ChatState {
         let result = self.apply_unless_duplicate(entry);
         self.last_applied = entry.index;
         self.lamport = entry.lamport;
-        self.digest = self.digest.extend(entry, result.outcome, result.retry_of.is_some());
+        self.digest = digest::extend(self.digest, entry, result.outcome, result.retry_of.is_some());
         result
     }
 
@@ -111,10 +112,14 @@ impl ChatState {
 
     /// The hash of the request that an applied entry holds.
     pub fn content_hash_of(&self, entry: &Entry) -> ContentHash {
-        self.content_hash(&mut self.with_names(entry.payload.clone(), entry.index))
+        let mut payload = entry.payload.clone();
+        if let Some(operation) = payload.operation_mut() {
+            self.put_names(operation, entry.index);
+        }
+        self.content_hash(&mut payload)
     }
 
-    /// The hash of a request that holds [names](ChatState::with_names), as far as it is the same for all its attempts.
+    /// The hash of a request that holds [names](ChatState::put_names), as far as it is the same for all its attempts.
     pub(crate) fn content_hash(&self, content: &mut Payload) -> ContentHash {
         let mut is_renamed = false;
         for field in content.operation_mut().map(Operation::fields_mut).unwrap_or_default() {

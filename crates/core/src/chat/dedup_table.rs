@@ -7,7 +7,7 @@ use crate::clock::WallTime;
 use crate::log::Index;
 
 use super::fingerprint::RequestKey;
-use super::outcome::Outcome;
+use super::outcome::Refusal;
 use super::request_ring::{BLOCK, RequestBlock, RequestRing};
 
 /// How many full hours an id is remembered.
@@ -18,13 +18,7 @@ const HOUR: i64 = 3_600_000_000_000;
 pub const IMPORTS_REMEMBERED: usize = 64 * BLOCK;
 
 /// The remembered outcome of a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RecordedOutcome {
-    /// The entry that gave it its outcome.
-    pub index: Index,
-    /// The outcome.
-    pub outcome: Outcome,
-}
+pub type RecordedOutcome = papo_replica::RecordedOutcome<Refusal>;
 
 /// The requests of the last 24 hours of log time.
 ///

@@ -10,7 +10,7 @@ use crate::voters::{MAX_MEMBERS, ServerName, is_server_name};
 /// They begin with the founders of the cluster. From then on there is always at least one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DesiredMembers {
-    names: BTreeSet<ServerName>,
+    pub(crate) names: BTreeSet<ServerName>,
 }
 
 impl DesiredMembers {

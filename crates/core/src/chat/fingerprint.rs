@@ -54,7 +54,7 @@ impl RequestKey {
         Self::of_written(format_args!(":{user}"), id)
     }
 
-    pub(super) const fn bits(self) -> u128 {
+    pub(crate) const fn bits(self) -> u128 {
         self.0
     }
 

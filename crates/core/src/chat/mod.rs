@@ -22,7 +22,7 @@ mod apply;
 mod bots;
 mod dedup_table;
 mod desired_members;
-mod digest;
+pub(crate) mod digest;
 mod erasable_text;
 mod files;
 mod fingerprint;
@@ -65,7 +65,6 @@ pub use accounts::{Password, PasswordHash, SESSION_LIFETIME};
 pub use apply::ApplyResult;
 pub use dedup_table::{IMPORTS_REMEMBERED, RecordedOutcome};
 pub use desired_members::DesiredMembers;
-pub use digest::HistoryDigest;
 pub use files::{
     AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
     FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,
@@ -77,6 +76,7 @@ pub use name_resolver::NameResolver;
 pub use notification::{Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep, Route};
 pub use operation::Operation;
 pub use outcome::{Outcome, Refusal};
+pub use papo_replica::HistoryDigest;
 pub use permissions::ChannelInfo;
 pub use preferences::NotifyLevel;
 pub use record::{ConversationName, Delivery, Record, Timeline, ViewUpdate};

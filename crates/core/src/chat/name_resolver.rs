@@ -8,7 +8,7 @@ use crate::log::{Entry, Index, Name, NameKind, NameRef, Payload, Salt};
 ///
 /// Only the coordinator can do that, because a name may have been introduced by an entry that is not applied
 /// yet. Those names are kept here.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NameResolver {
     users: Names,
     channels: Names,

@@ -1,13 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 /// The result of applying an entry. A refusal is a result like any other: retries get it again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Outcome {
-    /// It took effect.
-    Done,
-    /// It is in the log, but changed nothing.
-    Refused(Refusal),
-}
+pub type Outcome = papo_replica::Outcome<Refusal>;
 
 /// Defines the refusals: each with its code in the digest, its word on the wire, and its sentence for people.
 macro_rules! refusals {
@@ -158,18 +152,16 @@ refusals! {
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";
 }
 
-impl Outcome {
-    /// The outcome as one byte. It is part of the state's digest.
-    pub(super) const fn code(self) -> u8 {
-        match self {
-            Self::Done => 0,
-            Self::Refused(refusal) => refusal.code(),
-        }
+/// An outcome as one byte. It is part of the state's digest.
+pub(super) const fn code(outcome: Outcome) -> u8 {
+    match outcome {
+        Outcome::Done => 0,
+        Outcome::Refused(refusal) => refusal.code(),
     }
+}
 
-    /// The outcome that has this [`Outcome::code`].
-    pub(super) fn from_code(code: u8) -> Option<Self> {
-        let refusal = || Refusal::ALL.iter().find(|refusal| refusal.code() == code);
-        if code == 0 { Some(Self::Done) } else { refusal().copied().map(Self::Refused) }
-    }
+/// The outcome that has this [`code`].
+pub(super) fn from_code(code: u8) -> Option<Outcome> {
+    let refusal = || Refusal::ALL.iter().find(|refusal| refusal.code() == code);
+    if code == 0 { Some(Outcome::Done) } else { refusal().copied().map(Outcome::Refused) }
 }

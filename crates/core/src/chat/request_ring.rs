@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::dedup_table::RecordedOutcome;
 use super::fingerprint::RequestKey;
-use super::outcome::Outcome;
+use super::outcome;
 use crate::hash::hash;
 use crate::log::Index;
 
@@ -77,7 +77,7 @@ impl Slots {
 
     fn recorded(&self, number: u32) -> RecordedOutcome {
         let value = u64::from_le_bytes(*self.get(number).last_chunk().expect("a slot ends with its outcome"));
-        let outcome = Outcome::from_code(value as u8).expect("only codes of outcomes are stored");
+        let outcome = outcome::from_code(value as u8).expect("only codes of outcomes are stored");
         RecordedOutcome { index: value >> 8, outcome }
     }
 }
@@ -120,7 +120,7 @@ impl RequestRing {
         assert!(index < 1 << 56, "an index fits in 56 bits");
         let open = &mut self.slots.open;
         open.extend(key.bits().to_le_bytes());
-        open.extend((index << 8 | u64::from(outcome.code())).to_le_bytes());
+        open.extend((index << 8 | u64::from(outcome::code(outcome))).to_le_bytes());
         if open.len() == BLOCK * size_of::<Slot>() {
             self.slots.full.push_back(Arc::new(RequestBlock::new(open.clone())));
             open.clear();

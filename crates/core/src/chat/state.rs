@@ -1,13 +1,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use papo_replica::HistoryDigest;
 use serde::{Deserialize, Serialize};
 
 use super::accounts::{AccountState, Accounts, Password};
 use super::bots::{Bot, OPERATOR};
 use super::dedup_table::{DedupTable, RecordedOutcome};
 use super::desired_members::DesiredMembers;
-use super::digest::HistoryDigest;
 use super::erasable_text::ErasableText;
 use super::files::Files;
 use super::fingerprint::RequestKey;
@@ -29,9 +29,7 @@ use super::tokens::{TOKEN_PREFIX, Tokens};
 use super::topic::PrivateTopics;
 use super::views::Change;
 use crate::clock::{Lamport, WallTime};
-use crate::log::{
-    Bootstrap, ClusterId, Entry, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId,
-};
+use crate::log::{Bootstrap, ClusterId, Entry, ErasableData, Index, Name, NameKind, NameRef, RequestId};
 
 /// The newest cluster version that this build supports. It cannot apply a log that needs a newer one.
 pub const CLUSTER_VERSION: u32 = 3;
@@ -291,16 +289,9 @@ impl ChatState {
         Some(Record { index: entry.index, time, clock, from, operation, request_id })
     }
 
-    /// Returns the payload of the entry `index` with names instead of ids. In a request, which holds names
+    /// Gives the operation of the entry `index` names instead of ids. In a request, which holds names
     /// already, each becomes the [canonical name](ChatState::canonical_name).
-    pub(crate) fn with_names(&self, mut payload: Payload, index: Index) -> Payload {
-        if let Some(operation) = payload.operation_mut() {
-            self.put_names(operation, index);
-        }
-        payload
-    }
-
-    fn put_names(&self, operation: &mut Operation, index: Index) {
+    pub(crate) fn put_names(&self, operation: &mut Operation, index: Index) {
         for field in operation.fields_mut() {
             if let Field::ExistingName(kind, _, name) | Field::NewName(kind, _, name) = field {
                 *name = match name {

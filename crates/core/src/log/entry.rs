@@ -1,26 +1,10 @@
+use papo_replica::log::{Control, Header, LogEntry};
 use serde::{Deserialize, Serialize};
 
-use super::{Blob, EntryPlaintexts, NameRef, Payload, Text};
+use super::{Blob, EntryPlaintexts, Epoch, Index, NameRef, Payload, Position, Text};
 use crate::chat::operation::{Field, UploadChunk};
 use crate::chat::{Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
-
-/// The index of an entry in the log. The first is 1; 0 means "before the first entry".
-pub type Index = u64;
-
-/// A coordinator's term, as in Raft. A higher epoch overrules a lower one; 0 means none yet.
-pub type Epoch = u64;
-
-/// The epoch and index of an entry. If two logs hold the same position, they are equal up to it (Ongaro 2014,
-/// §3.5, the log matching property). Positions compare by epoch first, as Raft does to find the more
-/// up-to-date log.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct Position {
-    /// The epoch in which the entry was appended.
-    pub epoch: Epoch,
-    /// Its index.
-    pub index: Index,
-}
 
 /// One entry of the replicated log. Every replica applies the same entries in the same order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,6 +44,37 @@ impl ErasableData {
     pub const fn index(self) -> Index {
         let (Self::Text(index) | Self::Name(index) | Self::ChannelName(index)) = self;
         index
+    }
+}
+
+impl From<ErasableData> for Index {
+    fn from(what: ErasableData) -> Self {
+        what.index()
+    }
+}
+
+impl LogEntry for Entry {
+    type Erasure = ErasableData;
+
+    fn from_control(Header { index, epoch, lamport, time }: Header, control: Control) -> Self {
+        let (author, payload) = (NameRef::NONE, control.into());
+        Self { index, epoch, lamport, time, author, is_authenticated: false, request_id: None, payload }
+    }
+
+    fn control(&self) -> Option<Control> {
+        self.payload.control()
+    }
+
+    fn header(&self) -> Header {
+        Header { index: self.index, epoch: self.epoch, lamport: self.lamport, time: self.time }
+    }
+
+    fn approximate_size(&self) -> usize {
+        self.payload.approximate_size()
+    }
+
+    fn erase(&mut self, what: ErasableData) {
+        Self::erase(self, what);
     }
 }
 

@@ -1,6 +1,7 @@
+use papo_replica::log::Control;
 use serde::{Deserialize, Serialize};
 
-use super::{Index, SaltedPlaintext, Text};
+use super::{Bootstrap, Index, SaltedPlaintext, Text};
 use crate::chat::{Expiry, FileUpkeep, Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 use crate::voters::{DiskId, ServerId, ServerName, Voter};
@@ -12,34 +13,23 @@ use crate::voters::{DiskId, ServerId, ServerName, Voter};
 /// (docs/promises.md).
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Payload {
-    /// Changes nothing. It begins an epoch: committing it also commits all entries of earlier epochs.
+    /// See [`Control::Noop`].
     Noop,
-    /// Creates the cluster. Valid only at index 1.
+    /// See [`Control::Bootstrap`].
     Bootstrap(Bootstrap),
-    /// Adds a voter. This takes effect as soon as the entry is appended, even before it is on disk.
+    /// See [`Control::AddVoter`].
     AddVoter(Voter),
-    /// Removes a voter. This takes effect as soon as the entry is appended, even before it is on disk.
-    RemoveVoter {
-        /// The voter.
-        voter: ServerId,
-        /// The replacement disk, or `None` if the servidor leaves. If that disk is lost too, a newer one may
-        /// take its place.
-        replaced_by: Option<DiskId>,
-    },
-    /// Raises the cluster version, which decides how entries are applied.
+    /// See [`Control::RemoveVoter`].
+    #[allow(missing_docs, reason = "documented there")]
+    RemoveVoter { voter: ServerId, replaced_by: Option<DiskId> },
+    /// See [`Control::RaiseClusterVersion`].
     RaiseClusterVersion(u32),
-    /// Adds a desired member, at an operator's request. It is not a voter yet: the coordinator appends
-    /// [`Payload::AddVoter`] once the servidor is running and has the log.
-    AddDesiredMember {
-        /// The configured servidor name.
-        name: ServerName,
-    },
-    /// Removes a desired member, at an operator's request. It stays a voter until the others can continue
-    /// without it. Then the coordinator appends [`Payload::RemoveVoter`].
-    RemoveDesiredMember {
-        /// The configured servidor name.
-        name: ServerName,
-    },
+    /// See [`Control::AddDesiredMember`].
+    #[allow(missing_docs, reason = "documented there")]
+    AddDesiredMember { name: ServerName },
+    /// See [`Control::RemoveDesiredMember`].
+    #[allow(missing_docs, reason = "documented there")]
+    RemoveDesiredMember { name: ServerName },
     /// Replaces the key that signs sessions, at an operator's request. All sessions end.
     SessionKey(#[serde(with = "serde_bytes")] Vec<u8>),
     /// An operation of the chat.
@@ -86,6 +76,21 @@ impl Payload {
             | Self::Restore(RestoreStep::Record { operation, .. }) => Some(operation),
             _ => None,
         }
+    }
+
+    pub(super) fn control(&self) -> Option<Control> {
+        Some(match self {
+            Self::Noop => Control::Noop,
+            Self::Bootstrap(bootstrap) => Control::Bootstrap(bootstrap.clone()),
+            Self::AddVoter(voter) => Control::AddVoter(voter.clone()),
+            Self::RemoveVoter { voter, replaced_by } => {
+                Control::RemoveVoter { voter: voter.clone(), replaced_by: *replaced_by }
+            }
+            Self::RaiseClusterVersion(version) => Control::RaiseClusterVersion(*version),
+            Self::AddDesiredMember { name } => Control::AddDesiredMember { name: name.clone() },
+            Self::RemoveDesiredMember { name } => Control::RemoveDesiredMember { name: name.clone() },
+            _ => return None,
+        })
     }
 
     /// Whether it comes from another system or from a backup.
@@ -147,34 +152,23 @@ impl Payload {
     }
 }
 
-impl From<Operation> for Payload {
-    fn from(operation: Operation) -> Self {
-        Self::Chat(operation)
+impl From<Control> for Payload {
+    fn from(control: Control) -> Self {
+        match control {
+            Control::Noop => Self::Noop,
+            Control::Bootstrap(bootstrap) => Self::Bootstrap(bootstrap),
+            Control::AddVoter(voter) => Self::AddVoter(voter),
+            Control::RemoveVoter { voter, replaced_by } => Self::RemoveVoter { voter, replaced_by },
+            Control::RaiseClusterVersion(version) => Self::RaiseClusterVersion(version),
+            Control::AddDesiredMember { name } => Self::AddDesiredMember { name },
+            Control::RemoveDesiredMember { name } => Self::RemoveDesiredMember { name },
+        }
     }
 }
 
-/// The content of the bootstrap entry: the first voters, and the secrets that all servidores share.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Bootstrap {
-    /// Random. A servidor that holds another cluster's log is refused.
-    pub cluster: ClusterId,
-    /// The first voters.
-    pub voters: Vec<Voter>,
-    /// The key that signs sessions, so that every servidor can check them.
-    #[serde(with = "serde_bytes")]
-    pub session_key: Vec<u8>,
-    /// The first cluster version.
-    pub cluster_version: u32,
-}
-
-/// The identity of a cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct ClusterId(pub u64);
-
-impl std::fmt::Display for ClusterId {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{:016x}", self.0)
+impl From<Operation> for Payload {
+    fn from(operation: Operation) -> Self {
+        Self::Chat(operation)
     }
 }
 

@@ -5,12 +5,13 @@
 use std::fmt;
 use std::sync::Arc;
 
+use papo_replica::replica::Checkpoint;
 use serde::{Deserialize, Serialize};
 
-use super::{Recovery, Replica};
-use crate::chat::{ChatState, HistoryDigest, RequestBlock, SnapshotSource};
+use super::{Chat, Recovery, Replica};
+use crate::chat::{ChatState, HistoryDigest, RequestBlock, SnapshotSource, digest};
 use crate::hash::hash;
-use crate::log::{Index, LogWindow, Position};
+use crate::log::{Index, Position};
 use crate::voters::VoterHistory;
 
 /// Raise it whenever the state gains, loses or reorders a field. There are no migrations: other versions are ignored.
@@ -29,12 +30,12 @@ pub struct Snapshot {
 }
 
 #[derive(Serialize, Deserialize)]
-struct Content<Chat> {
+struct Content<State> {
     /// The digest of its last entry alone, which binds it to one log.
     last: HistoryDigest,
     epoch_starts: Vec<Position>,
     voter_history: VoterHistory,
-    chat: Chat,
+    chat: State,
 }
 
 /// Why a snapshot was not used.
@@ -64,12 +65,9 @@ impl fmt::Display for UnusableSnapshot {
 impl Replica {
     /// Takes a snapshot of the applied state; `None` if nothing is applied.
     pub fn snapshot(&self) -> Option<Snapshot> {
-        let (chat, log) = (&self.shared.chat, &self.shared.log);
-        let index = chat.last_applied();
-        let mut voter_history = self.shared.voter_history.clone();
-        voter_history.truncate(index);
-        let last = HistoryDigest::of(log.get(index)?);
-        let content = Content { last, epoch_starts: log.epoch_starts_up_to(index), voter_history, chat };
+        let Checkpoint { last, epoch_starts, voter_history } = self.inner.checkpoint()?;
+        let (index, chat) = (last.index, self.chat());
+        let content = Content { last: digest::of(&last), epoch_starts, voter_history, chat };
         let mut state = VERSION.to_le_bytes().to_vec();
         rmp_serde::encode::write(&mut state, &content).expect("the state is plain data");
         state.extend(hash(&state));
@@ -96,13 +94,13 @@ impl Recovery {
         let Content::<ChatState> { last, epoch_starts, voter_history, mut chat } =
             rmp_serde::from_slice(encoded).map_err(|_| OtherVersion)?;
         let index = chat.last_applied();
-        let entry = source.entry(index).filter(|entry| HistoryDigest::of(entry) == last).ok_or(OtherLog)?;
-        if index > upto.min(self.hard_state.committed) {
+        let entry = source.entry(index).filter(|entry| digest::of(entry) == last).ok_or(OtherLog)?;
+        if index > upto.min(self.committed) {
             return Err(TooNew);
         }
         chat.load(source).ok_or(Damaged)?;
-        self.log = LogWindow::ending_with(epoch_starts, Arc::new(entry));
-        (self.voter_history, self.chat) = (voter_history, chat);
+        self.inner
+            .restore(Checkpoint { last: Arc::new(entry), epoch_starts, voter_history }, Chat::new(chat));
         Ok(index)
     }
 }

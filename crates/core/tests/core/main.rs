@@ -6,3 +6,4 @@ mod founding;
 mod honesty;
 mod leadership;
 mod snapshots;
+mod state_machine;

@@ -140,7 +140,7 @@ impl ReferenceLog {
     }
 
     fn append_voters(&mut self, entry: &Arc<Entry>) {
-        self.voter_history.append(entry);
+        self.voter_history.append(&**entry);
         let (before, after) = (self.voter_history.at(entry.index - 1), self.voter_history.current());
         if !std::ptr::eq(before, after) {
             require(p11_growth::changed(entry.index, before.voters(), after.voters()));

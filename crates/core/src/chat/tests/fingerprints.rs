@@ -4,9 +4,10 @@
 use proptest::prelude::*;
 
 use super::support::*;
-use crate::chat::digest::HistoryDigest;
 use crate::chat::operation::Field;
-use crate::chat::{ContentHash, Operation, Outcome, PasswordHash, Refusal, RequestKey};
+use crate::chat::{
+    ContentHash, HistoryDigest, Operation, Outcome, PasswordHash, Refusal, RequestKey, digest, outcome,
+};
 use crate::log::{Bootstrap, ClusterId, Name, Payload, RequestId};
 
 /// The expected values were computed by another implementation (Python's `blake3`).
@@ -75,7 +76,8 @@ fn each_outcome_changes_the_digest() {
     for refusal in Refusal::ALL {
         verdicts.extend([(Outcome::Refused(*refusal), false), (Outcome::Refused(*refusal), true)]);
     }
-    let digest = |(outcome, is_retry)| HistoryDigest::default().extend(&chat.log[0], outcome, is_retry);
+    let digest =
+        |(outcome, is_retry)| digest::extend(HistoryDigest::default(), &chat.log[0], outcome, is_retry);
     let mut digests: Vec<_> = verdicts.iter().copied().map(digest).collect();
     digests.sort_unstable();
     digests.dedup();
@@ -98,7 +100,7 @@ fn a_name_under_another_key_gives_another_digest() {
 fn every_outcome_is_read_back_from_its_code() {
     let refusals = Refusal::ALL.iter().copied().map(Outcome::Refused);
     for outcome in refusals.chain([Outcome::Done]) {
-        assert_eq!(Outcome::from_code(outcome.code()), Some(outcome));
+        assert_eq!(outcome::from_code(outcome::code(outcome)), Some(outcome));
     }
 }
 
