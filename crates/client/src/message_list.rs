@@ -158,10 +158,7 @@ impl MessageList {
         let (Signal::Expired { channel, with, before }, Some(window)) = (signal, &mut self.window) else {
             return false;
         };
-        let of = channel
-            .clone()
-            .map(ConversationName::Channel)
-            .or_else(|| with.clone().map(ConversationName::User));
+        let of = ConversationName::of_keys(channel.as_deref(), with.as_deref());
         if of.as_ref() != Some(&window.conversation) {
             return false;
         }
@@ -185,10 +182,9 @@ impl MessageList {
 
 impl Window {
     fn new(query: &Messages, index: Index, page: &MessagePage) -> Option<Self> {
-        let channel = page.channel.clone().map(ConversationName::Channel);
         let thread = page.root.as_ref().map(|root| root.index).or(query.thread);
         Some(Self {
-            conversation: channel.or_else(|| page.with.clone().map(ConversationName::User))?,
+            conversation: ConversationName::of_keys(page.channel.as_deref(), page.with.as_deref())?,
             thread,
             is_pins: query.pinned && query.link.is_none() && thread.is_none(),
             messages: BTreeMap::new(),
@@ -202,13 +198,7 @@ impl Window {
     }
 
     fn apply(&mut self, user: &str, record: &Record) -> bool {
-        let conversation = match record.conversation() {
-            Some(ConversationName::User(_)) if record.from != user => {
-                ConversationName::User(record.from.clone())
-            }
-            Some(conversation) => conversation,
-            None => return false,
-        };
+        let Some(conversation) = record.conversation_for(user) else { return false };
         // Records do not say which deleted account they are of, but their targets do.
         let may_be_here = record.operation.text().is_none()
             && conversation.name() == Name::DELETED_USER
@@ -216,18 +206,13 @@ impl Window {
         if conversation != self.conversation && !may_be_here {
             return false;
         }
-        let (target, root) = match &record.operation {
-            Operation::DeleteMessage(delete) => (Some(delete.target), delete.thread),
-            operation if operation.text().is_some() => (None, record.thread()),
-            operation => (operation.handler().target_entry(), None),
-        };
         if let Operation::Pin(pin) = &record.operation {
             let is_new =
                 !pin.remove && record.index > self.opened && !self.messages.contains_key(&pin.target);
             self.is_stale |= self.is_pins && is_new;
         }
-        let changed = [target, root].map(|index| index.is_some_and(|index| self.change(index, record)));
-        self.append(record) || changed.contains(&true)
+        let changed = record.changed_messages().filter(|index| self.change(*index, record)).count();
+        self.append(record) || changed > 0
     }
 
     fn change(&mut self, index: Index, record: &Record) -> bool {

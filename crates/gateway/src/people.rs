@@ -94,8 +94,8 @@ impl People {
     }
 
     /// Sends a request with its own credentials, without a login. It is retried through an election, and takes effect once.
-    pub async fn call(&self, request: Request) -> Reply {
-        call(&self.client, request).await
+    pub fn call(&self, request: Request) -> impl Future<Output = Reply> + use<> {
+        call(&self.client, request)
     }
 }
 
@@ -126,6 +126,11 @@ impl Person {
     /// The same, with the event's part of the backlog.
     pub(crate) async fn next_held(&mut self) -> Option<(Event, Option<Held>)> {
         self.events.recv().await
+    }
+
+    /// The same, if an event is waiting.
+    pub(crate) fn next_now(&mut self) -> Option<(Event, Option<Held>)> {
+        self.events.try_recv().ok()
     }
 
     /// Sends a request and waits for its result. Drops all other events until then.

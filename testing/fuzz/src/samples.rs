@@ -90,7 +90,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
         "channel": channel, "with": channel.is_none().then_some(user), "users": [user], "since": index,
         "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
-        "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180,
+        "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
     });
     let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut query = read.unwrap_or_else(|| panic!("there is no query {service}"));
@@ -142,6 +142,12 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             (hit["channel"], hit["title"], hit["highlights"]) =
                 (json!(channel), json!("Sala"), json!([text]));
             json!({"messages": [hit], "more": true, "next": index, "indexing": 42, "unknown": ["from:zed"]})
+        }
+        "lookup" => {
+            let mut found = message;
+            (found["channel"], found["revision"], found["followers"]) =
+                (json!(channel), json!(index), json!([user]));
+            json!({"messages": [found], "removed": [{"index": 2, "with": user}], "rest": [3]})
         }
         "directory" => json!({"channels": [entry]}),
         "preferences" => json!({

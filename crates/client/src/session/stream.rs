@@ -113,9 +113,7 @@ impl Stream {
     pub(super) fn fork(&self, page: &SyncPage, end: Index) -> Option<Index> {
         let records = || page.messages.iter().map(|message| &message.record);
         // Imported records keep the times of another system, which may lie in the future.
-        let is_imported =
-            |record: &Record| record.request_id.as_ref().is_some_and(|id| id.starts_with("import-"));
-        let is_later = |record: &Record, time| record.time > time && !is_imported(record);
+        let is_later = |record: &Record, time| record.time > time && !record.may_be_imported();
         let lost = self.delivered.iter().filter(|&(topic, &(index, time))| {
             if let Some(record) = records().find(|record| record.index == index) {
                 return record.time != time;

@@ -53,6 +53,17 @@ impl Record {
         self.operation.extensions()?.reply_to
     }
 
+    /// The earlier messages that look different after it: its target, and the root of a thread that it makes longer or shorter.
+    pub fn changed_messages(&self) -> impl Iterator<Item = Index> + use<> {
+        let root = if let Operation::DeleteMessage(delete) = &self.operation { delete.thread } else { None };
+        self.operation.handler().target_entry().into_iter().chain(root)
+    }
+
+    /// Whether its request id is of the kind that imports use. Any client could choose such an id too.
+    pub fn may_be_imported(&self) -> bool {
+        self.request_id.as_ref().is_some_and(|id| id.starts_with("import-"))
+    }
+
     /// Names a message for ever: a restore changes its index, but not its time and clock.
     pub fn link(&self) -> String {
         format!("{:x}-{:x}", self.clock.get(), self.time.as_micros())
@@ -63,6 +74,14 @@ impl Record {
         self.operation.handler().conversation().map(|conversation| match conversation {
             ConversationRef::Channel(channel) => ConversationName::Channel(channel.display().to_owned()),
             ConversationRef::User(user) => ConversationName::User(user.display().to_owned()),
+        })
+    }
+
+    /// Its conversation as `reader` knows it: a private one by the other person.
+    pub fn conversation_for(&self, reader: &str) -> Option<ConversationName> {
+        Some(match self.conversation()? {
+            ConversationName::User(_) if self.from != reader => ConversationName::User(self.from.clone()),
+            conversation => conversation,
         })
     }
 }
@@ -77,6 +96,12 @@ pub enum ConversationName {
 }
 
 impl ConversationName {
+    /// The conversation that the keys `channel` and `with` name.
+    pub fn of_keys(channel: Option<&str>, with: Option<&str>) -> Option<Self> {
+        let channel = channel.map(|name| Self::Channel(name.to_owned()));
+        channel.or_else(|| with.map(|name| Self::User(name.to_owned())))
+    }
+
     /// The name of the channel or user.
     pub fn name(&self) -> &str {
         let (Self::Channel(name) | Self::User(name)) = self;

@@ -86,7 +86,7 @@ export class Client extends EventTarget {
       outlived: (conversation) => this.endings.succeed(conversation), nameOf: (name) => this.people.label(name),
     });
     /** @type {Markers} */
-    this.markers = new Markers(this.store, chat.ask, chat.changed);
+    this.markers = new Markers(this.store, connection);
     this.presence = new Presence((service, keys) => connection.signal(service, keys), () => this.#draw());
     /** @type {Preferences} */
     this.preferences = new Preferences(this);
@@ -125,6 +125,7 @@ export class Client extends EventTarget {
     }
     const { store } = this;
     const news = store.apply(event);
+    this.markers.hear(event);
     this.people.hear(event);
     this.endings.hear(event);
     this.preferences.hear(event);
@@ -141,8 +142,6 @@ export class Client extends EventTarget {
         this.presence.reset();
         this.people.refresh();
         this.features.refresh();
-        // The first messages wait for the counts, and catching up may take long.
-        if (!this.markers.hasAnswer) this.markers.refresh();
         if (!this.directory.channels) this.directory.refresh();
         break;
       case 'offline':
@@ -153,8 +152,6 @@ export class Client extends EventTarget {
         break;
       case 'joined':
         this.#learn();
-        // Messages may have come between an invitation and this event.
-        if (this.connection.state === 'online' && this.markers.hasAnswer) this.markers.refresh();
         break;
       case 'left':
         if (isShown) this.loadAbout(id);
@@ -280,6 +277,7 @@ export class Client extends EventTarget {
       const shown = store.shown ? store.get(store.shown) : undefined;
       const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel && !isWithDeleted(one) ? one.name : []));
       this.presence.watch([...people, ...this.presence.listed, ...(shown?.about?.users ?? [])]);
+      if (shown) for (const feed of store.feedsOf(shown)) feed.refresh();
       this.markers.send();
       this.preview.follow();
       this.dispatchEvent(new Event('change'));
@@ -299,7 +297,7 @@ export class Client extends EventTarget {
     action.catch((error) => this.notice((t) => t.errorText(error)));
   }
 
-  /** Saves the positions together with the counters that belong to them, so that each message is counted exactly once. */
+  /** Saves the positions together with the conversations that belong to them, so that each message is news exactly once. */
   save() {
     if (this.#isOver) return;
     this.#saving = false;

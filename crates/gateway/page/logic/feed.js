@@ -1,10 +1,11 @@
-import { afterEvent, HAPPENINGS, isOlder, ofEvent, ofHappening, ofMessage, remainsOf } from './entry.js';
+import { PASSING } from './connection.js';
+import { afterEvent, HAPPENINGS, isIncomplete, isOlder, ofHappening, ofMessage } from './entry.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').Entry} Entry */
 /**
  * What all feeds of a conversation share. `fetch` sends the request `messages` for that conversation.
- * @typedef {{user: string, journal: import('./journal.js').Journal, fetch: (keys: object) => Promise<ChatEvent>}} Source
+ * @typedef {{id: string, user: string, journal: import('./journal.js').Journal, fetch: (keys: object) => Promise<ChatEvent>}} Source
  */
 
 /** Which messages of a conversation a feed has; by default, all but replies. @typedef {{thread?: number, pinned?: boolean}} Selection */
@@ -14,9 +15,12 @@ export const PAGE = 60;
 export const LARGEST_PAGE = 200;
 /** The number of entries that a feed keeps while it is not shown. */
 const AT_REST = 200;
+/** The time until stale entries that could not be fetched are requested again, in milliseconds. */
+const RETRY = 2000;
 
 /**
- * Consecutive messages of a conversation, of one thread or of its pins, as they are now: pages of `messages`, plus the events since.
+ * Consecutive messages of a conversation, of one thread or of its pins, as they are now: pages of `messages`, plus the messages that
+ * events have brought since.
  *
  * Pages and events may overtake each other. So each entry knows the index that it reflects, and skips the events up to it.
  */
@@ -37,24 +41,29 @@ export class Feed {
   version = 0;
   /** New messages up to this index are in `entries`, or were deleted. */
   through = 0;
+  /** Whether some entries may have changed in a way that no event has shown. `refresh` fetches them again. */
+  isStale = false;
 
   #source;
   /** The bounds of what was fetched. They are not taken from `entries`, all of which may be deleted. */
   #first = Infinity;
   #last = 0;
-  /** The request whose answer is awaited. Answers to others are outdated. @type {object | undefined} */
+  /** All entries reflect the events up to this index. */
+  #asOf = 0;
+  /** The request whose answer is awaited. Answers to others are outdated. @type {{limit: number, isRefresh?: boolean} | undefined} */
   #request;
 
   /** @param {Source} source @param {Selection} [selection] */
   constructor(source, { thread, pinned } = {}) {
     this.#source = source;
+    this.id = source.id;
     this.thread = thread;
     this.pinned = pinned;
   }
 
   /** Forgets all entries. */
   reset() {
-    Object.assign(this, { entries: [], loaded: 'no', failure: undefined, older: true, newer: false, through: 0 });
+    Object.assign(this, { entries: [], loaded: 'no', failure: undefined, older: true, newer: false, through: 0, isStale: false });
     this.#request = undefined;
   }
 
@@ -82,54 +91,80 @@ export class Feed {
 
   /** Applies an event of the conversation. @param {ChatEvent} event */
   apply(event) {
-    if (this.loaded !== 'yes') return;
-    if (event.service || event.reply_to) this.entries = this.entries.flatMap((entry) => afterEvent(entry, event) ?? []);
-    if (this.pinned) return this.#followPins(event);
-    if (this.newer || event.index <= this.through) return;
-    this.through = event.index;
-    if (this.#shows(event)) this.#insert(event);
+    if (this.loaded !== 'yes' || event.index <= this.#asOf) return;
+    const origin = this.#origin(event.index);
+    this.isStale ||= isIncomplete(event);
+    if (!this.newer) this.through = Math.max(this.through, event.index);
+    if (event.service || event.reply_to) {
+      this.entries = this.entries.flatMap((entry) => afterEvent(entry, event, origin.reader) ?? []).filter((entry) => this.#selects(entry));
+    }
+    for (const message of event.changed ?? []) this.#insert(ofMessage(message, origin));
+    if (!HAPPENINGS.includes(event.service)) return;
+    // A subject erases those before it.
+    const isErased = (/** @type {Entry} */ { subject, index }) => event.service === 'subject' && subject && index < event.index;
+    this.entries = this.entries.map((entry) => (isErased(entry) ? { ...entry, subject: undefined } : entry));
+    this.#insert(ofHappening(event, origin));
   }
 
   /** Shows that somebody has joined. The signal may overtake messages, so it does not move `through`. @param {ChatEvent} join */
   announce(join) {
-    if (this.loaded !== 'yes' || this.newer || (this.older && join.index < this.#first)) return;
-    if (!this.entries.some(({ index }) => index === join.index)) this.#insert(join);
+    if (this.loaded === 'yes') this.#insert(ofHappening(join, this.#origin(0)));
   }
 
-  /** Adds an entry in its place. An invitation replaces the join that it has caused. @param {ChatEvent} event */
-  #insert(event) {
-    const at = this.entries.findLastIndex(({ index }) => index < event.index) + 1;
-    this.entries.splice(at, this.entries[at]?.index === event.index ? 1 : 0, ofEvent(event, this.#source.user));
+  /** Adds an entry in its place, if it belongs here. An invitation replaces the join that it has caused. @param {Entry} entry */
+  #insert(entry) {
+    const { index, asOf } = entry;
+    if (!this.#selects(entry) || (this.older && index < this.#first) || (this.newer && index > this.#last)) return;
+    const at = this.entries.findLastIndex((other) => other.index < index) + 1;
+    const known = this.entries[at]?.index === index ? this.entries[at] : undefined;
+    if (!known || known.asOf < asOf) this.entries.splice(at, known ? 1 : 0, entry);
   }
 
-  /** Erases the messages from before a time. @param {number} before */
+  /** @param {Entry} entry @returns {boolean} */
+  #selects({ index, reply_to, pinned }) {
+    return this.pinned ? !!pinned : reply_to === this.thread || index === this.thread;
+  }
+
+  /** @param {number} asOf @returns {import('./entry.js').Origin} */
+  #origin(asOf) {
+    return { id: this.id, reader: this.#source.user, asOf };
+  }
+
+  /** Drops the messages from before a time. Only the chat knows what is left of those with replies. @param {number} before */
   expire(before) {
-    this.entries = this.entries.flatMap((entry) => (!isOlder(entry, before) ? entry : this.pinned ? [] : remainsOf(entry)));
+    this.entries = this.entries.filter((entry) => !isOlder(entry, before) || entry.replies);
   }
 
-  /** Asks what is left of the messages from before a time, which may have expired without a signal. @param {number} before @returns {Promise<void>} */
-  async compare(before) {
-    const last = this.entries.findLast((entry) => isOlder(entry, before))?.index;
-    if (!last) return;
-    const request = { thread: this.thread, pinned: this.pinned, before: last + 1, limit: LARGEST_PAGE };
-    const { version } = this;
-    /** @type {ChatEvent | undefined} */
-    const page = await this.#source.fetch(request).catch(({ reason }) =>
-      (reason === 'no_such_message' ? { event: 'messages', index: Infinity, messages: [] } : undefined));
-    if (!page || version !== this.version) return;
-    const present = new Map([page.root ?? [], page.messages].flat().map((message) => [message.index, message]));
-    const first = page.older ? page.messages[0]?.index ?? Infinity : 0;
-    this.entries = this.entries.flatMap((entry) => {
-      const now = present.get(entry.index);
-      if (entry.service || entry.index > last || entry.asOf > page.index || (!now && entry.index < first)) return entry;
-      if (!now) return [];
-      return now.message === null ? remainsOf({ ...entry, replies: now.replies, asOf: page.index }) : entry;
-    });
+  /** Fetches all entries again if they are stale. The user keeps their place. @returns {Promise<void>} */
+  async refresh() {
+    if (this.loaded !== 'yes' || !this.isStale || this.#request) return;
+    const request = this.#request = { limit: LARGEST_PAGE, isRefresh: true };
+    this.isStale = false;
+    try {
+      const end = Math.max(this.#last, this.entries.at(-1)?.index ?? 0);
+      const pages = [];
+      for (let after = this.older ? this.#first - 1 : 0; after <= end;) {
+        const page = await this.#fetch({ after, limit: request.limit });
+        if (this.#request !== request) return;
+        pages.push(page);
+        after = page.newer ? Math.max(...indexesOf(page)) : Infinity;
+      }
+      [this.entries, this.#last, this.#asOf, this.#request] = [[], 0, Infinity, undefined];
+      for (const page of pages) this.#add(page, { after: 0 });
+      this.#replay(this.#asOf);
+    } catch (/** @type {any} */ failure) {
+      if (PASSING.has(failure.reason)) await new Promise((resolve) => setTimeout(resolve, RETRY));
+      if (this.#request !== request) return;
+      // The first page then shows why.
+      if (!PASSING.has(failure.reason)) return this.reset();
+      [this.isStale, this.#request] = [true, undefined];
+      return this.refresh();
+    }
   }
 
   /** Keeps only the newest entries, while the feed is not shown. */
   rest() {
-    if (this.found) this.aimAt();
+    if (this.found || this.isStale || this.#request?.isRefresh) this.aimAt();
     if (this.entries.length <= 2 * AT_REST) return;
     this.entries = this.entries.slice(-AT_REST);
     this.#first = this.entries[0].index;
@@ -137,18 +172,9 @@ export class Feed {
     this.#request = undefined;
   }
 
-  /** @param {ChatEvent} event */
-  #followPins({ index, service, target, remove }) {
-    this.entries = this.entries.filter(({ pinned }) => pinned);
-    if (service !== 'pin' || remove || index <= this.through || this.entries.some((entry) => entry.index === target)) return;
-    // The event does not contain the message.
-    this.found = undefined;
-    this.open();
-  }
-
-  /** Whether an event is a new entry of this feed. @param {ChatEvent} event @returns {boolean} */
-  #shows({ service, reply_to, expired }) {
-    return service ? !this.thread && HAPPENINGS.includes(service) : !expired && (reply_to ?? undefined) === this.thread;
+  /** @param {object} keys @returns {Promise<ChatEvent>} */
+  #fetch(keys) {
+    return this.#source.fetch({ thread: this.thread, pinned: this.pinned, ...keys });
   }
 
   /** @param {{before?: number, after?: number, around?: number, limit: number}} request @returns {Promise<void>} */
@@ -157,7 +183,7 @@ export class Feed {
     this.failure = undefined;
     let page;
     try {
-      page = await this.#source.fetch({ thread: this.thread, pinned: this.pinned, ...request });
+      page = await this.#fetch(request);
     } catch (/** @type {any} */ failure) {
       if (this.#request !== request) return;
       this.#request = undefined;
@@ -166,39 +192,45 @@ export class Feed {
       return;
     }
     if (this.#request !== request) return;
-    // A servidor that is far behind lacks messages of the page, or the events since are no longer known.
-    if (page.index < (request.before ?? 0) || !this.#source.journal.reaches(page.index)) return this.#load(request);
+    // A servidor that is far behind lacks messages of the page.
+    if (page.index < (request.before ?? 0)) return this.#load(request);
     this.#request = undefined;
     this.#add(page, request);
-    for (const event of this.#source.journal.after(page.index)) this.apply(event);
-    if (!this.thread && !this.pinned) for (const join of this.#source.journal.joins) if (join.index > page.index) this.announce(join);
+    this.#replay(page.index);
+  }
+
+  /** Applies the events that have overtaken an answer. @param {number} index */
+  #replay(index) {
+    const { journal } = this.#source;
+    this.isStale ||= !journal.reaches(index);
+    for (const event of journal.after(index)) this.apply(event);
+    for (const join of journal.joins) if (join.index > index) this.announce(join);
   }
 
   /** @param {ChatEvent} page @param {{before?: number, after?: number}} request */
-  #add({ index, messages, events, root, older, newer }, { before, after }) {
+  #add(page, { before, after }) {
+    const { index, messages, events = [], root, older, newer } = page;
     if (before === undefined && after === undefined) {
-      [this.entries, this.#first, this.#last, this.through, this.loaded] = [[], Infinity, 0, index, 'yes'];
+      [this.entries, this.#first, this.#last, this.#asOf, this.isStale, this.loaded] = [[], Infinity, 0, index, false, 'yes'];
       this.version += 1;
     }
     if (after === undefined) this.older = older;
-    if (before === undefined) this.newer = newer;
-    // A pin may belong on any page, so the oldest answer decides which pins are missing.
-    if (this.pinned) this.through = Math.min(this.through, index);
-    else if (before === undefined) this.through = index;
-    const happenings = (!this.thread && !this.pinned && events) || [];
-    // A page may end within a long run of events, and then have no message at all.
-    const indexes = [...messages, ...happenings].map((item) => item.index);
-    this.#first = Math.min(this.#first, index, ...indexes);
-    this.#last = Math.max(this.#last, ...indexes);
+    if (before === undefined) [this.newer, this.through] = [newer, index];
+    this.#asOf = Math.min(this.#asOf, index);
+    this.#first = Math.min(this.#first, index, ...indexesOf(page));
+    this.#last = Math.max(this.#last, ...indexesOf(page));
 
-    const { user } = this.#source;
-    const hasRoot = root && after === undefined && !older && (root.message !== null || root.replies > 0);
+    const origin = this.#origin(index);
+    const hasRoot = root && !this.older && (root.message !== null || root.replies > 0);
     /** @type {Entry[]} */
     const fetched = [
-      ...(hasRoot ? [root, ...messages] : messages).map((/** @type {any} */ message) => ofMessage(message, user, index)),
-      ...happenings.map((/** @type {any} */ happening) => ofHappening(happening, user, index)),
+      ...(hasRoot ? [root, ...messages] : messages).map((/** @type {any} */ message) => ofMessage(message, origin)),
+      ...events.map((/** @type {any} */ happening) => ofHappening(happening, origin)),
     ];
     const byIndex = new Map([...this.entries, ...fetched].map((entry) => [entry.index, entry]));
     this.entries = [...byIndex.values()].sort((a, b) => a.index - b.index);
   }
 }
+
+/** A page may end within a long run of events, and then have no message at all. @param {ChatEvent} page @returns {number[]} */
+const indexesOf = ({ messages, events = [] }) => [...messages, ...events].map(({ index }) => index);

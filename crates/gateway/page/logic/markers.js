@@ -5,32 +5,36 @@ import { throttle } from './throttle.js';
 
 /** The minimum time between two requests of a kind, in milliseconds. */
 const PAUSE = 1000;
-/** The time until counts that could not be fetched are requested again, in milliseconds. */
-const RETRY = 10_000;
+/** The events after which the counts may have changed. */
+const COUNTED = ['login', 'joined', 'caught_up', 'message', 'happened', 'read'];
 
 /** Exchanges with the account what the user has read. */
 export class Markers {
   /** Whether the first request for the counts has ended. */
   hasAnswer = false;
 
-  #refresh = throttle(() => this.#fetch(), PAUSE);
+  /** Whether the gateway reports the counts by itself. One of an earlier release must be asked. */
+  #isReported = false;
+  #refresh = throttle(async () => void this.#connection.signal('unread', {}), PAUSE);
   #flush = throttle(() => this.#sendAll(), PAUSE);
-  /** The marker that the account has last confirmed. @type {WeakMap<Counter, number>} */
-  #confirmed = new WeakMap();
   #store;
-  #ask;
-  #changed;
+  #connection;
 
-  /**
-   * @param {import('./store.js').Store} store @param {import('./connection.js').Connection['ask']} ask @param {() => void} changed
-   */
-  constructor(store, ask, changed) {
+  /** @param {import('./store.js').Store} store @param {import('./connection.js').Connection} connection */
+  constructor(store, connection) {
     this.#store = store;
-    this.#ask = ask;
-    this.#changed = changed;
+    this.#connection = connection;
   }
 
-  /** Fetches the counts. */
+  /** @param {import('./connection.js').ChatEvent} event any event of the connection */
+  hear(event) {
+    if (event.event === 'counts' || event.event === 'offline') this.#isReported = event.event === 'counts';
+    if (event.event === 'counts' || event.event === 'unread') this.#store.adoptCounts(event);
+    if (event.event === 'unread' || (event.event === 'answer' && event.service === 'unread')) this.hasAnswer = true;
+    if (!this.#isReported && COUNTED.includes(event.event)) this.refresh();
+  }
+
+  /** Has all counts read again. */
   refresh() {
     this.#refresh();
   }
@@ -55,27 +59,9 @@ export class Markers {
   /** @returns {Promise<void>} */
   async #sendAll() {
     for (const { counter, place } of this.#unsent()) {
-      const upto = counter.read;
       counter.isUnsent = false;
-      try {
-        await this.#ask('read', { ...place, upto });
-      } catch {
-        // The next counts show that the marker is missing, and it is sent again then.
-        continue;
-      }
-      if (counter.unread && this.#confirmed.get(counter) !== upto) this.refresh();
-      this.#confirmed.set(counter, upto);
+      // After a failure, the next counts show that the marker is missing, and it is sent again then.
+      await this.#connection.ask('read', { ...place, upto: counter.read }).catch(() => {});
     }
-  }
-
-  /** @returns {Promise<void>} */
-  async #fetch() {
-    try {
-      this.#store.adoptCounts(await this.#ask('unread'));
-    } catch {
-      setTimeout(() => this.refresh(), RETRY);
-    }
-    this.hasAnswer = true;
-    this.#changed();
   }
 }

@@ -97,8 +97,7 @@ export class Notifier {
     const conversation = store.get(store.idOf(message) ?? '');
     const isUncounted = conversation.counted < message.index;
     if (message.missed) return isUncounted || !preferences.isCurrent;
-    if (!message.reply_to || preferences.isPaused || preferences.calls(conversation, message)) return false;
-    return isUncounted && !conversation.threads.get(message.reply_to)?.isForeign;
+    return isUncounted && !!message.reply_to && !preferences.isPaused && !preferences.calls(conversation, message);
   }
 
   /** Shows the newest message that calls the user, of each conversation and thread. @param {ChatEvent[]} messages @returns {void} */
@@ -128,7 +127,9 @@ export class Notifier {
     const conversation = this.#client.store.find(id);
     if (!conversation) return false;
     const counter = panel?.thread ? conversation.threads.get(panel.thread) : conversation;
-    return (counter?.read ?? 0) >= index || (conversation.counted >= index && !counter?.unread && !counter?.isForeign);
+    // A reply may notify in a thread that is not counted for the user. Then only a marker shows that it was read.
+    const isOpenThread = !!panel?.thread && !!counter && counter.read < counter.last;
+    return (counter?.read ?? 0) >= index || (conversation.counted >= index && !counter?.unread && !isOpenThread);
   }
 }
 

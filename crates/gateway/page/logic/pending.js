@@ -1,5 +1,4 @@
 /** Shows the user's writes before they arrive as events. */
-import { withReaction } from './entry.js';
 
 /** @typedef {import('./entry.js').Entry} Entry */
 /** @typedef {import('./outbox.js').Write} Write */
@@ -31,16 +30,28 @@ function afterWrite(entry, write, user) {
 }
 
 /**
+ * @param {Entry['reactions']} reactions @param {string} emoji @param {string} user @param {boolean} isGiven
+ * @returns {Record<string, string[]>}
+ */
+function withReaction(reactions = {}, emoji, user, isGiven) {
+  const before = reactions[emoji] ?? [];
+  if (before.includes(user) === isGiven) return reactions;
+  const after = { ...reactions, [emoji]: isGiven ? [...before, user] : before.filter((other) => other !== user) };
+  if (!after[emoji].length) delete after[emoji];
+  return after;
+}
+
+/**
  * The user's messages that will follow a feed's entries. A reply that failed also appears in its conversation, since its thread may be gone.
  * @param {import('./feed.js').Feed} feed @param {Write[]} writes @param {string} user @param {boolean} [bot] whether the user is one
  * @returns {Entry[]}
  */
-export function awaitedIn({ entries, thread, through }, writes, user, bot) {
+export function awaitedIn({ id, entries, thread, through }, writes, user, bot) {
   const messages = writes.filter((write) => isMessage(write) && (write.request.reply_to === thread || (write.failure && !thread)));
   return messages.flatMap((write) => {
     const { request: { request_id, message: text }, written, index = Infinity, files } = write;
     if (index <= through || entries.some((entry) => entry.own && entry.request_id === request_id)) return [];
-    return { index, asOf: 0, from: user, own: true, bot, text, files, timestamp: new Date(written).toISOString(), request_id, write };
+    return { index, id, asOf: 0, from: user, own: true, bot, text, files, timestamp: new Date(written).toISOString(), request_id, write };
   });
 }
 

@@ -1,5 +1,6 @@
 import { isRoom, placeOf } from './store.js';
 import { throttle } from './throttle.js';
+import { isCounted } from './unread.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./store.js').Conversation} Conversation */
@@ -77,13 +78,14 @@ export class Preferences {
    * Whether a message notifies the user, by the same rules as the servidor's pushes.
    * @param {Conversation} conversation @param {ChatEvent} message @returns {boolean}
    */
-  calls(conversation, { from, mentions, mentions_all, reply_to }) {
+  calls(conversation, { index, from, mentions, mentions_all, reply_to }) {
     const { user } = this.#client;
     const level = this.levelOf(conversation);
     if (from === user || level === 'none' || this.isPaused) return false;
     if (level === 'all' || mentions_all || mentions?.includes(user)) return true;
     // The servidor counts replies only in the threads that the user follows.
-    return !!conversation.threads.get(reply_to)?.unread;
+    const thread = conversation.threads.get(reply_to);
+    return !!thread && isCounted(thread, index);
   }
 
   /** @param {Conversation} conversation @param {Level} level @returns {Promise<void>} */

@@ -80,6 +80,7 @@ export class Retention {
     for (const [conversation, before] of this.#signalled) this.#compare(conversation, before);
     this.#signalled.clear();
     this.#client.markers.refresh();
+    this.#client.changed();
     this.refresh();
   }
 
@@ -108,8 +109,8 @@ export class Retention {
   #compare(conversation, before) {
     const { store, search, drawer } = this.#client;
     const isSuspect = (/** @type {import('./entry.js').Entry} */ entry) => isOlder(entry, before);
-    if (conversation.id === store.shown) for (const feed of store.feedsOf(conversation)) feed.compare(before);
-    else if (conversation.feed.entries.some(isSuspect)) conversation.feed.reset();
+    for (const feed of store.feedsOf(conversation)) feed.isStale ||= feed.entries.some(isSuspect);
+    if (conversation.id !== store.shown) conversation.feed.rest();
     if (search.hits.some((hit) => store.get(hit.id) === conversation && isSuspect(hit))) search.check();
     for (const edit of storedEdits(drawer, conversation.id)) this.#checkEdit(conversation, edit);
   }

@@ -49,8 +49,6 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
 
   for (const entry of entries) {
     const { index, service, from, own, replies = 0 } = entry;
-    // The edit or deletion that erased this text is on its way.
-    if (!service && !hasContent(entry) && !replies) continue;
     const date = new Date(entry.timestamp);
     if (day !== date.toDateString()) {
       day = date.toDateString();

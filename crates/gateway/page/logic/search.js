@@ -1,10 +1,10 @@
-import { afterEvent, isOlder, ofMessage } from './entry.js';
+import { afterEvent, isIncomplete, isOlder, ofMessage } from './entry.js';
 import { withoutControls } from './outgoing.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /**
  * A message that was found. `highlights` are the pieces of its text and of its files' names that matched.
- * @typedef {import('./entry.js').Entry & {id: string, highlights: string[]}} Hit
+ * @typedef {import('./entry.js').Entry & {highlights: string[]}} Hit
  */
 
 /** The number of hits that are added at a time, and the most that one answer can have. */
@@ -157,9 +157,14 @@ export class Search {
 
   /** The hit after an event, or nothing if it is gone. @param {Hit} hit @param {ChatEvent} event @returns {Hit | undefined} */
   #after(hit, event) {
-    const changed = /** @type {Hit | null} */ (afterEvent(hit, event));
-    if (changed !== hit && event.service === 'edit') this.#isStale = true;
-    return changed && !changed.deleted ? changed : undefined;
+    const changed = afterEvent(hit, event, this.#client.user);
+    if (changed === hit) {
+      this.#isStale ||= event.target === hit.index && event.index > hit.asOf && isIncomplete(event);
+      return hit;
+    }
+    if (!changed || changed.deleted) return undefined;
+    this.#isStale ||= changed.text !== hit.text;
+    return { ...changed, title: hit.title, highlights: hit.highlights };
   }
 
   /** @param {number | undefined} before @param {number} limit @returns {Promise<ChatEvent>} */
@@ -174,7 +179,7 @@ export class Search {
       const id = store.idOf(message) ?? '';
       const { journal } = store.get(id);
       /** @type {Hit | undefined} */
-      let hit = { highlights: [], ...ofMessage(message, user, index), id };
+      let hit = { highlights: [], ...ofMessage(message, { id, reader: user, asOf: index }) };
       for (const event of journal.after(index)) hit &&= this.#after(hit, event);
       if (!journal.reaches(index)) this.#isStale = true;
       return hit ?? [];

@@ -1,8 +1,9 @@
+import { hasContent, ofMessage } from './entry.js';
 import { Feed } from './feed.js';
 import { Journal } from './journal.js';
 import { isolate } from './names.js';
 import { DELETED, isDeleted } from './people.js';
-import { adopt, advance, count, mentions, needsRecount, newCounter, threadOf } from './unread.js';
+import { adopt, newCounter, threadOf } from './unread.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./unread.js').Counter} Counter */
@@ -24,7 +25,7 @@ import { adopt, advance, count, mentions, needsRecount, newCounter, threadOf } f
  * @property {Journal} journal
  * @property {Feed} feed
  * @property {Map<number, Counter>} threads  By the index of their first message.
- * @property {number} heard  The index of the newest event. What is not newer was counted before.
+ * @property {number} heard  The index of the newest event. What is not newer is no news.
  * @property {number} counted  The account's counts include the messages up to this index.
  * @property {number} since  The unread messages come after this index.
  * @property {number | null} line  Entries after this index were new when the user came.
@@ -114,7 +115,7 @@ export class Store {
 
   /** @param {string} id @param {Journal} journal @param {import('./feed.js').Selection} [selection] */
   #newFeed(id, journal, selection) {
-    return new Feed({ user: this.user, journal, fetch: (keys) => this.fetch(id, keys) }, selection);
+    return new Feed({ id, user: this.user, journal, fetch: (keys) => this.fetch(id, keys) }, selection);
   }
 
   /** Fetches messages of a conversation, and notes what the user may do there. @param {string} id @param {object} keys */
@@ -183,13 +184,11 @@ export class Store {
           const newest = Math.max(this.#newest, event.index);
           if (conversation.heard > newest) this.#rewind(conversation, newest);
         }
-        this.#recount();
         return;
       case 'restored':
         this.#newest = 0;
         // Even older entries may differ: a deletion can be undone.
         for (const conversation of this.conversations.values()) this.#rewind(conversation, event.index);
-        this.#recount();
         return;
       case 'read':
         if (!event.request_id) this.#hearRead(event);
@@ -240,6 +239,7 @@ export class Store {
   #rewind(conversation, index) {
     for (const feed of this.feedsOf(conversation)) feed.aimAt();
     conversation.journal.clear();
+    this.#recount();
     Object.assign(conversation, { may: null, counted: 0, threads: new Map() });
     if (conversation.isChannel) conversation.isPrivate = null;
     // The account may be back, or have another number.
@@ -254,9 +254,8 @@ export class Store {
     this.#newest = Math.max(this.#newest, event.index);
     const id = this.idOf(event);
     if (id !== `@${DELETED}`) return id ? this.#hearIn(this.get(id), event) : undefined;
-    // The event does not say which deleted account it means. A change affects only its target, so each of them can get it.
+    // Without its message, the event does not say which deleted account it means. So all of them become stale.
     if (event.target) for (const conversation of [...this.conversations.values()].filter(isWithDeleted)) this.#hearIn(conversation, event);
-    this.#recount();
   }
 
   /** @param {Conversation} conversation @param {ChatEvent} event @returns {ChatEvent | undefined} a message that the user has not seen */
@@ -267,48 +266,41 @@ export class Store {
     if (event.index <= conversation.heard) return;
     conversation.heard = event.index;
     change(conversation, event);
-    const isNews = !event.service && (event.reply_to ? this.#hearReply(conversation, event) : this.#hearMessage(conversation, event));
-    if (needsRecount(conversation, event, this.user)) this.#recount();
-    return isNews && (event.text || event.files?.length) ? event : undefined;
+    if (event.service) return;
+    const whole = event.changed?.find((/** @type {{index: number}} */ { index }) => index === event.index);
+    const message = { ...event, ...(whole && ofMessage(whole, { id: conversation.id, reader: this.user, asOf: event.index })) };
+    return this.#hearMessage(conversation, event) && hasContent(message) ? message : undefined;
   }
 
-  /** @param {Conversation} conversation @param {ChatEvent} message @returns {boolean} whether it is unread */
-  #hearMessage(conversation, message) {
-    const isOwn = message.from === this.user;
-    const isSeen = this.attentive && conversation.id === this.shown;
-    if (!isSeen) count(conversation, message, this.user);
-    conversation.last = Math.max(conversation.last, message.index);
-    if (isSeen) this.markRead(conversation.id);
-    if (isSeen && !isOwn) conversation.isUnsent = true;
-    return !isOwn && message.index > conversation.read;
+  /** @param {Conversation} conversation @param {ChatEvent} message @returns {boolean} whether the user has not seen it */
+  #hearMessage(conversation, { index, from, reply_to }) {
+    const isOwn = from === this.user;
+    const counter = reply_to ? threadOf(conversation, reply_to) : conversation;
+    if (!reply_to || !isOwn) counter.last = Math.max(counter.last, index);
+    if (!reply_to && this.attentive && conversation.id === this.shown) {
+      this.markRead(conversation.id);
+      conversation.isUnsent ||= !isOwn;
+    }
+    return !isOwn && index > counter.read;
   }
 
-  /** @param {Conversation} conversation @param {ChatEvent} reply @returns {boolean} whether it is unread */
-  #hearReply(conversation, reply) {
-    const thread = threadOf(conversation, reply.reply_to);
-    const isOwn = reply.from === this.user;
-    if (isOwn || mentions(reply, this.user)) thread.isForeign = false;
-    if (!isOwn) thread.last = Math.max(thread.last, reply.index);
-    return !isOwn && reply.index > thread.read;
-  }
-
-  /** The user has read on some device. @param {ChatEvent} signal */
+  /** The user has read on some device. The new counts follow. @param {ChatEvent} signal */
   #hearRead(signal) {
     const conversation = this.get(this.idOf(signal) ?? '');
-    if (conversation.id === `@${DELETED}`) return this.#recount();
-    if (!advance(signal.thread ? threadOf(conversation, signal.thread) : conversation, signal.upto)) this.#recount();
+    const counter = signal.thread ? threadOf(conversation, signal.thread) : conversation;
+    counter.read = Math.max(counter.read, signal.upto);
   }
 
-  /** Adopts the answer to `unread`. @param {ChatEvent} answer */
-  adoptCounts({ conversations, index }) {
+  /** Adopts the answer to `unread`, or the part of it that has changed. @param {ChatEvent} answer */
+  adoptCounts({ event, conversations, index }) {
     for (const reported of conversations) {
       const conversation = this.get(this.idOf(reported) ?? '');
       if (isWithDeleted(conversation) && !conversation.last && reported.last) this.#outlived(conversation);
     }
     for (const reported of conversations) {
       const conversation = this.get(this.idOf(reported) ?? '');
-      adopt(conversation, reported, index, this.user);
-      if (index >= conversation.heard) conversation.title = reported.title ?? null;
+      adopt(conversation, reported, reported.index ?? index);
+      if (event === 'unread' && index >= conversation.heard) conversation.title = reported.title ?? null;
     }
   }
 

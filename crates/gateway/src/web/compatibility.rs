@@ -22,6 +22,8 @@ impl Understands {
     fn record(&self, record: &Record) -> bool {
         let service = Service::from(&record.operation);
         match &self.operations {
+            // It needs no rule for an operation on a message.
+            _ if self.changes() && record.changed_messages().next().is_some() => true,
             Some(names) => names.iter().any(|name| name == service.as_str()),
             None => service.since_version() == 1,
         }
@@ -29,6 +31,11 @@ impl Understands {
 
     pub(super) fn files(&self) -> bool {
         self.operations.iter().flatten().any(|name| name == "upload")
+    }
+
+    /// Whether it takes whole messages and unread counts from the gateway.
+    pub(super) fn changes(&self) -> bool {
+        self.event("changed")
     }
 
     pub(super) fn event(&self, name: &str) -> bool {

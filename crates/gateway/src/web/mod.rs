@@ -6,9 +6,11 @@ mod api;
 mod body;
 mod budget;
 mod buffers;
+mod changes;
 mod charge;
 mod compatibility;
 mod cookie;
+mod counts;
 mod emoji;
 mod files;
 mod forwarded;
@@ -18,6 +20,7 @@ mod http2;
 mod language;
 mod limits;
 mod links;
+mod lookups;
 mod meter;
 mod oidc;
 mod presence;
@@ -50,6 +53,7 @@ pub(crate) use self::admission::Admission;
 use self::api::Streams;
 pub(crate) use self::api::Transfers;
 use self::limits::Limits;
+use self::lookups::Lookups;
 pub(crate) use self::oidc::OidcSettings;
 use self::problems::ProblemLog;
 use self::rendering::Rendering;
@@ -80,6 +84,7 @@ struct Web {
     wrong_tokens: Arc<hooks::WrongTokens>,
     /// The turn to parse the payload of a hook.
     parsing: Arc<Semaphore>,
+    lookups: Lookups,
     rendering: Rendering,
     oidc: Option<Arc<oidc::Provider>>,
     /// Becomes true when the process must stop.
@@ -106,6 +111,7 @@ pub(crate) async fn serve(
         }
     });
     let web = Web {
+        lookups: Lookups::new(people.clone()),
         people,
         registration: settings.registration(),
         exposure: settings.into(),

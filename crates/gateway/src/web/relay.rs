@@ -1,15 +1,21 @@
 //! Everything that happens to requests and events between one page and its session.
 
 use axum::extract::ws::Utf8Bytes;
+use papo_client::query::Query;
 use papo_client::{Ask, Event, RequestId};
+use tokio::time::Instant;
 
 use super::compatibility::{Filter, Filtered, Understands};
+use super::counts::{Counts, Due};
+use super::lookups::Found;
 use super::presence::Presence;
 use super::rendering::{Rendering, Style};
 
 /// The state of one page's connection, without the connection itself.
 pub(super) struct Relay {
     presence: Presence,
+    /// `None` for a page that counts by itself.
+    counts: Option<Counts>,
     filter: Filter,
     rendering: Rendering,
     style: Style,
@@ -17,18 +23,39 @@ pub(super) struct Relay {
 
 impl Relay {
     pub(super) fn new(understands: Understands, rendering: Rendering) -> Self {
+        let has_changes = understands.changes();
         Self {
-            style: Style { has_trees: understands.event("tree"), has_files: understands.files() },
+            style: Style {
+                has_trees: understands.event("tree"),
+                has_files: understands.files(),
+                has_changes,
+            },
+            counts: has_changes.then(Counts::new),
             presence: Presence::default(),
             filter: Filter::new(understands),
             rendering,
         }
     }
 
-    /// Notes a request of the page.
-    pub(super) fn asked(&mut self, id: &RequestId, ask: &Ask) {
+    /// Notes a request of the page. Returns whether the session should get it.
+    pub(super) fn asked(&mut self, id: &RequestId, ask: &Ask) -> bool {
+        if let (Some(counts), Ask::Read(Query::Unread(_))) = (&mut self.counts, ask) {
+            counts.refresh();
+            return false;
+        }
         self.presence.asked(ask);
         self.filter.asked(id, ask);
+        true
+    }
+
+    /// When to call [`Relay::count`].
+    pub(super) fn counts_due(&self) -> Option<Instant> {
+        self.counts.as_ref()?.due()
+    }
+
+    /// Returns the counts that have changed, or the request for all of them.
+    pub(super) fn count(&mut self) -> Option<Due> {
+        self.counts.as_mut()?.elapsed()
     }
 
     /// Returns the request that keeps the page's user online, if the page has made one.
@@ -37,7 +64,10 @@ impl Relay {
     }
 
     /// Decides what to do with an event of the session.
-    pub(super) fn filter(&mut self, event: Event) -> Filtered {
+    pub(super) fn filter(&mut self, event: Event, found: &Found) -> Filtered {
+        if let Some(counts) = &mut self.counts {
+            counts.hear(&event, found);
+        }
         if matches!(&event, Event::Answered(answered) if !self.presence.answered(answered)) {
             return Filtered::Replace(Vec::new());
         }
@@ -46,6 +76,11 @@ impl Relay {
 
     /// Returns an event as JSON text for this page.
     pub(super) fn text(&self, event: &Event) -> Utf8Bytes {
-        self.rendering.text(event, self.style)
+        self.text_with(event, &Found::default())
+    }
+
+    /// The same with the messages that it has changed.
+    pub(super) fn text_with(&self, event: &Event, found: &Found) -> Utf8Bytes {
+        self.rendering.text(event, found, self.style)
     }
 }

@@ -6,16 +6,18 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use axum::extract::ws::Utf8Bytes;
 use papo_client::{Event, Record, json};
 
+use super::lookups::Found;
 use super::{links, tree};
 
 /// The most records in the cache. Each page sends all that it has queued, so the latest record alone would not do.
 const CACHED: usize = 1024;
 
 /// What a page needs in its events.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Style {
     pub(super) has_trees: bool,
     pub(super) has_files: bool,
+    pub(super) has_changes: bool,
 }
 
 /// Caches the records that are on their way to pages, by index. Clones share the cache.
@@ -27,14 +29,13 @@ pub(super) struct Rendering {
 #[derive(Debug, Default)]
 struct Rendered {
     record: Weak<Record>,
-    /// Without and with the tree, each without and with files.
-    texts: [[Option<Utf8Bytes>; 2]; 2],
+    texts: BTreeMap<Style, Utf8Bytes>,
 }
 
 impl Rendering {
     /// Returns the event as JSON text.
-    pub(super) fn text(&self, event: &Event, style: Style) -> Utf8Bytes {
-        let Event::Message(shown) = event else { return render(event, style) };
+    pub(super) fn text(&self, event: &Event, found: &Found, style: Style) -> Utf8Bytes {
+        let Event::Message(shown) = event else { return render(event, found, style) };
         let (mut cache, mut uncached) =
             (self.cache.lock().unwrap_or_else(PoisonError::into_inner), Rendered::default());
         let rendered = if shown.missed || shown.own.is_some() {
@@ -42,8 +43,7 @@ impl Rendering {
         } else {
             entry(&mut cache, &shown.record)
         };
-        let text = &mut rendered.texts[usize::from(style.has_trees)][usize::from(style.has_files)];
-        text.get_or_insert_with(|| render(event, style)).clone()
+        rendered.texts.entry(style).or_insert_with(|| render(event, found, style)).clone()
     }
 }
 
@@ -58,8 +58,13 @@ fn entry<'a>(cache: &'a mut BTreeMap<u64, Rendered>, record: &Arc<Record>) -> &'
     cache.entry(record.index).or_default()
 }
 
-fn render(event: &Event, style: Style) -> Utf8Bytes {
+fn render(event: &Event, found: &Found, style: Style) -> Utf8Bytes {
     let mut object = json::event(event);
+    if let (true, Event::Message(shown), Some(keys)) = (style.has_changes, event, object.as_object_mut()) {
+        // The whole message has them.
+        keys.retain(|key, _| !["text", "message", "files"].contains(&key.as_str()));
+        found.changes(&shown.record).add_to(&mut object);
+    }
     if !style.has_files {
         links::replace_files(&mut object);
     }
@@ -77,7 +82,7 @@ mod tests {
 
     use super::*;
 
-    const TREES: Style = Style { has_trees: true, has_files: true };
+    const TREES: Style = Style { has_trees: true, has_files: true, has_changes: false };
 
     fn message(index: u64, text: &str) -> Event {
         let record = Record {
@@ -95,14 +100,14 @@ mod tests {
     #[test]
     fn pages_share_the_encoding_of_all_messages_on_their_way() {
         let (rendering, queue) = (Rendering::default(), [message(1, "um"), message(2, "dois")]);
-        let page = |style| queue.each_ref().map(|event| rendering.text(event, style));
+        let page = |style| queue.each_ref().map(|event| rendering.text(event, &Found::default(), style));
         let [first, old, second] = [TREES, Style::default(), TREES].map(page);
         assert_eq!(first.each_ref().map(|text| text.as_ptr()), second.each_ref().map(|text| text.as_ptr()));
         assert!(first[0].contains("tree") && !old[0].contains("tree"));
 
-        assert!(rendering.text(&message(2, "restaurada"), TREES).contains("restaurada"));
+        assert!(rendering.text(&message(2, "restaurada"), &Found::default(), TREES).contains("restaurada"));
         drop(queue);
-        rendering.text(&message(3, "três"), TREES);
+        rendering.text(&message(3, "três"), &Found::default(), TREES);
         assert_eq!(rendering.cache.lock().expect("nobody panicked").len(), 1);
     }
 }

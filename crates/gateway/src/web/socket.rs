@@ -3,6 +3,13 @@
 //! The page's first object is `resume`, with the latest `positions` it received, or none. Positions are sent from time
 //! to time, not after every message. So after a reconnection a page may receive messages again, which it recognizes by
 //! their index. `resume` also says what the page [`Understands`].
+//!
+//! A page that understands `changed` needs no rules about messages:
+//!
+//! * Each record comes with its [`Changes`](super::changes::Changes), and without its own text and files.
+//! * The gateway asks for `unread` itself, and the page gets the answer. After that, `counts` has the conversations whose counts
+//!   have changed, each with its `index`. If the page asks for `unread`, a new answer follows, but not under the page's request id.
+//! * An empty `counts` comes first, by which the page knows that the gateway is not of an earlier release.
 
 use std::pin::pin;
 use std::sync::Arc;
@@ -22,13 +29,15 @@ use papo_wire::names;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::sync::OwnedSemaphorePermit;
-use tokio::time::{interval, timeout};
+use tokio::time::{interval, sleep_until, timeout};
 
 use super::budget::Lease;
 use super::compatibility::{Filtered, Understands};
 use super::cookie::{Cookies, Proof};
+use super::counts::Due;
 use super::guard::Visitor;
 use super::limits::PagePlace;
+use super::lookups::{Found, Lookahead};
 use super::meter::Meter;
 use super::problems::Problem;
 use super::relay::Relay;
@@ -142,10 +151,10 @@ async fn close(socket: &mut WebSocket, end: End) -> Result<(), axum::Error> {
 }
 
 async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Meter, answers: Lease) -> End {
-    let (positions, mut relay) = match timeout(FIRST_WORD, socket.recv()).await {
+    let (positions, understands) = match timeout(FIRST_WORD, socket.recv()).await {
         Ok(Some(Ok(Message::Text(text)))) => {
             match Bounds::REQUEST.parse(text.as_bytes()).and_then(Resume::deserialize) {
-                Ok(resume) => (resume.positions(), Relay::new(resume.understands, web.rendering.clone())),
+                Ok(resume) => (resume.positions(), resume.understands),
                 Err(_) => return Some((code::MALFORMED, "resume first")),
             }
         }
@@ -156,6 +165,15 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
     if !positions.user.is_empty() && names::key(&positions.user) != names::key(&proof.user) {
         return Some((code::NO_SESSION, "log in again"));
     }
+    let lookups = understands.changes().then(|| web.lookups.clone());
+    if lookups.is_some() {
+        socket
+            .send(Message::Text(Utf8Bytes::from_static(r#"{"event":"counts","conversations":[]}"#)))
+            .await
+            .ok()?;
+    }
+    let mut events = Lookahead::new(lookups, proof.token.clone());
+    let mut relay = Relay::new(understands, web.rendering.clone());
     let mut person = web.people.join(true);
     person.backlog.watch(move |bytes| answers.set(bytes));
     let login = RequestId::random();
@@ -167,9 +185,9 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
     let mut is_in = false;
     let mut unsaid = Unsaid::default();
     loop {
-        let mut held = None;
+        let (mut held, mut found, counts_due) = (None, Found::default(), relay.counts_due());
         let next = tokio::select! {
-            event = person.next_held() => match event.map(|(event, bytes)| { held = bytes; event }) {
+            next = events.next(&mut person) => match next.map(|next| { (held, found) = (next.held, next.found); next.event }) {
                 Some(Event::Progress(positions)) => match unsaid.take(positions) {
                     Some(first) => relay.text(&Event::Progress(first)),
                     None => continue,
@@ -189,8 +207,8 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
                     if matches!(event, Event::Restored { .. }) {
                         unsaid = Unsaid::default();
                     }
-                    match relay.filter(event) {
-                        Filtered::Send(event) => relay.text(&event),
+                    match relay.filter(event, &found) {
+                        Filtered::Send(event) => relay.text_with(&event, &found),
                         Filtered::Replace(events) => {
                             for event in events {
                                 socket.send(Message::Text(relay.text(&event))).await.ok()?;
@@ -224,6 +242,14 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
                 Some(Ok(Message::Ping(_) | Message::Pong(_))) => continue,
                 Some(Ok(Message::Binary(_))) => return Some((code::MALFORMED, "only text")),
                 _ => return None,
+            },
+            Some(()) = async { sleep_until(counts_due?).await; Some(()) } => match relay.count() {
+                Some(Due::Send(counts)) => counts.into(),
+                Some(Due::Ask(id, ask)) => {
+                    person.ask(id, ask);
+                    continue;
+                }
+                None => continue,
             },
             _ = ticks.tick() => {
                 if let Some((id, ask)) = relay.repeat_presence() {
@@ -282,8 +308,9 @@ impl Unsaid {
 fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<Value> {
     match json::ask(text) {
         Ok((id, ask)) => {
-            relay.asked(&id, &ask);
-            person.ask(id, ask);
+            if relay.asked(&id, &ask) {
+                person.ask(id, ask);
+            }
             None
         }
         Err(mistake) => {

@@ -22,7 +22,7 @@ impl Serialize for WithTrees<'_> {
         let mut map = serializer.serialize_map(None)?;
         for (key, value) in keys {
             match key.as_str() {
-                "root" | "messages" => map.serialize_entry(key, &WithTrees(value))?,
+                "root" | "messages" | "changed" => map.serialize_entry(key, &WithTrees(value))?,
                 _ => map.serialize_entry(key, value)?,
             }
         }

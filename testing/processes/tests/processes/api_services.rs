@@ -86,6 +86,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
     assert_eq!(events.texts(1), ["olá"]);
     api.succeeded.insert("get /api/v1/events".to_owned());
 
+    api.call(&ana, "lookup", &json!({ "targets": [target] }));
     let hook = api.call(&ana, "hook", &json!({ "channel": "geral", "name": "alertas" }));
     let post = format!("POST /hooks/{}", text(&hook["token"]));
     api.note("post /hooks/{token}", gateway.send(&post, &[], br#"{"text": "fogo"}"#));

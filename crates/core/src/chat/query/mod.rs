@@ -13,6 +13,7 @@ pub use self::directory::{ChannelDirectory, ChannelEntry};
 pub use self::download::FilePart;
 pub use self::file::FileState;
 pub use self::invitations::{OpenInvitation, OpenInvitations};
+pub use self::lookup::{LookedUp, LookupReply, RemovedMessage};
 pub use self::messages::{ChannelEvent, MessagePage, PresentMessage};
 pub use self::page::{Limit, PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS, PageRange};
 pub use self::people::{PeoplePage, Person};
@@ -24,7 +25,9 @@ pub use self::retention_policy::{ChannelAge, RetentionAges};
 pub use self::search::{SearchHit, SearchPage};
 pub use self::storage::StorageInfo;
 pub use self::tokens::{TokenInfo, TokenList};
-pub use self::unread::{UnreadConversation, UnreadCounts, UnreadThread};
+pub use self::unread::{
+    Advance, UnreadConversation, UnreadCounts, UnreadMessage, UnreadThread, UnreadTracker,
+};
 pub use self::{channels::ChannelNames, users::UserNames};
 use super::{ChannelInfo, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -53,6 +56,7 @@ queries! {
     "download" 2 download::Download => FilePart,
     "storage" 2 storage::Storage => StorageInfo,
     "retention_policy" 2 retention_policy::RetentionPolicy => RetentionAges,
+    "lookup" 3 lookup::Lookup => LookupReply,
 }
 
 /// Handles one kind of query.

@@ -1,8 +1,11 @@
+mod tracker;
+
 use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub use self::tracker::{Advance, UnreadTracker};
 use super::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::chat::live::Place;
 use crate::chat::views::{ALL, EVERYBODY, List, Order, RowKind, Tables};
@@ -21,6 +24,9 @@ impl Unread {
 /// How many of the newest records of a conversation are looked at. Replies, reactions and the asker's own messages are not
 /// counted, so [`Unread::MAX_COUNT`] alone does not bound the work.
 const MAX_ROWS: usize = 10_000;
+/// The most messages in one [`UnreadConversation::newest`], and in all of a reply.
+const MAX_LISTED: usize = 50;
+const MAX_LISTED_IN_ALL: usize = 1000;
 
 /// What is unread.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -54,6 +60,22 @@ pub struct UnreadConversation {
     pub last: Index,
     /// The threads in which the asker took part, and which have unread replies.
     pub threads: Vec<UnreadThread>,
+    /// The newest of the messages and replies that are counted, ascending: up to 50, and up to 1000 in all conversations.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub newest: Vec<UnreadMessage>,
+}
+
+/// A message that is counted as unread.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+pub struct UnreadMessage {
+    /// Its index.
+    pub index: Index,
+    /// The root of its thread, if it is a reply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub thread: Option<Index>,
+    /// Whether it mentions the asker.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub mention: bool,
 }
 
 /// What is unread in one thread.
@@ -84,12 +106,21 @@ impl QueryHandler for Unread {
         };
         Ok(Plan::read(read, move |counted, chat, _| {
             let readable = counted.into_iter().filter(|(of, _)| chat.may_open(user, *of));
-            let conversations = readable.map(|(of, counts)| {
+            let mut room = MAX_LISTED_IN_ALL;
+            let conversations = readable.map(|(of, mut counts)| {
+                counts.keep_newest(room);
+                room -= counts.newest.len();
                 let (channel, with) = chat.conversation_keys(of);
                 UnreadConversation { channel, title: chat.conversation_title(of), with, ..counts }
             });
             Ok(QueryReply::Unread(Box::new(UnreadCounts { conversations: conversations.collect() })))
         }))
+    }
+}
+
+impl UnreadConversation {
+    fn keep_newest(&mut self, most: usize) {
+        self.newest.drain(..self.newest.len().saturating_sub(most));
     }
 }
 
@@ -112,17 +143,22 @@ impl Reader<'_> {
         };
         let joined = joined.unwrap_or(0);
         let upto = self.marker(of, None).max(joined);
-        let mut counts = UnreadConversation { upto, joined, threads: self.threads(of, joined), ..Default::default() };
+        let mut counts = UnreadConversation { upto, joined, ..Default::default() };
+        self.count_replies(of, &mut counts);
         self.count_messages(Timeline::between(self.user, of), &mut counts);
         if counts.unread > 0 {
             let newer = counts.upto + 1..=*ALL.end();
             for mentioned in [self.user, EVERYBODY] {
                 self.tables.scan(List::Mentions(mentioned, of), newer.clone(), Order::Descending, &mut |row| {
                     counts.mentions += u64::from(row.value != self.user && counts.mentions < counts.unread);
+                    counts.newest.iter_mut().for_each(|message| message.mention |= message.index == row.index);
                     counts.mentions < counts.unread
                 });
             }
         }
+        counts.newest.sort_unstable();
+        counts.keep_newest(MAX_LISTED);
+        counts.newest.shrink_to_fit();
         counts
     }
 
@@ -142,6 +178,9 @@ impl Reader<'_> {
                     }
                     if author != self.user {
                         (counts.unread, counts.upto) = (counts.unread + 1, marker);
+                        if counts.unread <= MAX_LISTED as u64 {
+                            counts.newest.push(UnreadMessage { index: row.index, ..UnreadMessage::default() });
+                        }
                     }
                 }
                 counts.unread < Unread::MAX_COUNT && rows < MAX_ROWS
@@ -154,8 +193,8 @@ impl Reader<'_> {
         }
     }
 
-    fn threads(&self, of: ConversationId, joined: Index) -> Vec<UnreadThread> {
-        let (mut threads, mut rows) = (BTreeMap::new(), 0);
+    fn count_replies(&self, of: ConversationId, conversation: &mut UnreadConversation) {
+        let (mut threads, mut rows, joined) = (BTreeMap::new(), 0, conversation.joined);
         self.tables.scan(List::Replies(self.user, of), joined..=*ALL.end(), Order::Descending, &mut |row| {
             let thread = row.value / 2;
             let first =
@@ -164,10 +203,15 @@ impl Reader<'_> {
             if row.index > *upto {
                 counts.unread += 1;
                 counts.mentions += row.value % 2;
+                if conversation.newest.len() < MAX_LISTED {
+                    let (index, thread, mention) = (row.index, Some(thread), row.value % 2 == 1);
+                    conversation.newest.push(UnreadMessage { index, thread, mention });
+                }
             }
             rows += 1;
             rows < Unread::MAX_COUNT
         });
-        threads.into_values().map(|(_, counts)| counts).filter(|counts| counts.unread > 0).collect()
+        conversation.threads =
+            threads.into_values().map(|(_, counts)| counts).filter(|counts| counts.unread > 0).collect();
     }
 }

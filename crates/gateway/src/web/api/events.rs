@@ -4,15 +4,17 @@
 //! ([`Position`]), and a backlog of any length is read only as fast as the client takes it. A session of the account passes on
 //! signals, and says when there is something to read.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::http::HeaderMap;
+use axum::extract::Query;
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, Uri};
 use axum::response::sse::{self, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
-use papo_client::query::{PAGE_ITEMS, QueryReply, Unread};
+use papo_client::query::{Lookup, LookupReply, PAGE_ITEMS, QueryReply, Unread};
 use papo_client::{
     Answer, Ask, ConversationName, Event, Failure, Reason, Record, RequestId, RequestOutcome, Saved, Signal,
     json,
@@ -30,6 +32,7 @@ use super::credentials::{bearer, prove};
 use super::position::{Position, digest};
 use crate::people::Person;
 use crate::web::Web;
+use crate::web::changes::Changes;
 use crate::web::guard::Visitor;
 use crate::web::language::Language;
 use crate::web::problems::Problem;
@@ -43,11 +46,15 @@ const BUSY: Duration = Duration::from_millis(20);
 /// The time before a read is repeated. Clients wait as long before they reconnect.
 const AGAIN: Duration = Duration::from_secs(1);
 
+/// The most records of one read with whole messages. Each may bring two of them, so the queue of a slow client holds fewer.
+const WHOLE_ITEMS: usize = Lookup::MAX_TARGETS / 2;
+
 /// One stream.
 struct Feed {
     web: Web,
     bearer: String,
     language: Language,
+    has_whole_messages: bool,
     person: Person,
     _place: Arc<()>,
     _admitted: OwnedSemaphorePermit,
@@ -68,12 +75,13 @@ struct Feed {
     has_ended: bool,
 }
 
-pub(super) async fn open(web: &Web, visitor: Visitor, headers: &HeaderMap) -> Result<Response, Refused> {
+pub(super) async fn open(web: &Web, visitor: Visitor, head: &Parts) -> Result<Response, Refused> {
+    let headers = &head.headers;
     let bearer = bearer(headers)?;
     web.limits.admit_call(visitor.home, bearer)?;
     let last = last_position(headers);
     let now = prove(&web.people, bearer, None).await?;
-    let last = last?;
+    let (last, has_whole_messages) = (last?, wants_whole_messages(&head.uri)?);
     let admitted = web.admission.admit().ok_or_else(|| {
         web.problems.report(Problem::GatewayFull, headers);
         Refused::gateway_full()
@@ -86,6 +94,7 @@ pub(super) async fn open(web: &Web, visitor: Visitor, headers: &HeaderMap) -> Re
         web: web.clone(),
         bearer: bearer.to_owned(),
         language: Language::of(headers),
+        has_whole_messages,
         person,
         _place: web.streams.take_place(&user)?,
         _admitted: admitted,
@@ -120,6 +129,19 @@ fn last_position(headers: &HeaderMap) -> Result<Option<Position>, Refused> {
             "Last-Event-ID não é o id de um evento. Envie o id inteiro, ou nenhum para começar com os eventos novos.",
         )
     })
+}
+
+fn wants_whole_messages(uri: &Uri) -> Result<bool, Refused> {
+    let Query(keys) = Query::<HashMap<String, String>>::try_from_uri(uri).unwrap_or_default();
+    match keys.get("whole_messages").map(String::as_str) {
+        None | Some("false" | "0") => Ok(false),
+        Some("true" | "1" | "") => Ok(true),
+        Some(_) => Err(Refused::new(
+            Reason::BadRequest,
+            "whole_messages must be true or false.",
+            "whole_messages deve ser true ou false.",
+        )),
+    }
 }
 
 /// Returns the account's name, the digest of the cluster's id, and the index after which the session notices records.
@@ -184,7 +206,8 @@ impl Feed {
     async fn read(&mut self) {
         // Rounded up, because replies carry the time less precisely than the log.
         let at = self.position.at.plus(Duration::from_millis(1));
-        let reply = self.call(Body::sync(self.position.index, Some(at), PAGE_ITEMS)).await;
+        let limit = if self.has_whole_messages { WHOLE_ITEMS } else { PAGE_ITEMS };
+        let reply = self.call(Body::sync(self.position.index, Some(at), limit)).await;
         let pause = match reply.answer {
             // The cluster's id may have changed too. The client's next request finds out.
             Ok(Answer::Sync(page)) if page.restored.is_some() && self.read.is_some() => {
@@ -210,6 +233,13 @@ impl Feed {
         if records().any(|record| self.joined_at(record).is_none()) {
             self.learn_joins(&page).await?;
         }
+        let lookups = if self.has_whole_messages { self.look_up(&page).await? } else { Vec::new() };
+        let reply_for = |index| {
+            let has_it = |reply: &&LookupReply| {
+                reply.message(index).is_some() || reply.removed.iter().any(|gone| gone.index == index)
+            };
+            lookups.iter().find(has_it)
+        };
         self.position.at = at;
         if let Some(index) = page.restored {
             (self.position.index, self.seen) = (index, 0);
@@ -219,7 +249,11 @@ impl Feed {
             self.position.index = record.index;
             if self.joined_at(record).is_none_or(|joined| joined <= record.index) {
                 let name = if json::is_message(record) { "message" } else { record.operation.wire_name() };
-                self.unsent.push_back(self.event(name, &papo_wire::json::record(record)));
+                let mut data = papo_wire::json::record(record);
+                if self.has_whole_messages {
+                    Changes::of(record, Index::MAX, reply_for).add_to(&mut data);
+                }
+                self.unsent.push_back(self.event(name, &data));
             }
         }
         self.position.index = self.position.index.max(page.upto);
@@ -254,6 +288,24 @@ impl Feed {
             self.joined.entry(channel.to_owned()).or_insert_with(|| known.get(channel).copied().unwrap_or(0));
         }
         Some(())
+    }
+
+    /// Reads the messages that the records of a page have changed. Returns `None` if the page must be read again.
+    async fn look_up(&mut self, page: &SyncPage) -> Option<Vec<LookupReply>> {
+        self.seen = self.seen.max(page.upto);
+        let changed = page.messages.iter().flat_map(|message| message.record.changed_messages());
+        let (mut wanted, mut replies) = (Vec::from_iter(BTreeSet::from_iter(changed)), Vec::new());
+        while !wanted.is_empty() {
+            let targets = wanted.split_off(wanted.len().saturating_sub(Lookup::MAX_TARGETS));
+            let Ok(Answer::Read(QueryReply::Lookup(reply))) =
+                self.call(Body::read(Lookup { targets })).await.answer
+            else {
+                return None;
+            };
+            wanted.extend(&reply.rest);
+            replies.push(*reply);
+        }
+        Some(replies)
     }
 
     async fn call(&self, body: Body) -> Reply {

@@ -58,7 +58,7 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
     let is_get = [Method::GET, Method::HEAD].contains(&head.method);
     match head.uri.path().strip_prefix(PREFIX).unwrap_or_default() {
         "openapi.json" if is_get => Ok(openapi::serve()),
-        "events" if is_get => events::open(web, visitor, &head.headers).await,
+        "events" if is_get => events::open(web, visitor, head).await,
         "openapi.json" | "events" => Err(Refused::method("GET")),
         name => match calls::offered(name) {
             Some(service) if head.method == Method::POST => {

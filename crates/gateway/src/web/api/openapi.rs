@@ -136,7 +136,8 @@ fn events() -> Value {
         "Server-Sent Events. The `data` of each is a JSON object with `service`.\n\n\
          * `ready` comes first, with the account's name in `user`.\n\
          * `message` is a `Record` of `publish` or `message`. Other records, such as `edit` and `react`, are named like their service. \
-         Each record arrives once, in the order of the log.\n\
+         Each record arrives once, in the order of the log. With `whole_messages`, it also has `changed`, a list of \
+         `PresentMessage`, and `removed`, a list of indices.\n\
          * `{}` are signals, which are not repeated after a reconnection.\n\
          * `restored` says that the chat was restored from a backup: earlier records may be gone. The stream goes on after `upto`.\n\
          * `closed` ends the stream of a bearer that is no longer valid.",
@@ -148,7 +149,13 @@ fn events() -> Value {
         "summary": "Streams everything that the account receives",
         "description": description,
         "tags": ["events"],
-        "parameters": [header("Last-Event-ID", "The id of the last event, from any gateway. Without it, the stream begins now.")],
+        "parameters": [
+            header("Last-Event-ID", "The id of the last event, from any gateway. Without it, the stream begins now."),
+            {
+                "name": "whole_messages", "in": "query", "schema": { "type": "boolean", "default": false },
+                "description": "Whether each record brings the messages that it has added, changed or removed, as they are now.",
+            },
+        ],
         "responses": responses(json!({ "description": "The stream.", "content": stream })),
     })
 }

@@ -18,12 +18,19 @@ pub(in crate::chat::query) struct Stored {
     pub(super) last_edit: Option<Entry>,
     pub(super) reactions: Vec<Row>,
     pub(super) replies: u64,
+    last_reply: Index,
     pub(super) is_pinned: bool,
 }
 
 impl Stored {
     pub(in crate::chat::query) fn load(tables: &dyn Tables, timeline: Timeline, index: Index) -> Option<Self> {
         Finder { tables, timeline }.stored(index)
+    }
+
+    /// The last entry of which it shows something: itself, an edit, a reaction or a reply.
+    pub(in crate::chat::query) fn revision(&self) -> Index {
+        let (edit, reaction) = (self.last_edit.as_ref().map(|it| it.index), self.reactions.last().map(|it| it.index));
+        edit.max(reaction).unwrap_or(self.entry.index).max(self.last_reply)
     }
 }
 
@@ -110,7 +117,7 @@ fn linked(tables: &dyn Tables, link: &str) -> Option<Entry> {
 }
 
 /// The conversation of an entry as `user` sees it; `None` for a private one of others.
-fn conversation_of(entry: &Entry, user: Index) -> Option<ConversationId> {
+pub(in crate::chat::query) fn conversation_of(entry: &Entry, user: Index) -> Option<ConversationId> {
     let author = entry.author.id(entry.index);
     match entry.payload.operation()?.handler().conversation()? {
         ConversationRef::Channel(channel) => Some(ConversationId::Channel(channel.id(0))),
@@ -214,9 +221,9 @@ impl Finder<'_> {
         let is_erased = entry.payload.operation()?.text()?.as_str().is_none();
         let edit = is_erased.then(|| tables.get(List::Revisions, index)).flatten().filter(|edit| *edit != 0);
         present(tables, &mut entry);
-        let mut replies = 0;
-        tables.scan(List::Thread(index), ALL, Order::Ascending, &mut |_| {
-            replies += 1;
+        let (mut replies, mut last_reply) = (0, 0);
+        tables.scan(List::Thread(index), ALL, Order::Ascending, &mut |row| {
+            (replies, last_reply) = (replies + 1, row.index);
             true
         });
         Some(Stored {
@@ -224,6 +231,7 @@ impl Finder<'_> {
             last_edit: edit.and_then(|edit| tables.entry(edit)),
             reactions: tables.all(List::Reactions(index)),
             replies,
+            last_reply,
             is_pinned: tables.get(List::Pins(self.timeline), index).is_some(),
         })
     }

@@ -1,0 +1,131 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::messages::find::{Stored, conversation_of};
+use super::messages::show;
+use super::{Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply};
+use crate::chat::views::{ALL, List, RowKind, Tables};
+use crate::chat::{ConversationId, Refusal, Timeline};
+use crate::log::Index;
+
+/// Reads messages as they are now, by their indices, from any conversations.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Lookup {
+    /// Up to 50 indices. One that is not a message, or that the asker may not read, is left out of the reply.
+    pub targets: Vec<Index>,
+}
+
+impl Lookup {
+    /// The most targets of one request.
+    pub const MAX_TARGETS: usize = 50;
+}
+
+/// The messages that were looked up, in the order of the targets.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct LookupReply {
+    /// Those that are shown. A deleted message is among them only while it has replies.
+    pub messages: Vec<LookedUp>,
+    /// Those that were deleted or have expired.
+    pub removed: Vec<RemovedMessage>,
+    /// The targets for which the reply had no room. Ask for them again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub rest: Vec<Index>,
+}
+
+impl LookupReply {
+    /// The message with this index, if it is shown.
+    pub fn message(&self, index: Index) -> Option<&LookedUp> {
+        self.messages.iter().find(|found| found.message.index == index)
+    }
+}
+
+/// A message with its conversation.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct LookedUp {
+    /// The message as it is now.
+    #[serde(flatten)]
+    pub message: PresentMessage,
+    /// The first name of its channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// The other person of its private conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    /// The index of the last record of which it shows something: itself, an edit, a reaction or a reply.
+    pub revision: Index,
+    /// If it is a reply: the users for whom it is unread until they read it, because they took part in its thread.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub followers: Vec<String>,
+}
+
+/// A message that is no longer shown.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct RemovedMessage {
+    /// Its index.
+    pub index: Index,
+    /// The first name of its channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// The other person of its private conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+}
+
+impl QueryHandler for Lookup {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn check(&self) -> Result<(), BadKey> {
+        if self.targets.len() <= Self::MAX_TARGETS { Ok(()) } else { Err(BadKey::Range("targets")) }
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (user, targets) = (asker.user()?, self.targets.clone());
+        let read = move |tables: &dyn Tables| -> Vec<Found> {
+            targets.into_iter().filter_map(|index| find(tables, user, index)).collect()
+        };
+        Ok(Plan::read(read, move |found, chat, find_mentions| {
+            let (mut reply, mut bytes) = (LookupReply::default(), 0);
+            for Found { index, conversation, shown, followers } in found {
+                if !chat.may_open(user, conversation) {
+                    continue;
+                }
+                let (channel, with) = chat.conversation_keys(conversation);
+                let message = shown.as_ref().and_then(|stored| show::message(chat, stored, find_mentions));
+                let Some((message, stored)) = message.zip(shown) else {
+                    reply.removed.push(RemovedMessage { index, channel, with });
+                    continue;
+                };
+                let followers: Vec<_> = followers.iter().map(|id| chat.users.display(*id).to_owned()).collect();
+                bytes += show::size(&message) + followers.iter().map(|name| name.len() + 3).sum::<usize>();
+                if bytes > PAGE_BYTES && !reply.messages.is_empty() {
+                    reply.rest.push(index);
+                } else {
+                    reply.messages.push(LookedUp { message, channel, with, revision: stored.revision(), followers });
+                }
+            }
+            Ok(QueryReply::Lookup(Box::new(reply)))
+        }))
+    }
+}
+
+struct Found {
+    index: Index,
+    conversation: ConversationId,
+    shown: Option<Stored>,
+    followers: Vec<Index>,
+}
+
+fn find(tables: &dyn Tables, user: Index, index: Index) -> Option<Found> {
+    let entry = tables.entry(Some(index).filter(|index| ALL.contains(index))?)?;
+    let thread = entry.payload.operation()?.extensions()?.reply_to;
+    let conversation = conversation_of(&entry, user)?;
+    let timeline = Timeline::between(user, conversation);
+    // The log also holds messages that were refused.
+    tables.get(List::Timeline(timeline), index).or_else(|| tables.get(List::Expired(timeline), index))?;
+    let row = tables.get(thread.map_or(List::Timeline(timeline), List::Thread), index);
+    let shown = row.filter(|value| RowKind::of(*value).is_shown()).and_then(|_| Stored::load(tables, timeline, index));
+    let followers = thread.map(|_| tables.all(List::Notified(index))).unwrap_or_default();
+    Some(Found { index, conversation, shown, followers: followers.into_iter().map(|row| row.index).collect() })
+}

@@ -1,0 +1,190 @@
+//! Keeps the answer to `unread` current without asking again.
+
+use std::collections::BTreeMap;
+
+use super::{MAX_LISTED, Unread, UnreadConversation, UnreadMessage, UnreadThread};
+use crate::chat::operation::{Mentions, MentionsAll};
+use crate::chat::{Operation, Record};
+use crate::log::Index;
+
+/// The most markers of threads that are kept for replies which have not arrived yet.
+const MAX_EARLY_MARKERS: usize = 16;
+
+/// The counts of one reader in one conversation, as its records and the reader's markers change them.
+///
+/// They stay equal to a new answer, except that `last` does not go back when the newest message is deleted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnreadTracker {
+    counts: UnreadConversation,
+    index: Index,
+    /// A marker bypasses the log, so it may overtake the replies that it covers.
+    early_markers: BTreeMap<Index, Index>,
+}
+
+/// What a record or a marker has done to the counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[must_use]
+pub enum Advance {
+    /// Nothing.
+    Unchanged,
+    /// It has changed them.
+    Changed,
+    /// Only a servidor can tell, for example because it concerns an unread message that is older than those in
+    /// [`UnreadConversation::newest`]. The tracker is of no more use.
+    Gap,
+}
+
+impl UnreadTracker {
+    /// Begins with a part of an answer that reflects `index`.
+    pub const fn new(counts: UnreadConversation, index: Index) -> Self {
+        Self { counts, index, early_markers: BTreeMap::new() }
+    }
+
+    /// The counts.
+    pub const fn counts(&self) -> &UnreadConversation {
+        &self.counts
+    }
+
+    /// The counts reflect the conversation's records up to this index.
+    pub const fn index(&self) -> Index {
+        self.index
+    }
+
+    /// Applies the next record of the conversation. For a reply, `is_follower` says whether the reader is among its
+    /// [`followers`](crate::chat::query::LookedUp::followers), if that is known.
+    pub fn apply(&mut self, reader: &str, record: &Record, is_follower: Option<bool>) -> Advance {
+        let index = record.index;
+        if index <= self.index {
+            return Advance::Unchanged;
+        }
+        self.index = index;
+        self.early_markers.retain(|_, upto| *upto >= index);
+        let is_own = record.from == reader;
+        // In a thread, only a name calls somebody.
+        let is_mention = |thread: Option<Index>, users: &Mentions, all: MentionsAll| {
+            if all.0 { thread.is_none() } else { users.0.iter().any(|user| user.display() == reader) }
+        };
+        match (&record.operation, record.operation.extensions()) {
+            (_, Some(_)) if record.may_be_imported() => Advance::Gap,
+            (_, Some(extensions)) => {
+                let thread = extensions.reply_to;
+                let mention = is_mention(thread, &extensions.mentions, extensions.mentions_all);
+                self.post(UnreadMessage { index, thread, mention }, is_own, is_follower)
+            }
+            (Operation::EditMessage(edit), _) if !is_own => {
+                self.edit(edit.target, edit.thread, is_mention(edit.thread, &edit.mentions, edit.mentions_all))
+            }
+            (Operation::DeleteMessage(delete), _) => self.delete(delete.target, delete.thread),
+            _ => Advance::Unchanged,
+        }
+    }
+
+    /// Applies a marker of the reader, for the conversation or for one of its threads.
+    pub fn mark_read(&mut self, thread: Option<Index>, upto: Index) -> Advance {
+        match thread {
+            None if upto <= self.counts.upto => return Advance::Unchanged,
+            None => self.counts.upto = upto,
+            Some(root) if upto > self.index => {
+                let marker = self.early_markers.entry(root).or_default();
+                *marker = upto.max(*marker);
+            }
+            Some(_) => {}
+        }
+        let is_among_unlisted = upto < self.index && self.may_be_unlisted(upto + 1, thread);
+        if is_among_unlisted || self.early_markers.len() > MAX_EARLY_MARKERS {
+            return Advance::Gap;
+        }
+        self.counts.newest.retain(|message| message.thread != thread || message.index > upto);
+        let left = self.listed(thread).fold((0, 0), |(all, mentions), it| (all + 1, mentions + u64::from(it.mention)));
+        if thread.is_some() && left == self.count(thread) {
+            return Advance::Unchanged;
+        }
+        self.set_count(thread, left)
+    }
+
+    fn post(&mut self, message: UnreadMessage, is_own: bool, is_follower: Option<bool>) -> Advance {
+        let UnreadMessage { index, thread, mention } = message;
+        let (unread, mentions) = self.count(thread);
+        if let Some(root) = thread {
+            if is_own || is_follower == Some(false) || self.early_markers.contains_key(&root) {
+                return Advance::Unchanged;
+            }
+            let replies: u64 = self.counts.threads.iter().map(|thread| thread.unread).sum();
+            if is_follower.is_none() || replies >= Unread::MAX_COUNT {
+                return Advance::Gap;
+            }
+        } else {
+            self.counts.last = index;
+            if is_own || index <= self.counts.upto {
+                return Advance::Changed;
+            }
+        }
+        self.counts.newest.push(message);
+        self.counts.keep_newest(MAX_LISTED);
+        let unread = (unread + 1).min(Unread::MAX_COUNT);
+        self.set_count(thread, (unread, (mentions + u64::from(mention)).min(unread)))
+    }
+
+    fn edit(&mut self, target: Index, thread: Option<Index>, is_mention: bool) -> Advance {
+        let (unread, mentions) = self.count(thread);
+        let is_read = thread.is_none() && target <= self.counts.upto;
+        let may_be_unlisted = self.may_be_unlisted(target, thread);
+        match self.counts.newest.iter_mut().find(|message| message.index == target) {
+            Some(message) if message.mention == is_mention => Advance::Unchanged,
+            Some(_) if mentions >= Unread::MAX_COUNT => Advance::Gap,
+            Some(message) => {
+                message.mention = is_mention;
+                let mentions = if is_mention { mentions + 1 } else { mentions.saturating_sub(1) };
+                self.set_count(thread, (unread, mentions))
+            }
+            // A mention makes a reply unread even for somebody who did not follow its thread.
+            None if is_mention && !is_read => Advance::Gap,
+            None if mentions > 0 && may_be_unlisted => Advance::Gap,
+            None => Advance::Unchanged,
+        }
+    }
+
+    fn delete(&mut self, target: Index, thread: Option<Index>) -> Advance {
+        let (unread, mentions) = self.count(thread);
+        match self.counts.newest.iter().position(|message| message.index == target) {
+            Some(_) if unread >= Unread::MAX_COUNT => Advance::Gap,
+            Some(position) => {
+                let mention = u64::from(self.counts.newest.remove(position).mention);
+                self.set_count(thread, (unread.saturating_sub(1), mentions.saturating_sub(mention)))
+            }
+            None if self.may_be_unlisted(target, thread) => Advance::Gap,
+            None => Advance::Unchanged,
+        }
+    }
+
+    fn listed(&self, thread: Option<Index>) -> impl Iterator<Item = &UnreadMessage> {
+        self.counts.newest.iter().filter(move |message| message.thread == thread)
+    }
+
+    /// Whether a message that is counted but not listed could have this index.
+    fn may_be_unlisted(&self, index: Index, thread: Option<Index>) -> bool {
+        let is_read = thread.is_none() && index <= self.counts.upto;
+        let end = self.counts.newest.first().map_or(self.index + 1, |message| message.index);
+        let end = if thread.is_none() { end.min(self.counts.last + 1) } else { end };
+        !is_read && index < end && self.count(thread).0 > self.listed(thread).count() as u64
+    }
+
+    /// The unread messages of the conversation or of a thread, and the mentions among them.
+    fn count(&self, thread: Option<Index>) -> (u64, u64) {
+        let Some(root) = thread else { return (self.counts.unread, self.counts.mentions) };
+        self.counts.threads.iter().find(|it| it.thread == root).map_or((0, 0), |it| (it.unread, it.mentions))
+    }
+
+    fn set_count(&mut self, thread: Option<Index>, (unread, mentions): (u64, u64)) -> Advance {
+        let Some(root) = thread else {
+            (self.counts.unread, self.counts.mentions) = (unread, mentions);
+            return Advance::Changed;
+        };
+        let threads = &mut self.counts.threads;
+        threads.retain(|it| it.thread != root);
+        if unread > 0 {
+            threads.insert(threads.partition_point(|it| it.thread < root), UnreadThread { thread: root, unread, mentions });
+        }
+        Advance::Changed
+    }
+}
