@@ -11,12 +11,22 @@ export function h(tag, options, ...children) {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(options ?? {})) {
     if (value === undefined || value === null) continue;
-    if (name.startsWith('on')) element.addEventListener(name.slice(2), value);
+    if (name.startsWith('on')) listen(element, { ...listeners.get(element), [name.slice(2)]: value });
     else if (name === 'class' || name === 'role' || name === 'list' || name.includes('-')) element.setAttribute(name, value);
     else /** @type {any} */ (element)[name] = value;
   }
   element.append(...children.flat().filter(isShown));
   return element;
+}
+
+/** The listeners that `h` has added, by their events. @type {WeakMap<Element, Record<string, EventListener>>} */
+const listeners = new WeakMap();
+
+/** Replaces those of an element. @param {Element} element @param {Record<string, EventListener>} [now] */
+function listen(element, now = {}) {
+  for (const [type, listener] of Object.entries(listeners.get(element) ?? {})) element.removeEventListener(type, listener);
+  for (const [type, listener] of Object.entries(now)) element.addEventListener(type, listener);
+  listeners.set(element, now);
 }
 
 /** @param {Child} child @returns {child is Node | string} */
@@ -51,11 +61,13 @@ export function reconcile(parent, items, { key, create, isSame }) {
 const drawn = new WeakMap();
 
 /**
- * Makes an element equal to another one. Equal parts are not replaced, so that screen readers do not read them again. A child with
- * `data-identity` looks after itself: it stays untouched as long as the model has one with the same identity.
+ * Makes an element equal to another one, and gives it the other's listeners. Equal parts are not replaced, so that screen readers do not
+ * read them again. A child with `data-identity` looks after itself: it stays untouched as long as the model has one with the same
+ * identity. Elements whose listeners use each other need such a parent, since the model's elements are thrown away.
  * @param {HTMLElement} element @param {HTMLElement} model
  */
 function renew(element, model) {
+  if (listeners.has(element) || listeners.has(model)) listen(element, listeners.get(model));
   for (const name of element.getAttributeNames()) if (!model.hasAttribute(name)) element.removeAttribute(name);
   for (const { name, value } of model.attributes) if (element.getAttribute(name) !== value) element.setAttribute(name, value);
   const [before, now] = [[...element.childNodes], [...model.childNodes]];
@@ -72,13 +84,12 @@ const identityOf = (node) => (node instanceof HTMLElement ? node.dataset.identit
 /** @param {HTMLElement} element @param {ChildNode[]} before some of its children @param {ChildNode[]} now @param {Node | null} end what follows them */
 function renewChildren(element, before, now, end) {
   now.forEach((child, index) => {
-    if (!before[index]) element.insertBefore(child, end);
-    else if (!before[index].isEqualNode(child)) {
-      const [old, fresh] = [before[index], child];
-      const isAlike = old instanceof HTMLElement && fresh instanceof HTMLElement && old.tagName === fresh.tagName;
-      if (isAlike && !identityOf(old) && !identityOf(fresh)) renew(old, fresh);
-      else old.replaceWith(fresh);
-    }
+    const old = before[index];
+    if (!old) return void element.insertBefore(child, end);
+    const isAlike = old instanceof HTMLElement && child instanceof HTMLElement && old.tagName === child.tagName;
+    // Elements that look equal may differ in their listeners.
+    if (isAlike && !identityOf(old) && !identityOf(child)) renew(old, child);
+    else if (!old.isEqualNode(child)) old.replaceWith(child);
   });
   for (const child of before.slice(now.length)) child.remove();
 }

@@ -117,7 +117,9 @@ fn open_all(
     let share = bench.settings.pages.div_ceil(AT_A_TIME);
     let open = &|number: usize| {
         bench.go_on()?;
-        let mut page = gateway.open(&people[number % PEOPLE], &Value::Null);
+        // Without trees, so that each mark arrives once.
+        let resume = json!({ "service": "resume", "understands": { "events": ["changed"] } });
+        let mut page = gateway.resume(&people[number % PEOPLE], &resume);
         page.event("caught_up");
         Ok(page.into_stream())
     };

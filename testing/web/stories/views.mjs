@@ -31,9 +31,9 @@ for (const [locale, size, options] of [['pt-BR', 'phone', PHONE], ['en', 'wide',
     await shown('messages');
 
     await go(page, '#/respostas');
-    await page.waitForSelector('.threads a:has-text("Quem topa?")');
+    await page.waitForSelector('papo-threads article:has-text("Quem topa?")');
     await shown('threads');
-    await page.click('.threads a');
+    await page.click('papo-threads .origin');
     await page.waitForSelector(`${PANEL} mark`);
     await shown('thread');
     await page.keyboard.press('Escape');

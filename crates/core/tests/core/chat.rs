@@ -4,6 +4,7 @@ mod channels;
 mod files;
 mod inheritance;
 mod live;
+mod lookup;
 mod notifications;
 mod paging;
 mod people;

@@ -17,7 +17,7 @@ import { View } from './view.js';
 
 /** What is below a timeline: the field for new messages, or why there is none. Each conversation and thread keeps its draft. */
 export class Composer extends View {
-  /** @type {import('./timeline.js').Timeline} */
+  /** @type {import('./timeline.js').ConversationTimeline} */
   // @ts-ignore: set right after the element is created.
   timeline;
   /** @type {MessageField} */

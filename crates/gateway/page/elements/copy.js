@@ -22,5 +22,7 @@ export function copyField(name, label, value) {
   const input = h('input', { name, value, readOnly: true, onfocus: () => input.select() });
   const result = h('span', { role: 'status' });
   const press = async () => (result.textContent = (await copy(input)) ? t.team.copy.done : t.team.copy.failed);
-  return field(label, h('span', { class: 'row' }, input, button(t.team.copy.action, press, 'copy')), result);
+  const element = field(label, h('span', { class: 'row' }, input, button(t.team.copy.action, press, 'copy')), result);
+  element.dataset.identity = `${label}\n${value}`;
+  return element;
 }

@@ -14,19 +14,21 @@ import { avatar } from './symbol.js';
  * @returns {{element: HTMLElement, focus: () => void}}
  */
 export function createEditor(timeline, entry, close) {
-  const { client, conversation } = timeline;
+  const { client } = timeline;
+  const conversation = client.store.get(entry.id);
+  const edits = timeline.editsOf(entry);
   /** @type {MessageField} */
   const field = new MessageField({
     client,
     conversation,
     thread: entry.reply_to,
-    written: () => timeline.edits.set(entry.index, field.textarea.value === entry.text ? undefined : field.textarea.value),
+    written: () => edits.set(entry.index, field.textarea.value === entry.text ? undefined : field.textarea.value),
     async submit(text) {
       if (!text && !entry.files?.length) return client.notice((t) => t.editor.empty);
       if (text !== entry.text && holdsToken(text) && !(await confirmToken())) return;
       const command = commandIn(text);
-      if (command && command.word !== commandIn(entry.text ?? '')?.word && !(await confirmAsText(timeline, command))) return;
-      if (!callToAll(entry.text ?? '') && !(await confirmCall(timeline, text, entry.reply_to))) return;
+      if (command && command.word !== commandIn(entry.text ?? '')?.word && !(await confirmAsText({ conversation }, command))) return;
+      if (!callToAll(entry.text ?? '') && !(await confirmCall({ conversation }, text, entry.reply_to))) return;
       if (text !== entry.text || entry.write?.failure) client.edit(conversation.id, entry, text);
       close();
     },
@@ -36,7 +38,7 @@ export function createEditor(timeline, entry, close) {
     },
   });
   const { textarea } = field;
-  textarea.value = timeline.edits.texts.get(entry.index) ?? entry.text ?? '';
+  textarea.value = edits.texts.get(entry.index) ?? entry.text ?? '';
   textarea.ariaLabel = t.editor.label;
   const author = avatar(client.people.label(entry.from), client.people.pictureOf(entry.from));
   const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, author, h('div', null, drawAttachments(entry.files), field.element,

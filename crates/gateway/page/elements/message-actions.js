@@ -70,7 +70,8 @@ export class MessageActions {
 
   /** @param {string} action @param {Entry} entry @returns {boolean} */
   #allows(action, entry) {
-    const { client, conversation, feed } = this.#timeline;
+    const { client, feed } = this.#timeline;
+    const conversation = client.store.get(entry.id);
     switch (action) {
       case 'talk':
       case 'retry':
@@ -80,7 +81,7 @@ export class MessageActions {
       case 'link':
         return !!entry.link;
       case 'show':
-        return !!feed.pinned;
+        return !!feed.pinned || !this.#timeline.conversation;
       case 'pin':
       case 'unpin':
         return !entry.pinned === (action === 'pin') && client.may(conversation, 'pin', entry);
@@ -118,10 +119,11 @@ export class MessageActions {
   /** @param {string} action @param {HTMLElement} message @param {string} [emoji] @returns {boolean} whether the action is allowed */
   #act(action, message, emoji = '') {
     const timeline = this.#timeline;
-    const { client, conversation: { id } } = timeline;
+    const { client } = timeline;
     const { key } = message.dataset;
     const entry = timeline.entryOf(key);
     if (!entry || !this.#allows(action, entry)) return false;
+    const { id } = entry;
     const openThread = () => go(id, { thread: entry.reply_to ?? entry.index });
     /** @type {Record<string, () => unknown>} */
     const actions = {

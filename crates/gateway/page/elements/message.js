@@ -2,7 +2,9 @@ import { button, h, icon } from '../dom.js';
 import { hasContent } from '../logic/entry.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
+import { labelOf } from '../logic/store.js';
 import { withDisplayNames } from '../logic/tree.js';
+import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { drawAttachments } from './attachments.js';
 import { drawTree } from './formatted.js';
@@ -28,6 +30,8 @@ export function drawRow(row, client) {
   switch (row.type) {
     case 'day':
       return h('div', { class: 'day' }, h('span', null, dayName(row.date)));
+    case 'place':
+      return drawPlace(row.entry, client);
     case 'line':
       return h('div', { class: 'line' }, h('span', null, t.timeline.newMessages));
     case 'replies':
@@ -41,8 +45,14 @@ export function drawRow(row, client) {
   }
 }
 
+/** Says where and on which day a message was written, and leads to its thread. @param {Entry} entry @param {Client} client */
+function drawPlace({ id, index, reply_to, timestamp }, { store }) {
+  return h('a', { class: 'origin', href: routeTo(id, { thread: reply_to ?? index }) },
+    h('strong', { class: 'name' }, labelOf(store.get(id))), h('span', null, dayName(new Date(timestamp))));
+}
+
 /** @param {Extract<Row, {type: 'message'}>} row @param {Client} client */
-function drawMessage({ key, entry, first, isFound, replies, unread }, client) {
+function drawMessage({ key, entry, first, isFound, replies, unread, reacts }, client) {
   const { from, text, timestamp, edited, pinned, write, bot, color } = entry;
   const [author, own] = [client.people.author(entry), client.isAuthor(entry)];
   const name = client.people.hasAccount(entry)
@@ -55,7 +65,8 @@ function drawMessage({ key, entry, first, isFound, replies, unread }, client) {
   const failure = write?.failure;
   const isPending = !!write && !write.index && !failure;
   const mark = isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored);
-  const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && 'colored'];
+  const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && 'colored',
+    reacts && 'reacts'];
   const label = client.people.markedAuthor(entry);
   // A hook may have the name of a person.
   const picture = client.people.hasAccount(entry) ? client.people.pictureOf(from) : undefined;

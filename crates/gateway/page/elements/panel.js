@@ -17,7 +17,7 @@ export class Panel extends View {
     super();
     this.client = client;
     this.#conversation = conversation;
-    this.timeline = Object.assign(new Timeline(), { client, conversation, feed });
+    this.timeline = Object.assign(new Timeline(), { client, conversation, feed, emptyText: feed.pinned ? t.pins.nothing : '' });
   }
 
   build() {

@@ -15,7 +15,7 @@ import { choose, confirm } from './dialog.js';
 import { openSearch } from './search-page.js';
 import { openHelp } from './settings-dialog.js';
 
-/** @typedef {import('./timeline.js').Timeline} Timeline */
+/** @typedef {import('./timeline.js').ConversationTimeline} Timeline */
 /** @typedef {import('../logic/commands.js').Command} Command */
 /** Returns whether the text is used up, and can leave the field. @typedef {(timeline: Timeline, command: Command, text: string) => Promise<boolean>} Action */
 
@@ -38,7 +38,7 @@ export async function send(timeline, text) {
 /** Asks before a text gives a token away. @returns {Promise<boolean>} */
 export const confirmToken = () => confirm(t.tokens.leak);
 
-/** Asks whether a command is meant as text. @param {Timeline} timeline @param {Command} command @returns {Promise<boolean>} */
+/** Asks whether a command is meant as text. @param {Pick<Timeline, 'conversation'>} place @param {Command} command @returns {Promise<boolean>} */
 export function confirmAsText({ conversation }, { kind, word }) {
   const why = kind === 'secret' || kind === 'buried' || kind === 'correct' ? t.commands[kind] : t.commands.unknown;
   return confirm({ title: t.commands.title, text: `${why(word)} ${t.commands.seenIn(isolate(labelOf(conversation)))}`, action: t.commands.asText });
@@ -46,7 +46,7 @@ export function confirmAsText({ conversation }, { kind, word }) {
 
 /**
  * Asks before a text calls all members of a large channel.
- * @param {Timeline} timeline @param {string} text @param {number} [thread] @returns {Promise<boolean>} whether it may be sent
+ * @param {Pick<Timeline, 'conversation'>} place @param {string} text @param {number} [thread] @returns {Promise<boolean>} whether it may be sent
  */
 export async function confirmCall({ conversation }, text, thread) {
   const members = conversation.about?.users.length ?? 0;

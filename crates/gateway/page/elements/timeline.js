@@ -2,18 +2,25 @@ import { button, h, icon, isTouch, reconcile } from '../dom.js';
 import { UnfinishedEdits } from '../logic/edits.js';
 import { hasContent } from '../logic/entry.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
-import { isSame, keyOf, rowsOf, rowStarts } from '../logic/rows.js';
-import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
-import { INVITATIONS } from '../route.js';
+import { isSame, keyOf, positionOf, rowsOf, rowStarts } from '../logic/rows.js';
 import { t } from '../settings.js';
-import { openAbout } from './about-channel.js';
 import { createEditor } from './editor.js';
 import { MessageActions } from './message-actions.js';
 import { drawRow } from './message.js';
+import { drawIntro } from './timeline-intro.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 /** @typedef {import('../logic/rows.js').Row} Row */
+/**
+ * What a timeline shows: a `Feed`, a `Collection`, or any other list with these properties.
+ * @typedef {Pick<import('../logic/feed.js').Feed, 'entries' | 'loaded' | 'version' | 'failure' | 'reset'>
+ *   & Partial<import('../logic/feed.js').Feed>} MessageList
+ */
+/**
+ * The timeline of one conversation, which takes new messages.
+ * @typedef {Timeline & {conversation: import('../logic/store.js').Conversation, feed: import('../logic/feed.js').Feed}} ConversationTimeline
+ */
 
 /** The number of rows shown at first, and added at a time. */
 const STEP = 60;
@@ -25,21 +32,24 @@ const AHEAD = 1200;
 const NEAR = 40;
 
 /**
- * The messages of a feed: a conversation, a thread, or the pins.
+ * A list of messages: a conversation, a thread, the pins, or messages from several conversations.
  *
  * Only the entries from `#from` to `#to` have elements. This range moves as the user scrolls, without moving what the user is looking at.
  */
 export class Timeline extends View {
-  /** @type {import('../logic/store.js').Conversation} */
-  // @ts-ignore: set right after the element is created.
+  /**
+   * The conversation of all its messages, if they have one. Without it, the list is read from its top, and marks nothing as read.
+   * @type {import('../logic/store.js').Conversation | undefined}
+   */
   conversation;
-  /** @type {import('../logic/feed.js').Feed} */
+  /** @type {MessageList} */
   // @ts-ignore: set right after the element is created.
   feed;
-  /** @type {UnfinishedEdits} */
-  // @ts-ignore: set when the element is built.
-  edits;
+  /** What an empty list says. */
+  emptyText = '';
 
+  /** By conversation and thread. @type {Map<string, UnfinishedEdits>} */
+  #edits = new Map();
   /** The feed's version that the range belongs to. */
   #version = 0;
   /** The versions of the people and channels that the rows name. */
@@ -50,9 +60,9 @@ export class Timeline extends View {
   #threadLine = null;
   /** @type {{index: number, element: HTMLElement, focus: () => void} | undefined} */
   #editor;
-  /** The index of the first entry shown. Null until the first update. @type {number | null} */
+  /** The position of the first entry shown. Null until the first update. @type {number | null} */
   #from = null;
-  /** The index of the last entry shown. Infinite while new entries are shown as they arrive. */
+  /** The position of the last entry shown. Infinite while new entries are shown as they arrive. */
   #to = Infinity;
   #isAtEnd = true;
   #height = 0;
@@ -72,7 +82,8 @@ export class Timeline extends View {
   #actions = new MessageActions(this, this.#log);
 
   build() {
-    this.edits = new UnfinishedEdits(this.client.drawer, this.conversation.id, this.feed.thread);
+    this.#listening = new AbortController();
+    this.#isAtEnd &&= !!this.conversation;
     this.replaceChildren(this.#log, this.#toNewest);
     const { signal } = this.#listening;
     if (this.feed.pinned) this.#log.ariaLabel = t.pins.title;
@@ -105,7 +116,8 @@ export class Timeline extends View {
       const [row, log] = [start.getBoundingClientRect(), this.#log.getBoundingClientRect()];
       this.#log.scrollTop += row.top - log.top - log.height / 3;
     }
-    const unfinished = isFirst && !this.#editor && !this.conversation.ending && this.#drawn.find((entry) => hasContent(entry) && this.edits.texts.has(entry.index));
+    const unfinished = isFirst && !this.#editor && !!this.conversation && !this.conversation.ending
+      && this.#drawn.find((entry) => hasContent(entry) && this.editsOf(entry).texts.has(entry.index));
     if (unfinished) this.edit(unfinished);
     if (loaded === 'yes') this.#scrolled();
     else this.#attend();
@@ -115,7 +127,7 @@ export class Timeline extends View {
   showNewest() {
     const { feed } = this;
     if (feed.newer) {
-      feed.aimAt();
+      feed.aimAt?.();
       return this.client.changed();
     }
     if (feed.loaded !== 'yes') return;
@@ -128,6 +140,19 @@ export class Timeline extends View {
   /** @param {string | undefined} key of a row @returns {Entry | undefined} */
   entryOf(key) {
     return this.#drawn.find((entry) => keyOf(entry) === key);
+  }
+
+  /** The unfinished edits that an entry's belongs to. @param {{id: string, reply_to?: number}} entry @returns {UnfinishedEdits} */
+  editsOf({ id, reply_to }) {
+    const thread = this.conversation ? this.feed.thread : reply_to;
+    const edits = this.#edits.get(`${id}\n${thread}`) ?? new UnfinishedEdits(this.client.drawer, id, thread);
+    this.#edits.set(`${id}\n${thread}`, edits);
+    return edits;
+  }
+
+  /** Those of the timeline's own conversation. */
+  get edits() {
+    return this.editsOf({ id: this.conversation?.id ?? '' });
   }
 
   /** Focuses the field for new messages below, if there is one. */
@@ -143,7 +168,7 @@ export class Timeline extends View {
   editLast() {
     if (this.feed.newer || this.#to !== Infinity) return false;
     const entry = this.#drawn.findLast((entry) => entry.own && hasContent(entry));
-    if (!entry || !this.client.may(this.conversation, 'edit', entry)) return false;
+    if (!entry || !this.client.may(this.client.store.get(entry.id), 'edit', entry)) return false;
     this.edit(entry);
     return true;
   }
@@ -153,7 +178,7 @@ export class Timeline extends View {
     if (this.#editor?.index === entry.index) return this.#editor.focus();
     const { element, focus } = createEditor(this, entry, () => {
       this.#editor = undefined;
-      this.edits.set(entry.index);
+      this.editsOf(entry).set(entry.index);
       this.#keepPlace(() => this.#draw());
       if (!isTouch()) this.focusField();
     });
@@ -173,6 +198,7 @@ export class Timeline extends View {
   /** Starts with the message that a link has led to, or with the newest entries, including all unread ones. */
   #begin() {
     const { found, thread, version } = this.feed;
+    if (!this.conversation) return void ([this.#from, this.#to, this.#version] = [0, Infinity, version]);
     const entries = rowStarts(this.feed.entries);
     const unread = thread && this.conversation.threads.get(thread)?.unread;
     const firstUnread = unread && entries.filter(({ own, reply_to }) => reply_to && !own).at(-unread);
@@ -186,7 +212,7 @@ export class Timeline extends View {
 
   /** The index after which entries are new to the user, or null. */
   get #line() {
-    return this.feed === this.conversation.feed ? this.client.store.lineOf(this.conversation) : this.#threadLine;
+    return this.conversation && this.feed === this.conversation.feed ? this.client.store.lineOf(this.conversation) : this.#threadLine;
   }
 
   /**
@@ -196,69 +222,29 @@ export class Timeline extends View {
   #draw(keepsEnd = this.#isAtEnd) {
     const { client, conversation, feed } = this;
     const { entries, thread, found } = feed;
-    let drawn = entries.filter(({ index }) => index >= (this.#from ?? 0) && index <= this.#to);
+    let drawn = entries.filter((entry) => positionOf(entry) >= (this.#from ?? 0) && positionOf(entry) <= this.#to);
     const starts = rowStarts(drawn);
     if (starts.length > MOST) {
       drawn = keepsEnd ? drawn.slice(drawn.indexOf(starts[starts.length - MOST])) : drawn.slice(0, drawn.indexOf(starts[MOST]));
-      this.#from = drawn[0].index;
-      if (!keepsEnd) this.#to = drawn[drawn.length - 1].index;
+      this.#from = positionOf(drawn[0]);
+      if (!keepsEnd) this.#to = positionOf(drawn[drawn.length - 1]);
     }
-    const writes = client.writes(conversation);
-    const awaited = this.#to === Infinity && !feed.newer && !feed.pinned ? awaitedIn(feed, writes, client.user, client.people.get(client.user)?.bot) : [];
+    const conversationOf = (/** @type {Entry} */ { id }) => conversation ?? client.store.get(id);
+    const writes = [...new Set(conversation ? [conversation] : drawn.map(conversationOf))].flatMap((one) => client.writes(one));
+    const isApart = !conversation || feed.pinned;
+    const awaited = this.#to === Infinity && !feed.newer && !isApart ? awaitedIn(feed, writes, client.user, client.people.get(client.user)?.bot) : [];
     this.#drawn = withChanges([...drawn, ...awaited], writes, client.user);
     const isOldest = drawn[0] === entries[0];
     // The line is left out while the place where it belongs is not drawn.
     const line = (isOldest && !feed.older) || drawn[0]?.index <= (this.#line ?? 0) ? this.#line : null;
-    const rows = rowsOf(this.#drawn, { line, thread, isApart: feed.pinned, found, editing: this.#editor?.index, threads: conversation.threads });
+    const rows = rowsOf(this.#drawn, { line, thread, isApart, found, editing: this.#editor?.index, showsPlaces: !conversation, conversationOf });
     const create = (/** @type {Row} */ row) => (row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client));
     const names = `${client.people.version} ${client.directory.version}`;
     const isRenamed = names !== this.#names;
     this.#names = names;
     reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame: isRenamed ? ({ type }) => type === 'editor' : isSame });
-    this.#rows.classList.toggle('reacts', !!conversation.may?.others.includes('react'));
     this.#actions.refresh();
-    this.#drawIntro(isOldest);
-  }
-
-  /** Shows what is above the oldest message: a heading, a loading placeholder, or an error. @param {boolean} isOldest */
-  #drawIntro(isOldest) {
-    const { client, conversation, feed } = this;
-    const { failure, older } = feed;
-    const { ending } = conversation;
-    // The place of the text field says why a conversation has ended.
-    const kind = failure ? (ending && ending.reason !== 'deleted' ? 'hidden' : 'failed') : older ? 'loading' : isOldest && feed === conversation.feed ? 'begin'
-      : feed.pinned && !feed.entries.length ? 'empty' : 'hidden';
-    const label = labelOf(conversation);
-    const { dataset } = this.#intro;
-    const isAlone = client.people.hasAnswer && client.people.active().length === 1;
-    const offer = !isRoom(conversation) || !conversation.joined ? '' : isAlone ? 'invite' : client.may(conversation, 'invite') ? 'add' : '';
-    const days = client.retention.daysOf(conversation);
-    if (dataset.kind === kind && dataset.label === label && dataset.offer === offer && dataset.days === String(days)) return;
-    Object.assign(dataset, { kind, label, offer, days });
-    if (failure) {
-      const text = failure.reason === 'no_such_channel' ? t.timeline.gone : t.errorText(failure);
-      this.#intro.replaceChildren(h('p', null, text), button(t.retry, () => this.#retry()));
-    } else if (kind === 'loading') {
-      const skeleton = () => h('div', { class: 'skeleton' }, h('i'), h('b'), h('s'));
-      this.#intro.replaceChildren(h('span', { class: 'spoken' }, t.loading), skeleton(), skeleton(), skeleton());
-    } else if (kind === 'empty') {
-      this.#intro.replaceChildren(h('p', null, t.pins.nothing));
-    } else if (kind === 'begin') {
-      const { isChannel, group, name } = conversation;
-      const hint = group ? t.about.group : isChannel ? t.timeline.channelHint : name === client.user ? t.timeline.selfHint
-        : isWithDeleted(conversation) ? t.timeline.outlivedHint : t.timeline.privateHint;
-      const title = isChannel && !group ? t.timeline.beginChannel(label) : t.timeline.beginPrivate((group ?? [name]).map((user) => client.people.inSentence(user)));
-      const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
-        : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation, 'invite'));
-      this.#intro.replaceChildren(h('h2', null, title), h('p', null, hint, days > 0 && ` ${t.retention.here(days)}`), action);
-    }
-  }
-
-  /** Fetches the page that has failed. */
-  #retry() {
-    if (this.feed.loaded === 'failed') this.feed.reset();
-    this.feed.failure = undefined;
-    this.client.changed();
+    drawIntro(this.#intro, this, isOldest);
   }
 
   /** Makes a change without moving what the user is looking at. @param {() => void} change */
@@ -284,11 +270,11 @@ export class Timeline extends View {
     const { scrollTop, scrollHeight, clientHeight } = this.#log;
     [this.#top, this.#height] = [scrollTop, clientHeight];
     const below = scrollHeight - scrollTop - clientHeight;
-    this.#isAtEnd = below < NEAR && this.#to === Infinity && !this.feed.newer;
+    this.#isAtEnd = !!this.conversation && below < NEAR && this.#to === Infinity && !this.feed.newer;
     if (this.feed.loaded !== 'yes') return;
     if (scrollTop < AHEAD) this.#extendUp();
     if (below < AHEAD && this.#to !== Infinity) this.#extendDown();
-    else if (below < AHEAD && !this.feed.failure) this.feed.loadNewer();
+    else if (below < AHEAD && !this.feed.failure) this.feed.loadNewer?.();
     this.#attend();
   }
 
@@ -296,18 +282,18 @@ export class Timeline extends View {
     const { failure } = this.feed;
     const entries = rowStarts(this.feed.entries);
     // All entries of the range may have been deleted.
-    const at = entries.findLastIndex(({ index }) => index < (this.#from ?? 0)) + 1;
-    if (at <= STEP && !failure) this.feed.loadOlder();
+    const at = entries.findLastIndex((entry) => positionOf(entry) < (this.#from ?? 0)) + 1;
+    if (at <= STEP && !failure) this.feed.loadOlder?.();
     if (at <= 0) return;
-    this.#from = entries[Math.max(0, at - STEP)].index;
+    this.#from = positionOf(entries[Math.max(0, at - STEP)]);
     this.#beQuiet();
     this.#keepPlace(() => this.#draw());
   }
 
   #extendDown() {
     const entries = rowStarts(this.feed.entries);
-    const end = entries.findIndex(({ index }) => index > this.#to) + STEP;
-    this.#to = end < STEP || end >= entries.length ? Infinity : entries[end].index;
+    const end = entries.findIndex((entry) => positionOf(entry) > this.#to) + STEP;
+    this.#to = end < STEP || end >= entries.length ? Infinity : positionOf(entries[end]);
     this.#beQuiet();
     this.#keepPlace(() => this.#draw(true));
   }
@@ -322,6 +308,7 @@ export class Timeline extends View {
   /** Marks the feed as read if the user sees its newest message. */
   #attend() {
     const { client, conversation, feed } = this;
+    if (!conversation) return;
     const { store } = client;
     const isSeen = this.#isAtEnd && feed.loaded === 'yes' && document.hasFocus() && document.visibilityState === 'visible'
       && getComputedStyle(this).visibility === 'visible';

@@ -5,7 +5,9 @@ import { hasContent } from './entry.js';
  * A row of the timeline. Rows with the same key share an element, even if their content has changed.
  * @typedef {{key: string, type: 'day', date: Date} | {key: string, type: 'line'} | {key: string, type: 'replies', count: number}
  *   | {key: string, type: 'event', entry: Entry} | {key: string, type: 'joins', users: string[]} | {key: string, type: 'editor'}
- *   | {key: string, type: 'message', entry: Entry, first: boolean, isFound: boolean, replies: number, unread: number}} Row
+ *   | {key: string, type: 'place', entry: Entry}
+ *   | {key: string, type: 'message', entry: Entry, first: boolean, isFound: boolean, replies: number, unread: number,
+ *      reacts: boolean}} Row
  */
 /**
  * @typedef {object} Layout
@@ -14,7 +16,8 @@ import { hasContent } from './entry.js';
  * @property {boolean} [isApart]  Whether the messages do not follow each other, and so form no groups.
  * @property {number} [found]  The message that a link has led to.
  * @property {number} [editing]  The message that the user is editing.
- * @property {Map<number, {unread: number}>} [threads]
+ * @property {boolean} [showsPlaces]  Whether each message names its conversation and its day.
+ * @property {(entry: Entry) => import('./store.js').Conversation} conversationOf
  */
 
 /**
@@ -22,6 +25,9 @@ import { hasContent } from './entry.js';
  * @param {Entry} entry
  */
 export const keyOf = (entry) => (entry.own && entry.request_id) || String(entry.index);
+
+/** What the entries of a list are sorted by. @param {Entry} entry */
+export const positionOf = ({ position, index }) => position ?? index;
 
 /** Messages of one author within this time are shown as a group. */
 const GROUP = 5 * 60_000;
@@ -33,7 +39,7 @@ export const rowStarts = (entries) => entries.filter(({ service }, n) => service
  * Turns entries into rows: groups messages by author and joins that follow each other, and adds a line between days and one before the new messages.
  * @param {Entry[]} entries @param {Layout} layout @returns {Row[]}
  */
-export function rowsOf(entries, { line = null, thread, isApart, found, editing, threads }) {
+export function rowsOf(entries, { line = null, thread, isApart, found, editing, showsPlaces, conversationOf }) {
   /** @type {Row[]} */
   const rows = [];
   let day = '';
@@ -50,7 +56,10 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
   for (const entry of entries) {
     const { index, service, from, own, replies = 0 } = entry;
     const date = new Date(entry.timestamp);
-    if (day !== date.toDateString()) {
+    const { threads, may } = conversationOf(entry);
+    const unread = threads.get(index)?.unread ?? 0;
+    if (showsPlaces) separate({ key: `place ${index}`, type: 'place', entry });
+    else if (day !== date.toDateString()) {
       day = date.toDateString();
       separate({ key: `day ${day}`, type: 'day', date });
     }
@@ -66,8 +75,8 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
     else {
       const first = group?.from !== from || !group.bot !== !entry.bot || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
       if (first && !isApart) group = entry;
-      const counts = thread ? { replies: 0, unread: 0 } : { replies, unread: threads?.get(index)?.unread ?? 0 };
-      rows.push({ key: keyOf(entry), type: 'message', entry, first, isFound: index === found, ...counts });
+      const counts = thread ? { replies: 0, unread: 0 } : { replies, unread };
+      rows.push({ key: keyOf(entry), type: 'message', entry, first, isFound: index === found, reacts: !!may?.others.includes('react'), ...counts });
     }
     if (index === thread) separate({ key: 'replies', type: 'replies', count: replies });
   }
@@ -78,6 +87,7 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
 /** Whether a row looks the same as before. @param {Row} row @param {Row} before */
 export function isSame(row, before) {
   if (row.type === 'joins') return JSON.stringify(row) === JSON.stringify(before);
-  // An editor keeps what the user has typed. Days are always drawn again: their dates differ, and today becomes yesterday.
+  // An editor keeps what the user has typed. Days and places are always drawn again, because today becomes yesterday.
+  if (row.type === 'place') return false;
   return row.type === 'editor' || Object.entries(row).every(([key, value]) => value === /** @type {any} */ (before)[key]);
 }

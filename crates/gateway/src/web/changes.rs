@@ -59,3 +59,30 @@ impl Changes {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use papo_client::operation::Pin;
+    use papo_client::query::LookedUp;
+    use papo_core::clock::{Lamport, WallTime};
+    use serde_json::json;
+
+    use super::*;
+
+    /// The reply may have been read by another person, after the receiver was removed from a private channel.
+    #[test]
+    fn a_message_that_shows_a_later_record_waits_for_that_record() {
+        let (time, clock, from) = (WallTime::UNIX_EPOCH, Lamport::default(), "ana".to_owned());
+        let pin =
+            Record { index: 9, time, clock, from, operation: Pin::new(5, false).into(), request_id: None };
+        let changes = |revision| {
+            let message = PresentMessage { index: 5, ..PresentMessage::default() };
+            let found = LookedUp { message, revision, with: Some("bia".to_owned()), ..LookedUp::default() };
+            let reply = LookupReply { messages: vec![found], ..LookupReply::default() };
+            json!(Changes::of(&pin, pin.index, |_| Some(&reply)))
+        };
+        assert_eq!((changes(9)["changed"][0]["index"].as_u64(), changes(9).get("with")), (Some(5), None));
+        assert_eq!(changes(10), json!({ "changed": [], "removed": [] }));
+        assert_eq!(json!(Changes::of(&pin, pin.index, |_| None))["stale"], true);
+    }
+}

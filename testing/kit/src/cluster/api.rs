@@ -128,12 +128,25 @@ impl Gateway {
     /// # Errors
     /// Returns the answer if it is not a stream.
     pub fn events(&self, bearer: &str, last_id: Option<&str>) -> Result<EventStream, ApiAnswer> {
+        self.events_with("", bearer, last_id)
+    }
+
+    /// The same with a query, which begins with `?`.
+    ///
+    /// # Errors
+    /// Returns the answer if it is not a stream.
+    pub fn events_with(
+        &self,
+        query: &str,
+        bearer: &str,
+        last_id: Option<&str>,
+    ) -> Result<EventStream, ApiAnswer> {
         let headers = [
             Some(format!("authorization: Bearer {bearer}")),
             last_id.map(|id| format!("last-event-id: {id}")),
         ];
         let headers: Vec<_> = headers.iter().flatten().map(String::as_str).collect();
-        let (head, lines) = self.begin("GET /api/v1/events", &headers, b"");
+        let (head, lines) = self.begin(&format!("GET /api/v1/events{query}"), &headers, b"");
         if &head[9..12] == "200" {
             Ok(EventStream { head, lines, last_id: last_id.unwrap_or_default().to_owned() })
         } else {

@@ -53,3 +53,4 @@ mod snapshots;
 mod stalls;
 mod strangers;
 mod upgrade_story;
+mod whole_messages;

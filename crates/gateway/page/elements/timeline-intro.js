@@ -1,0 +1,65 @@
+/** What is above the first message of a timeline: a heading, a placeholder while it loads, or an error. */
+import { button, h, icon } from '../dom.js';
+import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
+import { INVITATIONS } from '../route.js';
+import { t } from '../settings.js';
+import { openAbout } from './about-channel.js';
+
+/** @typedef {import('./timeline.js').Timeline} Timeline */
+
+/** @param {HTMLElement} intro @param {Timeline} timeline @param {boolean} isOldest whether the list's first entry is drawn */
+export function drawIntro(intro, timeline, isOldest) {
+  const { client, conversation, feed, emptyText } = timeline;
+  const { failure } = feed;
+  const kind = kindOf(timeline, isOldest);
+  const heading = kind === 'begin' && conversation ? headingOf(client, conversation) : undefined;
+  const drawn = JSON.stringify([kind, heading, failure?.reason]);
+  if (intro.dataset.drawn === drawn) return;
+  Object.assign(intro.dataset, { kind, drawn });
+  if (failure) {
+    const text = failure.reason === 'no_such_channel' ? t.timeline.gone : t.errorText(failure);
+    intro.replaceChildren(h('p', null, text), button(t.retry, () => retry(timeline)));
+  } else if (kind === 'loading') {
+    const skeleton = () => h('div', { class: 'skeleton' }, h('i'), h('b'), h('s'));
+    intro.replaceChildren(h('span', { class: 'spoken' }, t.loading), skeleton(), skeleton(), skeleton());
+  } else if (kind === 'empty') {
+    intro.replaceChildren(h('p', null, emptyText));
+  } else if (heading && conversation) {
+    const { title, hint, offer } = heading;
+    const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
+      : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation, 'invite'));
+    intro.replaceChildren(h('h2', null, title), h('p', null, hint), action);
+  }
+}
+
+/** @param {Timeline} timeline @param {boolean} isOldest @returns {'hidden' | 'failed' | 'loading' | 'begin' | 'empty'} */
+function kindOf({ conversation, feed, emptyText }, isOldest) {
+  // The place of the text field says why a conversation has ended.
+  if (feed.failure) return conversation?.ending && conversation.ending.reason !== 'deleted' ? 'hidden' : 'failed';
+  if (feed.older || feed.loaded !== 'yes') return 'loading';
+  if (isOldest && feed === conversation?.feed) return 'begin';
+  return emptyText && !feed.entries.length ? 'empty' : 'hidden';
+}
+
+/**
+ * @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} conversation
+ * @returns {{title: string, hint: string, offer: string}}
+ */
+function headingOf(client, conversation) {
+  const { isChannel, group, name, joined } = conversation;
+  const isAlone = client.people.hasAnswer && client.people.active().length === 1;
+  const offer = !isRoom(conversation) || !joined ? '' : isAlone ? 'invite' : client.may(conversation, 'invite') ? 'add' : '';
+  const days = client.retention.daysOf(conversation);
+  const hint = group ? t.about.group : isChannel ? t.timeline.channelHint : name === client.user ? t.timeline.selfHint
+    : isWithDeleted(conversation) ? t.timeline.outlivedHint : t.timeline.privateHint;
+  const title = isRoom(conversation) ? t.timeline.beginChannel(labelOf(conversation))
+    : t.timeline.beginPrivate((group ?? [name]).map((user) => client.people.inSentence(user)));
+  return { title, hint: days > 0 ? `${hint} ${t.retention.here(days)}` : hint, offer };
+}
+
+/** Fetches the page that has failed. @param {Timeline} timeline */
+function retry({ client, feed }) {
+  if (feed.loaded === 'failed') feed.reset();
+  feed.failure = undefined;
+  client.changed();
+}

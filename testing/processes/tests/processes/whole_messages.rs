@@ -1,0 +1,131 @@
+//! Pages and bots that get whole messages and unread counts from a gateway.
+
+use papo_kit::cluster::{Browser, Cluster, Gateway};
+use papo_kit::get;
+use serde_json::{Value, json};
+
+use crate::api::small_cluster;
+
+/// Opens a page, and waits until it has its counts.
+fn open(gateway: &Gateway, cookie: &str) -> Browser {
+    let understands = json!({ "operations": ["publish", "message"], "events": ["changed", "tree"] });
+    let mut page = gateway.resume(cookie, &json!({ "service": "resume", "understands": understands }));
+    let mut awaited = vec!["unread", "caught_up"];
+    while !awaited.is_empty() {
+        let event = page.read().expect("the connection is open");
+        awaited.retain(|name| event["event"] != *name);
+    }
+    page
+}
+
+/// Registers a person who has joined `geral`, and returns their cookie.
+fn member(gateway: &Gateway, user: &str) -> String {
+    let cookie = gateway.register(user);
+    let mut page = gateway.open(&cookie, &Value::Null);
+    page.say(&json!({ "service": "join", "channel": "geral" }));
+    page.event("joined");
+    cookie
+}
+
+/// How often the servidor has answered a service.
+fn answers(cluster: &Cluster, service: &str) -> u64 {
+    let metrics = get(cluster.http_port(&cluster.servidores()[0]), "/metrics").expect("it answers").body;
+    let is_counted = |line: &&str| {
+        line.starts_with("papo_servidor_answers_total") && line.contains(&format!("\"{service}\""))
+    };
+    metrics.lines().filter(is_counted).filter_map(|line| line.rsplit(' ').next()?.parse::<u64>().ok()).sum()
+}
+
+fn record(page: &mut Browser, index: &Value) -> Value {
+    let mut events = std::iter::repeat_with(|| page.read().expect("the connection is open"));
+    events.find(|event| event["index"] == *index && event["changed"].is_array()).expect("it never ends")
+}
+
+/// Waits until the counts of `geral` are these: unread messages, mentions, and unread replies.
+fn await_counts(page: &mut Browser, expected: [u64; 3]) {
+    loop {
+        let counts = page.event("counts")["conversations"][0].clone();
+        let found = [&counts["unread"], &counts["mentions"], &counts["threads"][0]["unread"]];
+        if found.map(|count| count.as_u64().unwrap_or(0)) == expected {
+            return;
+        }
+    }
+}
+
+#[test]
+fn a_change_costs_one_read_for_all_pages_and_counts_cost_none() {
+    let cluster = small_cluster();
+    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let ana = gateway.session("ana");
+    let write = |service, mut keys: Value| {
+        keys["channel"] = json!("geral");
+        gateway.call(&ana, service, &keys).ok()["index"].take()
+    };
+    write("channel", json!({}));
+    let cookies = ["bia", "caio", "dora"].map(|user| member(&gateway, user));
+    let earlier = write("publish", json!({ "message": "antes, @bia" }));
+    let mut pages: Vec<_> = cookies.iter().cycle().take(12).map(|cookie| open(&gateway, cookie)).collect();
+    let unread = answers(&cluster, "unread");
+    let all_get = |pages: &mut [Browser], index: &Value| {
+        let events: Vec<_> = pages.iter_mut().map(|page| record(page, index)).collect();
+        assert!(events.iter().all(|event| *event == events[0]), "{events:?}");
+        events[0].clone()
+    };
+
+    let root = write("publish", json!({ "message": "oi" }));
+    // A subscription that has only just been made may miss it.
+    for page in &mut pages {
+        assert_eq!(record(page, &root)["changed"][0]["message"], "oi");
+    }
+    assert_eq!(answers(&cluster, "lookup"), 0);
+    let edited = all_get(&mut pages, &write("edit", json!({ "target": root, "message": "**oi**, @bia" })));
+    assert_eq!(edited["changed"][0]["tree"][0]["children"][0]["type"], "strong");
+    let pinned = all_get(&mut pages, &write("pin", json!({ "target": root })));
+    assert_eq!(
+        (&pinned["changed"][0]["pinned"], &pinned["changed"][0]["mentions"]),
+        (&json!(true), &json!(["bia"]))
+    );
+    let reply = write("publish", json!({ "message": "e você, @bia?", "reply_to": root }));
+    assert_eq!(all_get(&mut pages, &reply)["changed"][1]["replies"], 1);
+    let reacted = all_get(&mut pages, &write("react", json!({ "target": reply, "emoji": "👍" })));
+    assert_eq!(reacted["changed"][0]["reactions"], json!({ "👍": ["ana"] }));
+    let deleted = all_get(&mut pages, &write("delete", json!({ "target": earlier })));
+    assert_eq!((&deleted["changed"], &deleted["removed"]), (&json!([]), &json!([earlier])));
+    // One for each of the five changes. A slow answer is requested again, but never once for each page.
+    assert!((5..8).contains(&answers(&cluster, "lookup")));
+
+    await_counts(&mut pages[0], [1, 1, 1]);
+    await_counts(&mut pages[1], [1, 0, 0]);
+    pages[3].say(&json!({ "service": "read", "channel": "geral", "upto": root }));
+    await_counts(&mut pages[0], [0, 0, 1]);
+    assert!(answers(&cluster, "unread") < unread + 3, "only repeated requests of the logins may be answered");
+}
+
+#[test]
+fn a_bot_gets_whole_messages_only_if_it_asks_and_also_of_what_it_has_missed() {
+    let cluster = small_cluster();
+    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let (ana, bia) = (gateway.session("ana"), gateway.session("bia"));
+    let write = |service, keys: Value| gateway.call(&ana, service, &keys).ok()["index"].take();
+    let mut plain = gateway.events(&bia, None).expect("it opens");
+    plain.event("ready");
+    let start = plain.last_id.clone();
+    // More than one lookup takes.
+    let targets: Vec<_> =
+        (0..60).map(|_| write("message", json!({ "dst": "bia", "message": "oi" }))).collect();
+    for target in &targets {
+        write("react", json!({ "target": target, "emoji": "🎉" }));
+    }
+    assert_eq!(plain.event("react").get("changed"), None);
+
+    let mut whole = gateway.events_with("?whole_messages=true", &bia, Some(&start)).expect("it opens");
+    assert_eq!(whole.event("message")["changed"][0]["index"], targets[0]);
+    for target in &targets {
+        let message = whole.event("react")["changed"][0].take();
+        assert_eq!((&message["index"], &message["reactions"]), (target, &json!({ "🎉": ["ana"] })));
+    }
+    write("delete", json!({ "target": targets[0] }));
+    assert_eq!(whole.event("delete")["removed"], json!([targets[0]]));
+    let refused = gateway.events_with("?whole_messages=maybe", &bia, None).err().expect("it is no boolean");
+    assert_eq!(refused.refusal(), (400, "bad_request"));
+}
