@@ -54,7 +54,8 @@ export class Collection {
     if (event.event === 'restored') return this.reset();
     this.#overtaking?.push(event);
     const isRecord = event.event === 'message' || event.event === 'happened';
-    const isGap = isRecord ? isIncomplete(event) : ['caught_up', 'left', 'expired'].includes(event.event);
+    // All counts are read again after a gap, and once expired messages are erased.
+    const isGap = isRecord ? isIncomplete(event) : ['unread', 'left'].includes(event.event);
     for (const [index, entry] of this.#known) {
       if (isGap) this.#stale.add(index);
       if (isRecord && entry) this.#known.set(index, afterEvent(entry, event, this.#client.user));
