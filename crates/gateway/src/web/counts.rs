@@ -4,10 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_client::query::{Advance, QueryReply, Unread, UnreadConversation, UnreadTracker};
-use papo_client::{
-    Answer, Answered, Ask, ConversationName, Event, Record, RequestId, RequestOutcome, Signal,
-};
+use papo_client::query::{Advance, QueryReply, UnreadConversation, UnreadTracker};
+use papo_client::{Answer, Answered, ConversationName, Event, Record, RequestId, RequestOutcome, Signal};
 use papo_core::log::{Index, Name};
 use serde::Serialize;
 use tokio::time::Instant;
@@ -42,7 +40,9 @@ enum State {
 
 /// What is to be done when [`Counts::due`] has come.
 pub(super) enum Due {
-    Ask(RequestId, Ask),
+    /// Ask for `unread` under this id.
+    Ask(RequestId),
+    /// Send this event to the page.
     Send(String),
 }
 
@@ -89,7 +89,7 @@ impl Counts {
                 let id = RequestId::random();
                 (self.state, self.next_read) =
                     (State::Reading(id.clone(), Vec::new()), Instant::now() + PAUSE);
-                Some(Due::Ask(id, Ask::Read(Unread {}.into())))
+                Some(Due::Ask(id))
             }
             State::Reading(..) => None,
             State::Known(known) => {

@@ -22,7 +22,8 @@ use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgr
 use axum::http::HeaderMap;
 use axum::http::header::SEC_WEBSOCKET_KEY;
 use axum::response::{IntoResponse, Response};
-use papo_client::{Event, RequestId, RequestOutcome, Saved, json};
+use papo_client::query::Unread;
+use papo_client::{Ask, Event, RequestId, RequestOutcome, Saved, json};
 use papo_service::Bucket;
 use papo_wire::json::Bounds;
 use papo_wire::names;
@@ -245,8 +246,8 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
             },
             Some(()) = async { sleep_until(counts_due?).await; Some(()) } => match relay.count() {
                 Some(Due::Send(counts)) => counts.into(),
-                Some(Due::Ask(id, ask)) => {
-                    person.ask(id, ask);
+                Some(Due::Ask(id)) => {
+                    person.ask(id, Ask::Read(Unread {}.into()));
                     continue;
                 }
                 None => continue,

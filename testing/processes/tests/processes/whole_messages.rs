@@ -126,6 +126,6 @@ fn a_bot_gets_whole_messages_only_if_it_asks_and_also_of_what_it_has_missed() {
     }
     write("delete", json!({ "target": targets[0] }));
     assert_eq!(whole.event("delete")["removed"], json!([targets[0]]));
-    let refused = gateway.events_with("?whole_messages=maybe", &bia, None).err().expect("it is no boolean");
+    let refused = gateway.events_with("?whole_messages=maybe", &bia, None).expect_err("it is no boolean");
     assert_eq!(refused.refusal(), (400, "bad_request"));
 }
