@@ -44,6 +44,10 @@ export const HAPPENINGS = ['subject', 'invite', 'remove', 'rename', 'archive', '
 /** Whether a message has a text or files to show. @param {Entry} entry @returns {boolean} */
 export const hasContent = ({ text, files, write }) => !!(text || files?.length || write?.isHeld);
 
+/** @param {Entry} entry @returns {Entry} */
+export const withoutContent = ({ index, id, asOf, from, own, bot, timestamp, link, replies }) =>
+  ({ index, id, asOf, from, own, bot, timestamp, link, replies, text: null, deleted: true });
+
 /** Where a message was read, and for whom. @typedef {{id: string, reader: string, asOf: number}} Origin */
 
 /** Converts a whole message, of an answer or of an event. @param {any} message @param {Origin} origin @returns {Entry} */

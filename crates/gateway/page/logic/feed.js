@@ -1,5 +1,5 @@
 import { PASSING } from './connection.js';
-import { afterEvent, HAPPENINGS, isIncomplete, isOlder, ofHappening, ofMessage } from './entry.js';
+import { afterEvent, HAPPENINGS, isIncomplete, isOlder, ofHappening, ofMessage, withoutContent } from './entry.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').Entry} Entry */
@@ -130,9 +130,9 @@ export class Feed {
     return { id: this.id, reader: this.#source.user, asOf };
   }
 
-  /** Drops the messages from before a time. Only the chat knows what is left of those with replies. @param {number} before */
+  /** Erases the messages from before a time. Those with replies keep their place until the chat says what is left. @param {number} before */
   expire(before) {
-    this.entries = this.entries.filter((entry) => !isOlder(entry, before) || entry.replies);
+    this.entries = this.entries.flatMap((entry) => (!isOlder(entry, before) ? entry : entry.replies && !this.pinned ? withoutContent(entry) : []));
   }
 
   /** Fetches all entries again if they are stale. The user keeps their place. @returns {Promise<void>} */
@@ -143,7 +143,8 @@ export class Feed {
     try {
       const end = Math.max(this.#last, this.entries.at(-1)?.index ?? 0);
       const pages = [];
-      for (let after = this.older ? this.#first - 1 : 0; after <= end;) {
+      // All entries may be deleted. One page is still needed, for the index that the feed reflects.
+      for (let after = this.older ? this.#first - 1 : 0; after <= end || !pages.length;) {
         const page = await this.#fetch({ after, limit: request.limit });
         if (this.#request !== request) return;
         pages.push(page);
@@ -155,8 +156,11 @@ export class Feed {
     } catch (/** @type {any} */ failure) {
       if (PASSING.has(failure.reason)) await new Promise((resolve) => setTimeout(resolve, RETRY));
       if (this.#request !== request) return;
-      // The first page then shows why.
-      if (!PASSING.has(failure.reason)) return this.reset();
+      if (!PASSING.has(failure.reason)) {
+        // The first page then shows why.
+        this.reset();
+        return this.open();
+      }
       [this.isStale, this.#request] = [true, undefined];
       return this.refresh();
     }

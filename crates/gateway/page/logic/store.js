@@ -366,6 +366,8 @@ export class Store {
   unreadThreads() {
     const unread = [];
     for (const conversation of this.conversations.values()) {
+      // Counts that were read before the user left may arrive afterwards.
+      if (!conversation.joined) continue;
       for (const [root, counter] of conversation.threads) if (counter.unread) unread.push({ conversation, root, counter });
     }
     return unread.sort((a, b) => b.root - a.root);
