@@ -38,6 +38,7 @@ test: setup ## Run all tests that need no container or cluster
 	scripts/build-sabotaged
 	cargo build --workspace --bins
 	RUST_TEST_THREADS=$(THREADS) $(AS_ROOT) cargo test --workspace
+	testing/web/run live
 	scripts/with-local testing/interop/run
 	scripts/with-local scripts/python testing/api/check.py
 

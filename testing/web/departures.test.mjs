@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DELETED } from '../../crates/gateway/page/logic/people.js';
 import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import { happened, posted } from './events.mjs';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 
@@ -15,10 +16,8 @@ const listed = ({ client }) => client.store.list().people.map(({ name }) => name
 async function open(lasts, people = [], shelf) {
   const page = await Session.open(shelf);
   await page.answer('people', { people: [{ user: 'ana' }, ...people] });
-  await page.answer('unread', counts(lasts));
+  await page.report(counts(lasts));
   await page.answer('about', { users: ['ana', 'bia'], owner: 'bia', private: true });
-  await page.wait(1000);
-  await page.answer('unread', counts(lasts));
   await page.wait(1000);
   return page;
 }
@@ -34,12 +33,18 @@ test('conversations with deleted accounts stay apart, and a change finds its own
   }
   client.edit(`@${FIRST}`, { index: 20 }, 'olá');
   const { request_id } = await page.answer('edit', { event: 'answer', outcome: 'stored', index: 101 });
-  page.gateway.tell({ event: 'happened', service: 'edit', index: 101, target: 20, message: 'olá', from: 'ana', dst: DELETED, request_id });
-  page.gateway.tell({ event: 'message', index: 102, from: DELETED, to: 'ana', text: 'perdida', missed: true });
+  const edit = { channel: undefined, from: 'ana', dst: DELETED, target: 20 };
+  page.gateway.tell(happened(101, 'edit', { ...edit, request_id, with: FIRST, changed: [{ index: 20, user: 'ana', message: 'olá' }] }));
+  page.gateway.tell(posted({ index: 102, from: DELETED, to: 'ana', text: 'perdida', missed: true }));
   await page.wait(100);
   const shown = store.list().people.map((one) => [titleOf(one), one.feed.entries.map(({ text }) => text), client.writes(one)]);
   assert.deepEqual(shown, [['gone', ['oi'], []], ['gone', ['olá'], []]]);
-  assert.deepEqual([page.open('unread').length, page.open('presence').flatMap(({ users }) => users)], [1, []]);
+  assert.deepEqual([page.open('messages'), page.open('presence').flatMap(({ users }) => users)], [[], []]);
+
+  // Without its message, a change may be in either.
+  page.gateway.tell(happened(103, 'delete', { ...edit, stale: true, missed: true }));
+  await page.wait(100);
+  assert.deepEqual([page.open('messages').map((request) => request.with), store.get(`@${FIRST}`).feed.loaded], [[SECOND], 'no']);
 });
 
 test('the user and their drafts follow a conversation whose account is deleted, even if the name is taken again', async () => {
@@ -51,7 +56,7 @@ test('the user and their drafts follow a conversation whose account is deleted, 
   await page.answer('messages', messages([20]));
   for (const key of ['@bia', '@bia\n20', '@biana']) client.drawer.set(`draft:${key}`, key);
   client.markers.refresh();
-  await page.answer('unread', counts({ [FIRST]: 25, biana: 30 }));
+  await page.report(counts({ [FIRST]: 25, biana: 30 }));
   await page.answer('messages', messages([20, 25]));
   assert.deepEqual([aliases, listed(page), client.store.get('@bia').feed.entries], [[`@${FIRST}`], ['biana', FIRST], []]);
   assert.deepEqual(client.drawer.keys('draft:').sort(), [`draft:@${FIRST}`, `draft:@${FIRST}\n20`, 'draft:@biana']);

@@ -1,136 +1,161 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setImmediate as settle } from 'node:timers/promises';
-import { Store } from '../../crates/gateway/page/logic/store.js';
-import { CHANNEL, randomOf, Servidor } from './model.mjs';
+import { happened, posted } from './events.mjs';
+import { Session } from './session.mjs';
 
-const ID = `#${CHANNEL}`;
+const ID = '#geral';
+const whole = (index, message = `${index}`) => ({ index, user: 'bia', message, reactions: {}, replies: 0 });
+const said = (index) => posted({ index, from: 'bia', channel: 'geral', text: `${index}` });
+const edited = (index, target, text) => happened(index, 'edit', { target, changed: [whole(target, text)] });
+const deleted = (index, target) => happened(index, 'delete', { target, removed: [target] });
+const stale = (index, target) => happened(index, 'edit', { target, stale: true });
+const range = (first, last) => Array.from({ length: last - first + 1 }, (_, n) => first + n);
 
-/** A page that shows the channel. Its requests and events wait until the test lets them through. */
-class Page {
-  /** @type {{keys: object, resolve: (page: object) => void, answer?: object}[]} */
-  requests = [];
-  /** The index of the last event that has arrived. */
-  delivered = 0;
-
-  /** @param {Servidor} servidor @param {object} [panel] */
-  constructor(servidor, panel) {
-    this.servidor = servidor;
-    this.delivered = this.joinedAt = servidor.log.length;
-    this.store = new Store({ user: 'ana', ask: (keys) => new Promise((resolve) => this.requests.push({ keys, resolve })) });
-    this.store.apply({ event: 'joined', channel: CHANNEL });
-    this.store.show(ID, panel);
-    this.feed = this.store.panel ?? this.store.get(ID).feed;
-  }
-
-  /** @param {number} [count] */
-  deliver(count = Infinity) {
-    while (count-- > 0 && this.delivered < this.servidor.log.length) this.store.apply(this.servidor.event(++this.delivered));
-  }
-
-  /** Answers all requests, and those that follow from the answers. */
-  async answer() {
-    while (this.requests.length) {
-      const { keys, resolve, answer = this.servidor.messages(keys) } = this.requests.shift();
-      resolve(answer);
-      await settle();
-    }
-  }
-
-  /** Scrolls to both ends. @returns {Promise<object[]>} all that a user can see of the entries */
-  async readAll() {
-    const { feed } = this;
-    if (feed.loaded === 'no') feed.open(1000);
-    await this.answer();
-    while (feed.older || feed.newer) {
-      feed[feed.older ? 'loadOlder' : 'loadNewer']();
-      await this.answer();
-    }
-    const defaults = { reactions: {}, replies: 0, deleted: false, pinned: false };
-    return JSON.parse(JSON.stringify(feed.entries.map((entry) => ({ ...defaults, ...entry, asOf: undefined }))));
-  }
+/** A page that shows the channel, and has asked for its newest messages. @param {object} [gateway] */
+async function open(gateway) {
+  const page = await Session.open(undefined, undefined, gateway);
+  await page.report({ index: 100, conversations: [] });
+  page.client.show(ID);
+  const { feed } = page.client.store.get(ID);
+  return {
+    page,
+    feed,
+    texts: () => feed.entries.map(({ text }) => text),
+    answer: (index, messages, keys) => page.answer('messages', { index, messages, older: false, newer: false, ...keys }),
+    /** Delivers events, and gives the page time to react. */
+    tell: (...events) => (page.gateway.tell(...events), page.wait(100)),
+  };
 }
 
-for (const [name, panel] of Object.entries({ channel: undefined, thread: { thread: 1 }, pins: { pinned: true } })) {
-  test(`a fetch plus later events equals a fresh fetch: ${name}`, async () => {
-    for (let seed = 1; seed <= 100; seed++) {
-      const [random, servidor] = [randomOf(seed), new Servidor()];
-      servidor.append({ text: 'the first' });
-      for (let n = random(40); n > 0; n--) servidor.appendAny(random);
-      const page = new Page(servidor, panel);
-      const { feed, requests } = page;
-      const steps = [
-        ...Array(6).fill(() => servidor.appendAny(random)),
-        ...Array(3).fill(() => page.deliver(1 + random(4))),
-        // A new connection repeats events.
-        () => (page.delivered = Math.max(page.joinedAt, page.delivered - random(8))),
-        // A servidor, which may be behind the events, makes an answer. It arrives later.
-        ...Array(2).fill(() => {
-          const index = Math.max(page.joinedAt, servidor.log.length - random(5));
-          for (const request of requests) request.answer ??= servidor.messages({ ...request.keys, limit: 1 + random(5) }, index);
-        }),
-        ...Array(2).fill(() => requests[0]?.answer && requests[0].resolve(requests.shift().answer)),
-        () => (feed.loaded === 'no' ? feed.open() : feed.loadOlder()),
-        () => (feed.loaded === 'no' ? feed.open() : feed.loadNewer()),
-        // The user follows a link.
-        () => random(6) || feed.aimAt(1 + random(servidor.log.length)),
-      ];
-      for (let n = 0; n < 150; n++) {
-        steps[random(steps.length)]();
-        await settle();
-      }
-      page.deliver();
-      assert.deepEqual(await page.readAll(), await new Page(servidor, panel).readAll(), `seed ${seed}`);
-    }
-  });
-}
+test('events that overtake an answer are applied to it', async () => {
+  const { page, texts, answer, tell } = await open();
+  await tell(edited(101, 10, 'first'), edited(102, 10, 'second'), deleted(103, 20), said(104));
+  await answer(101, [whole(10, 'first'), whole(20)]);
+  await tell();
+  assert.deepEqual([texts(), page.open('messages')], [['second', '104'], []]);
+});
+
+test('events that an answer has overtaken change nothing', async () => {
+  const { page, texts, answer, tell } = await open();
+  await answer(105, [whole(10, 'second')]);
+  for (const event of [edited(101, 10, 'first'), said(102), stale(103, 10), deleted(104, 102), edited(105, 10, 'second')]) {
+    await tell(event);
+    assert.deepEqual([texts(), page.open('messages')], [['second'], []]);
+  }
+});
+
+test('each page skips the events that it reflects, and a change to a message that was not fetched leaves no gap', async () => {
+  const { feed, texts, answer, tell } = await open();
+  await answer(100, [whole(30)], { older: true });
+  feed.loadOlder();
+  await answer(103, [whole(20, 'second')], { older: true });
+  await tell(edited(101, 20, 'first'), edited(102, 30, 'changed'));
+  assert.deepEqual(texts(), ['second', 'changed']);
+  await tell(edited(104, 5, 'far away'));
+  assert.deepEqual(texts(), ['second', 'changed']);
+});
+
+test('after a stale event the entries are fetched again, and the user keeps their place', async () => {
+  const { page, feed, texts, answer, tell } = await open();
+  await answer(100, [whole(10), whole(20), whole(30)], { older: true });
+  const { version } = feed;
+  await tell(stale(101, 10));
+  assert.deepEqual(texts(), ['10', '20', '30']);
+  const first = await answer(101, [whole(10, 'new')], { newer: true });
+  await tell(said(102));
+  const second = await answer(101, [whole(30)]);
+  await tell();
+  assert.deepEqual([first.after, second.after, texts(), feed.older, feed.version, page.open('messages')], [9, 10, ['new', '30', '102'], true, version, []]);
+});
+
+test('a feed whose entries are all deleted still follows events after it was fetched again', async () => {
+  const { page, texts, answer, tell } = await open();
+  await answer(100, [whole(10)], { older: true });
+  for (const index of [101, 102]) {
+    await tell(stale(index, 10));
+    if (page.open('messages').length) await answer(index, []);
+  }
+  await tell(said(103));
+  assert.deepEqual(texts(), ['103']);
+});
+
+test('a refresh that fails for now is repeated, and one that is refused shows why', async () => {
+  const { page, feed, texts, answer, tell } = await open();
+  const fail = (reason) => page.answer('messages', { event: 'answer', outcome: 'failed', reason });
+  await answer(100, [whole(10)]);
+  await tell(stale(101, 10));
+  await fail('unavailable');
+  await tell();
+  assert.deepEqual([texts(), page.open('messages')], [['10'], []]);
+  await page.wait(2000);
+  await answer(101, [whole(10, 'new')]);
+  assert.deepEqual(texts(), ['new']);
+
+  await tell(stale(102, 10));
+  await fail('no_such_channel');
+  await tell();
+  await fail('no_such_channel');
+  assert.deepEqual([texts(), feed.loaded, feed.failure.reason], [[], 'failed', 'no_such_channel']);
+});
+
+test('with a gateway of the earlier release, messages are still news, and the page fetches what has changed', async () => {
+  const { page, texts, answer, tell } = await open({ isEarlier: true });
+  const news = [];
+  page.client.addEventListener('news', ({ detail }) => news.push(detail.text));
+  await answer(100, [whole(10)]);
+  await tell({ event: 'message', index: 101, from: 'bia', channel: 'geral', text: 'oi' });
+  await answer(101, [whole(10), whole(101, 'oi')]);
+  await tell({ event: 'happened', service: 'delete', index: 102, from: 'bia', channel: 'geral', target: 10 });
+  await answer(102, [whole(101, 'oi')]);
+  assert.deepEqual([texts(), news], [['oi'], ['oi']]);
+});
 
 test('older messages load after 60 deletions in a row', async () => {
-  const servidor = new Servidor();
-  for (let n = 1; n <= 70; n++) servidor.append({ text: `${n}` });
-  const page = new Page(servidor);
-  page.feed.open();
-  await page.answer();
-  for (let target = 11; target <= 70; target++) servidor.append({ service: 'delete', target });
-  page.deliver();
-  assert.deepEqual([page.feed.entries, page.feed.older], [[], true]);
-  const first = Array.from({ length: 10 }, (_, n) => `${n + 1}`);
-  for (const reader of [page, new Page(servidor)]) assert.deepEqual((await reader.readAll()).map(({ text }) => text), first);
+  const { feed, texts, answer, tell } = await open();
+  await answer(100, range(11, 70).map((index) => whole(index)), { older: true });
+  await tell(...range(11, 70).map((target) => deleted(100 + target, target)));
+  assert.deepEqual([feed.entries, feed.older], [[], true]);
+  feed.loadOlder();
+  assert.deepEqual([(await answer(170, [whole(10)])).before, texts()], [11, ['10']]);
 });
 
 test('an answer that hundreds of events have overtaken is fetched again', async () => {
-  const servidor = new Servidor();
-  servidor.append({ text: 'before' });
-  const page = new Page(servidor);
-  page.feed.open();
-  page.requests[0].answer = servidor.messages(page.requests[0].keys);
-  servidor.append({ service: 'edit', target: 1, text: 'after' });
-  for (let n = 0; n < 300; n++) servidor.append({ service: 'react', target: 1, emoji: '👍', remove: n % 2 === 1 });
-  page.deliver();
-  assert.deepEqual((await page.readAll()).map(({ text }) => text), ['after']);
+  const { texts, answer, tell } = await open();
+  await tell(edited(101, 10, 'after'), ...range(102, 400).map((index) => edited(index, 20, 'other')));
+  await answer(100, [whole(10, 'before'), whole(20)]);
+  await tell();
+  await answer(400, [whole(10, 'after'), whole(20, 'other')]);
+  assert.deepEqual(texts(), ['after', 'other']);
 });
 
 test('a conversation that is not shown keeps few messages, and loses none', async () => {
-  const servidor = new Servidor();
-  const page = new Page(servidor);
-  await page.readAll();
-  page.store.show(null);
-  for (let n = 0; n < 450; n++) servidor.append({ text: `${n}` });
-  page.deliver();
-  assert.ok(page.feed.entries.length < 400);
-  assert.equal((await page.readAll()).length, 450);
+  const { page, feed, answer, tell } = await open();
+  await answer(100, []);
+  page.client.show(null);
+  await tell(...range(101, 550).map(said));
+  const kept = feed.entries.map(({ index }) => index);
+  assert.ok(kept.length < 400);
+  feed.loadOlder();
+  assert.deepEqual([kept, (await answer(550, [])).before], [range(kept[0], 550), kept[0]]);
+});
+
+test('a conversation that is not shown fetches nothing after a stale event, until it is opened', async () => {
+  const { page, texts, answer, tell } = await open();
+  await answer(100, [whole(10)]);
+  page.client.show(null);
+  await tell(stale(101, 10));
+  assert.deepEqual(page.open('messages'), []);
+  page.client.show(ID);
+  await answer(101, [whole(10, 'new')]);
+  assert.deepEqual(texts(), ['new']);
 });
 
 test('a page without messages continues from its events, in both directions', async () => {
-  const page = new Page(new Servidor());
-  const { feed, requests } = page;
+  const { feed, answer: answerWith } = await open();
   const answer = async (indexes) => {
-    const { keys, resolve } = requests.shift();
-    resolve({ index: 100, messages: [], events: indexes.map((index) => ({ index, service: 'join', by: 'bia' })), older: true, newer: true });
-    await settle();
+    const keys = await answerWith(100, [], { events: indexes.map((index) => ({ index, service: 'join', by: 'bia' })), older: true, newer: true });
     return keys.before ?? keys.after;
   };
-  feed.open();
   await answer([50, 51]);
   const asked = [];
   for (const [load, indexes] of [['loadOlder', [40, 41]], ['loadOlder', [30]], ['loadNewer', [60, 61]], ['loadNewer', [70]]]) {

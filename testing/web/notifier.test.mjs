@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Notifier } from '../../crates/gateway/page/logic/notifier.js';
 import { secondsUntilMorning } from '../../crates/gateway/page/logic/preferences.js';
+import { counted, posted } from './events.mjs';
 import { Session } from './session.mjs';
 
 const NO_PREFERENCES = { conversations: [], paused: false };
@@ -41,15 +42,14 @@ class Page {
     }
   }
 
-  /** Answers `unread`, for the channel. */
+  /** The gateway reports the counts of the channel. */
   count(keys) {
-    const conversations = [{ channel: 'geral', unread: 0, mentions: 0, upto: 100, last: 100, threads: [], ...keys }];
-    return this.answer('unread', { conversations, index: this.#index });
+    return this.tell(counted(this.#index, { upto: 100, last: 100, ...keys }));
   }
 
   /** A message of `bia` arrives: in the channel, unless it has `to`. */
   hear(text, keys) {
-    this.session.gateway.tell({ event: 'message', index: ++this.#index, from: 'bia', text, ...(!keys?.to && { channel: 'geral' }), ...keys });
+    this.session.gateway.tell(posted({ index: ++this.#index, from: 'bia', text, ...(!keys?.to && { channel: 'geral' }), ...keys }));
     return this.#index;
   }
 
@@ -96,7 +96,7 @@ test('a reply notifies only in a thread that the user follows', async () => {
   const page = await Page.open();
   page.hear('foreign', { reply_to: 50 });
   const index = page.hear('followed', { reply_to: 60 });
-  await page.count({ threads: [{ thread: 60, unread: 1, mentions: 0 }] });
+  await page.count({ threads: [{ thread: 60, unread: 1, mentions: 0 }], newest: [{ index, thread: 60 }] });
   page.hear('foreign again', { reply_to: 50 });
   assert.deepEqual(page.shown.map(({ body, route }) => [body, route]), [['followed', '#/c/geral/t/60']]);
   await page.tell({ event: 'read', channel: 'geral', thread: 60, upto: index });

@@ -12,7 +12,7 @@ const textsOf = ({ entries }) => entries.map(({ text }) => text);
 /** Shows `geral` with an old message, an old one that has replies, and a young one. */
 async function reading() {
   const session = await Session.open();
-  await session.answer('unread', { index: 100, conversations: [] });
+  await session.report({ index: 100, conversations: [] });
   await session.answer('retention_policy', { days: 0, channels: [] });
   session.client.show('#geral');
   await session.answer('messages', page([message(10, 40), message(20, 35, { replies: 2, files: [{ id: 'f' }] }), message(30, 1)]));
@@ -34,8 +34,9 @@ test('a signal erases messages and hits at once, and the chat says which threads
   await session.answer('search', page([{ ...message(30, 1), channel: 'geral' }, { ...message(15, 38), with: 'bia' }, { ...message(10, 40), channel: 'geral' }]));
   session.gateway.tell({ event: 'expired', channel: 'geral', before: at(30) });
   assert.deepEqual([textsOf(feed), feed.entries[0].files, search.hits.map(({ index }) => index)], [[null, 'texto 30'], undefined, [30, 15]]);
-  await session.wait(3000);
-  await session.answer('messages', page([]));
+  await session.wait(3100);
+  assert.equal(session.open('unread').length, 1);
+  await session.answer('messages', page([message(30, 1)]));
   assert.deepEqual(textsOf(feed), ['texto 30']);
 });
 
@@ -48,8 +49,9 @@ test('without a signal, old messages and unfinished edits go once the chat confi
   const left = [message(20, 35, { message: null, replies: 1 }), message(30, 1)];
   await session.wait(1000);
   await session.answer('retention_policy', { days: 1, channels: [] });
+  await session.wait(100);
   for (let asked; ([asked] = session.open('messages')).length;) {
-    await session.answer('messages', page(left.filter(({ index }) => index < asked.before).slice(-asked.limit)));
+    await session.answer('messages', page(left.filter(({ index }) => index < (asked.before ?? Infinity)).slice(-asked.limit)));
   }
   assert.deepEqual(feed.entries.map(({ text, replies }) => [text, replies]), [[null, 1], ['texto 30', 0]]);
   assert.deepEqual(drawer.keys('draft:').sort(), ['draft:#geral', 'draft:#geral\n\nedit:30']);

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { commandIn } from '../../crates/gateway/page/logic/commands.js';
 import { nameFilter } from '../../crates/gateway/page/logic/filters.js';
 import { excerptOf, splitAtMatches } from '../../crates/gateway/page/logic/highlights.js';
+import { happened } from './events.mjs';
 import { Session } from './session.mjs';
 import { Clock, Shelf } from './stand-ins.mjs';
 
@@ -41,7 +42,7 @@ test('filters quote the names that need it, and /search is a command in both lan
 
 const hit = (index, keys) => ({ index, channel: 'geral', user: 'bia', message: `bolo ${index}`, timestamp: '2026-01-01T00:00:00Z', highlights: ['bolo'], ...keys });
 const page = (indexes, keys) => ({ index: 100, messages: indexes.map((index) => hit(index)), more: false, ...keys });
-const happened = (index, service, target, keys) => ({ event: 'happened', channel: 'geral', from: 'bia', index, service, target, ...keys });
+const edited = (index, target, message) => happened(index, 'edit', { target, changed: [{ index: target, user: 'bia', message }] });
 const shown = ({ client }) => client.search.hits.map(({ index }) => index);
 
 async function searching(shelf) {
@@ -65,10 +66,10 @@ test('a search goes on through short pages, and only the last query counts', asy
 
 test('hits follow deletions and edits, also those that overtake the answer', async () => {
   const session = await searching();
-  session.gateway.tell(happened(101, 'delete', 40));
+  session.gateway.tell(happened(101, 'delete', { target: 40, removed: [40] }));
   await session.answer('search', page([40, 30, 20, 10]));
   assert.deepEqual(shown(session), [30, 20, 10]);
-  session.gateway.tell(happened(102, 'edit', 30, { message: 'torta' }), happened(103, 'edit', 20, { message: 'bolo de milho' }));
+  session.gateway.tell(edited(102, 30, 'torta'), edited(103, 20, 'bolo de milho'));
   assert.deepEqual(session.client.search.hits.map(({ text }) => text), ['torta', 'bolo de milho', 'bolo 10']);
   // The first check began before the second edit.
   await session.answer('search', page([20, 10], { index: 102 }));
@@ -77,6 +78,18 @@ test('hits follow deletions and edits, also those that overtake the answer', asy
   assert.equal(session.open('search').length, 0);
   session.gateway.tell({ event: 'left', channel: 'geral' });
   assert.deepEqual(shown(session), []);
+});
+
+test('a hit is checked when an event does not bring its message', async () => {
+  for (const keys of [{ stale: true }, { changed: undefined, removed: undefined }]) {
+    const session = await searching();
+    await session.answer('search', page([20, 10]));
+    session.gateway.tell(happened(101, 'delete', { target: 5, ...keys }));
+    assert.equal(session.open('search').length, 0);
+    session.gateway.tell(happened(102, 'delete', { target: 20, ...keys }));
+    await session.answer('search', page([10], { index: 102 }));
+    assert.deepEqual(shown(session), [10]);
+  }
 });
 
 test('hits in a channel that sends no events are checked while they are on the screen, and the list does not grow by that', async () => {

@@ -16,9 +16,13 @@ export class Session {
     this.gateway.socket.onopen();
   }
 
-  /** Logs in, as a member of `geral`. @param {Shelf} [shelf] @param {object} [fileTools] @returns {Promise<Session>} */
-  static async open(shelf, fileTools) {
+  /**
+   * Logs in, as a member of `geral`. A gateway of the earlier release does not begin with `counts`.
+   * @param {Shelf} [shelf] @param {object} [fileTools] @param {{isEarlier?: boolean}} [gateway] @returns {Promise<Session>}
+   */
+  static async open(shelf, fileTools, { isEarlier = false } = {}) {
     const session = new Session(shelf, fileTools);
+    if (!isEarlier) session.gateway.tell({ event: 'counts', conversations: [] });
     session.gateway.tell({ event: 'login', user: 'ana' }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 100 });
     await settle();
     return session;
@@ -37,6 +41,13 @@ export class Session {
     this.gateway.tell({ event: service, request_id: request.request_id, ...keys });
     await settle();
     return request;
+  }
+
+  /** Sends all counts, which the gateway reads whether or not the page has asked. @param {object} keys */
+  async report(keys) {
+    for (const request of this.open('unread')) this.#answered.add(request);
+    this.gateway.tell({ event: 'unread', request_id: 'of the gateway', ...keys });
+    await settle();
   }
 
   /** @param {number} ms */

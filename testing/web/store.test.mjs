@@ -1,29 +1,28 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Store } from '../../crates/gateway/page/logic/store.js';
+import { counted, posted } from './events.mjs';
 
-const said = (index, text, keys) => ({ event: 'message', index, from: 'Caio', channel: 'geral', text, timestamp: '2026-12-21T10:00:00Z', ...keys });
+const said = (index, text, keys) => posted({ index, from: 'Caio', channel: 'geral', text, timestamp: '2026-12-21T10:00:00Z', ...keys });
 const follow = (saved) => {
   const store = new Store({ user: 'ana', saved });
   store.apply({ event: 'joined', channel: 'geral' });
   return store;
 };
 
-test('counts what is new and who calls the user, each message once', () => {
+test('each message of others is news once', () => {
   const store = follow();
   const call = said(2, '@ana, vem', { mentions: ['ana'] });
-  for (const event of [said(1, 'oi'), call, call, said(1, 'oi')]) store.apply(event);
-  const { unread, mentions } = store.get('#geral');
-  assert.deepEqual([unread, mentions, store.waiting()], [2, 1, 1]);
+  const news = [said(1, 'oi'), call, call, said(1, 'oi'), said(3, 'já vou', { from: 'ana' })].flatMap((event) => store.apply(event)?.text ?? []);
+  assert.deepEqual(news, ['oi', '@ana, vem']);
 });
 
-test('counts nothing twice after a reload', () => {
+test('after a reload the counts are still there, and nothing is news twice', () => {
   const store = follow();
   store.apply(said(5, 'oi'));
+  store.adoptCounts(counted(5, { unread: 1, last: 5 }));
   const again = follow(JSON.parse(JSON.stringify(store.save())));
-  again.apply(said(5, 'oi'));
-  again.apply(said(6, 'e aí?'));
-  assert.equal(again.get('#geral').unread, 2);
+  assert.deepEqual([again.get('#geral').unread, again.apply(said(5, 'oi')), again.apply(said(6, 'e aí?')).text], [1, undefined, 'e aí?']);
 });
 
 test('remembers where the new messages began once they were read', () => {
@@ -31,6 +30,7 @@ test('remembers where the new messages began once they were read', () => {
   store.apply(said(3, 'velha'));
   store.markRead('#geral');
   store.apply(said(7, 'nova'));
+  store.adoptCounts(counted(7, { unread: 1, upto: 3, last: 7 }));
   assert.equal(store.lineOf(store.get('#geral')), 3);
   store.show('#geral');
   store.markRead('#geral');
@@ -44,6 +44,7 @@ test('messages that the user sees as they come are not new', () => {
   store.show('#geral');
   store.attentive = true;
   store.apply(said(1, 'ana!'));
+  store.adoptCounts(counted(1, { unread: 1, last: 1, newest: [{ index: 1 }] }));
   assert.equal(store.get('#geral').unread, 0);
 });
 
@@ -60,7 +61,7 @@ test('a name is the same name in capitals', () => {
   assert.equal(store.shown, '#geral');
   store.get('@caio');
   store.apply(said(1, 'oi', { channel: undefined, to: 'ana' }));
-  assert.equal(store.get('@Caio').unread, 1);
+  assert.equal(store.get('@caio').last, 1);
 });
 
 test('channels that are not told after a login were left elsewhere', () => {

@@ -3,10 +3,11 @@ import { test } from 'node:test';
 import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
 import { titleOf } from '../../crates/gateway/page/logic/store.js';
 import en from '../../crates/gateway/page/texts/en.js';
+import { counted, posted } from './events.mjs';
 import { Session } from './session.mjs';
 
 const timestamp = new Date(1_000_000).toISOString();
-const said = (index, keys) => ({ event: 'message', index, from: 'caio', channel: 'geral', text: `text ${index}`, timestamp, ...keys });
+const said = (index, keys) => posted({ index, from: 'caio', channel: 'geral', text: `text ${index}`, timestamp, ...keys });
 const joined = (at, user) => ({ event: 'member_joined', channel: 'geral', user, at });
 const EMPTY = { index: 100, messages: [], events: [], older: false, newer: false };
 const refusal = (reason) => ({ event: 'answer', outcome: 'refused', reason });
@@ -17,7 +18,7 @@ async function open(people = [{ user: 'ana' }, { user: 'caio' }]) {
   page.notices = [];
   page.client.addEventListener('notice', ({ detail }) => page.notices.push(detail(en)));
   await page.answer('people', { people, index: 100 });
-  await page.answer('unread', { conversations: [], index: 100 });
+  await page.report({ conversations: [], index: 100 });
   await page.answer('about', { users: ['ana', 'caio'], private: false });
   return page;
 }
@@ -61,7 +62,7 @@ test('joins take their places, once, also if they overtake messages, and those i
   const { feed, about } = await show(page, '#geral');
   page.gateway.tell(joined(102, 'dora'), said(101), joined(103, 'eli'), joined(102, 'dora'), said(104), joined(105, 'fê'));
   page.gateway.tell({ event: 'member_left', channel: 'geral', user: 'eli' });
-  const rows = rowsOf(feed.entries, {}).slice(1).map(({ users, entry }) => users ?? entry.index);
+  const rows = rowsOf(feed.entries, { conversationOf: ({ id }) => page.client.store.get(id) }).slice(1).map(({ users, entry }) => users ?? entry.index);
   assert.deepEqual(rows, [101, ['dora', 'eli'], 104, ['fê']]);
   assert.deepEqual(about.users, ['ana', 'caio', 'dora', 'fê']);
 });
@@ -76,9 +77,9 @@ test('a join survives answers that are older', async () => {
   assert.deepEqual([feed.entries.map(({ from }) => from), about.users.includes('dora'), page.open('about').length], [['dora'], true, 1]);
 });
 
-test('a call to everybody is a mention, and a muted conversation does not count', async () => {
+test('mentions and private messages wait for the user, but not in a muted conversation', async () => {
   const page = await open();
-  page.gateway.tell(said(101, { mentions_all: true }), said(102), said(103, { channel: undefined, to: 'ana' }));
+  page.gateway.tell(counted(102, { unread: 2, mentions: 1, last: 102 }), counted(103, { with: 'caio', unread: 1, last: 103 }));
   assert.deepEqual([page.client.waiting(), page.client.waiting('@caio')], [2, 1]);
   await page.wait(100);
   await page.answer('preferences', { conversations: [{ channel: 'geral', level: 'none' }] });
@@ -89,7 +90,10 @@ test('a previewed channel gets messages and edits, counts none, and is left alon
   const page = await open();
   const channel = await show(page, '#obras');
   await page.wait(2100);
-  const first = await page.answer('history', { messages: [said(101), { index: 102, service: 'edit', target: 101, message: 'edited', timestamp }] });
+  const records = [{ index: 101, from: 'caio', text: null, timestamp }, { index: 102, service: 'edit', target: 101, message: 'edited', timestamp }];
+  const first = await page.answer('history', { messages: records });
+  await page.wait(100);
+  await page.answer('messages', { ...EMPTY, index: 102, messages: [{ index: 101, user: 'caio', message: 'edited', timestamp }] });
   assert.deepEqual([first.after, channel.feed.entries.map(({ text }) => text), channel.unread], [100, ['edited'], 0]);
   await page.wait(2000);
   assert.equal((await page.answer('history', { messages: [] })).after, 102);

@@ -25,6 +25,6 @@ test('messages are grouped by author, until something else happens', () => {
     ({ index, from, own: from === 'ana', text: '.', timestamp: new Date(2026, 0, 1, 12, minute).toISOString(), ...keys });
   const entries = [entry(1, 'Bia', 0), entry(2, 'Bia', 1), entry(3, 'Bia', 20), entry(4, 'Caio', 21),
     entry(5, 'Caio', 22, { service: 'subject', subject: 'férias' }), entry(6, 'Caio', 23)];
-  const rows = rowsOf(entries, { line: 3 });
+  const rows = rowsOf(entries, { line: 3, conversationOf: () => ({ threads: new Map() }) });
   assert.deepEqual(rows.map((row) => (row.type === 'message' ? row.first : row.type)), ['day', true, false, true, 'line', true, 'event', true]);
 });

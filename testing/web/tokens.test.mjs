@@ -26,7 +26,7 @@ test('a hook’s message does not borrow from a person who has its name now', ()
   const authors = [{ from: 'ci' }, { from: 'ci', bot: true }, { from: 'pong', bot: true }];
   assert.deepEqual(authors.map((author) => [people.markedAuthor(author), people.hasAccount(author)]), [['Cida', true], ['bot: ci', false], ['bot: Ping', true]]);
   const entries = [false, true, true, undefined].map((bot, index) => ({ index, from: 'ci', bot, text: '.', timestamp: '2026-01-01T12:00:00Z' }));
-  assert.deepEqual(rowsOf(entries, {}).slice(1).map(({ first }) => first), [true, true, false, true]);
+  assert.deepEqual(rowsOf(entries, { conversationOf: () => ({ threads: new Map() }) }).slice(1).map(({ first }) => first), [true, true, false, true]);
 });
 
 test('a bot’s message is marked while it is pending', () => {

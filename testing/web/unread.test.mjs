@@ -1,31 +1,38 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import { counted, happened, posted } from './events.mjs';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 
-const said = (index, keys) => ({ event: 'message', index, from: 'bia', channel: 'geral', text: 'oi', ...keys });
+const said = (index, keys) => posted({ index, from: 'bia', channel: 'geral', text: 'oi', ...keys });
 const counts = (index, keys) => ({ index, conversations: [{ channel: 'geral', unread: 0, mentions: 0, upto: 0, last: 0, threads: [], ...keys }] });
 const unreadOf = ({ client }) => [client.store.get('#geral').unread, client.store.waiting()];
 
-test('the counts of the account include each message once, whether it comes before the answer or after it', async () => {
+test('the page shows the counts of the gateway, and neither counts nor asks by itself', async () => {
   const page = await Session.open();
-  page.gateway.tell(said(101), said(104, { mentions: ['ana'] }));
-  await page.answer('unread', counts(102, { unread: 5, mentions: 1, upto: 40, last: 101 }));
-  assert.deepEqual(unreadOf(page), [6, 2]);
-  page.gateway.tell({ event: 'read', channel: 'geral', upto: 50 });
-  await page.wait(1000);
-  await page.answer('unread', counts(106, { unread: 4, mentions: 1, upto: 50, last: 106 }));
-  page.gateway.tell(said(106), said(107), said(108, { from: 'ana' }));
+  await page.report(counts(100, { unread: 5, mentions: 1, upto: 40, last: 100 }));
+  page.gateway.tell(said(101, { mentions: ['ana'] }), happened(102, 'delete', { target: 90, removed: [90] }), { event: 'read', channel: 'geral', upto: 50 });
   assert.deepEqual(unreadOf(page), [5, 1]);
-  assert.equal(page.client.store.lineOf(page.client.store.get('#geral')), 50);
-  page.gateway.tell({ event: 'read', channel: 'geral', upto: 108 });
-  assert.deepEqual(unreadOf(page), [0, 0]);
+  page.gateway.tell(counted(102, { unread: 4, mentions: 2, upto: 50, last: 101 }));
+  await page.wait(2000);
+  assert.deepEqual([unreadOf(page), page.client.store.lineOf(page.client.store.get('#geral')), page.open('unread')], [[4, 2], 50, []]);
+});
+
+test('counts that do not know yet what the user has just read do not bring it back', async () => {
+  const page = await Session.open();
+  const newest = [{ index: 101, mention: true }, { index: 102 }, { index: 103, mention: true }];
+  await page.report(counts(100));
+  page.gateway.tell(said(101));
+  page.client.store.markRead('#geral');
+  page.gateway.tell(said(102), said(103), counted(103, { unread: 3, mentions: 2, last: 103, newest }));
+  await page.wait(100);
+  assert.deepEqual([unreadOf(page), (await page.answer('read')).upto], [[2, 1], 101]);
 });
 
 test('markers are sent at most once a second, and again if the account has lost them', async () => {
   const page = await Session.open();
-  await page.answer('unread', counts(100));
+  await page.report(counts(100));
   page.client.show('#geral');
   page.client.store.attentive = true;
   for (let index = 101; index <= 110; index++) {
@@ -38,34 +45,46 @@ test('markers are sent at most once a second, and again if the account has lost 
   assert.equal((await page.answer('read')).upto, 110);
 
   page.client.markers.refresh();
-  await page.answer('unread', counts(110, { unread: 10, upto: 100, last: 110 }));
+  await page.report(counts(110, { unread: 10, upto: 100, last: 110 }));
   await page.wait(1000);
   assert.deepEqual([unreadOf(page), (await page.answer('read')).upto], [[0, 0], 110]);
 });
 
-test('the servidor says which replies are unread, and is not asked again about the threads of others', async () => {
+test('the gateway says which replies are unread', async () => {
   const page = await Session.open();
-  const { store } = page.client;
-  await page.answer('unread', counts(100));
-  page.gateway.tell(said(101, { reply_to: 7 }), said(102, { reply_to: 8 }));
-  await page.wait(1000);
-  await page.answer('unread', counts(102, { threads: [{ thread: 7, unread: 1, mentions: 0 }] }));
-  assert.deepEqual([unreadOf(page), store.unreadThreads().map(({ root }) => root)], [[0, 0], [7]]);
-  page.gateway.tell(said(103, { reply_to: 8 }), { event: 'read', channel: 'geral', thread: 7, upto: 101 });
-  await page.wait(1000);
-  assert.deepEqual([page.open('unread'), store.unreadThreads()], [[], []]);
-  page.gateway.tell(said(104, { reply_to: 8, mentions: ['ana'] }));
-  await page.answer('unread', counts(104, { threads: [{ thread: 8, unread: 3, mentions: 1 }] }));
-  assert.deepEqual(unreadOf(page), [0, 1]);
+  const roots = () => page.client.store.unreadThreads().map(({ root }) => root);
+  await page.report(counts(100));
+  page.gateway.tell(said(101, { reply_to: 7 }), said(102, { reply_to: 8 }), counted(102, { threads: [{ thread: 7, unread: 1, mentions: 0 }] }));
+  assert.deepEqual([unreadOf(page), roots()], [[0, 0], [7]]);
+  page.gateway.tell(said(104, { reply_to: 8 }), counted(104, { threads: [{ thread: 8, unread: 3, mentions: 1 }] }));
+  assert.deepEqual([unreadOf(page), roots()], [[0, 1], [8]]);
 });
 
-test('deleting an unread message lowers the count', async () => {
+test('counts that arrive after the user has left a channel call nobody', async () => {
   const page = await Session.open();
-  await page.answer('unread', counts(100, { unread: 1, mentions: 1, last: 90 }));
-  page.gateway.tell({ event: 'happened', service: 'delete', index: 101, target: 90, from: 'bia', channel: 'geral' });
+  page.gateway.tell({ event: 'left', channel: 'geral' });
+  await page.report(counts(100, { unread: 1, mentions: 1, last: 90, threads: [{ thread: 7, unread: 1, mentions: 1 }] }));
+  assert.deepEqual([page.client.waiting(), page.client.store.unreadThreads()], [0, []]);
+});
+
+test('a gateway of the earlier release is asked for the counts, at most once a second', async () => {
+  const page = await Session.open(undefined, undefined, { isEarlier: true });
+  await page.answer('unread', counts(100));
+  for (const index of [101, 102]) page.gateway.tell({ event: 'message', index, from: 'bia', channel: 'geral', text: 'oi' });
+  assert.deepEqual(page.open('unread'), []);
   await page.wait(1000);
-  await page.answer('unread', counts(101));
-  assert.deepEqual(unreadOf(page), [0, 0]);
+  await page.answer('unread', counts(102, { unread: 2, last: 102 }));
+  await page.wait(5000);
+  assert.deepEqual([unreadOf(page), page.open('unread')], [[2, 0], []]);
+});
+
+test('a page that reaches an earlier gateway after a lost connection begins to ask', async () => {
+  const page = await Session.open();
+  await page.report(counts(100));
+  page.gateway.break();
+  await page.wait(1000);
+  page.gateway.accept();
+  assert.equal(page.open('unread').length, 1);
 });
 
 test('what release 2ec15c8 has left in a browser still opens, and the account learns what was read', async () => {
@@ -79,10 +98,10 @@ test('what release 2ec15c8 has left in a browser still opens, and the account le
   const { store } = page.client;
   assert.deepEqual([page.gateway.socket.sent[0].positions, page.open('publish')], ['here', [request]]);
   assert.deepEqual([unreadOf(page), store.lineOf(store.get('#geral'))], [[2, 1], 80]);
-  await page.answer('unread', counts(100, { unread: 60, last: 90 }));
+  await page.report(counts(100, { unread: 60, last: 90 }));
   await page.wait(1000);
   assert.equal((await page.answer('read')).upto, 80);
-  await page.answer('unread', counts(100, { unread: 2, mentions: 1, upto: 80, last: 90 }));
+  await page.report(counts(100, { unread: 2, mentions: 1, upto: 80, last: 90 }));
   assert.deepEqual(unreadOf(page), [2, 1]);
 });
 

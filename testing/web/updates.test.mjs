@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
 import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
 import { Reloader } from '../../crates/gateway/page/logic/reloader.js';
+import { counted, posted } from './events.mjs';
 import { Session } from './session.mjs';
 import { Clock, Shelf } from './stand-ins.mjs';
 
@@ -52,13 +53,13 @@ test('only cluster version 1 is too old for the page, which learns by itself whe
   }
 });
 
-const message = (index, text) => ({ event: 'message', index, from: 'bia', to: 'ana', text, timestamp: `time of ${text}` });
+const message = (index, text) => posted({ index, from: 'bia', to: 'ana', text, timestamp: `time of ${text}` });
 
 async function withMessage() {
   const page = await Session.open();
   const { clock, gateway, client } = page;
   const answer = (index, messages) => page.answer('messages', { index, messages, older: false, newer: false });
-  await page.answer('unread', { index: 15, conversations: [] });
+  await page.report({ index: 15, conversations: [] });
   client.show('@bia');
   await answer(15, []);
   gateway.tell({ event: 'progress', positions: 'before' }, message(20, 'hoje'));
@@ -67,8 +68,9 @@ async function withMessage() {
 
 test('after a restore a page reads again, counts new messages, and deletes none by an old index', async () => {
   const { gateway, client, answer, texts } = await withMessage();
+  client.store.markRead('@bia');
   client.delete('@bia', { index: 20 });
-  gateway.tell({ event: 'restored', index: 10 }, message(12, 'depois'));
+  gateway.tell({ event: 'restored', index: 10 }, message(12, 'depois'), counted(12, { with: 'bia', unread: 1, last: 12 }));
   await answer(10, [{ index: 5, user: 'bia', message: 'ontem' }]);
   assert.deepEqual([texts(), client.store.waiting(), client.connection.outbox.writes], [['ontem', 'depois'], 1, []]);
 });

@@ -5,6 +5,7 @@ import { PART } from '../../crates/gateway/page/logic/files/transfer.js';
 import { awaitedIn, unsentElsewhere } from '../../crates/gateway/page/logic/pending.js';
 import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
 import en from '../../crates/gateway/page/texts/en.js';
+import { happened, posted } from './events.mjs';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 
@@ -68,7 +69,8 @@ test('a message waits for its files, later ones pass it, and it is shown all the
   page.send('');
   page.send('later');
   const conversation = client.store.get(ID);
-  const rows = () => rowsOf(awaitedIn(conversation.feed, client.writes(conversation), 'ana'), {}).filter(({ entry }) => entry).length;
+  const rows = () => rowsOf(awaitedIn(conversation.feed, client.writes(conversation), 'ana'), { conversationOf: () => conversation })
+    .filter(({ entry }) => entry).length;
   assert.deepEqual([rows(), page.uploads.inDraft(), unsentElsewhere(client.store, client.connection.outbox.writes).length], [2, [], 2]);
   assert.equal((await page.answer('publish', stored())).message, 'later');
   assert.deepEqual(page.open('publish'), []);
@@ -230,11 +232,11 @@ test('a message with only files is news, and loses them when it is deleted', asy
   const { feed } = client.store.get(ID);
   const news = [];
   client.addEventListener('news', ({ detail }) => news.push(summaryOf(detail.text, detail.files)));
-  feed.loaded = 'yes';
+  Object.assign(feed, { loaded: 'yes', older: false });
   const from = { from: 'bia', channel: 'geral', timestamp: '2026-01-01T12:00:00Z' };
-  gateway.tell({ event: 'message', index: 101, text: '', files: [{ name: 'a.png' }, { name: 'b.pdf' }], ...from }, { event: 'message', index: 102, text: 'x', reply_to: 101, ...from });
+  gateway.tell(posted({ index: 101, files: [{ name: 'a.png' }, { name: 'b.pdf' }], ...from }), posted({ index: 102, text: 'x', reply_to: 101, ...from }));
   assert.deepEqual([news[0], feed.entries[0].files.length], ['📎 a.png, b.pdf', 2]);
-  gateway.tell({ event: 'happened', service: 'delete', index: 103, target: 101, ...from });
+  gateway.tell(happened(103, 'delete', { target: 101, changed: [{ index: 101, user: 'bia', message: null, replies: 1 }] }));
   assert.deepEqual([feed.entries[0].deleted, feed.entries[0].files], [true, undefined]);
 });
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { awaitedIn, withChanges } from '../../crates/gateway/page/logic/pending.js';
+import { happened, posted } from './events.mjs';
 import { Session } from './session.mjs';
 
 const ID = '#geral';
@@ -13,7 +14,7 @@ const refused = (reason) => ({ event: 'answer', outcome: 'refused', reason });
 async function open() {
   const page = await Session.open();
   const { client } = page;
-  await page.answer('unread', { index: 100, conversations: [] });
+  await page.report({ index: 100, conversations: [] });
   client.show(ID, { thread: 7 });
   await page.answer('messages', { index: 100, messages: [message], older: false, newer: false, may });
   await page.answer('messages', { index: 100, messages: [], root: message, older: false, newer: false, may });
@@ -37,9 +38,14 @@ test('edits, reactions and replies show at once, and once, until their events co
   const requests = [await page.answer('edit', stored(101)), await page.answer('react', stored(102))];
   check();
   // The last event comes before its answer.
-  for (const [n, { service, message, ...keys }] of [...requests, ...page.open('publish')].entries()) {
-    const event = service === 'publish' ? { event: 'message', text: message } : { event: 'happened', service, message };
-    page.gateway.tell({ ...event, ...keys, from: 'ana', index: 101 + n });
+  const [edit, react, reply] = [...requests, ...page.open('publish')].map(({ request_id }) => ({ request_id, from: 'ana', channel: 'geral' }));
+  const reacted = { ...message, message: 'olá', reactions: { '👍': ['ana'] } };
+  for (const event of [
+    happened(101, 'edit', { ...edit, target: 7, changed: [{ ...message, message: 'olá' }] }),
+    happened(102, 'react', { ...react, target: 7, changed: [reacted] }),
+    posted({ ...reply, index: 103, text: 'resposta', reply_to: 7, changed: [{ ...reacted, replies: 1 }] }),
+  ]) {
+    page.gateway.tell(event);
     check();
   }
   assert.deepEqual([client.writes(conversation), shown()[0].replies], [[], 1]);

@@ -1,0 +1,222 @@
+/**
+ * The page's logic against a real chat: after random operations and lost connections, its state equals a fresh fetch.
+ *
+ * A seed fixes what is drawn, but not the order in which things arrive. So a failure may take several runs to come again.
+ */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
+import { Account } from './live/account.mjs';
+import { compare, compareChannels, requireRest } from './live/compare.mjs';
+import { Tab } from './live/tab.mjs';
+import { Team } from './live/team.mjs';
+
+const SEEDS = (process.env.SEEDS ?? '1 2 3 4').split(' ').map(Number);
+const ROUNDS = 12;
+const PATIENCE = 30_000;
+
+/** Repeats a check until it no longer throws. If it never holds, the test fails with its last error. */
+async function eventually(check) {
+  for (const deadline = Date.now() + PATIENCE; ; await pause(100)) {
+    try {
+      return await check();
+    } catch (error) {
+      if (Date.now() > deadline) throw error;
+    }
+  }
+}
+
+/** The requests for messages or counts. One for a single message only asks for the user's rights. @param {Tab} tab */
+const fetchesOf = ({ sent }) => sent.filter(({ service, limit }) => service === 'unread' || (service === 'messages' && limit !== 1));
+
+/** A team, and what ana does on her page meanwhile. */
+class Story {
+  /** @param {Team} team @param {Tab} tab */
+  constructor(team, tab) {
+    Object.assign(this, { team, tab, place: team.main });
+  }
+
+  get store() {
+    return this.tab.client.store;
+  }
+
+  get shown() {
+    return this.store.get(this.place.id);
+  }
+
+  async check() {
+    const { team, tab } = this;
+    for (const kind of await eventually(() => compare(tab, team.ana, team.deleted))) team.tally(`compared: ${kind}`);
+  }
+
+  /** Opens a conversation, perhaps with a panel or at a link. @param {object} [place] @param {string} [view] */
+  navigate(place = this.team.pick([this.team.main, ...this.team.places]), view = this.team.pick(['plain', 'pins', 'thread', 'link'])) {
+    const { team } = this;
+    const message = team.pick(place.messages.filter(({ index }) => !team.deleted.has(index)));
+    const reply = team.message(place, ({ thread }) => thread);
+    const [panel, found] = {
+      'plain': [],
+      'pins': [{ pinned: true }],
+      'thread': [reply && { thread: reply.thread }],
+      'long thread': [{ thread: team.longThread }],
+      'link': [message?.thread && { thread: message.thread }, message?.index],
+    }[view];
+    this.place = place;
+    this.tab.show(place.id, panel, found);
+  }
+
+  scroll() {
+    const feed = this.team.pick(this.store.feedsOf(this.shown));
+    return feed.newer && this.team.random(2) ? feed.loadNewer() : feed.loadOlder();
+  }
+
+  scrollToTop() {
+    const { feed } = this.shown;
+    return eventually(async () => {
+      await feed.loadOlder();
+      assert.ok(!feed.older, 'the oldest page has come');
+    });
+  }
+
+  /** Reads or writes on the page, as its elements would. */
+  use() {
+    const { team, store, shown, tab: { client } } = this;
+    if (!shown.joined || shown.feed.loaded !== 'yes') return;
+    const entry = team.pick(team.pick(store.feedsOf(shown)).entries.filter(({ service, deleted }) => !service && !deleted).slice(-8));
+    team.pick([
+      () => client.say(shown.id, team.text(), store.panel?.thread),
+      () => store.markRead(shown.id),
+      () => (store.attentive = !store.attentive),
+      () => store.panel && store.markThreadRead(shown.id, store.panel),
+      () => entry && client.react(shown.id, entry, '👍'),
+      () => entry && client.pin(shown.id, entry),
+      () => entry?.own && client.edit(shown.id, entry, team.text()),
+    ])();
+    client.changed();
+  }
+
+  /**
+   * Changes who is in a channel. A session overlooks the notice of that if a private message overtakes it, and then learns of the change
+   * only at its next regular `sync`. So nothing else happens meanwhile.
+   * @param {() => Promise<unknown>} change
+   */
+  async move(change) {
+    const { team, tab } = this;
+    if (tab.isCut) return change();
+    await eventually(() => requireRest(tab));
+    await change();
+    await eventually(async () => compareChannels(this.store, (await team.ana.ask('unread')).conversations));
+  }
+
+  /** A few operations at the same time, most of them where the page is. */
+  act() {
+    const { team } = this;
+    return Promise.all(Array.from({ length: 1 + team.random(3) }, () =>
+      (team.random(3) ? team.act(this.place, this.store.panel?.thread) : team.act(team.pick(team.places)))));
+  }
+
+  /** Anything may happen. The page's own requests race with the events. */
+  async storm() {
+    const { team, tab } = this;
+    const note = (kind, action) => () => (team.tally(kind), action());
+    for (let step = 0; step < 12; step++) {
+      const acting = this.act();
+      await team.pick([
+        note('lost connection', () => tab.cut()),
+        () => tab.mend(),
+        () => team.random(2) || note('reload', () => tab.reload(!!team.random(2)))(),
+        () => this.navigate(),
+        () => void this.scroll(),
+        () => this.use(),
+        () => acting.then(() => this.move(() => team.move(tab))),
+        () => {},
+      ])();
+      await acting;
+    }
+    tab.mend();
+    await this.check();
+  }
+
+  /** The page only listens. Events must be enough then, or fetching again would hide their bugs. */
+  async calm() {
+    const { team, tab } = this;
+    [tab.sent, tab.heard] = [[], []];
+    for (let part = 0; part < 2; part++) {
+      for (let step = 0; step < 4; step++) {
+        if (!team.random(4)) this.use();
+        await this.act();
+      }
+      await this.check();
+    }
+    // On a busy machine, a lookup may take too long, or the gateway may have to catch up. A preview gets no events at all.
+    if (!this.shown.joined) return;
+    if (tab.heard.some(({ event, stale, missed }) => stale || missed || event === 'offline')) return team.tally('disturbed calm');
+    assert.deepEqual(fetchesOf(tab), []);
+    team.tally('calm');
+    if (!tab.heard.some(({ event }) => event === 'unread')) team.tally('calm in which the gateway did not read the counts either');
+  }
+}
+
+/** @param {number} seed @param {(kind: string) => void} tally @param {{isEarlier?: boolean, rounds?: number}} [options] */
+async function play(seed, tally, { isEarlier = false, rounds = ROUNDS } = {}) {
+  const team = await Team.gather(seed, tally);
+  const tab = new Tab(team.ana, { isEarlier });
+  const story = new Story(team, tab);
+  try {
+    const { main, secret, outside, places } = team;
+    // The calm stretches take turns, so that every seed has each of these.
+    const tour = [[main, 'long thread'], [places.at(-1), 'thread'], [main, 'pins'], [outside], [main, 'link'], [secret]];
+    story.navigate(main);
+    for (let round = 0; round < rounds; round++) {
+      const [place, view] = tour[round % tour.length];
+      await story.storm();
+      if (round === 4) {
+        story.navigate(secret);
+        await team.flood(main, 60);
+        await story.check();
+      }
+      if (place === outside && story.store.get(outside.id).joined) await story.move(() => team.ana.ask('leave', { channel: outside.channel }));
+      story.navigate(place, view);
+      await story.check();
+      if (view === 'pins') await story.scrollToTop();
+      else if (team.random(2)) await story.scroll();
+      if (!isEarlier) await story.calm();
+    }
+  } finally {
+    tab.client.end();
+  }
+}
+
+test('a photo without text counts as unread', async (context) => {
+  const [ana, bia] = await Promise.all(['ana', 'bia'].map(Account.register));
+  await bia.ask('channel', { channel: 'fotos' });
+  for (const person of [ana, bia]) await person.ask('join', { channel: 'fotos' });
+  const tab = new Tab(ana);
+  context.after(() => tab.client.end());
+  await eventually(() => compare(tab, ana));
+  tab.sent = [];
+  await bia.ask('publish', { channel: 'fotos', files: [await bia.upload('foto.png')] });
+  await eventually(() => assert.equal(tab.client.store.get('#fotos').unread, 1));
+  assert.deepEqual(fetchesOf(tab), []);
+});
+
+test('after random operations and lost connections, the page equals a fresh fetch', { concurrency: true }, async (context) => {
+  const tallies = {};
+  const tally = (kind) => (tallies[kind] = (tallies[kind] ?? 0) + 1);
+  await Promise.all([
+    ...SEEDS.map((seed) => context.test(`seed ${seed}`, () => play(seed, tally))),
+    context.test('with a gateway that sends neither whole messages nor counts', () => play(SEEDS[0] + 1000, () => {}, { isEarlier: true, rounds: 6 })),
+  ]);
+  context.diagnostic(JSON.stringify(tallies));
+  const compared = [
+    'a thread', 'pins', 'a private conversation', 'a preview', 'a link', 'older pages', 'a deleted root', 'a file without text', 'a subject',
+    'unread mentions', 'unread private messages', 'unread replies', 'unread mentions in a thread', 'more unread messages than are listed',
+  ];
+  const done = [
+    'message', 'file', 'reply', 'edit', 'deletion', 'deletion of a root', 'reaction', 'pin', 'subject', 'marker', 'marker in a thread',
+    'entry', 'departure', 'lost connection', 'reload', 'calm in which the gateway did not read the counts either',
+  ];
+  const rare = [...compared.map((kind) => `compared: ${kind}`), ...done].filter((kind) => !(tallies[kind] >= SEEDS.length));
+  assert.deepEqual(rare, [], `too rare to count as tested: ${rare.join(', ')}`);
+  assert.ok(tallies.calm >= SEEDS.length * ROUNDS / 2, 'too few stretches were without a fetch');
+});
