@@ -110,6 +110,13 @@ test('with a gateway of the earlier release, messages are still news, and the pa
   assert.deepEqual([texts(), news], [['oi'], ['oi']]);
 });
 
+test('a replaced subject has no text, whether it was replaced before its event or after it', async () => {
+  const { feed, answer, tell } = await open();
+  await answer(100, []);
+  await tell(...['first', null, 'third'].map((subject, n) => happened(101 + n, 'subject', { subject })));
+  assert.deepEqual(feed.entries.map(({ subject }) => subject), [undefined, undefined, 'third']);
+});
+
 test('older messages load after 60 deletions in a row', async () => {
   const { feed, texts, answer, tell } = await open();
   await answer(100, range(11, 70).map((index) => whole(index)), { older: true });

@@ -56,7 +56,7 @@ export const ofMessage = ({ user: from, message: text, ...rest }, { id, reader, 
 
 /** Converts an item of `events` in an answer, or its event. @param {any} happening @param {Origin} origin @returns {Entry} */
 export const ofHappening = ({ index, timestamp, service, by, from = by, user, subject, title, days }, { id, reader, asOf }) =>
-  ({ index, id, timestamp, service, from, user, subject, title, days, own: from === reader, asOf });
+  ({ index, id, timestamp, service, from, user, subject: subject ?? undefined, title, days, own: from === reader, asOf });
 
 /**
  * Whether an event has changed messages that it does not bring. So it is with those that the page has missed, with records of `history`,
