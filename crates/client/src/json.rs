@@ -252,7 +252,7 @@ mod tests {
     fn every_query_is_accepted_except_those_of_sessions_and_tools_and_with_bytes() {
         for service in Query::WIRE_NAMES {
             let file = "00000000000000ab";
-            let request = json!({ "service": service, "channel": "geral", "upto": 1, "since": 0, "file": file, "offset": 0, "query": "" });
+            let request = json!({ "service": service, "channel": "geral", "upto": 1, "since": 0, "file": file, "offset": 0, "query": "", "targets": [1] });
             let asked = ask(&request.to_string()).ok().map(|(_, ask)| ask.service().as_str());
             assert_eq!(asked, (!["sync", "save_markers", "download"].contains(service)).then_some(*service));
         }
