@@ -38,8 +38,7 @@ impl Changes {
             let with = if let Some(found) = reply.and_then(|it| it.message(index)) {
                 changes.changed.extend((found.revision <= known).then(|| found.message.clone()));
                 &found.with
-            } else if let Some(gone) = reply.and_then(|it| it.removed.iter().find(|gone| gone.index == index))
-            {
+            } else if let Some(gone) = reply.and_then(|it| it.removal(index)) {
                 changes.removed.push(index);
                 &gone.with
             } else {

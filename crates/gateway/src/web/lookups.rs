@@ -152,9 +152,8 @@ impl Found {
     /// Whether a reply is unread for the user, if that is known.
     pub(super) fn is_follower(&self, user: &str, reply: Index) -> Option<bool> {
         let read = self.reply_for(reply)?;
-        let is_gone = read.removed.iter().any(|gone| gone.index == reply);
         let found = read.message(reply).map(|found| found.followers.iter().any(|follower| follower == user));
-        found.or(is_gone.then_some(false))
+        found.or(read.removal(reply).map(|_| false))
     }
 }
 

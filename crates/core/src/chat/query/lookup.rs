@@ -37,6 +37,11 @@ impl LookupReply {
     pub fn message(&self, index: Index) -> Option<&LookedUp> {
         self.messages.iter().find(|found| found.message.index == index)
     }
+
+    /// The message with this index, if it is no longer shown.
+    pub fn removal(&self, index: Index) -> Option<&RemovedMessage> {
+        self.removed.iter().find(|gone| gone.index == index)
+    }
 }
 
 /// A message with its conversation.

@@ -235,9 +235,8 @@ impl Feed {
         }
         let lookups = if self.has_whole_messages { self.look_up(&page).await? } else { Vec::new() };
         let reply_for = |index| {
-            let has_it = |reply: &&LookupReply| {
-                reply.message(index).is_some() || reply.removed.iter().any(|gone| gone.index == index)
-            };
+            let has_it =
+                |reply: &&LookupReply| reply.message(index).is_some() || reply.removal(index).is_some();
             lookups.iter().find(has_it)
         };
         self.position.at = at;
