@@ -10,6 +10,6 @@ const OFFLINE = {
   'network.trr.mode': 5,
 };
 
-/** Starts the system's Firefox. This channel speaks WebDriver BiDi, so it needs no build with Playwright's patches. */
-export const launchFirefox = () =>
-  require('playwright-core').firefox.launch({ channel: 'moz-firefox', executablePath: process.env.FIREFOX, firefoxUserPrefs: OFFLINE });
+/** Starts the system's Firefox. This channel speaks WebDriver BiDi, so it needs no build with Playwright's patches. @param {object} [preferences] */
+export const launchFirefox = (preferences) =>
+  require('playwright-core').firefox.launch({ channel: 'moz-firefox', executablePath: process.env.FIREFOX, firefoxUserPrefs: { ...OFFLINE, ...preferences } });

@@ -27,3 +27,23 @@ export const put = (id, offset, part, signal, sent) => new Promise((resolve) => 
   request.setRequestHeader('content-type', 'application/octet-stream');
   request.send(part);
 });
+
+/**
+ * Fetches the beginning of a file.
+ * @param {string} id @param {number} most bytes @param {AbortSignal} [signal]
+ * @returns {Promise<Uint8Array | undefined>} nothing if the file is deleted, or may no longer be read
+ */
+export async function fetchStart(id, most, signal = AbortSignal.timeout(SILENCE)) {
+  const { ok, status, body } = await fetch(addressOfFile(id), { headers: { range: `bytes=0-${most - 1}` }, cache: 'no-store', signal });
+  if (status === 403 || status === 404) return undefined;
+  if (!ok || !body) throw new Error(`status ${status}`);
+  const [bytes, reader] = [new Uint8Array(most), body.getReader()];
+  for (let length = 0; ;) {
+    const { value } = await reader.read();
+    if (!value) return bytes.subarray(0, length);
+    bytes.set(value.subarray(0, most - length), length);
+    length += value.length;
+    // A proxy may ignore the range.
+    if (length > most) return reader.cancel().then(() => bytes);
+  }
+}

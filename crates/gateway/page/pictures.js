@@ -15,6 +15,8 @@ const [SMALL_PIXELS, SMALL_BYTES, SMALL_GIF] = [2_100_000, 1 << 20, 8 << 20];
 const CANVAS_PIXELS = 4096 * 4096;
 /** The side of a profile picture. */
 const PORTRAIT = 256;
+/** The largest profile picture or custom emoji that the chat takes. */
+const UNSCALED_BYTES = 1 << 20;
 /** The longer side of a custom emoji. */
 const EMOJI = 128;
 /** What the first bytes of an animated PNG, WebP or AVIF hold. */
@@ -42,10 +44,28 @@ async function withImage(blob, use) {
 }
 
 /**
- * Encodes the middle of a picture, upright and without metadata. A browser that cannot write the type writes PNG.
- * @param {HTMLImageElement} image @param {number} scale @param {string} type @param {number} [side] makes it a square @returns {Promise<Blob | undefined>}
+ * Whether a canvas returns what was drawn. Against fingerprinting, some browsers return noise or white instead, until the user allows it.
+ * Others change only the lowest bits, which nobody sees.
+ * @returns {boolean}
  */
-function redraw(image, scale, type, side) {
+function isCanvasFaithful() {
+  const pattern = Uint8ClampedArray.from({ length: 8 * 8 * 4 }, (_, n) => (n % 4 === 3 ? 255 : n));
+  try {
+    const context = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
+    context.putImageData(new ImageData(pattern, 8), 0, 0);
+    return context.getImageData(0, 0, 8, 8).data.every((value, n) => Math.abs(value - pattern[n]) <= 16);
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Encodes the middle of a picture, upright and without metadata. A browser that cannot write the type writes PNG.
+ * @param {HTMLImageElement} image @param {number} scale @param {string} type @param {number} [side] makes it a square
+ * @returns {Promise<Blob | undefined>} nothing without a faithful canvas
+ */
+async function redraw(image, scale, type, side) {
+  if (!isCanvasFaithful()) return undefined;
   const [width, height] = [image.naturalWidth, image.naturalHeight].map((length) => Math.max(1, Math.round(length * scale)));
   const canvas = Object.assign(document.createElement('canvas'), { width: side ?? width, height: side ?? height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
@@ -79,13 +99,27 @@ export async function prepare(file) {
     const small = await redraw(image, scaleFor(pixels, THUMBNAIL_PIXELS), typeFor(format));
     // A screenshot is often smaller than its thumbnail, and sharper.
     const isNeeded = !isCommon || pixels > INLINE_PIXELS / 4 || (small && small.size < blob.size / 2);
-    return { preview: small, thumbnail: isNeeded ? small : undefined };
+    return { preview: small ?? (pixels <= INLINE_PIXELS ? picture : undefined), thumbnail: isNeeded ? small : undefined };
   });
   return { name, blob, location, ...pictures };
 }
 
+/**
+ * Stands in for a picture that cannot be scaled: the file without its location. It fails with the reason `canvas` if that will not do.
+ * @param {File} file @returns {Promise<Blob | undefined>}
+ */
+async function unscaled(file) {
+  const { blob, location, format } = await withoutLocation(file);
+  const picture = blob.slice(0, blob.size, `image/${format}`);
+  const pixels = format && await withImage(picture, async (_, pixels) => pixels);
+  if (!pixels) return undefined;
+  if (COMMON.includes(format) && location !== 'possible' && blob.size <= UNSCALED_BYTES && pixels <= INLINE_PIXELS) return picture;
+  throw Object.assign(new Error('the canvas cannot be read'), { reason: 'canvas', limit: UNSCALED_BYTES });
+}
+
 /** Makes a profile picture: the largest square in the middle. @param {File} file @returns {Promise<Blob | undefined>} nothing if it is no picture that this browser reads */
 export async function portraitOf(file) {
+  if (!isCanvasFaithful()) return unscaled(file);
   const format = formatOf(new Uint8Array(await file.slice(0, HEAD).arrayBuffer()));
   const crop = (/** @type {HTMLImageElement} */ image) => redraw(image, PORTRAIT / Math.min(image.naturalWidth, image.naturalHeight), typeFor(format), PORTRAIT);
   return format && withImage(file.slice(0, file.size, `image/${format}`), crop);
@@ -93,6 +127,7 @@ export async function portraitOf(file) {
 
 /** Makes a custom emoji. An animation keeps its size, since a canvas would stop it. @param {File} file @returns {Promise<Blob | undefined>} */
 export async function emojiOf(file) {
+  if (!isCanvasFaithful()) return unscaled(file);
   const { blob, location, format } = await withoutLocation(file);
   if (!format) return undefined;
   const picture = blob.slice(0, blob.size, `image/${format}`);

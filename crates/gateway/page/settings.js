@@ -1,4 +1,4 @@
-import { chooseLanguage } from './logic/language.js';
+import { chooseLanguage, chooseLocale } from './logic/language.js';
 import { browserShelf, scope } from './storage.js';
 import en from './texts/en.js';
 import pt from './texts/pt-BR.js';
@@ -23,8 +23,8 @@ export const settings = load();
 /** The language of the page: the chosen one, or else what the browser asks for. */
 export const language = chooseLanguage([new URLSearchParams(location.search).get('lang'), settings.language, ...navigator.languages, navigator.language]);
 
-/** All texts of the page. */
-export const t = language === 'en' ? en : pt;
+/** All texts of the page, and the locale of its dates and times. */
+export const t = { ...language === 'en' ? en : pt, locale: chooseLocale(language, [...navigator.languages, navigator.language]) };
 
 /** @param {Settings} changes @returns {boolean} whether they are stored. If not, they last until the page is closed. */
 export function change(changes) {

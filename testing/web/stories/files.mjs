@@ -91,7 +91,7 @@ test('files: pictures move nothing when they arrive, and huge ones are not decod
   const released = new Promise((resolve) => (release = resolve));
   await page.route('**/api/v1/files/*', (route) => released.then(() => route.continue()));
   await page.reload({ waitUntil: 'commit' });
-  const places = () => page.$$eval('article, article img', (all) => all.map((one) => [one.tagName, one.offsetWidth, one.offsetHeight]));
+  const places = () => page.$$eval('article, article .frame', (all) => all.map((one) => [one.tagName, one.offsetWidth, one.offsetHeight]));
   await page.waitForSelector(`${SENT} .frame`);
   await page.waitForSelector(`${SENT} .file`);
   const before = await places();

@@ -1,25 +1,34 @@
-import { button, h, icon } from '../dom.js';
+import { button, h, icon, iconButton } from '../dom.js';
 import { addressOfFile } from '../files.js';
-import { boxOf, extensionOf, inlineId, isPicture, MOST_PIXELS, pixelsOf } from '../logic/files/display.js';
+import { boxOf, extensionOf, inlineId, isPicture, isViewable } from '../logic/files/display.js';
+import { mayBeText } from '../logic/files/text.js';
 import { t } from '../settings.js';
 import { downloadLink } from './download.js';
+import { Gallery } from './gallery.js';
 import { picture } from './picture.js';
+import { TextExcerpt } from './text-excerpt.js';
+import { openTextViewer } from './text-viewer.js';
 import { openViewer } from './viewer.js';
 
 /** @typedef {import('../logic/files/display.js').FileInfo} FileInfo */
 
+/** A message with more files than the first number shows only the second number, until it is unfolded. */
+const [MOST_UNFOLDED, FOLDED] = [6, 4];
+/** A message with more text files than this shows the first lines of none. */
+const MOST_EXCERPTS = 3;
+
 /** The files of a message. The element is built only once it is on the page, and kept when its row is drawn again, so that a video plays on. */
 class Attachments extends HTMLElement {
-  /** @type {HTMLDialogElement | undefined} */
-  #viewer;
   /** Players fetch nothing until they are in sight. @type {IntersectionObserver | undefined} */
   #sight;
   #files;
+  #canRemove;
 
-  /** @param {FileInfo[]} files */
-  constructor(files) {
+  /** @param {FileInfo[]} files @param {boolean} canRemove */
+  constructor(files, canRemove) {
     super();
     this.#files = files;
+    this.#canRemove = canRemove;
   }
 
   connectedCallback() {
@@ -34,33 +43,56 @@ class Attachments extends HTMLElement {
 
   disconnectedCallback() {
     this.#sight?.disconnect();
-    // A deleted picture must not stay open. A row that only moves is back at once.
-    queueMicrotask(() => this.isConnected || this.#viewer?.close());
   }
 
   #build() {
-    const pictures = this.#files.filter(inlineId);
-    const viewable = this.#files.filter((file) => inlineId(file) || (isPicture(file) && pixelsOf(file) <= MOST_PIXELS));
-    const open = (/** @type {FileInfo} */ file) => () => void (this.#viewer = openViewer(viewable, file));
-    const others = this.#files.filter((file) => !inlineId(file)).map((file) => {
-      const kind = file.type?.split('/')[0];
-      if (kind === 'audio' || kind === 'video') return drawPlayer(file, kind);
-      const opens = viewable.includes(file) && button(icon('eye'), open(file), 'icon-button', { title: t.files.open(file.name), 'aria-label': t.files.open(file.name) });
-      return h('div', { class: 'file-row' }, drawCard(file), opens);
-    });
-    this.replaceChildren(
-      pictures.length ? h('div', { class: 'pictures' }, pictures.map((file) => drawPicture(file, pictures.length === 1, open(file)))) : '', ...others);
+    const pictures = this.#files.filter(inlineId).map((file, _, { length }) =>
+      h('div', { class: 'tile' }, drawPicture(file, length === 1, () => this.#open(file)), this.#drawRemove(file)));
+    const others = this.#files.filter((file) => !inlineId(file)).map((file) => h('div', { class: 'file-row' }, this.#drawOther(file), this.#drawRemove(file)));
+    this.classList.toggle('brief', this.#files.filter(mayBeText).length > MOST_EXCERPTS);
+    this.replaceChildren(pictures.length ? h('div', { class: 'pictures' }, pictures) : '', ...others,
+      this.#files.length > MOST_UNFOLDED ? drawFold([...pictures, ...others]) : '');
+  }
+
+  /** @param {FileInfo} file */
+  #open(file) {
+    (isViewable(file) ? openViewer : openTextViewer)(new Gallery(this, this.#files, file));
+  }
+
+  /** @param {FileInfo} file @returns {HTMLElement} */
+  #drawOther(file) {
+    const kind = file.type?.split('/')[0];
+    if (kind === 'audio' || kind === 'video') return drawPlayer(file, kind);
+    const open = () => this.#open(file);
+    const excerpt = !isViewable(file) && mayBeText(file) && new TextExcerpt(file, open);
+    return h('div', { class: 'file-box' }, drawCard(file), (excerpt || isViewable(file)) && iconButton('eye', t.viewing.view(file.name), open, { name: 'view' }), excerpt);
+  }
+
+  /** `MessageActions` handles the press. @param {FileInfo} file */
+  #drawRemove({ id, name }) {
+    return this.#canRemove && iconButton('trash', t.files.remove(name), null, { tabIndex: -1, 'data-action': 'detach', 'data-file': id });
   }
 }
 
 customElements.define('papo-attachments', Attachments);
 
-/** @param {FileInfo[] | undefined} files @returns {HTMLElement | undefined} */
-export function drawAttachments(files) {
+/** @param {FileInfo[] | undefined} files @param {{canRemove?: boolean}} [options] @returns {HTMLElement | undefined} */
+export function drawAttachments(files, { canRemove = false } = {}) {
   if (!files?.length) return undefined;
-  const element = new Attachments(files);
-  element.dataset.identity = files.map(({ id }) => id).join();
+  const element = new Attachments(files, canRemove);
+  element.dataset.identity = [canRemove, ...files.map(({ id }) => id)].join();
   return element;
+}
+
+/** Hides all files but the first ones. @param {HTMLElement[]} files @returns {HTMLElement} the button that shows them */
+function drawFold(files) {
+  const control = button('', () => unfold(control.ariaExpanded !== 'true'), 'link', { name: 'all-files' });
+  const unfold = (/** @type {boolean} */ isOpen) => {
+    for (const file of files.slice(FOLDED)) file.hidden = !isOpen;
+    Object.assign(control, { ariaExpanded: String(isOpen), textContent: isOpen ? t.viewing.fewerFiles : t.viewing.allFiles(files.length) });
+  };
+  unfold(false);
+  return control;
 }
 
 /** @param {FileInfo} file @param {boolean} isAlone @param {() => void} open @returns {HTMLElement} */
@@ -68,7 +100,9 @@ function drawPicture(file, isAlone, open) {
   const { name } = file;
   const instead = h('span', { class: 'instead' }, icon('picture'), h('span', { class: 'name', dir: 'auto' }, name));
   const frame = button([picture(inlineId(file) ?? '', ''), instead], open, 'frame', { title: name, 'aria-label': t.files.open(name) });
-  const { width, height } = boxOf(file, isAlone);
+  const { width, height, isCut = false } = boxOf(file, isAlone);
+  frame.classList.toggle('cut', isCut);
+  frame.classList.toggle('small', width < 80);
   Object.assign(frame.style, { width: `${width}px`, aspectRatio: `${width} / ${height}` });
   return frame;
 }
@@ -78,7 +112,7 @@ function drawCard(file) {
   const { name, size } = file;
   const facts = [extensionOf(name).slice(1).toUpperCase(), t.files.size(size)].filter(Boolean).join(' · ');
   return h('a', { class: 'file', ...downloadLink(file), title: t.files.downloadNamed(name) },
-    h('span', { class: 'kind' }, icon(isPicture(file) ? 'picture' : 'file')),
+    h('span', { class: 'kind' }, icon(isPicture(file) || isViewable(file) ? 'picture' : 'file')),
     h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, name), h('span', { class: 'hint' }, facts)),
     icon('download'));
 }

@@ -2,7 +2,7 @@
 import { h, icon, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { fold } from '../logic/text.js';
-import { language, t } from '../settings.js';
+import { t } from '../settings.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
@@ -15,7 +15,7 @@ const PAUSE = 30_000;
 /** A time in the reader's zone, without the parts that go without saying. @param {Date} time @returns {string} */
 export function timeText(time) {
   const now = new Date();
-  return time.toLocaleString(language, {
+  return time.toLocaleString(t.locale, {
     ...(time.toDateString() !== now.toDateString() && { weekday: 'short', day: 'numeric', month: 'short' }),
     ...(time.getFullYear() !== now.getFullYear() && { year: 'numeric' }),
     ...(time.getHours() + time.getMinutes() > 0 && { hour: 'numeric', minute: '2-digit' }),

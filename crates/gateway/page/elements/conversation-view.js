@@ -1,11 +1,13 @@
-import { button, h, icon, iconButton, isTouch, isTyping } from '../dom.js';
+import { button, h, icon, iconButton, isTouch } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { isWithDeleted, titleOf } from '../logic/store.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAbout } from './about-channel.js';
 import { Composer } from './composer.js';
+import { drawLinked } from './formatted.js';
 import { openManagement } from './manage-person.js';
+import { menuItem, openMenu } from './menu.js';
 import { notificationButton } from './notification-controls.js';
 import { backButton } from './page.js';
 import { Panel } from './panel.js';
@@ -36,16 +38,19 @@ export class ConversationView extends View {
   #pins = iconButton('pin', t.pins.title, () => go(this.conversation.id, this.client.store.panel?.pinned ? undefined : { pinned: true }));
   #search = iconButton('search', t.search.here, () => searchIn(this.client, this.conversation), { name: 'search-here' });
   #manage = iconButton('gear', '', () => openManagement(this.client, this.conversation.name), { name: 'manage' });
+  #tools = h('div', { class: 'header-tools' });
+  #more = iconButton('more', t.viewing.more, () => this.#openTools(), { name: 'header-menu', 'aria-haspopup': 'dialog' });
 
   build() {
     const { client, conversation } = this;
     const { isChannel, feed } = conversation;
     const timeline = Object.assign(this.#timeline, { client, conversation, feed });
+    this.#tools.replaceChildren(this.#search, notificationButton(client, conversation), this.#pins, isChannel ? this.#members : this.#manage);
     this.#pane.replaceChildren(
       h('header', null,
         backButton(client),
         this.#symbol, h('div', { class: 'title' }, this.#title, this.#subject), this.#tag, this.#guestTag,
-        this.#search, notificationButton(client, conversation), this.#pins, isChannel ? this.#members : this.#manage),
+        this.#tools, this.#more),
       timeline,
       Object.assign(new Composer(), { client, timeline }),
     );
@@ -73,6 +78,15 @@ export class ConversationView extends View {
     else if (!isTouch()) this.#timeline.focusField();
   }
 
+  /** On the narrowest screens a menu stands for the header's buttons, which would leave the name no room. */
+  #openTools() {
+    const items = [...this.#tools.querySelectorAll('button')].filter((tool) => !tool.closest('[hidden]')).map((tool) => {
+      const symbol = /** @type {Parameters<typeof icon>[0]} */ (tool.querySelector('svg')?.dataset.icon);
+      return menuItem(symbol, symbol, tool.ariaLabel ?? '', () => tool.click());
+    });
+    if (items.length) openMenu(this.#more, items, titleOf(this.conversation));
+  }
+
   #drawHeader() {
     const { client, conversation } = this;
     const [kind, title, count] = [kindOf(client, conversation), titleOf(conversation), conversation.about?.users.length];
@@ -89,23 +103,21 @@ export class ConversationView extends View {
     this.#symbol.replaceChildren(drawSymbol(kind, title, picture));
     this.#tag.hidden = kind !== 'bot';
     this.#title.textContent = this.#title.title = title;
-    this.#subject.textContent = subject;
+    this.#subject.replaceChildren(...drawLinked(subject));
+    this.#subject.title = subject;
     this.#manage.title = this.#manage.ariaLabel = t.team.people.manage(isolate(title));
     this.#members.replaceChildren(icon('people'), count ? String(count) : '');
     this.#members.ariaLabel = count ? t.about.members(count) : t.about.title;
   }
 
-  /** Handles Escape, and moves the focus to a text field when the user starts typing elsewhere. @param {KeyboardEvent} event */
+  /** Handles Escape. @param {KeyboardEvent} event */
   #press(event) {
-    const { key, target } = event;
+    const { key } = event;
     if (event.defaultPrevented || event.isComposing || document.querySelector('dialog[open]')) return;
     if (key === 'Escape' && this.#panel) go(this.conversation.id);
     else if (key === 'Escape') {
       this.#timeline.showNewest();
       this.#timeline.focusField();
-    } else if (/^[^ ?]$/u.test(key) && !isTyping(target) && !event.ctrlKey && !event.metaKey && !event.altKey) {
-      const isInPanel = this.#panel?.timeline.feed.thread && !this.#pane.contains(/** @type {Node} */ (target));
-      (isInPanel ? this.#panel?.timeline : this.#timeline)?.focusField();
     }
   }
 }

@@ -35,12 +35,13 @@ export function openCustomEmoji(client, added) {
     if (!file) return;
     // This leaves a name that the user has typed.
     name.defaultValue = nameIn(file.name.replace(/\.\w+$/, ''));
-    picture = emojiOf(file).catch(() => undefined);
+    let why = t.files.portrait.unreadable;
+    picture = emojiOf(file).catch((failure) => void (why = t.files.why(failure) ?? why));
     const blob = await picture;
     URL.revokeObjectURL(preview.src);
     if (blob) preview.src = URL.createObjectURL(blob);
     preview.hidden = !blob;
-    Object.assign(chosen, blob ? { className: 'hint name', textContent: file.name } : { className: 'error', textContent: t.files.portrait.unreadable });
+    Object.assign(chosen, blob ? { className: 'hint name', textContent: file.name } : { className: 'error', textContent: why });
   }
 
   async function submit() {

@@ -2,14 +2,14 @@
 import { button, h } from '../dom.js';
 import { secondsUntilMorning } from '../logic/preferences.js';
 import { deviceOf } from '../notifications.js';
-import { language, t } from '../settings.js';
+import { t } from '../settings.js';
 import { View } from './view.js';
 
 /** @param {import('../logic/preferences.js').Preferences} preferences @returns {string} */
 export function pauseText({ pausedUntil }) {
   if (!pausedUntil) return t.notifications.paused;
   const isToday = pausedUntil.toDateString() === new Date().toDateString();
-  return t.notifications.pausedUntil(pausedUntil.toLocaleString(language, { hour: 'numeric', minute: '2-digit', weekday: isToday ? undefined : 'short' }));
+  return t.notifications.pausedUntil(pausedUntil.toLocaleString(t.locale, { hour: 'numeric', minute: '2-digit', weekday: isToday ? undefined : 'short' }));
 }
 
 /** Leaves an equal text alone, so that screen readers do not repeat it. @param {HTMLElement} element @param {string} text @returns {void} */

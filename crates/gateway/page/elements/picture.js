@@ -1,5 +1,6 @@
-import { addressOfFile } from '../files.js';
+import { addressOfFile, fetchStart } from '../files.js';
 import { INLINE_PIXELS } from '../logic/files/display.js';
+import { textOf } from '../logic/files/format.js';
 
 /** The pauses after which a picture that has failed is loaded again, in milliseconds. The chat may have been busy. */
 const PAUSES = [1000, 4000, 15_000];
@@ -30,6 +31,20 @@ export function picture(id, alt, mostPixels = INLINE_PIXELS) {
   return image;
 }
 
+/**
+ * An SVG as an image, in which browsers run no script and load nothing. Unlike a blob's address, a `data:` address does not get the
+ * chat's origin if somebody opens it in a tab.
+ * @param {import('../logic/files/display.js').FileInfo} file @param {AbortSignal} signal @returns {HTMLImageElement}
+ */
+export function drawing({ id, name, size }, signal) {
+  const image = Object.assign(new Image(), { alt: name, draggable: false, className: 'picture drawing' });
+  image.dataset.state = 'loading';
+  fetchStart(id, size, signal)
+    .then((bytes) => Object.assign(image, { src: `data:image/svg+xml;base64,${bytes ? btoa(textOf(bytes)) : ''}` }).decode())
+    .then(() => (image.dataset.state = 'shown'), () => (image.dataset.state = 'failed'));
+  return image;
+}
+
 /** A custom emoji, or the text itself if it has no picture. @param {string} code @param {string} [file] @returns {HTMLElement | string} */
 export const drawEmoji = (code, file) => (file ? Object.assign(picture(file, code), { title: code, className: 'picture custom-emoji' }) : code);
 
@@ -41,6 +56,7 @@ function reloadIfFailed(image) {
 /** Loads again what has failed. Call this when a connection is back. */
 export function reloadFailedMedia() {
   for (const image of document.querySelectorAll('img')) reloadIfFailed(image);
+  for (const excerpt of document.querySelectorAll('papo-excerpt')) /** @type {import('./text-excerpt.js').TextExcerpt} */ (excerpt).load();
   for (const player of /** @type {NodeListOf<HTMLMediaElement>} */ (document.querySelectorAll('audio, video'))) {
     const { error, currentTime } = player;
     if (!error) continue;

@@ -39,7 +39,7 @@ export class ProfilePicture extends View {
     const [file] = await chooseFiles({ accept: 'image/*' });
     if (!file) return;
     await this.#change(texts.saved, async () => {
-      const portrait = await portraitOf(file).catch(() => undefined);
+      const portrait = await portraitOf(file).catch((failure) => Promise.reject(complaint(t.files.why(failure) ?? texts.unreadable)));
       if (!portrait) throw complaint(texts.unreadable);
       const transfer = this.client.uploads.newTransfer();
       try {

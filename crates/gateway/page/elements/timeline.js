@@ -8,6 +8,8 @@ import { t } from '../settings.js';
 import { createEditor } from './editor.js';
 import { MessageActions } from './message-actions.js';
 import { drawRow } from './message.js';
+import { Anchor } from './timeline-anchor.js';
+import { createDayLabel } from './timeline-day.js';
 import { drawIntro } from './timeline-intro.js';
 import { measure, watchAttention } from './timeline-sight.js';
 import { createUnreadBar } from './unread-bar.js';
@@ -74,6 +76,7 @@ export class Timeline extends View {
   #listening = new AbortController();
   #resizing = new ResizeObserver(() => {
     this.#keepPlace(() => {});
+    this.#height = this.#log.clientHeight;
     this.#attend();
   });
 
@@ -82,9 +85,12 @@ export class Timeline extends View {
   #log = h('div', { class: 'log', role: 'log', tabIndex: 0, 'aria-label': t.timeline.label, 'aria-relevant': 'additions' },
     this.#intro, this.#rows);
   #count = h('span', { class: 'badge calls' });
-  #toNewest = button([icon('down'), this.#count], () => this.showNewest(), 'to-newest', { hidden: true, 'aria-label': t.timeline.toNewest });
+  #toNewest = button([icon('down'), h('span', { class: 'name' }, t.timeline.toNewest), this.#count], () => this.showNewest(), 'to-newest',
+    { hidden: true, 'aria-label': t.timeline.toNewest });
   #actions = new MessageActions(this, this.#log);
   #bar = createUnreadBar(this);
+  #day = createDayLabel(this.#log, this.#bar.element);
+  #anchor = new Anchor(this.#log, this.#rows);
 
   /** Only conversations and threads have one. @returns {import('../logic/visit.js').Visit | undefined} */
   get visit() {
@@ -94,11 +100,12 @@ export class Timeline extends View {
   build() {
     this.#listening = new AbortController();
     this.#isAtEnd &&= !!this.conversation;
-    this.replaceChildren(this.#bar.element, this.#log, this.#toNewest);
+    this.replaceChildren(this.#bar.element, this.#day.element, this.#log, this.#toNewest);
     const { signal } = this.#listening;
     if (this.feed.pinned) this.#log.ariaLabel = t.pins.title;
     this.#log.addEventListener('scroll', () => this.#scrolled(), { passive: true, signal });
     if (this.conversation) watchAttention(this.client, () => this.#attend(), signal);
+    this.#anchor.watchFolds(() => this.#scrolled(), signal);
     this.#resizing.observe(this.#log);
     this.#resizing.observe(this.#rows);
     this.#beQuiet();
@@ -116,6 +123,7 @@ export class Timeline extends View {
     const start = visit?.start;
     const isFirst = loaded === 'yes' && (this.#from === null || version !== this.#version);
     if (loaded !== 'yes') [this.#from, this.#to] = [null, Infinity];
+    this.#followHeights();
     // The event of a scroll comes only with the next frame.
     const { scrollTop, clientHeight } = this.#log;
     if (scrollTop < this.#top && clientHeight === this.#height) this.#isAtEnd = false;
@@ -253,8 +261,17 @@ export class Timeline extends View {
     drawIntro(this.#intro, this, isOldest);
   }
 
+  /** Rows grow and shrink by themselves, which must not count as scrolling. Other events may come before the observer reports it. */
+  #followHeights() {
+    if (!this.#anchor.restore(this.#isAtEnd)) return;
+    const { scrollTop, scrollHeight, clientHeight } = this.#log;
+    if (clientHeight === this.#height && scrollHeight - scrollTop - clientHeight >= NEAR) this.#isAtEnd = false;
+    this.#top = scrollTop;
+  }
+
   /** Makes a change without moving what the user is looking at. @param {() => void} change */
   #keepPlace(change) {
+    this.#followHeights();
     const log = this.#log;
     const top = log.getBoundingClientRect().top;
     // The name of the first day stays on top when older messages are added, so it cannot serve as an anchor.
@@ -268,13 +285,16 @@ export class Timeline extends View {
     if (this.#isAtEnd) log.scrollTop = log.scrollHeight;
     else if (anchor >= 0) log.scrollTop += bottom(visible[anchor]) - places[anchor];
     this.#top = log.scrollTop;
+    this.#anchor.note();
   }
 
   #scrolled() {
+    this.#followHeights();
     // If only the height of the list has changed, the user has not scrolled away from the end.
     if (this.#isAtEnd && this.#height !== this.#log.clientHeight) this.#log.scrollTop = this.#log.scrollHeight;
     const { scrollTop, scrollHeight, clientHeight } = this.#log;
     [this.#top, this.#height] = [scrollTop, clientHeight];
+    this.#anchor.note();
     const below = scrollHeight - scrollTop - clientHeight;
     this.#isAtEnd = !!this.conversation && below < NEAR && this.#to === Infinity && !this.feed.newer;
     if (this.feed.loaded !== 'yes') return;
@@ -323,6 +343,7 @@ export class Timeline extends View {
     visit?.look(sight);
     const wasCovered = !this.#bar.element.hidden;
     this.#bar.update();
+    this.#day.update(this.#isAtEnd);
     if (wasCovered && this.#bar.element.hidden) client.changed();
     this.#toNewest.hidden = this.#isAtEnd || feed.loaded !== 'yes';
     this.#count.textContent = String((isMain ? conversation : conversation.threads.get(feed.thread ?? 0))?.unread || '');

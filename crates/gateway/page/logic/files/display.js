@@ -11,6 +11,10 @@ export const INLINE_PIXELS = 26e6;
 export const MOST_PIXELS = 130e6;
 /** A larger picture is not fetched just because its message is on the screen. */
 const INLINE_BYTES = 25 << 20;
+/** The largest SVG that is shown as a picture. */
+const DRAWING_BYTES = 4 << 20;
+/** A tall picture is cut rather than made narrower than this, in pixels. */
+const NARROWEST = 120;
 /** The longest name that the chat takes. */
 const LONGEST_NAME = 255;
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
@@ -24,14 +28,21 @@ export const pixelsOf = ({ width = 0, height = 0 }) => width * height;
 /** The id of the picture that stands for a file in a message, if there is one. @param {FileInfo} file @returns {string | undefined} */
 export const inlineId = (file) => file.thumbnail ?? (isPicture(file) && pixelsOf(file) <= INLINE_PIXELS && file.size <= INLINE_BYTES ? file.id : undefined);
 
+/** The chat gives an SVG no type, because it may hold scripts. @param {FileInfo} file @returns {boolean} */
+export const isDrawing = ({ name, size, type }) => !type && /\.svg$/i.test(name) && size > 0 && size <= DRAWING_BYTES;
+
+/** Whether the viewer of pictures shows a file. @param {FileInfo} file @returns {boolean} */
+export const isViewable = (file) => !!inlineId(file) || (isPicture(file) && pixelsOf(file) <= MOST_PIXELS) || isDrawing(file);
+
 /**
  * The room for a picture in a message, in pixels. It depends only on what the message says, so nothing moves when the picture arrives.
- * @param {FileInfo} file @param {boolean} isAlone whether the message has no other picture @returns {{width: number, height: number}}
+ * @param {FileInfo} file @param {boolean} isAlone whether the message has no other picture @returns {{width: number, height: number, isCut?: boolean}}
  */
 export function boxOf({ width, height }, isAlone) {
   const [widest, highest] = isAlone ? [440, 320] : [260, 150];
   if (!width || !height) return isAlone ? { width: 300, height: 225 } : { width: 200, height: highest };
   const scale = Math.min(1, widest / width, highest / height);
+  if (width >= NARROWEST && width * scale < NARROWEST && height > 1.5 * width) return { width: isAlone ? Math.min(width, 2 * NARROWEST) : NARROWEST, height: highest, isCut: true };
   // A finger must be able to hit it.
   return { width: Math.max(48, Math.round(width * scale)), height: Math.max(48, Math.round(height * scale)) };
 }

@@ -1,0 +1,35 @@
+import { hasContent } from '../logic/entry.js';
+import { referencesOf } from '../logic/forwards.js';
+import { plainText, withDisplayNames } from '../logic/tree.js';
+import { t } from '../settings.js';
+
+const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+/** The most characters of a text, and of the names of files. More would keep the listener from the replies. */
+const LONGEST = 400;
+
+/** @param {string} text @returns {string} */
+const shorten = (text) => (text.length > LONGEST ? `${text.slice(0, LONGEST).replace(/\s\S{0,20}$|\p{Surrogate}$/u, '')}…` : text);
+
+/**
+ * What a screen reader says after the author when a message gets the focus.
+ * @param {{entry: import('../logic/entry.js').Entry, replies: number, unread: number}} row
+ * @param {import('../logic/client.js').Client} client @returns {string}
+ */
+export function describeMessage({ entry, replies, unread }, { people }) {
+  const { files = [], mentions = [], write } = entry;
+  const { words, forwarded } = referencesOf(entry);
+  const reactions = Object.values(entry.reactions ?? {}).flat().length;
+  const absent = entry.text === '' ? t.timeline.fileRemoved : t.timeline.deleted;
+  return [
+    write?.failure && (entry.link ? t.timeline.editFailed : t.timeline.failed),
+    hasContent(entry) ? shorten(plainText(withDisplayNames(words, mentions.flatMap((user) => people.get(user) ?? [])))) : absent,
+    entry.text && entry.edited && t.timeline.edited,
+    forwarded && t.forwarding.mark,
+    files.length && t.viewing.files(files.length, shorten(files.map(({ name }) => name).join(', '))),
+    replies && t.threads.replies(replies),
+    unread && t.threads.unread(unread),
+    reactions && t.viewing.reactions(reactions),
+    entry.pinned && t.pins.mark,
+    moment.format(new Date(entry.timestamp)),
+  ].filter(Boolean).join('; ');
+}
