@@ -264,6 +264,8 @@ services:
       PAPO_BEHIND_PROXY: ${PAPO_BEHIND_PROXY:-false}
       PAPO_PROXY_HOPS: ${PAPO_PROXY_HOPS:-1}
       PAPO_HTTPS_ONLY: ${PAPO_HTTPS_ONLY:-false}
+      # The meeting service: docs/calls.md. Empty means no calls.
+      PAPO_CALL_URL: ${PAPO_CALL_URL:-}
       # Single sign-on: docs/single-sign-on.md. Empty is the default.
       PAPO_OIDC_ISSUER: ${PAPO_OIDC_ISSUER:-}
       PAPO_OIDC_CLIENT_ID: ${PAPO_OIDC_CLIENT_ID:-}

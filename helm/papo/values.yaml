@@ -204,6 +204,8 @@ gateway:
   proxyHops: 1
   # -- (int) Logins that one client address may make at once, for example from an office. 0 means no limit; null means the default in `gateway --help`
   loginsPerAddress: null
+  # -- Address of a meeting service such as Jitsi. A random name replaces `{room}` in it, or is added at its end. Empty means no calls
+  callUrl: ""
   ingress:
     # -- Create an Ingress for `host`
     enabled: false

@@ -9,6 +9,7 @@
 //! gateway. Servidores manage accounts and permissions: for them a gateway is a client with its own key.
 
 mod backlog;
+mod call_url;
 mod capacity;
 pub mod people;
 mod settings;
@@ -22,6 +23,7 @@ use papo_client::ClientSettings;
 use papo_service::{Boot, Failure};
 use papo_transport::listening_address;
 
+pub use crate::call_url::CallUrl;
 use crate::capacity::Capacity;
 use crate::people::People;
 pub use crate::settings::GatewaySettings;

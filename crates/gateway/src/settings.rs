@@ -6,6 +6,7 @@ use papo_service::{Mistake, Settings};
 use papo_transport::HostPort;
 use papo_wire::request::Registration;
 
+use crate::CallUrl;
 use crate::web::OidcSettings;
 
 /// Serves the chat as a web page
@@ -71,6 +72,9 @@ pub struct GatewaySettings {
     /// Redirect to HTTPS if a proxy reports plain HTTP, and tell browsers to keep to HTTPS (HSTS)
     #[arg(long)]
     pub https_only: bool,
+    /// Address of a meeting service such as Jitsi, for calls. A random name replaces `{room}` in it, or is added at its end
+    #[arg(long, value_name = "URL")]
+    pub call_url: Option<CallUrl>,
     #[command(flatten)]
     pub(crate) oidc: OidcSettings,
 }

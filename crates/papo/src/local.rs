@@ -98,6 +98,9 @@ pub(crate) struct Local {
     /// How long a graceful stop may take before the remaining processes are killed
     #[arg(long, value_name = "TIME", default_value = "10s", value_parser = papo_service::duration)]
     grace: Duration,
+    /// Address of a meeting service such as Jitsi, for calls. A random name replaces `{room}` in it, or is added at its end
+    #[arg(long, value_name = "URL")]
+    call_url: Option<papo_gateway::CallUrl>,
     #[command(flatten)]
     push: papo_push::PushSettings,
     #[command(flatten)]
@@ -155,6 +158,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
         registration: settings.registration,
         web,
         certificate,
+        call_url: settings.call_url.as_ref().map(papo_gateway::CallUrl::template),
         passed_on: &passed_on,
     };
     system.check(!settings.no_client)?;

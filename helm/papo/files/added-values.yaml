@@ -7,6 +7,7 @@ gateway:
   httpsOnly: null
   proxyHops: 1
   loginsPerAddress: null
+  callUrl: ""
   ingress:
     enabled: false
     className: ""

@@ -30,6 +30,9 @@ env:
   {{- if not (kindIs "invalid" .loginsPerAddress) }}
   - { name: PAPO_LOGINS_PER_ADDRESS, value: {{ int .loginsPerAddress | quote }} }
   {{- end }}
+  {{- with .callUrl }}
+  - { name: PAPO_CALL_URL, value: {{ quote . }} }
+  {{- end }}
   {{- if ternary .httpsOnly (and .tlsSecret (not $certificate)) (kindIs "bool" .httpsOnly) }}
   - { name: PAPO_HTTPS_ONLY, value: "true" }
   {{- end }}

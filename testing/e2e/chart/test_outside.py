@@ -49,6 +49,10 @@ class Browsers(unittest.TestCase):
             gateway = render({"gateway.loginsPerAddress": value}).pod("gateway")
             self.assertEqual(environment(gateway).get("PAPO_LOGINS_PER_ADDRESS"), expected)
 
+    def test_the_meeting_service_is_passed_on_only_if_it_is_set(self) -> None:
+        for value in (None, "", "https://meet.example/{room}#muted"):
+            self.assertEqual(environment(render({"gateway.callUrl": value}).pod("gateway")).get("PAPO_CALL_URL"), value or None)
+
     def test_the_values_of_the_previous_release_suffice(self):
         """With --reuse-values, the block `gateway` lacks the keys that were added to it."""
         self.assertEqual(rendered(*INGRESS, TLS, "gateway.proxyHops=null", "gateway.httpsOnly=null"), rendered(*INGRESS, TLS))

@@ -42,6 +42,7 @@ OTHERS = {
     "drill.schedule": "0 3 * * 1",
     "members.hook": "never",
     "gateway.httpsOnly": False,
+    "gateway.callUrl": "https://meet.example",
     "oidc.issuer": "https://other.example",
     "oidc.egress.ports": [8443],
     "push.contact": "mailto:ana@example.org",

@@ -15,6 +15,7 @@ mod emoji;
 mod files;
 mod forwarded;
 mod guard;
+mod highlight;
 mod hooks;
 mod http2;
 mod language;
@@ -62,8 +63,8 @@ use self::rendering::Rendering;
 use self::timeouts::Timeouts;
 pub(crate) use self::turns::runtime;
 use self::visit::Exposure;
-use crate::GatewaySettings;
 use crate::people::People;
+use crate::{CallUrl, GatewaySettings};
 
 /// The path for logging in and out.
 const SESSION: &str = "/session";
@@ -77,6 +78,7 @@ const GRACE: Duration = Duration::from_secs(3);
 struct Web {
     people: People,
     registration: Registration,
+    call_url: Option<Arc<CallUrl>>,
     exposure: Exposure,
     problems: Arc<ProblemLog>,
     admission: Arc<Admission>,
@@ -116,6 +118,7 @@ pub(crate) async fn serve(
         lookups: Lookups::new(people.clone()),
         people,
         registration: settings.registration(),
+        call_url: settings.call_url.clone().map(Arc::new),
         exposure: settings.into(),
         problems: Arc::default(),
         limits: Arc::new(Limits::new(settings, admission.connections, handle.clone())),

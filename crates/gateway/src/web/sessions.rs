@@ -269,10 +269,13 @@ async fn answer(person: &mut Person, id: RequestId, ask: Ask) -> Result<Answer, 
 
 fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &OperationReply) -> Response {
     let registration: &str = web.registration.into();
-    let body = json!({
+    let mut body = json!({
         "user": proof.user, "admin": done.admin, "guest": done.guest, "second_factor_required": done.second_factor_required,
         "registration": registration, "chat": own.chat,
     });
+    if let Some(url) = &web.call_url {
+        body["call_url"] = url.template().into();
+    }
     (own.store(proof, visitor.is_secure), Json(body)).into_response()
 }
 

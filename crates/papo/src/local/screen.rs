@@ -166,6 +166,7 @@ mod tests {
             registration: Registration::Invite,
             web: Ports::new(15_555).web(),
             certificate: None,
+            call_url: None,
             passed_on: &[],
         };
         let status = Status { coordinator: "servidor-3".to_owned(), ..Status::default() };

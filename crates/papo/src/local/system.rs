@@ -26,6 +26,7 @@ pub(super) struct System<'a> {
     pub(super) web: SocketAddr,
     /// The files of the page's certificate and of its key.
     pub(super) certificate: Option<(&'a Path, &'a Path)>,
+    pub(super) call_url: Option<&'a str>,
     /// The servidores' flags for Web Push and files, with their values.
     pub(super) passed_on: &'a [(&'static str, String)],
 }
@@ -121,6 +122,7 @@ impl System<'_> {
             options.push(("certificate", chain.display().to_string()));
             options.push(("certificate-key", key.display().to_string()));
         }
+        options.extend(self.call_url.map(|url| ("call-url", url.to_owned())));
         self.program("gateway", "gateway", &options, vec![("browsers", self.web)], StopOrder::Last)
     }
 
@@ -243,6 +245,7 @@ mod tests {
             registration: Registration::Open,
             web: Ports::new(lowest).web(),
             certificate: None,
+            call_url: None,
             passed_on: &[],
         }
     }

@@ -1,6 +1,7 @@
 //! The HTTP API for programs: every service that a person can request (`calls`), their events (`events`), the bytes of files
 //! (`files`), and the description of it all (`openapi`). Only `files` and `second_factor` read cookies.
 
+mod call_room;
 mod calls;
 mod credentials;
 mod events;
@@ -63,6 +64,10 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
         "openapi.json" if is_get => Ok(openapi::serve()),
         "events" if is_get => events::open(web, visitor, head).await,
         "openapi.json" | "events" => Err(Refused::method("GET")),
+        call_room::NAME if head.method == Method::POST => {
+            call_room::answer(web, visitor, &head.headers, body).await
+        }
+        call_room::NAME => Err(Refused::method("POST")),
         name => match calls::offered(name) {
             Some(service) if head.method == Method::POST => {
                 calls::answer(web, visitor, service, &head.headers, body).await

@@ -10,9 +10,9 @@ use papo_wire::limits::REQUEST_BYTES;
 use papo_wire::schema;
 use serde_json::{Map, Value, json};
 
-use super::PREFIX;
 use super::calls::{LOGIN, OFFERED};
 use super::files::{self, PART_BYTES};
+use super::{PREFIX, call_room};
 
 /// The statuses of failures, each with the name and the description of its response.
 const FAILURES: [(&str, &str, &str); 11] = [
@@ -62,6 +62,7 @@ fn document() -> Value {
         .map(|(name, service)| (format!("{PREFIX}{name}"), json!({ "post": call(*service) })))
         .collect();
     paths.insert(format!("{PREFIX}events"), json!({ "get": events() }));
+    paths.insert(format!("{PREFIX}{}", call_room::NAME), json!({ "post": room() }));
     paths.insert(files::PATH.to_owned(), json!({ "post": whole_file() }));
     paths.insert(format!("{}/{{id}}", files::PATH), file());
     paths.insert(files::OWN_DATA.to_owned(), json!({ "get": own_data() }));
@@ -177,6 +178,23 @@ fn events() -> Value {
             },
         ],
         "responses": responses(json!({ "description": "The stream.", "content": stream })),
+    })
+}
+
+fn room() -> Value {
+    let content = |schema| json!({ "application/json": { "schema": schema } });
+    let keys =
+        json!({ "status": { "const": "OK" }, "index": { "type": "integer" }, "url": { "type": "string" } });
+    let reply = json!({ "type": "object", "properties": keys, "required": ["status", "index", "url"] });
+    let mut responses = responses(json!({ "description": "The room.", "content": content(reply) }));
+    responses["404"] = failure("404", "The operator has set no meeting service.");
+    json!({
+        "operationId": call_room::NAME,
+        "summary": "Returns the address of a new room for a call",
+        "description": "Nothing is posted: send `url` in a message. Anybody who has the address can join.",
+        "tags": ["calls"],
+        "requestBody": { "required": false, "content": content(json!({ "type": "object" })) },
+        "responses": responses,
     })
 }
 

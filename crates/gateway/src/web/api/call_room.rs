@@ -1,0 +1,34 @@
+//! `POST /api/v1/call_room`: a new room at the meeting service. Nothing is stored or posted.
+
+use axum::Json;
+use axum::http::HeaderMap;
+use axum::response::{IntoResponse, Response};
+use papo_client::Reason;
+use serde_json::json;
+
+use super::credentials::{bearer, prove};
+use super::{Refused, calls};
+use crate::web::Web;
+use crate::web::guard::Visitor;
+
+pub(super) const NAME: &str = "call_room";
+
+pub(super) async fn answer(
+    web: &Web,
+    visitor: Visitor,
+    headers: &HeaderMap,
+    body: &[u8],
+) -> Result<Response, Refused> {
+    let bearer = bearer(headers)?;
+    web.limits.admit_call(visitor.home, bearer)?;
+    calls::data(headers, body)?;
+    let index = prove(&web.people, bearer, None).await?.index;
+    let url = web.call_url.as_ref().ok_or_else(|| {
+        Refused::new(
+            Reason::UnknownService,
+            "This chat has no meeting service. Its operator can set one with --call-url.",
+            "Este chat não tem serviço de chamadas. Quem o opera pode definir um com --call-url.",
+        )
+    })?;
+    Ok(Json(json!({ "status": "OK", "index": index, "url": url.new_room() })).into_response())
+}
