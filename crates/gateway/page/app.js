@@ -16,7 +16,8 @@ import { UnsentBar } from './elements/unsent.js';
 import { upgradeRequest } from './elements/upgrade.js';
 import { h } from './dom.js';
 import { put } from './files.js';
-import { acceptFiles, ignoreComposingKeys } from './input.js';
+import { acceptFiles, acceptText, ignoreComposingKeys } from './input.js';
+import { meetingService } from './logic/call-room.js';
 import { Client } from './logic/client.js';
 import { Diagnosis } from './logic/diagnosis.js';
 import { Drawer } from './logic/drawer.js';
@@ -101,6 +102,7 @@ async function showSetup(who, isNewcomer) {
 function showChat(who, isNewcomer = false) {
   if (who.second_factor_required) return void showSetup(who, isNewcomer);
   const { user, admin, guest, registration } = who;
+  meetingService.template = who.call_url ?? '';
   const address = new URL('chat', location.href).href.replace(/^http/, 'ws');
   const diagnosis = new Diagnosis(async () => ((await endIfOver()) ? 'invalid_session' : probe()), (cause) => {
     client.connection.explain(cause);
@@ -177,6 +179,7 @@ function showChat(who, isNewcomer = false) {
 apply();
 ignoreComposingKeys();
 acceptFiles();
+acceptText();
 registerWorker();
 // An invitation that is opened in this tab changes only the end of the address.
 addEventListener('hashchange', () => invitationOfAddress() && location.reload());

@@ -1,5 +1,6 @@
-/** What the whole page does with input methods and with files. */
+/** What the whole page does with input methods, with files, and with text that misses its field. */
 import { h } from './dom.js';
+import { fieldOf } from './elements/message-field.js';
 import { showNotice } from './elements/notice.js';
 import { t } from './settings.js';
 
@@ -34,13 +35,47 @@ function composerFor(target) {
   return all.find(({ parentElement: pane }) => target instanceof Node && pane?.contains(target)) ?? all.at(-1);
 }
 
+/** The field that an event belongs to. An open editor comes before the composer below it. @param {EventTarget | null} target @returns {ReturnType<typeof fieldOf>} */
+function fieldFor(target) {
+  const composer = composerFor(target);
+  const around = target instanceof Element ? target.closest('.editor, papo-composer') : null;
+  const part = [...document.querySelectorAll('dialog[open]')].at(-1) ?? around ?? (composer?.parentElement ?? document).querySelector('.editor') ?? composer;
+  return fieldOf(part?.querySelector('.writing textarea'));
+}
+
+/** @param {EventTarget | null} target */
+const takesText = (target) => target instanceof Element && target.matches('textarea, select, input:not([type=checkbox], [type=radio])');
+
+/** Passes pasted text to its field, and so too what is typed or pasted while no field has the focus. */
+export function acceptText() {
+  /** Whether the keys for pasting plain text are down. A paste's event does not say so. */
+  let isPlain = false;
+  addEventListener('keyup', () => (isPlain = false));
+  addEventListener('keydown', (event) => {
+    const { key, code, target, ctrlKey, metaKey, shiftKey } = event;
+    const isPaste = (ctrlKey || metaKey) && (/^[a-z]$/i.test(key) ? /v/i.test(key) : code === 'KeyV');
+    isPlain = isPaste && shiftKey;
+    const isShortcut = (ctrlKey || metaKey || (event.altKey && /^\w$/.test(key))) && !event.getModifierState('AltGraph');
+    // Space presses a button, and the question mark opens the help.
+    const isLetter = /^([^ ?]|Dead)$/u.test(key) && !isShortcut;
+    if ((isLetter || isPaste) && !event.defaultPrevented && !takesText(target)) fieldFor(target)?.textarea.focus();
+  });
+  addEventListener('paste', (event) => {
+    const { target, clipboardData, defaultPrevented } = event;
+    if (defaultPrevented || !clipboardData?.getData('text/plain') || (takesText(target) && !fieldOf(target))) return;
+    const field = fieldOf(target) ?? fieldFor(target);
+    if (field) field.paste(event, isPlain);
+    else if (document.querySelector('papo-chat')) showNotice(t.writing.nowhere);
+  });
+}
+
 /** Why a composer takes no files now, if so. @param {Composer | undefined} composer @returns {string | undefined} */
 const refusalOf = (composer) => (!composer ? t.files.nowhere : composer.whyNoFiles ?? (document.querySelector('dialog[open]') ? t.files.behindDialog : undefined));
 
 /** @param {DataTransfer} data @param {EventTarget | null} target */
 function attach(data, target) {
   const composer = composerFor(target);
-  const refusal = refusalOf(composer);
+  const refusal = fieldOf(target)?.isEdit ? t.writing.noFilesInEdit : refusalOf(composer);
   if (refusal) return showNotice(refusal);
   const files = [...data.items].flatMap((item) => {
     const [file, entry] = [item.getAsFile(), item.webkitGetAsEntry?.()];
@@ -53,7 +88,7 @@ function attach(data, target) {
 /** Office programs add a picture to the text that they copy. Browsers add an address to a picture, and file managers a name. @param {DataTransfer} data */
 function isText(data) {
   const html = data.getData('text/html');
-  return !!data.getData('text/plain').trim() && (html ? !!html.replace(/<[^<>]*>/g, '').trim() : data.types.includes('text/rtf'));
+  return !!data.getData('text/plain').trim() && (html ? !!html.replace(/<[^<>]*>/g, '').trim() : data.types.includes('text/rtf') || data.getData('text/plain').includes('\t'));
 }
 
 /** Attaches what is pasted or dropped anywhere on the page, or says why not. A browser would ignore a pasted file, and leave the page for a dropped one. */

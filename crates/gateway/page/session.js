@@ -5,7 +5,7 @@ import { browserShelf } from './storage.js';
 
 /**
  * The user whom the cookie identifies.
- * @typedef {{user: string, admin: boolean, registration: string, guest?: boolean, second_factor_required?: boolean}} Session
+ * @typedef {{user: string, admin: boolean, registration: string, guest?: boolean, call_url?: string, second_factor_required?: boolean}} Session
  */
 
 /** The gateway answers within 20 s. In milliseconds. */

@@ -118,7 +118,7 @@ test('Enter sends what was typed, unless a suggestion was chosen', async (contex
   const page = await arrive(context, 'Enzo', EN);
   await meet('suggesting', page);
   const typed = ['use :set', 'then press #', 'meet @'];
-  for (const [text, ...keys] of [...typed.map((text) => [text]), ['a :volcano', 'Tab'], ['b :volcano', 'ArrowDown', 'Enter']]) {
+  for (const [text, ...keys] of [...typed.map((text) => [text]), ['a :volcano', 'Tab'], ['b :volcano', 'Enter']]) {
     await page.fill(FIELD, text);
     await page.waitForSelector('.suggestions [role=option]');
     for (const key of [...keys, 'Enter']) await page.keyboard.press(key);
@@ -151,7 +151,7 @@ test('formatting, channels and right-to-left lines are shown as people expect', 
   }));
   assert.ok(english < last && last < first, 'each line has its own direction');
   await enter(page, `| host | p99 |\n|------|-----|\n| db-1 | ${'9'.repeat(200)} |`);
-  await page.waitForSelector(`${message('db-1')} .tabular`);
+  await page.waitForSelector(`${message('db-1')} table`);
   await inspect(page, 'scripts');
 });
 

@@ -1,5 +1,6 @@
 import { button, h, iconButton, isTouch, reconcile } from '../dom.js';
 import { chooseFiles } from '../input.js';
+import { meetingService } from '../logic/call-room.js';
 import { isSecret } from '../logic/commands.js';
 import { draftOf } from '../logic/files/held.js';
 import { MOST_FILES } from '../logic/files/uploads.js';
@@ -8,11 +9,13 @@ import { isRoom, labelOf, takesPart } from '../logic/store.js';
 import { t } from '../settings.js';
 import { awayNote } from './away-note.js';
 import { whyClosed } from './closed.js';
+import { EarlyEdit } from './early-edit.js';
 import { keptText } from './kept.js';
 import { MessageField } from './message-field.js';
 import { isEqual, setText } from './page.js';
-import { send } from './sending.js';
+import { send, startCall } from './sending.js';
 import { isWithGuest } from './symbol.js';
+import { attachText } from './text-file.js';
 import { forgetUncalled, UncalledNote } from './uncalled.js';
 import { UploadList } from './upload-list.js';
 import { View } from './view.js';
@@ -32,6 +35,16 @@ export class Composer extends View {
   #why = '';
   #send = iconButton('send', t.composer.send, () => this.#field.submit(), { class: 'icon-button send' });
   #attach = iconButton('clip', t.files.attach, async () => this.attach(await chooseFiles({ multiple: true })), { name: 'attach' });
+  #call = iconButton('video', t.writing.call, null, {
+    name: 'call', title: t.writing.callHint,
+    // A double click would split the team between two rooms.
+    onclick: (/** @type {MouseEvent} */ { detail }) => {
+      if (detail < 2) startCall(this.destination);
+      if (!isTouch()) this.#field.textarea.focus();
+    },
+  });
+  /** @type {EarlyEdit | undefined} */
+  #early;
   /** @type {UploadList | undefined} */
   #uploads;
   #typing = h('p', { class: 'typing' });
@@ -57,7 +70,13 @@ export class Composer extends View {
       if (value && !value.startsWith('/')) client.presence.type(conversation, thread);
     };
     const submit = (/** @type {string} */ text) => this.#submit(text);
-    this.#field = new MessageField({ client, conversation, thread, written, submit, press: (event) => this.#press(event) }, this.#send, this.#attach);
+    this.#field = new MessageField({
+      client, conversation, thread, written, submit, hasCommands: true,
+      press: (event) => this.#press(event),
+      isEdit: () => !!this.#early?.write,
+      attach: (text) => attachText(client, this.#draft, text),
+    }, this.#send, meetingService.template ? [this.#attach, this.#call] : [this.#attach]);
+    this.#early = timeline && new EarlyEdit(timeline, this.#field);
     this.#uploads = new UploadList(client, () => client.uploads.inDraft(this.#draft), (upload) => {
       client.uploads.remove(upload);
       this.#field.clearError();
@@ -75,6 +94,11 @@ export class Composer extends View {
 
   get #draft() {
     return draftOf(this.destination.conversation.id, this.destination.thread);
+  }
+
+  /** The field, if the user may write here. @returns {MessageField | undefined} */
+  get field() {
+    return this.#kind === 'field' ? this.#field : undefined;
   }
 
   /** Why files cannot be attached here, if so. @returns {string | undefined} */
@@ -110,6 +134,7 @@ export class Composer extends View {
     if (this.#also.hidden) this.#alsoBox.checked = false;
     setText(this.#alsoText, isRoom(conversation) ? t.activity.threads.alsoTo(labelOf(conversation)) : t.activity.threads.alsoToConversation);
     this.#uncalled.update(client, conversation, !!this.timeline && thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
+    this.#early?.update();
     this.#showEdits();
     this.#enableSending();
 
@@ -190,6 +215,7 @@ export class Composer extends View {
 
   /** @param {string} text @returns {Promise<void>} */
   async #submit(text) {
+    if (this.#early?.write) return this.#early.save(text);
     if (!text && !this.client.uploads.inDraft(this.#draft).length) return;
     const { textarea } = this.#field;
     const typed = textarea.value;
@@ -204,12 +230,18 @@ export class Composer extends View {
 
   /** @param {KeyboardEvent} event */
   #press({ key, altKey, shiftKey }) {
+    if (key === 'Escape' && this.#early?.write) {
+      this.#early.end();
+      return true;
+    }
     if (key === 'Escape' && this.destination.close) {
       this.destination.close();
       return true;
     }
     if (!this.timeline || key !== 'ArrowUp' || altKey || this.#field.textarea.value) return false;
-    if (shiftKey || !this.timeline.editLast()) this.timeline.focusLast();
+    // The last message may have been stored since it was drawn.
+    this.timeline.update();
+    if (shiftKey || !(this.#early?.begin() || this.timeline.editLast())) this.timeline.focusLast();
     return true;
   }
 }

@@ -10,6 +10,18 @@ import { avatar } from './symbol.js';
 import { forgetUncalled } from './uncalled.js';
 
 /**
+ * Asks the questions that a new message would raise, about what an edit adds.
+ * @param {import('../logic/store.js').Conversation} conversation @param {{text?: string | null, reply_to?: number}} before @param {string} text
+ * @returns {Promise<boolean>} whether it may be saved
+ */
+export async function confirmEdit(conversation, before, text) {
+  if (text !== before.text && holdsToken(text) && !(await confirmToken())) return false;
+  const command = commandIn(text);
+  if (command && command.word !== commandIn(before.text ?? '')?.word && !(await confirmAsText({ conversation }, command))) return false;
+  return !!callToAll(before.text ?? '') || confirmCall({ conversation }, text, before.reply_to);
+}
+
+/**
  * Creates the row in which the user edits a message.
  * @param {import('./timeline.js').Timeline} timeline @param {import('../logic/entry.js').Entry} entry @param {() => void} close
  * @returns {{element: HTMLElement, focus: () => void}}
@@ -23,13 +35,11 @@ export function createEditor(timeline, entry, close) {
     client,
     conversation,
     thread: entry.reply_to,
+    isEdit: () => true,
     written: () => edits.set(entry.index, field.textarea.value === entry.text ? undefined : field.textarea.value),
     async submit(text) {
       if (!text && !entry.files?.length) return client.notice((t) => t.editor.empty);
-      if (text !== entry.text && holdsToken(text) && !(await confirmToken())) return;
-      const command = commandIn(text);
-      if (command && command.word !== commandIn(entry.text ?? '')?.word && !(await confirmAsText({ conversation }, command))) return;
-      if (!callToAll(entry.text ?? '') && !(await confirmCall({ conversation }, text, entry.reply_to))) return;
+      if (!(await confirmEdit(conversation, entry, text))) return;
       if (text !== entry.text || entry.write?.failure) {
         forgetUncalled(conversation);
         client.edit(conversation.id, entry, text);

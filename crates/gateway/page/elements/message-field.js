@@ -1,12 +1,29 @@
 import { button, h, iconButton, isTouch, modifier } from '../dom.js';
+import { commandIn } from '../logic/commands.js';
 import { begunIn } from '../logic/completion.js';
+import { formatOf, FORMATS } from '../logic/formatting.js';
 import { endsInBlock, flawOf, tidy, withoutControls } from '../logic/outgoing.js';
+import { partToAttach, pasted } from '../logic/pasting.js';
 import { t } from '../settings.js';
+import { outlineOf } from './clipboard.js';
 import { pickEmoji } from './emoji-picker.js';
+import { createFormatBar } from './format-bar.js';
 import { refreshSuggestions, suggestionsFor } from './suggestions.js';
 import { botTag, guestTag } from './symbol.js';
+import { TextPreview } from './text-preview.js';
+
+/** A paste of this many characters can become a file by itself. */
+const LONG_PASTE = 1000;
+/** An insertion of more lines cannot be undone, because Chromium would take seconds over it. */
+const MOST_LINES = 1000;
+const IS_MAC = modifier('') === '⌘';
 
 let fields = 0;
+/** @type {WeakMap<EventTarget, MessageField>} */
+const byTextarea = new WeakMap();
+
+/** @param {EventTarget | null | undefined} textarea @returns {MessageField | undefined} */
+export const fieldOf = (textarea) => (textarea ? byTextarea.get(textarea) : undefined);
 
 /** @typedef {import('./suggestions.js').Suggestion} Suggestion */
 /**
@@ -14,6 +31,8 @@ let fields = 0;
  * @property {(text: string) => unknown} submit  If it throws, the field shows the error.
  * @property {(event: KeyboardEvent) => boolean} press  Handles other keys, and returns whether it did.
  * @property {() => void} [written]
+ * @property {() => boolean} [isEdit]  Whether the text is that of a sent message, which takes no more files.
+ * @property {(text: string) => Promise<boolean>} [attach]  Makes a file of a text, and returns whether the chat has it.
  */
 
 /** A field for the text of a message, which completes names, channels and emoji. It changes nothing that the user does not choose. */
@@ -26,55 +45,124 @@ export class MessageField {
   #sign = '';
   /** The text whose command waits for the chat. A second Enter must not repeat it. @type {string | undefined} */
   #submitting;
+  /** The long texts that were pasted into this message. @type {string[]} */
+  #pastes = [];
+  /** Ends when a long text has become a file, or has failed to. @type {Promise<boolean> | undefined} */
+  #attaching;
+  #isReplacing = false;
+  /** Whether an input method is composing a word. */
+  isComposing = false;
+  /** Is shown above the field from the next change on. */
+  note = '';
+  #preview;
   #owner;
   #refresh = () => this.#suggest();
 
-  #list = h('div', { role: 'listbox', id: `suggestions-${++fields}`, class: 'suggestions', 'aria-label': t.composer.suggestions, hidden: true });
+  #list = h('div', {
+    role: 'listbox', tabIndex: 0, id: `suggestions-${++fields}`, class: 'suggestions', 'aria-label': t.composer.suggestions, hidden: true,
+    // Its scroll bar must not take the focus, which would close it.
+    onmousedown: (/** @type {Event} */ event) => event.preventDefault(),
+  });
   #error = h('p', { class: 'error', role: 'alert' });
   #hint = h('p', { class: 'hint', role: 'status' });
   textarea = h('textarea', {
     rows: 1, dir: 'auto', autocomplete: 'off', 'aria-autocomplete': 'list', 'aria-controls': this.#list.id,
     // What was pasted is complete, so the Enter after it must send it.
-    oninput: (/** @type {InputEvent} */ { inputType }) => this.#written(!inputType?.startsWith('insertFrom')),
+    oninput: (/** @type {InputEvent} */ { inputType }) => this.#isReplacing || this.#written(!/^(insertFrom|history)/.test(inputType)),
+    oncompositionstart: () => (this.isComposing = true),
+    oncompositionend: () => (this.isComposing = false),
     onkeydown: (/** @type {KeyboardEvent} */ event) => this.#press(event),
     onblur: () => this.#complete(''),
     onclick: () => this.#complete(''),
   });
 
-  /** @param {import('./suggestions.js').Place & Handlers} owner @param {HTMLElement} [end] is shown after the text @param {HTMLElement} [start] and this before it */
+  /** @param {import('./suggestions.js').Place & Handlers} owner @param {HTMLElement} [end] is shown after the text @param {HTMLElement[]} [start] and these before it */
   constructor(owner, end, start) {
     this.#owner = owner;
     const smile = iconButton('smile', t.composer.emoji, () => pickEmoji(owner.client, t.composer.emoji, (emoji) => this.#insert(emoji)));
-    this.element = h('div', { class: 'writing' }, this.#list, this.#error, this.#hint, h('div', { class: 'field' }, start, smile, this.textarea, end));
+    this.#preview = new TextPreview(owner.client, this.textarea);
+    const bar = createFormatBar(owner.client.drawer, (format) => this.#format(format), this.#preview);
+    this.element = h('div', { class: 'writing' }, this.#list, this.#error, this.#hint, this.#preview.element, bar.element,
+      h('div', { class: 'field' }, start, smile, this.textarea, bar.toggle, end));
+    byTextarea.set(this.textarea, this);
   }
 
-  /** Makes the field as high as its text, up to the limit in the style sheet. */
+  /** @returns {import('../logic/formatting.js').Draft} */
+  get draft() {
+    const { value: text, selectionStart: start, selectionEnd: end } = this.textarea;
+    return { text, start, end };
+  }
+
+  /** @returns {boolean} */
+  get isEdit() {
+    return !!this.#owner.isEdit?.();
+  }
+
+  /** Replaces the selection, or another part, as one step that the user can undo. @param {string} text @param {number} [start] @param {number} [end] */
+  replace(text, start = this.draft.start, end = this.draft.end) {
+    const { textarea } = this;
+    textarea.focus();
+    if (!text && start === end) return;
+    textarea.setSelectionRange(start, end);
+    this.#isReplacing = true;
+    // This command is deprecated, but nothing else keeps the browser's history.
+    const isDone = document.activeElement === textarea && text.split('\n').length <= MOST_LINES && document.execCommand(text ? 'insertText' : 'delete', false, text);
+    if (!isDone) textarea.setRangeText(text, start, end, 'end');
+    this.#isReplacing = false;
+    this.#written(false);
+  }
+
+  /** Replaces the part that differs, and sets the selection. @param {import('../logic/formatting.js').Draft} draft */
+  change({ text, start, end }) {
+    // By whole words, because a browser moves a selection that ends inside an emoji.
+    const [old, fresh] = [this.textarea.value, text].map((one) => one.split(/(\s+)/));
+    let same = 0;
+    while (same < old.length && old[same] === fresh[same]) same++;
+    while (Math.min(old.length, fresh.length) > same && old.at(-1) === fresh.at(-1)) for (const words of [old, fresh]) words.pop();
+    this.replace(fresh.slice(same).join(''), old.slice(0, same).join('').length, old.join('').length);
+    this.textarea.setSelectionRange(start, end);
+  }
+
+  /** Takes a pasted text, also if the focus was elsewhere. @param {ClipboardEvent} event @param {boolean} isPlain */
+  paste(event, isPlain) {
+    const [plain, html] = ['text/plain', 'text/html'].map((type) => event.clipboardData?.getData(type).replace(/\r\n?/g, '\n') ?? '');
+    const text = isPlain ? plain : pasted(this.draft, plain, outlineOf(html));
+    if (text.length >= LONG_PASTE) this.#pastes.push(text);
+    if (text === plain && event.target === this.textarea) return;
+    event.preventDefault();
+    this.replace(text);
+  }
+
+  /** Makes the field as high as its text, up to the limit in the style sheet, and updates the preview. */
   fit() {
     this.textarea.style.height = 'auto';
     this.textarea.style.height = `${this.textarea.scrollHeight}px`;
+    this.#preview.update();
   }
 
   clearError() {
     this.#error.textContent = '';
+    this.#error.ariaLive = null;
   }
 
   /** @param {string} text */
   setText(text) {
     this.textarea.value = text;
+    this.#pastes = [];
+    this.#preview.show(false);
     this.#written(false);
   }
 
   /** @returns {Promise<void>} */
   async submit() {
+    if (this.#attaching && !(await this.#attaching)) return;
     const text = tidy(this.textarea.value);
     if (text === this.#submitting) return;
+    this.clearError();
     const flaw = flawOf(text);
-    if (flaw && 'excess' in flaw) return this.#error.replaceChildren(t.composer.tooLong(flaw.excess));
+    if (flaw && 'excess' in flaw) return this.#showExcess(flaw.excess);
     if (flaw) {
-      const remove = () => {
-        this.setText(withoutControls(this.textarea.value));
-        this.textarea.focus();
-      };
+      const remove = () => this.replace(withoutControls(this.textarea.value), 0, this.textarea.value.length);
       return this.#error.replaceChildren(t.composer.control(flaw.code, flaw.line), ' ', button(t.composer.removeControls, remove, 'link'));
     }
     this.#submitting = text;
@@ -87,14 +175,53 @@ export class MessageField {
     }
   }
 
+  /** @param {number} excess */
+  #showExcess(excess) {
+    const { value } = this.textarea;
+    const { content } = partToAttach(value, this.#pastes);
+    // As a file, a private command would lose its meaning, and reach this conversation.
+    const isPrivate = /^(message|secret|buried|stacked)$/.test(commandIn(content)?.kind ?? '');
+    if (this.isEdit) return this.#error.replaceChildren(`${t.writing.tooLong(excess)} ${t.writing.noFilesInEdit}`);
+    if (!this.#owner.attach || isPrivate) return this.#error.replaceChildren(t.composer.tooLong(excess));
+    const attach = () => void (this.#attaching ??= this.#attach(content).finally(() => (this.#attaching = undefined)));
+    this.#error.replaceChildren(t.writing.tooLong(excess), ' ', button(content === value ? t.writing.attachAll : t.writing.attachPaste, attach, 'link'));
+  }
+
+  /** The text leaves the field only once the chat has the file, so a refusal or a reload loses nothing. @param {string} content @returns {Promise<boolean>} */
+  async #attach(content) {
+    const { textarea } = this;
+    textarea.focus();
+    this.clearError();
+    const isStored = await this.#owner.attach?.(content).catch((error) => this.#error.replaceChildren(t.errorText(error)));
+    if (!isStored || !textarea.isConnected || !textarea.value.includes(content)) return false;
+    const { start, end } = partToAttach(textarea.value, [content]);
+    const [cursor, focused] = [textarea.selectionEnd, document.activeElement];
+    this.replace('', start, end);
+    textarea.selectionStart = textarea.selectionEnd = cursor > end ? cursor - (end - start) : Math.min(cursor, start);
+    if (focused instanceof HTMLElement) focused.focus();
+    return true;
+  }
+
+  /** @param {import('../logic/formatting.js').Format} format */
+  #format(format) {
+    if (!endsInBlock(this.#beforeCursor)) this.change(FORMATS[format].toggle(this.draft));
+    else if (format === 'code' || format === 'block') this.change(FORMATS.block.toggle(this.draft));
+    else this.#error.replaceChildren(t.writing.inCode);
+  }
+
   get #beforeCursor() {
     return this.textarea.value.slice(0, this.textarea.selectionStart);
   }
 
   /** @param {boolean} isTyped */
   #written(isTyped) {
+    const hadError = !!this.#error.textContent;
     this.clearError();
-    const hint = endsInBlock(this.textarea.value) && !isTouch() ? t.composer.inBlock(modifier('Enter')) : '';
+    const flaw = !this.#attaching && flawOf(withoutControls(tidy(this.textarea.value)));
+    // A screen reader must not repeat the excess with every key.
+    this.#error.ariaLive = flaw && hadError ? 'off' : null;
+    if (flaw && 'excess' in flaw) this.#showExcess(flaw.excess);
+    const hint = endsInBlock(this.textarea.value) && !isTouch() ? t.composer.inBlock(modifier('Enter')) : this.note;
     if (this.#hint.textContent !== hint) this.#hint.textContent = hint;
     this.fit();
     this.#suggestions = [];
@@ -109,7 +236,9 @@ export class MessageField {
     const chosen = this.#suggestions[this.#chosen];
     const completes = chosen && chosen.text.trim().toLowerCase() !== begunIn(this.#beforeCursor).join('').toLowerCase();
     if (/^(ArrowLeft|ArrowRight|Home|End)$/.test(key)) this.#complete('');
-    if (key === 'Enter' && (event.ctrlKey || event.metaKey)) this.submit();
+    const format = formatOf(event, IS_MAC);
+    if (format) this.#format(format);
+    else if (key === 'Enter' && (event.ctrlKey || event.metaKey)) this.submit();
     else if (count && key === 'ArrowDown') this.#choose((this.#chosen + 1) % count);
     else if (count && key === 'ArrowUp') this.#choose((Math.max(0, this.#chosen) + count - 1) % count);
     else if (count && !shiftKey && ((key === 'Enter' && completes) || key === 'Tab')) this.#take(chosen ?? this.#suggestions[0]);
@@ -149,8 +278,8 @@ export class MessageField {
       },
     }, h('span', { class: 'image' }, suggestion.image), h('span', { class: 'name' }, suggestion.label), botTag(suggestion.kind),
     guestTag(suggestion.guest), suggestion.hint && h('span', { class: 'hint' }, suggestion.hint))));
-    // Enter must send a text that ends in `:id`, or in a lone sign.
-    this.#choose(Math.max(begun && sign !== ':' ? 0 : -1, chosen));
+    // Enter must send a text that ends in a lone sign.
+    this.#choose(Math.max(begun && !suggestions[0]?.isVague ? 0 : -1, chosen));
   }
 
   /** @param {number} index */
@@ -159,6 +288,7 @@ export class MessageField {
     this.#chosen = index;
     const option = this.#list.children[index];
     option?.setAttribute('aria-selected', 'true');
+    option?.scrollIntoView({ block: 'nearest' });
     if (option) this.textarea.setAttribute('aria-activedescendant', option.id);
     else this.textarea.removeAttribute('aria-activedescendant');
   }
@@ -166,16 +296,13 @@ export class MessageField {
   /** @param {Suggestion} suggestion */
   #take({ text }) {
     const end = this.textarea.selectionStart;
-    this.textarea.setRangeText(text, end - begunIn(this.#beforeCursor).join('').length, end, 'end');
-    this.#written(false);
+    this.replace(text, end - begunIn(this.#beforeCursor).join('').length, end);
   }
 
   /** @param {string} emoji */
   #insert(emoji) {
     // A name in colons must stand alone.
     const text = emoji.startsWith(':') ? `${/\S$/.test(this.#beforeCursor) ? ' ' : ''}${emoji} ` : emoji;
-    this.textarea.setRangeText(text, this.textarea.selectionStart, this.textarea.selectionEnd, 'end');
-    this.#written(false);
-    if (!isTouch()) this.textarea.focus();
+    this.replace(text);
   }
 }

@@ -1,5 +1,6 @@
 /** What happens to a text when the user sends it. Nothing that looks like a command is published without a question. */
 import { h } from '../dom.js';
+import { meetingService, newRoom } from '../logic/call-room.js';
 import { addressees, commandIn, correct, emote } from '../logic/commands.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
@@ -84,6 +85,15 @@ async function say(destination, text) {
   return true;
 }
 
+/** Posts a new room for a call, without the files of the draft. @param {Destination} destination @param {string} [topic] */
+export function startCall({ client, conversation, thread, alsoToChannel, sent }, topic = '') {
+  const text = `${t.writing.callText(newRoom())}\n${topic}`.trimEnd();
+  const flaw = flawOf(text);
+  if (flaw && 'excess' in flaw) throw complaint(t.writing.tooLong(flaw.excess));
+  client.say(conversation.id, text, thread, [], alsoToChannel);
+  sent(text);
+}
+
 /** @type {Action} */
 const asText = async (destination, command, text) => (await confirmAsText(destination, command)) && say(destination, text);
 
@@ -123,6 +133,13 @@ const ACTIONS = {
   say: (destination, command, text) => (command.rest ? say(destination, command.rest) : asText(destination, command, text)),
   me: (destination, command, text) => (command.rest ? say(destination, emote(command.rest)) : asText(destination, command, text)),
   shrug: (destination, { rest }) => say(destination, `${rest} ${SHRUG}`.trim()),
+
+  async call(destination, { rest }) {
+    if (!meetingService.template) throw complaint(t.writing.noCalls);
+    if (!(await confirmCall(destination, rest, destination.thread))) return false;
+    startCall(destination, rest);
+    return true;
+  },
 
   async help() {
     openHelp();

@@ -1,4 +1,5 @@
 import { button, h, icon, modifier } from '../dom.js';
+import { FORMAT_NAMES, FORMATS } from '../logic/formatting.js';
 import { LANGUAGES } from '../logic/language.js';
 import { forgetDevice } from '../notifications.js';
 import { TOKENS } from '../route.js';
@@ -18,8 +19,9 @@ import { openStatus } from './status-dialog.js';
 
 export function openHelp() {
   const named = (/** @type {string} */ keys) => keys.replace(/mod (.)/, (_, key) => modifier(key));
+  const formats = FORMAT_NAMES.map((name) => [`mod ${FORMATS[name].keys}`, t.writing.formats[name]]);
   openDialog({ title: t.help.title }, h('dl', { class: 'keys' },
-    t.help.keys.map(([keys, what]) => h('div', null, h('dt', null, named(keys)), h('dd', null, what)))));
+    [...t.help.keys, ...t.writing.keys, ...formats].map(([keys, what]) => h('div', null, h('dt', null, named(keys)), h('dd', null, what)))));
 }
 
 /** @param {import('../logic/client.js').Client} client */

@@ -1,5 +1,7 @@
-/** What the text field offers after `@`, `#` and `:`. */
+/** What the text field offers after `@`, `#`, `:` and `/`. */
 import { icon } from '../dom.js';
+import { meetingService } from '../logic/call-room.js';
+import { wordFor } from '../logic/commands.js';
 import { complete } from '../logic/completion.js';
 import { findEmoji, inTone } from '../logic/emoji.js';
 import { t } from '../settings.js';
@@ -8,8 +10,11 @@ import { catalog, loadEmoji, nameOf } from './emoji-picker.js';
 import { drawEmoji } from './picture.js';
 import { drawSymbol } from './symbol.js';
 
-/** `text` replaces what was begun. @typedef {{text: string, label: string, image: Node | string, kind?: string, guest?: boolean, hint?: string}} Suggestion */
-/** @typedef {{client: import('../logic/client.js').Client, conversation: import('../logic/store.js').Conversation, thread?: number}} Place */
+/**
+ * `text` replaces what was begun. Enter takes a suggestion that `isVague` only after the user has moved to it.
+ * @typedef {{text: string, label: string, image: Node | string, kind?: string, guest?: boolean, hint?: string, isVague?: boolean}} Suggestion
+ */
+/** @typedef {{client: import('../logic/client.js').Client, conversation: import('../logic/store.js').Conversation, thread?: number, hasCommands?: boolean}} Place */
 
 const SUGGESTED = 6;
 
@@ -17,6 +22,7 @@ const SUGGESTED = 6;
 export function suggestionsFor(place, sign, begun) {
   if (sign === '@') return people(place, begun);
   if (sign === '#') return channels(place, begun);
+  if (sign === '/') return place.hasCommands ? commands(place, begun.toLowerCase()) : [];
   return sign === ':' ? emoji(place, begun) : [];
 }
 
@@ -70,6 +76,21 @@ function emoji({ client }, begun) {
   const all = /^(\p{L}.|[+-]1)/u.test(begun) ? [...custom, ...catalog] : custom.filter(({ name }) => name.startsWith(begun));
   return findEmoji(all, begun).slice(0, SUGGESTED).map((item) => {
     const text = inTone(item, client.drawer.get('tone'));
-    return { text: `${text} `, label: nameOf(item), image: drawEmoji(text, item.file) };
+    // Enter must send `:xD` and `:id`, and also `:set`, which is only the end of "sunset".
+    const names = [...item.codes, item.name, item.word ?? ''];
+    const isInside = names.some((name) => name.includes(begun)) && !complete(names, begun, (name) => [name]).length;
+    return { text: `${text} `, label: nameOf(item), image: drawEmoji(text, item.file), isVague: isInside || !/^[+-]1|^\p{L}../u.test(begun) };
   });
+}
+
+/** The commands that work here. @param {Place} place @param {string} begun @returns {Suggestion[]} */
+function commands({ client, conversation }, begun) {
+  const { isChannel } = conversation;
+  /** @type {Record<string, boolean>} */
+  const works = { call: !!meetingService.template, join: !client.guest, leave: isChannel, subject: isChannel, invite: client.may(conversation, 'invite') };
+  const offered = Object.entries(t.writing.commands).flatMap(([kind, [usual, hint]]) => {
+    const word = usual.startsWith(begun, 1) ? usual.slice(1) : begun.length > 1 && wordFor(kind, begun);
+    return word && works[kind] !== false ? { text: `/${word} `, label: `/${word}`, image: '', hint } : [];
+  });
+  return complete(offered, `/${begun}`, ({ label }) => [label]);
 }

@@ -11,6 +11,7 @@ import { holdsToken } from './tokens.js';
 
 const WORDS = {
   message: 'msg m dm pm w whisper tell query privmsg message',
+  call: 'call chamada',
   me: 'me eu',
   shrug: 'shrug',
   join: 'join j entrar',
@@ -38,6 +39,9 @@ const SERVICE = /^@?(nick|chan|auth|oper)serv\b/i;
 const kindOf = (word) => KINDS.get(word?.normalize('NFKC').toLowerCase() ?? '');
 /** @param {Kind | undefined} kind */
 const isPrivate = (kind) => kind === 'message' || kind === 'secret';
+
+/** The first word for a command that begins with what was typed, in any language. @param {string} kind @param {string} begun @returns {string | undefined} */
+export const wordFor = (kind, begun) => [...KINDS].find(([word, its]) => its === kind && word.startsWith(begun))?.[0];
 
 /** Whether a text has a password or a token, and so must not stay on the disk. @param {string} text @returns {boolean} */
 export const isSecret = (text) => commandIn(text)?.kind === 'secret' || holdsToken(text);

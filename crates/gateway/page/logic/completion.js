@@ -1,4 +1,4 @@
-/** What can be completed in the text field: names and channels. */
+/** What can be completed in the text field: names, channels, emoji and commands. */
 import { endsInCode } from './outgoing.js';
 import { fold } from './text.js';
 
@@ -7,6 +7,7 @@ const BEGUN = /(?:^|[\s(])(?:([@#])((?:[^\s@#:,]{1,64}(?: [^\s@#:,]{1,64})?)?)|(
 
 /** The sign and the word that end a text, if they can be completed. @param {string} text @returns {string[]} */
 export function begunIn(text) {
+  if (/^\/[\p{L}-]{0,20}$/u.test(text)) return ['/', text.slice(1)];
   const found = BEGUN.exec(text.slice(-200));
   return found && !endsInCode(text) ? found.slice(1).filter((part) => part !== undefined) : [];
 }

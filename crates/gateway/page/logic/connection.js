@@ -22,7 +22,7 @@ export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown
 
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
-  operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'upload', ...HAPPENINGS],
+  operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', ...HAPPENINGS],
   events: ['restored', 'tree', 'read', 'typing', 'presence', 'member_joined', 'member_left', 'person', 'preferences_changed', 'expired', 'changed',
     'marks_changed', 'emoji_changed'],
 };
@@ -225,12 +225,12 @@ export class Connection {
   }
 
   /** @param {import('./outbox.js').Write} write @param {ChatEvent} answer */
-  #settleWrite(write, { outcome, reason, description, retry_after_ms = 1500 }) {
+  #settleWrite(write, { outcome, index, reason, description, retry_after_ms = 1500 }) {
     if (outcome === 'unknown' || (outcome !== 'stored' && PASSING.has(reason))) {
       this.#sendAgainIn(retry_after_ms);
       return;
     }
-    if (outcome === 'stored') this.outbox.remove(write);
+    if (outcome === 'stored') this.outbox.confirm(write, index);
     else this.outbox.fail(write, { reason, description });
     if (write === this.#sending) this.#sending = undefined;
     clearTimeout(this.#timers.resend);

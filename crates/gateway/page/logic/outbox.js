@@ -3,8 +3,9 @@
 /**
  * A write that the chat has not confirmed yet. `sent` is the time of the first attempt, after which it may have taken effect. It has an
  * `index` once it is stored. A message with files has the keys of its `uploads`, and `isHeld` until they are complete; then it has `files`.
+ * A `correction` is the text that the user gave a message after it had left.
  * @typedef {{request: {service: string, request_id: string, [key: string]: any}, written: number, sent?: number, failure?: Failure,
- *   index?: number, uploads?: string[], isHeld?: boolean, files?: import('./files/display.js').FileInfo[]}} Write
+ *   index?: number, correction?: string, uploads?: string[], isHeld?: boolean, files?: import('./files/display.js').FileInfo[]}} Write
  */
 
 /** Returns a new request id. Does not use `randomUUID`, which browsers provide only over TLS. */
@@ -96,8 +97,23 @@ export class Outbox {
     return this.writes.find((write) => write.request.request_id === id);
   }
 
+  /** Changes the text of a message. One that has left may be stored already, and is edited afterwards. @param {Write} write @param {string} text */
+  correct(write, text) {
+    if (write.sent && !write.failure) write.correction = text;
+    else Object.assign(write, { correction: undefined, request: { ...write.request, message: text } });
+    this.#store(write);
+  }
+
+  /** The chat has stored a write. @param {Write} write @param {number} index */
+  confirm(write, index) {
+    const { correction, request: { channel, dst, message } } = write;
+    if ((correction ?? message) !== message) this.add('edit', { channel, dst, target: index, message: correction });
+    this.remove(write);
+  }
+
   /** @param {Write} write @param {Failure} failure */
   fail(write, failure) {
+    if (write.correction !== undefined) write.request.message = write.correction;
     write.failure = failure;
     this.#store(write);
   }

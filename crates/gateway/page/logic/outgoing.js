@@ -16,7 +16,10 @@ const EVERYBODY = /(?<![\p{L}\p{N}/\\@_])@(all|everyone|channel|todos|canal|here
 
 /** Drops a terminal's codes and the space around a text. The first of several lines keeps its indentation. @param {string} typed @returns {string} */
 export function tidy(typed) {
-  const text = typed.replace(ANSI, '').trimEnd();
+  const whole = typed.replace(ANSI, '');
+  let text = whole.trimEnd();
+  // The last cells of a table may be empty.
+  if (/\S\t/.test(text.split('\n').at(-2) ?? '')) text += /^\t*/.exec(whole.slice(text.length));
   const start = text.length - text.trimStart().length;
   return text.slice(text.includes('\n', start) ? text.lastIndexOf('\n', start) + 1 : start);
 }
@@ -44,5 +47,5 @@ export function endsInBlock(text) {
 /** Whether a text ends in code of any kind. @param {string} text @returns {boolean} */
 export const endsInCode = (text) => endsInBlock(text) || /`[^`\n]*$/.test(withoutCode(text));
 
-/** The word with which a text calls a whole channel, if it does. @param {string} text @returns {string | undefined} */
-export const callToAll = (text) => EVERYBODY.exec(withoutCode(text))?.[0];
+/** The word with which a text calls a whole channel, if it does. A quote does not. @param {string} text @returns {string | undefined} */
+export const callToAll = (text) => EVERYBODY.exec(withoutCode(text).replace(/^> .*/gm, ''))?.[0];

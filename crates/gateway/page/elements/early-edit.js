@@ -1,0 +1,79 @@
+import { isMessage } from '../logic/pending.js';
+import { t } from '../settings.js';
+import { complaint } from './complaint.js';
+import { confirmEdit } from './editor.js';
+import { fieldOf } from './message-field.js';
+
+/** Edits a message that is still on its way, in the field for new messages. Once it is stored, the edit moves to its editor. */
+export class EarlyEdit {
+  /** @type {import('../logic/outbox.js').Write | undefined} */
+  write;
+  #isSaving = false;
+  #timeline;
+  #field;
+
+  /** @param {import('./timeline.js').ConversationTimeline} timeline @param {import('./message-field.js').MessageField} field */
+  constructor(timeline, field) {
+    this.#timeline = timeline;
+    this.#field = field;
+  }
+
+  /** @returns {boolean} whether the user's last message is on its way */
+  begin() {
+    const { client, conversation, feed } = this.#timeline;
+    const last = client.writes(conversation).findLast((write) => isMessage(write) && write.request.reply_to === feed.thread && !write.failure);
+    if (!last || last.index) return false;
+    this.write = last;
+    this.#field.note = t.writing.correcting;
+    this.#field.setText(last.correction ?? last.request.message);
+    return true;
+  }
+
+  /** @param {string} [text] stays in the field */
+  end(text = '') {
+    this.write = undefined;
+    this.#field.note = '';
+    this.#field.setText(text);
+  }
+
+  /** The message as it is now: a write, an entry, or neither if it was discarded. */
+  get #message() {
+    const { client, conversation, feed } = this.#timeline;
+    const id = this.write?.request.request_id;
+    return {
+      write: client.writes(conversation).find(({ request }) => request.request_id === id),
+      entry: feed.entries.findLast(({ own, request_id }) => own && request_id === id),
+    };
+  }
+
+  update() {
+    const { draft, textarea, isComposing } = this.#field;
+    const entry = this.write && !this.#isSaving && !isComposing && document.activeElement === textarea && this.#message.entry;
+    if (!entry) return;
+    this.#timeline.edit(entry);
+    const editor = fieldOf(document.activeElement);
+    if (!editor || editor === this.#field) return;
+    editor.change(draft);
+    this.end();
+  }
+
+  /** @param {string} text @returns {Promise<void>} */
+  async save(text) {
+    const { client, conversation, feed } = this.#timeline;
+    const before = this.write?.correction ?? this.write?.request.message;
+    if (!text && !this.write?.uploads) throw complaint(t.editor.empty);
+    this.#isSaving = true;
+    const isWanted = await confirmEdit(conversation, { text: before, reply_to: feed.thread }, text);
+    this.#isSaving = false;
+    if (!isWanted) return;
+    client.connection.syncOutbox();
+    const { write, entry } = this.#message;
+    const index = entry?.index ?? write?.index;
+    this.end(write || entry ? '' : text);
+    if (!write && !entry) throw complaint(t.writing.notCorrected);
+    if (text === before) return;
+    if (index) client.edit(conversation.id, /** @type {import('../logic/entry.js').Entry} */ ({ index }), text);
+    else if (write) client.connection.outbox.correct(write, text);
+    client.changed();
+  }
+}
