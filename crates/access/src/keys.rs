@@ -26,6 +26,7 @@ impl Received {
             | Operation::RemoveEmoji(_)
             | Operation::ImportMark(_)
             | Operation::AttachFile(_) => true,
+            Operation::DetachFile(detach) => chat.file_info(detach.file).is_some(),
             Operation::Ban(ban) => ban.channel.is_none(),
             Operation::DeleteMessage(DeleteMessage { target, .. })
             | Operation::EditMessage(EditMessage { target, .. }) => !chat.was_restored_without_text(*target),

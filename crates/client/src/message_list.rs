@@ -267,21 +267,20 @@ impl Item {
                     message.mentions_all = edit.mentions_all.0;
                 }
             }
-            Operation::React(react) => {
-                let users = message.reactions.entry(react.emoji.clone()).or_default();
-                match users.iter().position(|user| *user == record.from) {
-                    Some(position) if react.remove => drop(users.remove(position)),
-                    None if !react.remove => users.push(record.from.clone()),
-                    _ => {}
-                }
-                message.reactions.retain(|_, users| !users.is_empty());
+            Operation::React(react) => message.apply_reaction(&record.from, &react.emoji, react.remove),
+            Operation::Pin(pin) if message.pinned == pin.remove => {
+                message.pinned = !pin.remove;
+                (message.pinned_by, message.pinned_at) =
+                    message.pinned.then(|| (record.from.clone(), timestamp::format(record.time))).unzip();
             }
-            Operation::Pin(pin) => message.pinned = !pin.remove,
+            Operation::DetachFile(detach) => message.files.retain(|file| file.id != detach.file),
             Operation::DeleteMessage(delete) if delete.target == message.index => {
                 self.is_deleted = true;
                 (message.message, message.edited, message.pinned) = (None, None, false);
                 (message.mentions, message.mentions_all) = Default::default();
+                (message.pinned_by, message.pinned_at) = (None, None);
                 message.reactions.clear();
+                message.reaction_groups.clear();
                 message.files.clear();
             }
             Operation::DeleteMessage(delete) => {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use emojis::Group;
+use emojis::{Group, SkinTone};
 
 /// The longest name of a custom emoji, in bytes.
 pub const EMOJI_NAME_BYTES: usize = 100;
@@ -41,14 +41,24 @@ pub struct Emoji {
 /// Returns the fully qualified form of one emoji or of one `:shortcode:`, which `:skin-tone-2:` to `:skin-tone-6:` may follow.
 pub fn emoji(text: &str) -> Option<&'static str> {
     let Some(shortcode) = between_colons(text) else {
-        // Some keyboards add a variation selector to emoji that need none.
-        let found = emojis::get(text).or_else(|| emojis::get(text.strip_suffix('\u{fe0f}')?));
-        return found.map(emojis::Emoji::as_str).or_else(|| as_tone(text));
+        return find(text).map(emojis::Emoji::as_str).or_else(|| as_tone(text));
     };
     match shortcode.split_once("::skin-tone-") {
         Some((name, numbers)) => in_tones(emojis::get(named(name)?)?, numbers),
         None => named(shortcode),
     }
+}
+
+impl Emoji {
+    /// Returns the fully qualified emoji without its skin tones. Any other text stays as it is.
+    pub fn toneless(text: &str) -> &str {
+        find(text).map_or(text, |found| found.with_skin_tone(SkinTone::Default).unwrap_or(found).as_str())
+    }
+}
+
+/// Some keyboards add a variation selector to emoji that need none.
+fn find(text: &str) -> Option<&'static emojis::Emoji> {
+    emojis::get(text).or_else(|| emojis::get(text.strip_suffix(['\u{fe0e}', '\u{fe0f}'])?))
 }
 
 /// Whether a custom emoji may have this name, which is without colons.

@@ -280,7 +280,7 @@ impl MemoryChat {
             "markers": [],
             "channel": channel, "dst": user, "with": user, "user": user, "users": [user, other, third],
             "message": text, "subject": text, "hash": format!("$argon2id${text}"), "title": title,
-            "private": random.bool(), "remove": random.u8(..4) == 0, "emoji": random.choice(["👍", "🎉"]),
+            "private": random.bool(), "remove": random.u8(..4) == 0, "emoji": random.choice(["👍", "👍🏽", "🎉"]),
             "target": target.map_or(1, |it| it.index), "upto": self.state.last_applied().saturating_sub(random.u64(..6)),
             "display_name": text, "admin": random.u8(..3) > 0, "uses": random.u8(1..3), "expires_in": 0,
             "level": random.choice(["all", "mentions", "none", "default"]), "seconds": random.choice([0, 1_000_000]),
@@ -343,6 +343,9 @@ impl MemoryChat {
         if service == "remove_emoji" {
             return self.remove_any_emoji(author, random);
         }
+        if service == "detach" {
+            return self.detach_any_file(author, random);
+        }
         let has_file = ["chunk", "cancel_upload", "avatar", "add_emoji"].contains(&service);
         if has_file || matches!(service, "publish" | "message") && random.u8(..8) == 0 {
             let bytes = if service == "chunk" { &[][..] } else { text.as_bytes() };
@@ -369,6 +372,13 @@ impl MemoryChat {
             keys.remove("id");
         }
         self.attempt(author, service, json!(keys), random);
+    }
+
+    fn detach_any_file(&mut self, author: &str, random: &mut fastrand::Rng) {
+        let Some(message) = self.records().rfind(|it| it.files().next().is_some()) else { return };
+        let keys = json!({"target": message.index, "file": message.files().next().map(|file| file.id)});
+        let writer = USERS.into_iter().find(|user| *user == message.from && random.u8(..4) > 0);
+        self.attempt(writer.unwrap_or(author), "detach", keys, random);
     }
 
     fn remove_any_emoji(&mut self, author: &str, random: &mut fastrand::Rng) {

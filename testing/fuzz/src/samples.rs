@@ -288,8 +288,10 @@ fn uploads(version: u32) -> Vec<Operation> {
     let chunk = |id| UploadChunk { media: media.clone(), ..UploadChunk::new(id, 0, *b"GIF", false) };
     let sent = FileId(7);
     let extensions = Extensions { files: vec![sent.into()], ..Extensions::default() };
-    let of_version_3 =
-        ["add_emoji", "remove_emoji", "attach"].into_iter().filter(|_| version >= 3).flat_map(|service| {
+    let of_version_3 = ["add_emoji", "remove_emoji", "attach", "detach"]
+        .into_iter()
+        .filter(|_| version >= 3)
+        .flat_map(|service| {
             let mut operation = operation(service, "Geral", "Ana", "");
             let id = match &mut operation {
                 Operation::AddEmoji(it) => it.file,

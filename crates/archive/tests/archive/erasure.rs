@@ -84,6 +84,21 @@ fn a_restore_to_an_earlier_time_names_the_access_that_it_gives_back() {
 }
 
 #[test]
+fn a_file_that_is_removed_from_its_message_leaves_the_archive() {
+    let mut world = World::new();
+    let target = world.send_file(b"bytes secretos");
+    world.settle();
+    let file = world.chat.record(target).unwrap().files().next().unwrap().id;
+    world.chat.must("ana", "detach", json!({ "target": target, "file": file }));
+    world.settle();
+    assert!(world.plaintext().contains("bytes secretos"));
+    world.pass(32 * DAY);
+    world.settle();
+    assert!(!world.plaintext().contains("bytes secretos"));
+    world.restore(Plan::default()).unwrap();
+}
+
+#[test]
 fn a_restore_says_what_was_erased_before_the_archiver_came() {
     let mut world = World::new();
     for _ in 0..2 {

@@ -81,7 +81,7 @@ impl World {
         let among = random.usize(1..=self.posted.len());
         let target = self.posted[random.usize(..among)];
         let mentions = Mentions(USERS[..random.usize(..3)].iter().map(|user| name(user).into()).collect());
-        let (is_rare, emoji) = (random.u8(..4) == 0, ["👍", "🎉"][random.usize(..2)]);
+        let (is_rare, emoji) = (random.u8(..4) == 0, ["👍", "👍🏽", "🎉"][random.usize(..3)]);
         match random.u8(..13) {
             0..=2 => self.post(user, is_rare, Extensions { mentions, ..Extensions::default() }),
             3..=5 => self.post(user, false, Extensions { mentions, ..Extensions::reply(target) }),

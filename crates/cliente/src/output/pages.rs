@@ -2,6 +2,7 @@
 
 use papo_client::ConversationName;
 use papo_client::query::{MessagePage, PresentMessage};
+use papo_core::chat::ReactionGroup;
 use papo_core::clock::timestamp;
 
 use super::clean;
@@ -102,10 +103,19 @@ impl Writer<'_> {
             _ => of,
         };
         let label = self.label(message.index);
-        let mut notes: Vec<_> =
-            message.reactions.iter().map(|(emoji, users)| self.reaction(emoji, users)).collect();
+        let mut notes: Vec<_> = message
+            .grouped_reactions()
+            .iter()
+            .map(|group| self.reaction(group, &message.givers(group)))
+            .collect();
         notes.extend(message.edited.as_ref().map(|_| say!("editada", "edited")));
-        notes.extend(message.pinned.then(|| say!("fixada", "pinned")));
+        notes.extend(message.pinned.then(|| match message.pinned_by.as_ref().map(|user| self.name(user)) {
+            Some(user) => say!("fixada por {user}", "pinned by {user}"),
+            None => say!("fixada", "pinned"),
+        }));
+        if message.message.as_deref() == Some("") && message.files.is_empty() {
+            notes.push(say!("arquivo removido", "file removed"));
+        }
         notes.extend(match message.replies {
             0 => None,
             _ if !alone => None,
@@ -135,9 +145,10 @@ impl Writer<'_> {
         format!("{line}\n{}", self.text.paint.dim(&format!("{BELOW}{}", notes.join(" · "))))
     }
 
-    fn reaction(&self, emoji: &str, users: &[String]) -> String {
+    fn reaction(&self, group: &ReactionGroup, users: &[&str]) -> String {
+        let emoji = group.variants.first().filter(|_| group.variants.len() == 1).unwrap_or(&group.emoji);
         let who = if users.len() > NAMED {
-            users.len().to_string()
+            group.count.to_string()
         } else {
             users.iter().map(|user| self.name(user)).collect::<Vec<_>>().join(", ")
         };

@@ -90,6 +90,10 @@ impl Writer<'_> {
                     say!("fixou {message}", "pinned {message}")
                 })
             }
+            Operation::DetachFile(detach) => {
+                let message = self.quote(detach.target);
+                did(&say!("removeu um arquivo de {message}", "removed a file from {message}"))
+            }
             Operation::DeleteMessage(delete) => {
                 let label = self.known.seen.label(delete.target).filter(|_| self.text.terminal);
                 let label = label.map(|label| format!(" ({label})")).unwrap_or_default();

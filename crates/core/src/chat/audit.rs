@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::accounts::Role;
-use super::operation::{ApplyContext, DeleteMessage, Field};
+use super::operation::{ApplyContext, DeleteMessage, DetachFile, Field};
 use super::tokens::Purpose;
 use super::views::{Change, List, Row, RowKind, Rows, RowsMut};
 use super::{ChatState, ForkStep, Operation, Timeline};
@@ -86,6 +86,7 @@ pub enum AuditAction {
     AddServer,
     RemoveServer,
     RemoveEmoji,
+    DeleteFile,
 }
 
 impl AuditAction {
@@ -106,7 +107,7 @@ pub struct Act {
     pub(super) user: Index,
     pub(super) channel: Index,
     pub(super) is_private: bool,
-    /// The message that `user` has deleted, and its thread. Only the views know its author.
+    /// The message that `user` has deleted or taken a file from, and its thread. Only the views know its author.
     deleted: Option<(Index, Option<Index>)>,
 }
 
@@ -185,7 +186,8 @@ impl ChatState {
                     (act.action, act.channel) = (AuditAction::RevokeHook, channel);
                 }
             }
-            &Operation::DeleteMessage(DeleteMessage { target, thread, .. }) => {
+            &(Operation::DeleteMessage(DeleteMessage { target, thread, .. })
+            | Operation::DetachFile(DetachFile { target, thread, .. })) => {
                 (act.user, act.deleted) = (context.author, Some((target, thread)));
             }
             Operation::SetAnnouncements(_) => act.user = 0,
@@ -247,6 +249,9 @@ impl ChatState {
             Operation::DeleteMessages(_) => Action::DeleteMessages,
             Operation::DeleteMessage(it) if !self.is_group(it.channel.as_ref()?.id(context.index)) => {
                 Action::DeleteMessage
+            }
+            Operation::DetachFile(it) if !self.is_group(it.channel.as_ref()?.id(context.index)) => {
+                Action::DeleteFile
             }
             Operation::SetGuest(it) => either(it.remove, Action::MakeMember, Action::MakeGuest),
             Operation::Provision(_) => Action::Provision,

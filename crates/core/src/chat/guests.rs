@@ -48,6 +48,7 @@ impl Operation {
             | Self::SendMessage(_)
             | Self::EditMessage(_)
             | Self::DeleteMessage(_)
+            | Self::DetachFile(_)
             | Self::React(_)
             | Self::Pin(_)
             | Self::StartUpload(_)

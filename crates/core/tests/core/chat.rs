@@ -11,6 +11,7 @@ mod notifications;
 mod paging;
 mod people;
 mod personal;
+mod reactions;
 mod retention;
 mod search;
 mod subscriptions;

@@ -113,7 +113,10 @@ impl Comeback {
                 age.replaced =
                     self.sequel.ages.get(&channel).map_or(age.replaced, |last| *last != saved.index);
             }
-            Operation::SendToChannel(_) => self.withhold_text(saved.index, operation)?,
+            Operation::SendToChannel(message) => {
+                message.extensions.files.retain(|file| !self.sequel.detached.contains(&file.id));
+                self.withhold_text(saved.index, operation)?;
+            }
             Operation::EditMessage(edit) => self.withhold_text(edit.target, operation)?,
             _ => {}
         }

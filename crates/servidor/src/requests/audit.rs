@@ -61,6 +61,7 @@ impl Object {
             Operation::RevokeInvitation(it) => Self { id: Some(it.id), ..plain },
             // Who writes to whom in private is not for the log.
             Operation::DeleteMessage(it) if it.dst.is_none() => Self { id: Some(it.target), ..plain },
+            Operation::DetachFile(it) if it.dst.is_none() => Self { id: Some(it.target), ..plain },
             Operation::SetPassword(_)
             | Operation::Logout(_)
             | Operation::EnableSecondFactor(_)

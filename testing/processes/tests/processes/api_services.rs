@@ -73,7 +73,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
     let push_service = TcpListener::bind(local(0)).expect("there is a port");
     let push_address = push_service.local_addr().expect("it is bound");
     let cluster = start(&format!("--push-allow={push_address}"));
-    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let gateway = Gateway::start(&cluster, "gateway", &["--call-url=https://meet.example"]);
     let mut api = Coverage { gateway: &gateway, succeeded: BTreeSet::new() };
     let (ana, bia, caio) =
         (administrator(&cluster, &gateway), gateway.session("bia"), gateway.session("caio"));
@@ -100,6 +100,10 @@ fn every_operation_of_the_openapi_document_succeeds() {
         gateway.send(&put, &[&format!("authorization: Bearer {ana}")], PICTURE),
     );
 
+    let wrong = gateway.upload(&ana, "d.gif", PICTURE).ok()["file"].take();
+    let sent = api.call(&ana, "publish", &json!({ "channel": "geral", "files": [wrong] }));
+    api.call(&ana, "detach", &json!({ "target": sent["index"], "file": wrong }));
+
     let emoji = json!({ "name": "gato", "file": gateway.upload(&ana, "c.gif", PICTURE).ok()["file"] });
     for service in ["add_emoji", "custom_emoji", "remove_emoji"] {
         api.call(&ana, service, &emoji);
@@ -113,6 +117,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
     });
     for (service, data) in [
         ("login", json!({})),
+        ("call_room", json!({})),
         ("invitation", json!({})),
         ("invitation", json!({ "for": "somebody new" })),
         ("revoke_invitation", json!({ "id": link })),

@@ -109,7 +109,7 @@ fn files_in_a_bucket_are_encrypted_and_live_beside_those_on_the_disks_until_they
         [&old, &new, &later].into_iter().for_each(|sent| ana.assert_gets(sent));
     }
 
-    ana.call("delete", &json!({ "target": new.message }));
+    ana.call("detach", &json!({ "target": new.message, "file": new.file }));
     until("its objects are gone", PATIENCE, || {
         server.objects().keys().all(|name| name.contains(&later.file)).then_some(())
     });

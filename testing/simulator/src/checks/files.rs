@@ -98,6 +98,10 @@ impl Files {
             (_, Some(Operation::DeleteMessage(delete))) => {
                 return self.end(index, |file| file.place.1 == delete.target);
             }
+            (_, Some(Operation::DetachFile(detach))) => {
+                let upload = self.0[&detach.file].entries[0];
+                return self.end(index, |file| file.place.1 == detach.target && file.entries[0] == upload);
+            }
             (_, Some(Operation::DeleteAccount(delete))) => {
                 let user = delete.user.as_ref().map_or(author, |user| id_of(user, index));
                 return self.end(index, |it| {

@@ -1,7 +1,7 @@
 //! Draws what clients do with files. They know from the reference log how far their uploads are.
 
 use papo_core::chat::operation::{
-    CancelUpload, DeleteMessage, SendMessage, SendToChannel, SetAvatar, StartUpload, UploadChunk,
+    CancelUpload, DeleteMessage, DetachFile, SendMessage, SendToChannel, SetAvatar, StartUpload, UploadChunk,
 };
 use papo_core::chat::query::{DescribeFile, Download, Query};
 use papo_core::chat::{CHUNK_BYTES, FileId, Operation};
@@ -13,8 +13,17 @@ use super::reference_log::ReferenceLog;
 use crate::checks::files::{File, Place, content};
 
 /// The operations that only this module draws, and those that need a picture or an import, which runs lack.
-pub(super) const OPERATIONS: [&str; 8] =
-    ["upload", "chunk", "cancel_upload", "avatar", "add_emoji", "remove_emoji", "attach", "import_mark"];
+pub(super) const OPERATIONS: [&str; 9] = [
+    "upload",
+    "chunk",
+    "cancel_upload",
+    "avatar",
+    "add_emoji",
+    "remove_emoji",
+    "attach",
+    "detach",
+    "import_mark",
+];
 
 impl Author<'_> {
     /// Returns the next step with a file. Now and then it is about a file of somebody else, or out of turn.
@@ -24,7 +33,10 @@ impl Author<'_> {
         let usable =
             log.files.all().filter(|(_, it)| is_careless || Some(it.owner) == me && it.ended.is_none());
         let (unsent, sent): (Vec<_>, Vec<_>) = usable.partition(|(_, file)| file.place.0 == Place::Unsent);
-        if let Some((_, file)) = rng.choice(sent).filter(|_| rng.u8(..8) == 0) {
+        if let Some((id, file)) = rng.choice(sent).filter(|_| rng.u8(..8) == 0) {
+            if log.chat.cluster_version() >= 3 && rng.bool() {
+                return DetachFile::new(file.place.1, id).into();
+            }
             return DeleteMessage::new(file.place.1).into();
         }
         let Some((id, file)) = rng.choice(unsent.iter().copied()).filter(|_| rng.u8(..8) > 0) else {

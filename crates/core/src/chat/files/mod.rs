@@ -262,6 +262,14 @@ impl ChatState {
         Ok(())
     }
 
+    /// Ends one file of a message. Returns the entry of its upload, or `None` if the message lacks it.
+    pub(super) fn detach(&mut self, message: Index, file: FileId) -> Option<Index> {
+        self.files.by_message.take(&(message, file))?;
+        let upload = self.files.by_id[&file].name.set;
+        self.end_file(file);
+        Some(upload)
+    }
+
     /// Replaces the user's profile picture.
     pub(super) fn set_avatar(&mut self, user: Index, file: Option<FileId>) -> Result<(), Refusal> {
         if file == self.avatar(user) {

@@ -85,12 +85,7 @@ impl OperationHandler for DeleteMessage {
     }
 
     fn apply(&self, chat: &mut ChatState, _: ApplyContext) -> Result<(), Refusal> {
-        self.channel.iter().try_for_each(|channel| chat.channels.require(channel, Refusal::NoSuchMessage))?;
-        // In mode `open`, the sender of a private message need not have registered.
-        let is_there = |user| chat.is_partner(user) || chat.has_inheritance() && chat.users.has(user);
-        if self.dst.as_ref().is_some_and(|dst| !is_there(dst.id(0))) {
-            return Err(Refusal::NoSuchMessage);
-        }
+        target::require_conversation(chat, self.channel.as_ref(), self.dst.as_ref())?;
         if self.thread.is_some() {
             target::require_present(chat, self.target)?;
         }

@@ -104,6 +104,7 @@ operations! {
     "remove_emoji" remove_emoji::RemoveEmoji,
     "import_mark" import_mark::ImportMark,
     "attach" attach::AttachFile,
+    "detach" detach::DetachFile,
 }
 pub use color::Color;
 pub use extensions::{Extensions, Mentions, MentionsAll};

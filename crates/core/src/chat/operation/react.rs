@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplyContext, ConversationRef, Field, OperationHandler, Requester, target};
-use crate::chat::views::{Change, List, Rows};
+use crate::chat::views::{Change, List, Rows, TAKEN_BACK};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameRef};
 
@@ -72,12 +72,14 @@ impl OperationHandler for React {
     }
 
     fn check_limits(&self, rows: &dyn Rows, author: Index) -> Result<(), Refusal> {
-        let reactions = rows.all(List::Reactions(self.target));
+        let mut reactions = rows.all(List::Reactions(self.target));
+        reactions.retain(|row| row.value != TAKEN_BACK);
         let emoji = Some(self.emoji.as_str());
         if self.remove || reactions.iter().any(|row| row.value == author && row.emoji.as_deref() == emoji) {
             return Ok(());
         }
-        let different: BTreeSet<_> = reactions.iter().map(|row| row.emoji.as_deref()).chain([emoji]).collect();
+        let different: BTreeSet<_> =
+            reactions.iter().map(|row| row.emoji.as_deref()).chain([emoji]).collect();
         let fits = different.len() <= Self::MAX_EMOJI && reactions.len() < Self::MAX_REACTIONS;
         if fits { Ok(()) } else { Err(Refusal::TooManyReactions) }
     }

@@ -52,6 +52,18 @@ pub(super) fn conversation<'a>(
     channel.map(ConversationRef::Channel).or_else(|| dst.map(ConversationRef::User))
 }
 
+/// Checks that the conversation still exists. Erasing needs no right to write in it.
+pub(super) fn require_conversation(
+    chat: &ChatState,
+    channel: Option<&NameRef>,
+    dst: Option<&NameRef>,
+) -> Result<(), Refusal> {
+    channel.into_iter().try_for_each(|channel| chat.channels.require(channel, Refusal::NoSuchMessage))?;
+    // In mode `open`, the sender of a private message need not have registered.
+    let is_there = |user| chat.is_partner(user) || chat.has_inheritance() && chat.users.has(user);
+    if dst.is_none_or(|dst| is_there(dst.id(0))) { Ok(()) } else { Err(Refusal::NoSuchMessage) }
+}
+
 pub(super) fn require_present(chat: &ChatState, message: Index) -> Result<(), Refusal> {
     if chat.is_deleted_message(message) { Err(Refusal::NoSuchMessage) } else { Ok(()) }
 }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply, conversation_names, require_conversation};
 use crate::chat::operation::Color;
-use crate::chat::{FileInfo, Refusal, Rights};
+use crate::chat::{FileInfo, ReactionGroup, Refusal, Rights};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Reads a page of messages as they are now: the newest ones, unless a key says otherwise.
@@ -139,6 +139,9 @@ pub struct PresentMessage {
     pub files: Vec<FileInfo>,
     /// The users who reacted with each emoji, in the order in which they did.
     pub reactions: BTreeMap<String, Vec<String>>,
+    /// The same as people see them: in the order given, with the skin tones of an emoji together.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub reaction_groups: Vec<ReactionGroup>,
     /// The number of its replies.
     pub replies: u64,
     /// The latest of them.
@@ -147,6 +150,12 @@ pub struct PresentMessage {
     /// Whether it is pinned.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub pinned: bool,
+    /// Who pinned it. This and `pinned_at` are unknown for a pin that was imported from another chat.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pinned_by: Option<String>,
+    /// When it was pinned.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pinned_at: Option<String>,
 }
 
 /// The latest reply of a thread.

@@ -29,6 +29,9 @@ pub const ALL: RangeInclusive<Index> = 0..=i64::MAX as Index;
 /// Stands for all members of a channel where a mentioned user is expected. No user has this id.
 pub const EVERYBODY: Index = 0;
 
+/// Stands for the user of a reaction that was taken back, and still marks the place of its group.
+pub(super) const TAKEN_BACK: Index = 0;
+
 /// A list of rows, sorted by their index. A conversation is named as its reader sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum List {
@@ -36,7 +39,7 @@ pub enum List {
     Timeline(Timeline),
     /// The replies to a message that are not deleted, each with its [`RowKind`].
     Thread(Index),
-    /// The pinned messages of a conversation.
+    /// The pinned messages of a conversation. The [`RowKind`] of each has the entry that pinned it in place of an author.
     Pins(Timeline),
     /// The reactions to a message: the entry, the user and the emoji.
     Reactions(Index),
@@ -94,6 +97,8 @@ pub enum List {
     Acts,
     /// The channels of those acts. The value is twice the id, plus one if it is private.
     ActChannels,
+    /// The messages that ever got a reaction with the emoji of this hash, or with any for 0.
+    Reacted(u64),
 }
 
 impl List {
@@ -140,6 +145,7 @@ impl List {
             Self::Choosers(root) => (53, root, 0),
             Self::Acts => (54, 0, 0),
             Self::ActChannels => (55, 0, 0),
+            Self::Reacted(emoji) => (60, emoji, 0),
         }
     }
 }

@@ -1,10 +1,12 @@
 //! How an accepted operation changes the lists.
 
+use papo_markup::Emoji;
+
 use super::calls::Message;
 use super::reading::{self, Mark};
-use super::{ALL, List, Order, Row, RowKind, RowsMut};
+use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK};
 use crate::chat::audit::Act;
-use crate::chat::search::note_rewrites;
+use crate::chat::search::{note_reactions, note_rewrites};
 use crate::chat::{ConversationId, ExpiredEntry, FileId, Timeline, ViewUpdate};
 use crate::log::Index;
 
@@ -27,6 +29,8 @@ pub enum Change {
     BackfillBegan,
     /// The message has the file whose upload this entry started.
     Attached { upload: Index },
+    /// A file was removed from a message. A restored message may never have had its upload.
+    Detached { message: Index, upload: Option<Index> },
     /// The entry holds the new text of a message. The mentions that it adds count as made by the entry `called_at`.
     Edited { message: Index, author: Index, thread: Option<Index>, mentions: Vec<Index>, called_at: Index },
     /// A message was deleted.
@@ -85,6 +89,7 @@ impl Change {
             Self::Posted { .. }
             | Self::Edited { .. }
             | Self::Deleted { .. }
+            | Self::Detached { .. }
             | Self::Reacted { .. }
             | Self::Pinned { .. } => Some(RowKind::Hidden),
             _ => None,
@@ -96,6 +101,7 @@ impl Change {
 pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
     let at = update.index;
     note_rewrites(rows, update);
+    note_reactions(rows, update);
     let kind = update.changes.iter().find_map(Change::row_kind).unwrap_or(RowKind::Event);
     for timeline in &update.timelines {
         let kind = if matches!(timeline, Timeline::Inbox(_)) { RowKind::Hidden } else { kind };
@@ -185,20 +191,42 @@ impl Conversation<'_> {
                 self.replace_mentions(Message { index: message, thread, author }, mentions, called_at);
             }
             Change::Deleted { message, thread } => self.delete(message, thread),
+            Change::Detached { message, upload: Some(upload) } => {
+                self.rows.delete(List::Uploads(message), upload)
+            }
             Change::Reacted { message, user, ref emoji, remove } => {
-                let (list, emoji) = (List::Reactions(message), Some(emoji.clone()));
-                match self.rows.all(list).iter().find(|row| row.value == user && row.emoji == emoji) {
-                    Some(row) if remove => self.rows.remove(list, row.index..=row.index),
-                    None if !remove => self.rows.put(list, Row { index: at, value: user, emoji }),
-                    _ => {}
-                }
+                self.react(at, message, user, emoji, remove)
             }
             Change::Pinned { message, remove: true } => {
                 self.rows.remove(List::Pins(self.timeline), message..=message);
             }
-            Change::Pinned { message, remove: false } => {
-                let kind = RowKind::Message { author: 0, is_tracked: false };
+            Change::Pinned { message, remove: false }
+                if self.rows.get(List::Pins(self.timeline), message).is_none() =>
+            {
+                let kind = RowKind::Message { author: at, is_tracked: false };
                 self.rows.put(List::Pins(self.timeline), Row::new(message, kind.value()));
+            }
+            _ => {}
+        }
+    }
+
+    fn react(&mut self, at: Index, message: Index, user: Index, emoji: &str, remove: bool) {
+        let (list, base) = (List::Reactions(message), Emoji::toneless(emoji));
+        let mut rows = self.rows.all(list);
+        match rows.iter().find(|row| row.value == user && row.emoji.as_deref() == Some(emoji)).cloned() {
+            None if !remove => {
+                self.rows.put(list, Row { index: at, value: user, emoji: Some(emoji.to_owned()) })
+            }
+            Some(own) if remove => {
+                rows.retain(|row| row.emoji.as_deref().map(Emoji::toneless) == Some(base));
+                if rows.iter().all(|row| *row == own || row.value == TAKEN_BACK) {
+                    rows.iter().for_each(|row| self.rows.delete(list, row.index));
+                } else if rows[0] == own {
+                    // The options of a poll must not change places when its author takes back their votes.
+                    self.rows.put(list, Row { value: TAKEN_BACK, ..own });
+                } else {
+                    self.rows.delete(list, own.index);
+                }
             }
             _ => {}
         }

@@ -98,6 +98,40 @@ fn only_those_who_may_read_the_message_get_its_file() {
 }
 
 #[test]
+fn a_removed_file_is_erased_and_its_message_stays() {
+    let mut chat = team();
+    chat.invite("eva", true);
+    let [kept, small, foreign] = ["oferta", "miniatura", "alheio"].map(|name| upload(&mut chat, "bia", name));
+    let entry = chat.must("bia", "upload", json!({"name": "folha", "size": 0, "thumbnail": small}));
+    let wrong = chat.state.file_started_at(entry);
+    let target = chat.must("bia", "publish", json!({"channel": "geral", "files": [kept, wrong]}));
+    send(&mut chat, "bia", "cofre", foreign).expect("it is hers");
+    super::reply(&mut chat, "caio", target);
+    chat.must("caio", "react", json!({"target": target, "emoji": "👍"}));
+    let keys = |file| json!({"target": target, "file": file});
+    assert_eq!(chat.tries("caio", "detach", keys(wrong)), Err(Refusal::Denied));
+    chat.must("bia", "detach", keys(wrong));
+    for file in [wrong, small, foreign] {
+        assert_eq!(chat.tries("bia", "detach", keys(file)), Err(Refusal::NoSuchFile));
+    }
+    assert_eq!(["oferta", "folha", "miniatura"].map(|name| is_stored(&chat, name)), [true, false, false]);
+    assert_eq!((stored_bytes(&chat), chat.state.file_usage().files), (12, 2));
+    assert!(readers(&mut chat, wrong).is_empty());
+    for (service, keys) in [("search", json!({"query": "oferta"})), ("own_messages", json!({}))] {
+        let answer = super::own(&mut chat, service, keys).to_string();
+        assert!(answer.contains("oferta") && !answer.contains("folha"), "{answer}");
+    }
+
+    chat.must("eva", "detach", keys(kept));
+    let shown = page(&mut chat, json!({}));
+    let left = ["message", "files", "replies", "reactions"].map(|key| &shown["messages"][0][key]);
+    assert_eq!(json!(left), json!(["", [], 1, {"👍": ["caio"]}]));
+    assert!(!shown["events"].to_string().contains("detach"));
+    let acts = chat.ask("eva", "audit", json!({"action": "delete_file"})).expect("she may");
+    assert_eq!(super::list(&acts["events"]).len(), 1, "only somebody else's is an act: {acts}");
+}
+
+#[test]
 fn a_message_takes_all_its_files_or_none() {
     let mut chat = team();
     let whole = upload(&mut chat, "ana", "inteiro");

@@ -54,6 +54,8 @@ pub(super) struct Sequel {
     pub(super) new_subjects: HashSet<Index>,
     /// For each channel, the last of its files that the chat has not erased yet.
     pub(super) unerased: HashMap<Index, FileId>,
+    /// The files that were removed from their messages.
+    pub(super) detached: HashSet<FileId>,
     withdrawn: Table,
 }
 
@@ -253,6 +255,7 @@ impl Reader {
                     DeleteMessage { channel: channel.take(), thread: *thread, ..DeleteMessage::new(*target) }
                         .into();
             }
+            Operation::DetachFile(detach) => _ = self.sequel.detached.insert(detach.file),
             Operation::SetSubject(_) => _ = self.sequel.new_subjects.insert(channel),
             Operation::SetRetention(_) => _ = self.sequel.ages.insert(channel, self.next_index()),
             _ => {}

@@ -102,6 +102,7 @@ impl Run<'_> {
             }
             let upload = Upload { id, file, owner: Some(author), kind: Kind::Files };
             let attached = match place.destination.keys(author).filter(|_| target >= place.since) {
+                _ if self.here.detached.contains(&id) => Err(left_out("removed here")),
                 Some((channel, dst)) => {
                     self.upload_for(upload, AttachFile { target, file: id, channel, dst })
                 }

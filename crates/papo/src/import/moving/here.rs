@@ -35,6 +35,8 @@ pub(super) struct Here {
     pub(super) emoji: HashSet<String>,
     /// The files that messages have, with the index of each message.
     pub(super) files: HashMap<FileId, Index>,
+    /// The files that were removed from their messages.
+    pub(super) detached: HashSet<FileId>,
     /// The whole chat's; 0 for none.
     pub(super) retention_days: u32,
     /// Such a guest is in the default channels, which no record says.
@@ -220,6 +222,9 @@ impl Here {
             let is_erased = is_message && record.text().is_none();
             self.remember(&id.key(time, clock), Found { index, is_erased, is_reply })?;
             self.files.extend(record.files().map(|file| (file.id, index)));
+        }
+        if let Operation::DetachFile(detach) = &record.operation {
+            self.detached.insert(detach.file);
         }
         let key = match record.conversation().filter(|_| is_message) {
             Some(ConversationName::Channel(name)) => [names::key(&name), String::new()],

@@ -162,6 +162,7 @@ fn messages_read_as_they_did(ana: &User<'_>) {
     let formatted = "@ana **veja** #velho e [isto](https://example.org/?a&b)";
     ana.sees("geral", &["raiz", "para todos", "sem raiz", formatted, "falhou", "de fora"]);
     let root = &geral[0];
+    assert!(root["pinned_by"].is_null(), "the author may not have pinned it: {root}");
     assert!(
         each(&geral, "timestamp")[0].starts_with("2020-01-01T00:00:01") && root["pinned"] == true,
         "{root}"

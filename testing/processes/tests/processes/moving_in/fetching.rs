@@ -35,8 +35,10 @@ fn workspace(elsewhere: &StandIn) -> Workspace {
 #[test]
 fn a_later_run_with_a_token_fetches_files_pictures_and_emoji_once() {
     let (chat, elsewhere) = (Chat::start(), StandIn::start());
-    let export = workspace(&elsewhere).zip();
-    chat.import(&export, &[]).adds(&[("messages", 6), ("files", 0)]).notes("Left out", "token", "planta.txt");
+    let mut slack = workspace(&elsewhere);
+    slack.say("geral", "ana", "engano")["files"] = json!([linked("engano.txt")]);
+    let export = slack.zip();
+    chat.import(&export, &[]).adds(&[("messages", 7), ("files", 0)]).notes("Left out", "token", "planta.txt");
     chat.unchanged_by(|| chat.import_with_token(&export, &["--no-files"]));
     assert_eq!(chat.slack.take_requests(), [""; 0]);
     chat.unchanged_by(|| chat.import_with_token(&export, &["--check"]));
@@ -47,7 +49,7 @@ fn a_later_run_with_a_token_fetches_files_pictures_and_emoji_once() {
     delete("cedo");
 
     chat.import_with_token(&export, &[])
-        .adds(&[("messages", 0), ("files", 3), ("profile pictures", 2), ("custom emoji", 2)])
+        .adds(&[("messages", 0), ("files", 4), ("profile pictures", 2), ("custom emoji", 2)])
         .notes("Left out", "files", "revoked.txt")
         .notes("Left out", "files", "fora.txt");
     assert_eq!(elsewhere.take_requests(), [""; 0]);
@@ -57,6 +59,8 @@ fn a_later_run_with_a_token_fetches_files_pictures_and_emoji_once() {
 
     chat.operate("role ana admin");
     delete("tarde");
+    let mistake = ana.message("geral", "engano");
+    ana.must("detach", &json!({"target": mistake["index"], "file": mistake["files"][0]["id"]}));
     ana.must(
         "remove_emoji",
         &json!({"file": find(&ana.get("custom_emoji", "emoji"), "name", "louro")["file"]}),

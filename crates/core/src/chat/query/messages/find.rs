@@ -19,7 +19,7 @@ pub(in crate::chat::query) struct Stored {
     pub(super) reactions: Vec<Row>,
     pub(super) replies: u64,
     pub(super) last_reply: Option<Entry>,
-    pub(super) is_pinned: bool,
+    pub(super) pin: Option<Entry>,
 }
 
 impl Stored {
@@ -27,10 +27,10 @@ impl Stored {
         Finder { tables, timeline }.stored(index)
     }
 
-    /// The last entry of which it shows something: itself, an edit, a reaction or a reply.
+    /// The last entry of which it shows something: itself, an edit, a reaction, a reply or a pin.
     pub(in crate::chat::query) fn revision(&self) -> Index {
-        let (edit, reaction) = (self.last_edit.as_ref().map(|it| it.index), self.reactions.last().map(|it| it.index));
-        edit.max(reaction).unwrap_or(self.entry.index).max(self.last_reply.as_ref().map_or(0, |it| it.index))
+        let entries = [&self.last_edit, &self.last_reply, &self.pin].into_iter().flatten().map(|it| it.index);
+        entries.chain(self.reactions.last().map(|it| it.index)).fold(self.entry.index, Index::max)
     }
 }
 
@@ -105,7 +105,7 @@ pub(super) fn page(
 }
 
 /// The entry with this [link](crate::chat::Record::link).
-fn linked(tables: &dyn Tables, link: &str) -> Option<Entry> {
+pub(in crate::chat::query) fn linked(tables: &dyn Tables, link: &str) -> Option<Entry> {
     let number = |hex| u64::from_str_radix(hex, 16).ok().filter(|number| ALL.contains(number));
     let (clock, micros) = link.split_once('-')?;
     let (clock, micros) = (number(clock)?, number(micros)?);
@@ -237,7 +237,10 @@ impl Finder<'_> {
             reactions: tables.all(List::Reactions(index)),
             replies,
             last_reply: last_reply.and_then(|reply| tables.entry(reply)),
-            is_pinned: tables.get(List::Pins(self.timeline), index).is_some(),
+            pin: match tables.get(List::Pins(self.timeline), index).map(RowKind::of) {
+                Some(RowKind::Message { author: pin, .. }) => tables.entry(pin),
+                _ => None,
+            },
         })
     }
 }

@@ -6,7 +6,8 @@ use super::find::{Found, Item, MAX_EVENTS, Side, Stored};
 use super::{ChannelEvent, LastReply, MessagePage, PresentMessage};
 use crate::chat::operation::{Field, Operation};
 use crate::chat::query::PAGE_BYTES;
-use crate::chat::{ChatState, Record};
+use crate::chat::views::TAKEN_BACK;
+use crate::chat::{ChatState, Record, reactions};
 use crate::clock::timestamp;
 use crate::log::{Entry, Index, NameKind};
 
@@ -97,7 +98,8 @@ pub(in crate::chat::query) fn message(
     find_mentions: &dyn Fn(&mut Record),
 ) -> Option<PresentMessage> {
     let mut record = chat.record(&stored.entry)?;
-    if !chat.context_of(&stored.entry).is_tracked {
+    let posted = chat.context_of(&stored.entry);
+    if !posted.is_tracked {
         find_mentions(&mut record);
     }
     let edit = stored.last_edit.as_ref().and_then(|edit| chat.record(edit));
@@ -107,9 +109,12 @@ pub(in crate::chat::query) fn message(
         _ => record.operation.extensions().map(|it| (&it.mentions.0[..], it.mentions_all.0))?,
     };
     let mut reactions: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for row in &stored.reactions {
+    for row in stored.reactions.iter().filter(|row| row.value != TAKEN_BACK) {
         reactions.entry(row.emoji.clone()?).or_default().push(chat.users.display(row.value).to_owned());
     }
+    // The import of another chat gives a pin the author and the time of its message, for lack of the true ones.
+    let pin = stored.pin.as_ref().map(|pin| chat.context_of(pin));
+    let pin = pin.filter(|pin| posted.is_tracked || (pin.author, pin.time) != (posted.author, posted.time));
     Some(PresentMessage {
         index: record.index,
         message: record.text().map(str::to_owned),
@@ -124,13 +129,16 @@ pub(in crate::chat::query) fn message(
         color: record.operation.extensions()?.color,
         files: record.files().cloned().collect(),
         reactions,
+        reaction_groups: reactions::groups(&stored.reactions),
         replies: stored.replies,
         last_reply: stored.last_reply.as_ref().map(|reply| LastReply {
             index: reply.index,
             user: chat.users.display(reply.author.id(reply.index)).to_owned(),
             timestamp: timestamp::format(reply.first_written().0),
         }),
-        pinned: stored.is_pinned,
+        pinned: stored.pin.is_some(),
+        pinned_by: pin.map(|pin| chat.users.display(pin.author).to_owned()),
+        pinned_at: pin.map(|pin| timestamp::format(pin.time)),
         user: record.from,
         request_id: record.request_id,
     })
@@ -140,8 +148,9 @@ pub(in crate::chat::query) fn size(message: &PresentMessage) -> usize {
     let reactions = message.reactions.iter().flat_map(|(emoji, users)| users.iter().chain([emoji]));
     let texts = reactions.chain(&message.mentions).chain(&message.message).chain([&message.user]);
     let files = message.files.iter().map(|file| OVERHEAD + file.name.len());
-    let last_reply = message.last_reply.as_ref().map_or(0, |reply| OVERHEAD / 4 + reply.user.len());
-    OVERHEAD + last_reply + files.sum::<usize>() + texts.map(|text| text.len() + 3).sum::<usize>()
+    let acts = message.last_reply.iter().map(|reply| &reply.user).chain(&message.pinned_by).map(|user| OVERHEAD / 4 + user.len());
+    let groups = message.reactions.keys().map(|emoji| OVERHEAD / 8 + 2 * emoji.len());
+    OVERHEAD + files.chain(acts).chain(groups).sum::<usize>() + texts.map(|text| text.len() + 3).sum::<usize>()
 }
 
 fn event_size(event: &ChannelEvent) -> usize {

@@ -67,6 +67,28 @@ fn delete_private_message(chat: &mut MemoryChat) {
 }
 
 #[test]
+fn a_removed_file_is_in_no_later_backup_and_no_earlier_one_brings_it_back() {
+    let (mut chat, mut restored) = (team_with_files(20), MemoryChat::new());
+    let earlier = stream(exported(&mut chat));
+    import(&mut restored, &earlier).expect("it is restored");
+    let target = chat.messages()[1];
+    let file = chat.record(target).and_then(|it| Some(it.files().next()?.id));
+    chat.must("caio", "detach", json!({"target": target, "file": file}));
+    assert!(!lines_of(&mut chat).concat().contains("planta.pdf"));
+    let later = stream(exported(&mut chat));
+    for restored in [&mut restored, &mut MemoryChat::new()] {
+        import(restored, &later).expect("it is restored");
+        import(restored, &earlier).expect("it adds nothing");
+        assert_same(restored, &chat);
+        assert_eq!(files(restored), 3);
+    }
+    chat.must("bia", "delete_channel", json!({"channel": "cofre"}));
+    chat.purge();
+    assert!(import(&mut chat, &earlier).expect("it returns").contains("is back"));
+    assert_eq!(files(&chat), 3);
+}
+
+#[test]
 fn every_form_of_a_backup_carries_the_files() {
     let mut original = team_with_files(CHUNK_BYTES + 1);
     let (whole, dir) = (exported(&mut original), tempfile::tempdir().expect("a directory"));
