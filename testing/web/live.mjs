@@ -236,7 +236,7 @@ test('after random operations and lost connections, the page equals a fresh fetc
   const done = [
     'message', 'file', 'reply', 'edit', 'deletion', 'deletion of a root', 'reaction', 'pin', 'subject', 'marker', 'marker in a thread',
     'entry', 'departure', 'lost connection', 'reload', 'calm in which the gateway did not read the counts either',
-    'look', 'mark on the page', 'mark_unread', 'mark_read', 'follow',
+    'look', 'mark on the page', 'mark_unread', 'mark_read', 'follow', 'removal of a file',
   ];
   const rare = [...compared.map((kind) => `compared: ${kind}`), ...done].filter((kind) => !(tallies[kind] >= SEEDS.length));
   assert.deepEqual(rare, [], `too rare to count as tested: ${rare.join(', ')}`);

@@ -62,7 +62,7 @@ export class Team {
 
   async post(place, who, keys) {
     const { index } = await who.ask(place.channel ? 'publish' : 'message', { ...this.keysOf(place, who, 'dst'), ...keys });
-    const message = { index, who, thread: keys.reply_to };
+    const message = { index, who, thread: keys.reply_to, files: [...keys.files ?? []] };
     place.messages.push(message);
     return message;
   }
@@ -89,6 +89,7 @@ export class Team {
     const read = (keys) => this.ana.ask('read', { ...this.keysOf(place, this.ana), ...keys });
     const file = async (name) => this.post(place, who, { files: [await who.upload(name)], ...(!this.random(3) && { reply_to: root }) });
     const parent = this.message(place, hasReplies);
+    const withFile = this.message(place, ({ files }) => files?.length);
     const operations = [
       ['message', 8, true, () => this.post(place, who, { message: this.text() })],
       ['file', 2, true, () => file(this.pick(['foto.png', 'ata.txt']))],
@@ -97,7 +98,8 @@ export class Team {
       ['edit', 5, target, () => target.who.ask('edit', { target: target.index, message: this.text() })],
       ['deletion', 3, target, () => remove(target)],
       ['deletion of a root', 1, parent, () => remove(parent)],
-      ['reaction', 4, target, () => who.ask('react', { target: target.index, emoji: this.pick(['👍', '🎉']), remove: !this.random(3) })],
+      ['removal of a file', 2, withFile, () => withFile.who.ask('detach', { target: withFile.index, file: withFile.files.pop() })],
+      ['reaction', 4, target, () => who.ask('react', { target: target.index, emoji: this.pick(['👍', '👍🏽', '🎉']), remove: !this.random(3) })],
       ['pin', 4, target, () => who.ask('pin', { target: target.index, remove: !this.random(3) })],
       ['subject', 1, place.channel, () => this.bia.ask('subject', { channel: place.channel, subject: `assunto ${this.random(1000)}` })],
       ['marker', 2, target, () => read({ upto: target.index })],

@@ -61,8 +61,8 @@ const shownIn = (page, pane) => page.$$eval(`${pane} article`, (all) => all.map(
 })));
 
 /** @param {object} message of an answer to `messages` @returns {object} */
-const summarize = ({ message, edited, reactions, replies }) =>
-  ({ text: message, edited: !!edited, reactions: Object.entries(reactions).map(([emoji, names]) => emoji + names.length).sort(), replies });
+const summarize = ({ message, edited, reaction_groups: groups = [], replies }) =>
+  ({ text: message, edited: !!edited, reactions: groups.map(({ emoji, count }) => emoji + count), replies });
 
 test('two browsers and a terminal agree after edits, reactions and replies while gateways and the coordinator are killed', async (context) => {
   const [ari, bel] = [await arrive(context, 'Ari'), await arrive(context, 'Bel', PHONE)];
@@ -90,7 +90,7 @@ test('two browsers and a terminal agree after edits, reactions and replies while
   const channel = (await type('/messages', 'messages')).messages.map(summarize);
   const thread = (await type(`/thread ^${root}`, 'messages')).messages.map(summarize);
   assert.deepEqual(channel, [
-    { text: 'Quem vem? Somos 2', edited: true, reactions: ['🎉1', '👍2', '🚀1'], replies: 9 },
+    { text: 'Quem vem? Somos 2', edited: true, reactions: ['👍2', '🎉1', '🚀1'], replies: 9 },
     ...faults.map((_, n) => ({ text: `Versão ${n}`, edited: true, reactions: ['☕1'], replies: 0 })),
   ]);
   const agree = (page, pane, expected) => eventually(async () => assert.deepEqual(await shownIn(page, pane), expected));

@@ -1,6 +1,6 @@
 import { button, h, icon } from '../dom.js';
 import { catalogOf, COMMON, findEmoji, inTone, TONES } from '../logic/emoji.js';
-import { t } from '../settings.js';
+import { language, t } from '../settings.js';
 import { openCustomEmoji } from './custom-emoji.js';
 import { openDialog } from './dialog.js';
 import { drawEmoji } from './picture.js';
@@ -33,7 +33,7 @@ export function loadEmoji() {
 }
 
 /** @param {Emoji} item @returns {string} */
-export const nameOf = ({ word, name }) => (t.locale === 'en' ? name : word?.replace('_', ' ') ?? name);
+export const nameOf = ({ word, name }) => (language === 'en' ? name : word?.replace('_', ' ') ?? name);
 
 /**
  * Opens a dialog to choose an emoji: by group, or by typing its name.

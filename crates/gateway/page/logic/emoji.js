@@ -1,4 +1,5 @@
-import { fold, search } from './text.js';
+import { MEANINGS } from './emoji-meanings.js';
+import { fold } from './text.js';
 
 /** A custom one has a `file`, and `emoji` is its `:name:`. @typedef {{emoji: string, name: string, group: string, codes: string[], tones: string[], word?: string, file?: string}} Emoji */
 
@@ -22,16 +23,38 @@ export const TONES = ['🏻', '🏼', '🏽', '🏾', '🏿'];
 export const catalogOf = (rows = COMMON.map((emoji) => [emoji, WORDS.get(emoji), '', [], []])) =>
   rows.map(([emoji, name, group, codes, tones]) => ({ emoji, name, group, codes, tones, word: WORDS.get(emoji) }));
 
+/** The order among equally good matches. */
+const USUAL = new Map([...new Set([...MEANINGS.keys(), ...COMMON])].map((emoji, place) => [emoji, place]));
+
+/** A hyphen at the start belongs to `-1`. @param {string} name */
+const spaced = (name) => fold(name).replace(/(?!^)[\s_:-]+/g, ' ');
+
+/** Folding all names again would delay every key. @type {WeakMap<Emoji, string>} */
+const folded = new WeakMap();
+
+/** All that finds an emoji, each on a line of its own. @param {Emoji} item @returns {string} */
+function namesOf(item) {
+  const { emoji, word = emoji, codes, name } = item;
+  const names = folded.get(item) ?? `\n${[...MEANINGS.get(emoji) ?? [], word, ...codes, name, emoji].map(spaced).join('\n')}\n`;
+  folded.set(item, names);
+  return names;
+}
+
 /**
- * Searches by Portuguese word, shortcode or English name. Exact matches come first, then common emoji.
+ * Searches by meaning, shortcode or name. Exact matches come first, then beginnings of names, beginnings of words, and other parts.
  * @param {Emoji[]} catalog @param {string} typed @returns {Emoji[]}
  */
 export function findEmoji(catalog, typed) {
-  const wanted = fold(typed.replaceAll(':', '').trim());
-  const namesOf = (/** @type {Emoji} */ { emoji, word, codes, name }) => [...(word ? [word] : []), ...codes, name, emoji];
-  const rank = (/** @type {Emoji} */ item) => (namesOf(item).some((name) => fold(name) === wanted) ? 2 : item.word ? 1 : 0);
-  const found = search(catalog, wanted, (item) => namesOf(item).join(' ')).map((item) => ({ item, rank: rank(item) }));
-  return found.sort((a, b) => b.rank - a.rank).map(({ item }) => item);
+  const code = typed.replace(/::skin-tone.*|:|(?<=.)\p{Emoji_Modifier}/gu, '').trim();
+  const wanted = spaced(code);
+  const rankOf = (/** @type {Emoji} */ item) => {
+    // A team's own emoji, and a whole `:code:`, are meant literally.
+    if (item.file ? item.name === code : typed.endsWith(':') && item.codes.includes(code)) return 0;
+    const names = namesOf(item);
+    return [`\n${wanted}\n`, `\n${wanted}`, ` ${wanted}`, wanted].findIndex((part) => names.includes(part)) + 1 || Infinity;
+  };
+  const found = catalog.map((item) => ({ item, rank: rankOf(item), place: USUAL.get(item.emoji) ?? USUAL.size })).filter(({ rank }) => rank < Infinity);
+  return found.sort((a, b) => a.rank - b.rank || a.place - b.place).map(({ item }) => item);
 }
 
 /** The emoji in a skin tone, if it has one. @param {Emoji} item @param {string} [tone] */

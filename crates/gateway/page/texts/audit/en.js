@@ -23,6 +23,7 @@ export default {
     delete_account: ['Account deleted', () => 'deleted an account'],
     delete_messages: ['All messages deleted', ({ user }) => `deleted all messages of ${user}`],
     remove_emoji: ['Emoji removed', ({ user }) => `removed a custom emoji${user && ` of ${user}`}`],
+    delete_file: ['File removed', ({ user, channel }) => `removed a file${user && ` of ${user}`}${channel && ` in ${channel}`}`],
     delete_message: ['Message deleted', ({ user, channel }) => `deleted a message${user && ` of ${user}`}${channel && ` in ${channel}`}`],
     make_guest: ['Made a guest', ({ user, until }) => `made ${user} a guest ${until}`],
     make_member: ['Made a member', ({ user }) => `made ${user} a member`],

@@ -31,6 +31,7 @@ export default {
     delete_account: ['Conta apagada', () => 'apagou uma conta'],
     delete_messages: ['Todas as mensagens apagadas', ({ user }) => `apagou todas as mensagens de ${user}`],
     remove_emoji: ['Emoji removido', ({ user }) => `removeu um emoji personalizado${user && ` de ${user}`}`],
+    delete_file: ['Arquivo removido', ({ user, channel }) => `removeu um arquivo${user && ` de ${user}`}${channel && ` em ${channel}`}`],
     delete_message: ['Mensagem apagada', ({ user, channel }) => `apagou uma mensagem${user && ` de ${user}`}${channel && ` em ${channel}`}`],
     make_guest: ['Mudança para convidado', ({ user, until }) => `tornou ${user} convidado ${until}`],
     make_member: ['Mudança para membro', ({ user }) => `tornou ${user} membro`],

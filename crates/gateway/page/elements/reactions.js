@@ -1,0 +1,78 @@
+import { button, h, icon } from '../dom.js';
+import { giversOf, groupsOf, mostUsed, withTone } from '../logic/reactions.js';
+import { t } from '../settings.js';
+import { openDialog } from './dialog.js';
+import { drawEmoji } from './picture.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../logic/entry.js').Entry} Entry */
+/** @typedef {import('../logic/reactions.js').ReactionGroup} ReactionGroup */
+
+const QUICK = 3;
+/** How long a finger rests on a reaction until it shows who gave it, in milliseconds. */
+const HOLD = 450;
+
+/** The finger on a reaction. It is kept here because the message may be drawn again meanwhile. */
+const hold = { timer: 0, hasOpened: false };
+/** @type {{client: Client, place: unknown, ranking: string[]} | undefined} */
+let quick;
+
+/** The emoji of the toolbar. They change only with the conversation, and so never under the pointer. @param {Client} client @returns {string[]} */
+export function quickReactions(client) {
+  const { drawer, store, emoji: custom } = client;
+  if (quick?.client !== client || quick.place !== store.shown) quick = { client, place: store.shown, ranking: mostUsed(drawer) };
+  return quick.ranking.filter((emoji) => !emoji.startsWith(':') || custom.fileOf(emoji)).slice(0, QUICK).map((emoji) => withTone(emoji, drawer.get('tone')));
+}
+
+/** Mixed skin tones are shown as none. @param {ReactionGroup} group @param {Client} client */
+function drawFace({ emoji, variants }, { emoji: custom }) {
+  const file = custom.fileOf(emoji);
+  return h('span', { class: !file && emoji.startsWith(':') ? 'name' : null }, drawEmoji(variants.length === 1 ? variants[0] : emoji, file));
+}
+
+/** `MessageActions` handles the `data-action` of its buttons. @param {Entry} entry @param {Client} client */
+export function drawReactions(entry, client) {
+  const { user, people } = client;
+  const chips = groupsOf(entry).map((group) => {
+    const names = giversOf(entry, group);
+    return button([drawFace(group, client), String(group.count)], null, 'reaction', {
+      tabIndex: -1, title: t.reactions.given(names.map((name) => people.inSentence(name)), group.emoji), 'aria-pressed': String(names.includes(user)),
+      'data-action': 'toggle', 'data-emoji': group.emoji, ...onHold(() => showWhoReacted(client, entry, group.emoji)),
+    });
+  });
+  const add = { tabIndex: -1, title: t.actions.react, 'aria-label': t.actions.react, 'data-action': 'react' };
+  return chips.length > 0 && h('div', { class: 'reactions', 'aria-live': 'off' }, chips, button(icon('smile'), null, 'add-reaction', add));
+}
+
+/** The listeners for a long press, a right click and the menu key. Safari on a phone sends no `contextmenu`. @param {() => void} show */
+function onHold(show) {
+  const cancel = () => clearTimeout(hold.timer);
+  const open = () => {
+    hold.hasOpened = true;
+    if (!document.querySelector('.givers')) show();
+  };
+  return {
+    onpointerdown: (/** @type {PointerEvent} */ { pointerType }) => {
+      cancel();
+      Object.assign(hold, { hasOpened: false, timer: pointerType === 'mouse' ? 0 : setTimeout(open, HOLD) });
+    },
+    onpointerup: cancel,
+    onpointerleave: cancel,
+    // Lifting the finger must neither react nor close the dialog.
+    ontouchend: (/** @type {Event} */ event) => hold.hasOpened && event.cancelable && event.preventDefault(),
+    oncontextmenu: (/** @type {Event} */ event) => {
+      event.preventDefault();
+      open();
+    },
+  };
+}
+
+/** Lists who gave each reaction. @param {Client} client @param {Entry} entry @param {string} [wanted] the emoji that is scrolled into sight */
+export function showWhoReacted(client, entry, wanted) {
+  const groups = groupsOf(entry);
+  const rows = groups.map((group) => h('div', null,
+    h('dt', { class: 'reaction' }, drawFace(group, client), String(group.count)),
+    h('dd', null, giversOf(entry, group).map((name) => client.people.inSentence(name)).join(', '))));
+  openDialog({ title: t.reactions.who, kind: 'small' }, h('dl', { class: 'givers' }, rows));
+  rows[groups.findIndex(({ emoji }) => emoji === wanted)]?.scrollIntoView({ block: 'nearest' });
+}
