@@ -5,22 +5,25 @@
 //!
 //! People paste paths, logs and formulas into a chat, and those must arrive unchanged. So this is a subset of
 //! CommonMark: there is no HTML, no entity, no backslash escape, no link reference and no underlined heading, emphasis
-//! does not start or end inside a word, and line breaks stay.
+//! does not start or end inside a word, and line breaks stay. Lines that are evidently code are not read as Markdown at all.
 
 mod emoji;
+mod layout;
 mod link;
 mod mask;
 mod mention;
 mod node;
 mod shorten;
+mod table;
 mod tree;
+mod verbatim;
 mod words;
 pub mod write;
 
 pub use emoji::{EMOJI_NAME_BYTES, Emoji, all_emoji, between_colons, emoji, is_emoji_name};
 pub use mask::{may_close, may_open};
 pub use mention::Crowd;
-pub use node::Node;
+pub use node::{Align, Node, Token};
 pub use shorten::{OMISSION, shorten};
 
 /// The most levels of a tree, counting its leaves. Deeper nesting is flattened.

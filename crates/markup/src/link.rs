@@ -6,6 +6,9 @@ use linkify::{LinkFinder, LinkKind};
 
 use crate::node::Node;
 
+/// Typographic punctuation that ends an address. An apostrophe or an en dash may be inside one, as in the titles of Wikipedia.
+const STOPS: &str = "“”„‘‚«»‹›…—。，、；：！？（）「」『』【】《》،؟";
+
 /// An address in plain text.
 pub(crate) struct Address {
     pub(crate) range: Range<usize>,
@@ -15,6 +18,16 @@ pub(crate) struct Address {
 
 /// Finds addresses with a scheme, addresses that start with `www.`, and e-mail addresses.
 pub(crate) fn addresses(text: &str) -> impl Iterator<Item = Address> {
+    let mut end = 0;
+    let is_stop = |c: char| !c.is_ascii() && STOPS.contains(c);
+    text.split_inclusive(is_stop).flat_map(move |part| {
+        let start = end;
+        end += part.len();
+        between_stops(part.trim_end_matches(is_stop), start)
+    })
+}
+
+fn between_stops(text: &str, offset: usize) -> impl Iterator<Item = Address> {
     let has_www = text.as_bytes().windows(4).any(|bytes| bytes.eq_ignore_ascii_case(b"www."));
     let links = LinkFinder::new().url_must_have_scheme(!has_www).links(text);
     links.filter_map(move |link| {
@@ -39,10 +52,13 @@ pub(crate) fn addresses(text: &str) -> impl Iterator<Item = Address> {
         } else {
             return None;
         };
+        if let Some(rest) = address.strip_suffix(['’', '–']) {
+            address = rest.trim_end_matches(['.', ',', ';', ':', '!', '?']);
+        }
         // Emphasis that starts right before the address ends right after it.
         address = address.trim_end_matches(|c| matches!(c, '_' | '~') && before.ends_with(c));
         let href = Some(format!("{scheme}{address}")).filter(|href| is_safe(href));
-        Some(Address { range: start..start + address.len(), href })
+        Some(Address { range: offset + start..offset + start + address.len(), href })
     })
 }
 

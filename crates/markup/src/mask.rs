@@ -25,7 +25,7 @@ pub(crate) fn mask(text: &str) -> Masked {
         bytes[range].iter_mut().filter(|byte| byte.is_ascii_punctuation()).for_each(|byte| *byte = b'x');
     }
     mask_lines(text, &mut bytes);
-    let mut at = 0;
+    let (mut at, mut strike_end) = (0, None);
     while let Some(&byte) = bytes.get(at) {
         let (previous, next) = (at.checked_sub(1).map(|at| bytes[at]), bytes.get(at + 1));
         let mut end = at + 1;
@@ -36,6 +36,11 @@ pub(crate) fn mask(text: &str) -> Masked {
             b'(' => {
                 previous == Some(b']')
                     && destinations.binary_search_by_key(&end, |range| range.start).is_err()
+            }
+            b'~' if strike_end == Some(at) => false,
+            b'~' if next != Some(&b'~') => {
+                strike_end = end_of_strike(text, at);
+                strike_end.is_none()
             }
             b'*' | b'_' | b'~' => {
                 end = at + bytes[at..].iter().take_while(|other| **other == byte).count();
@@ -70,7 +75,9 @@ pub(crate) fn destination(text: &str, start: usize) -> Option<Range<usize>> {
 
 /// Hides the first character of lines that only look like a list, a heading or a rule.
 fn mask_lines(text: &str, bytes: &mut [u8]) {
-    let is_diff = text.lines().any(|line| line.starts_with("+ "));
+    let is_diff = text.lines().any(|line| {
+        line.strip_prefix('+').is_some_and(|rest| rest.starts_with(|c: char| !c.is_ascii_digit()))
+    });
     let (mut end, mut after_blank) = (0, true);
     for line in text.split_inclusive('\n') {
         end += line.len();
@@ -82,6 +89,9 @@ fn mask_lines(text: &str, bytes: &mut [u8]) {
         let hide = match content.as_bytes() {
             [] => false,
             [b'0', b'0'..=b'9', ..] => true,
+            // A line of a crontab, and a banner.
+            [b'*', b' ', b'*', b' ' | b'/', ..] => true,
+            [b'#', .., b'#'] if content.trim_end_matches('#').ends_with(' ') => true,
             [b'-', ..] if is_diff => true,
             [b'#', ..] if line.starts_with([' ', '\t']) => true,
             _ => is_number || is_drawing && !is_rule,
@@ -93,6 +103,19 @@ fn mask_lines(text: &str, bytes: &mut [u8]) {
     }
 }
 
+/// Finds the partner of a single `~`, as in Slack's `~struck~`. Those in `~/a`, `~ana/b~` and `~5 to 10~` have none.
+fn end_of_strike(text: &str, start: usize) -> Option<usize> {
+    let (inner, rest) = text[start + 1..].split_once('~')?;
+    let before = text[..start].chars().next_back().unwrap_or(' ');
+    let word = inner.split(' ').next()?;
+    let is_words = word.starts_with(|c: char| c.is_alphabetic() || "*_@".contains(c)) && !word.contains('/');
+    let is_number = word == inner && word.starts_with(|c: char| c.is_ascii_digit() || "$€£".contains(c));
+    let opens = (before.is_whitespace() || "(*_\"“".contains(before)) && (is_words || is_number);
+    let closes = !inner.ends_with([' ', '\t', '/', '=', '('])
+        && is_edge(rest.chars().next().unwrap_or(' '), ".,;:!?)*_\"");
+    (opens && closes && !inner.contains('\n')).then_some(start + 1 + inner.len())
+}
+
 /// Whether a run of `*`, `_` or `~` may mean something. In `2*3*4`, `src/*/*.rs` and `__init__` it does not.
 fn is_delimiter(text: &str, run: Range<usize>) -> bool {
     if !matches!(&text[run.clone()], "*" | "**" | "***" | "_" | "~~") {
@@ -102,6 +125,11 @@ fn is_delimiter(text: &str, run: Range<usize>) -> bool {
     let after = text[run.end..].chars().next().unwrap_or(' ');
     // `count(*)` and `'*'` are code.
     if matches!((before, after), ('(', ')') | ('[', ']') | ('"', '"') | ('\'', '\'')) {
+        return false;
+    }
+    // So is the pattern in `-name '*test*'`.
+    if run.len() == 1 && text[..run.start].strip_suffix('\'').is_some_and(|it| it.ends_with([' ', '=', '(']))
+    {
         return false;
     }
     may_open(before, after) || may_close(before, after)

@@ -51,6 +51,7 @@ fn elements(text: &str) -> Vec<(Range<usize>, Option<String>)> {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => Some(format!("\n{}", backticks())),
             Event::Code(_) => Some(backticks().to_owned()),
             Event::Start(Tag::Emphasis) => source.get(..1).map(str::to_owned),
+            Event::Start(Tag::Strikethrough) if !source.starts_with("~~") => Some("~".to_owned()),
             Event::Start(Tag::Strong | Tag::Strikethrough) => source.get(..2).map(str::to_owned),
             _ => return None,
         };

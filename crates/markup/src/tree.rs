@@ -8,9 +8,13 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use crate::mask::{Masked, mask};
 use crate::mention::{Find, Names};
 use crate::node::{Node, push};
-use crate::{MAX_DEPTH, link, words};
+use crate::table::Table;
+use crate::{MAX_DEPTH, layout, link, words};
 
 const FENCE: &str = "```";
+/// The languages that people write with capitals. Any other such word after a fence is code, like `SELECT`.
+const CAPITALIZED: &str = "Bash C C# C++ CSS Diff Dockerfile Go HTML Java JavaScript JS JSON Kotlin PHP Python Ruby Rust Shell SQL Swift \
+                           TOML TS TypeScript XML YAML";
 /// The most parts of a message. Each part costs a pass over the rest of the text.
 const MAX_PARTS: usize = 16;
 
@@ -18,28 +22,94 @@ type Events<'a> = Vec<(Event<'a>, Range<usize>)>;
 
 /// Returns the nodes, and the word after each `@` that named nobody.
 pub(crate) fn build(source: &str, find: Find<'_>) -> (Vec<Node>, Vec<String>) {
+    let (masked, mut names) = (mask(source), Names::new(find));
+    let events = parse_parts(&masked.text);
+    let fenced = events.iter().filter(|(event, range)| {
+        matches!(event, Event::Start(Tag::CodeBlock(_)) | Event::Code(_))
+            && source[range.clone()].starts_with(FENCE)
+    });
+    let regions = layout::regions(source, &fenced.map(|(_, range)| range.clone()).collect::<Vec<_>>());
+    if regions.is_empty() {
+        return (Builder::run(source, &masked, events, &mut names, 0), names.unknown);
+    }
+    let (mut nodes, mut done) = (Vec::new(), 0);
+    for region in regions {
+        nodes.extend(markdown(&source[done..region.range.start], &mut names));
+        done = region.range.end;
+        names.is_quoted = false;
+        nodes.push(match region.table {
+            Some(source) => table(source, &mut names),
+            None => verbatim(&source[region.range], &mut names),
+        });
+    }
+    nodes.extend(markdown(&source[done..], &mut names));
+    (nodes, names.unknown)
+}
+
+/// Returns the nodes of a text without looking for tables and verbatim lines.
+pub(crate) fn markdown(source: &str, names: &mut Names<'_>) -> Vec<Node> {
     let masked = mask(source);
-    let mut builder = Builder {
-        source,
-        masked: &masked,
-        names: Names::new(find),
-        open: Vec::new(),
-        nodes: Vec::new(),
-        text: String::new(),
-        depth: 0,
+    Builder::run(source, &masked, parse_parts(&masked.text), names, 0)
+}
+
+fn verbatim(source: &str, names: &mut Names<'_>) -> Node {
+    let unknown = names.unknown.len();
+    let children = unformatted(&source.replace("\r\n", "\n"), names);
+    // `@Override` is not a misspelt name.
+    names.unknown.truncate(unknown);
+    Node::Verbatim { children: vec![Node::Paragraph { children }] }
+}
+
+fn unformatted(source: &str, names: &mut Names<'_>) -> Vec<Node> {
+    let mut nodes = Vec::new();
+    words::append(&mut nodes, source, names);
+    nodes
+}
+
+fn table(Table { align, rows }: Table<'_>, names: &mut Names<'_>) -> Node {
+    let has_head = !align.is_empty();
+    // The page writes the links of pasted cells in Markdown.
+    let mut content = |source: &str| {
+        if has_head || source.contains("](") { cell(source, names) } else { unformatted(source, names) }
     };
-    let mut start = 0;
-    for part in 1..=MAX_PARTS {
-        let mut events = parse(&masked.text, start..source.len());
-        let end = end_of_part(&masked.text, &events).filter(|_| part < MAX_PARTS);
-        if let Some(end) = end {
-            events = parse(&masked.text, start..end);
+    let rows = rows.into_iter().map(|row| {
+        let cells = row.into_iter().map(|source| Node::Cell { children: content(source) });
+        Node::Paragraph {
+            children: cells.flat_map(|cell| [Node::Text(" | ".to_owned()), cell]).skip(1).collect(),
         }
-        events.into_iter().for_each(|(event, range)| builder.add(&event, range));
-        let Some(end) = end else { break };
+    });
+    Node::Table { align, children: rows.collect() }
+}
+
+fn cell(source: &str, names: &mut Names<'_>) -> Vec<Node> {
+    let source = source.replace("\\|", "|");
+    if source.contains(['*', '_', '~', '`', '[']) {
+        let masked = mask(&source);
+        let events = parse(&masked.text, 0..source.len());
+        // In a cell, `> 5` is no quote.
+        if matches!(events.first(), Some((Event::Start(Tag::Paragraph), _))) {
+            return Builder::run(&source, &masked, events, names, 2)
+                .iter()
+                .flat_map(Node::children)
+                .cloned()
+                .collect();
+        }
+    }
+    unformatted(&source, names)
+}
+
+fn parse_parts(text: &str) -> Events<'_> {
+    let (mut all, mut start) = (Vec::new(), 0);
+    for part in 1..=MAX_PARTS {
+        let events = parse(text, start..text.len());
+        let Some(end) = end_of_part(text, &events).filter(|_| part < MAX_PARTS) else {
+            all.extend(events);
+            break;
+        };
+        all.extend(parse(text, start..end));
         start = end;
     }
-    (builder.nodes, builder.names.unknown)
+    all
 }
 
 pub(crate) fn parse(text: &str, part: Range<usize>) -> Events<'_> {
@@ -101,7 +171,7 @@ struct Open<'a> {
 struct Builder<'a, 'f> {
     source: &'a str,
     masked: &'a Masked,
-    names: Names<'f>,
+    names: &'a mut Names<'f>,
     open: Vec<Open<'a>>,
     /// The children of the innermost element so far.
     nodes: Vec<Node>,
@@ -111,7 +181,20 @@ struct Builder<'a, 'f> {
     depth: usize,
 }
 
-impl<'a> Builder<'a, '_> {
+impl<'a, 'f> Builder<'a, 'f> {
+    fn run(
+        source: &'a str,
+        masked: &'a Masked,
+        events: Events<'a>,
+        names: &'a mut Names<'f>,
+        depth: usize,
+    ) -> Vec<Node> {
+        let mut builder =
+            Self { source, masked, names, open: Vec::new(), nodes: Vec::new(), text: String::new(), depth };
+        events.into_iter().for_each(|(event, range)| builder.add(&event, range));
+        builder.nodes
+    }
+
     fn add(&mut self, event: &Event<'a>, range: Range<usize>) {
         match event {
             Event::Start(tag) => self.start(tag.clone(), range),
@@ -153,7 +236,7 @@ impl<'a> Builder<'a, '_> {
             words::append_between_links(&mut self.nodes, &text, None);
         } else {
             self.names.is_quoted = self.open.iter().any(|open| matches!(open.tag, Tag::BlockQuote(_)));
-            words::append(&mut self.nodes, &text, &mut self.names);
+            words::append(&mut self.nodes, &text, self.names);
         }
     }
 
@@ -200,7 +283,7 @@ impl<'a> Builder<'a, '_> {
         }
         let Some(Open { tag, siblings: Some(siblings) }) = self.open.pop() else { return };
         self.depth -= 1;
-        let children = std::mem::replace(&mut self.nodes, siblings);
+        let mut children = std::mem::replace(&mut self.nodes, siblings);
         let source = &self.source[range.clone()];
         let node = match tag {
             Tag::CodeBlock(kind) => block(&kind, source, &take(&mut self.text)),
@@ -213,17 +296,33 @@ impl<'a> Builder<'a, '_> {
                 };
                 return nodes.into_iter().for_each(|node| push(&mut self.nodes, node));
             }
-            Tag::Item => Node::Item { children },
+            Tag::Item => {
+                mark_task(&mut children);
+                Node::Item { children }
+            }
             _ if children.is_empty() => literal(source),
             Tag::List(start) => Node::List { start, children },
             Tag::BlockQuote(_) => Node::Quote { children },
-            Tag::Heading { .. } => Node::Heading { children },
+            Tag::Heading { level, .. } => Node::Heading { level: level as u8, children },
             Tag::Strong => Node::Strong { children },
             Tag::Emphasis => Node::Emphasis { children },
             Tag::Strikethrough => Node::Strike { children },
             _ => Node::Paragraph { children },
         };
         self.nodes.push(node);
+    }
+}
+
+/// Makes a box of the brackets that start an item.
+fn mark_task(nodes: &mut Vec<Node>) {
+    match nodes.first_mut() {
+        Some(Node::Paragraph { children }) => mark_task(children),
+        Some(Node::Text(text)) if ["[ ] ", "[x] ", "[X] "].iter().any(|mark| text.starts_with(mark)) => {
+            let rest = Some(text.split_off(4)).filter(|rest| !rest.is_empty());
+            let task = Node::Task { done: text != "[ ] ", children: vec![Node::Text(take(text))] };
+            nodes.splice(..1, [task].into_iter().chain(rest.map(Node::Text)));
+        }
+        _ => {}
     }
 }
 
@@ -247,13 +346,15 @@ fn block(kind: &CodeBlockKind<'_>, source: &str, text: &str) -> Node {
         CodeBlockKind::Indented => "",
     };
     let is_language = info.len() <= 20
-        && info.starts_with(|c: char| c.is_ascii_lowercase())
+        && (info.starts_with(|c: char| c.is_ascii_lowercase())
+            || CAPITALIZED.split(' ').any(|name| name.eq_ignore_ascii_case(info)))
         && info.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+#-".contains(&byte));
-    match (info, text) {
-        ("", "") => literal(source),
-        (text, "") | ("", text) => Node::Block { text: text.to_owned(), language: None },
-        _ if is_language => Node::Block { text: text.to_owned(), language: Some(info.to_owned()) },
+    let (text, language) = match (info, text) {
+        ("", "") => return literal(source),
+        (text, "") | ("", text) => (text.to_owned(), None),
+        _ if is_language => (text.to_owned(), Some(info.to_owned())),
         // The code starts on the line of the fence.
-        _ => Node::Block { text: format!("{info}\n{text}"), language: None },
-    }
+        _ => (format!("{info}\n{text}"), None),
+    };
+    Node::Block { text, language, tokens: Vec::new() }
 }

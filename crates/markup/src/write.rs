@@ -6,7 +6,8 @@ use std::ops::Range;
 
 use crate::link::{addresses, is_safe, looks_like_address};
 use crate::mask::{destination, mask};
-use crate::{Node, parse};
+use crate::mention::Names;
+use crate::{Node, parse, tree};
 
 /// The longest address of a link, in bytes. A longer one would leave no room for the message.
 const ADDRESS_BYTES: usize = 4096;
@@ -25,7 +26,10 @@ pub fn protect(text: &str) -> String {
 
 /// Returns `simple` if it shows the same characters as `safe`, and otherwise `safe`.
 pub fn simplest(simple: String, safe: String) -> String {
-    if simple == safe || shown(&simple) == shown(&safe) { simple } else { safe }
+    // Verbatim lines need no protection, and would show it.
+    let meant = || characters(&tree::markdown(&safe, &mut Names::new(&mut |_| None)));
+    let is_right = |seen: String| seen == shown(&safe) || safe.contains('\n') && seen == meant();
+    if simple == safe || is_right(shown(&simple)) { simple } else { safe }
 }
 
 /// Puts a line of Markdown between marks such as `**`, unless they would show.
@@ -135,7 +139,11 @@ fn backticks_around(text: &str, least: usize) -> String {
 
 /// The characters that a reader sees, without whitespace.
 fn shown(markdown: &str) -> String {
-    let mut text: String = parse(markdown, |_| None).iter().map(Node::plain).collect();
+    characters(&parse(markdown, |_| None))
+}
+
+fn characters(nodes: &[Node]) -> String {
+    let mut text: String = nodes.iter().map(Node::plain).collect();
     text.retain(|c| !c.is_whitespace());
     text
 }

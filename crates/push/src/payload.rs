@@ -98,7 +98,7 @@ fn flatten(nodes: &[Node], out: &mut String) {
                 }
                 end_line(out);
             }
-            Node::Paragraph { children } | Node::Quote { children } | Node::Heading { children } => {
+            Node::Paragraph { children } | Node::Quote { children } | Node::Heading { children, .. } => {
                 end_line(out);
                 flatten(children, out);
                 end_line(out);

@@ -35,10 +35,7 @@ fn block(origin: Origin, block: &Value) -> String {
         }
         "video" => label(&words(origin, &block["title"]), &origin.text(&block["video_url"])),
         "markdown" => convert(&words(origin, &block["text"]), Dialect::Markdown),
-        "table" if origin != Origin::Hook => {
-            let cells = |cells| row(origin, origin.items(cells).map(|cell| self::block(origin, cell)));
-            origin.lines(origin.items(&block["rows"]).map(cells))
-        }
+        "table" => table(origin, &block["rows"]),
         // A section, or a later kind of block with a text.
         _ => origin.paragraphs([
             text_object(origin, &block["text"]),
@@ -46,6 +43,16 @@ fn block(origin: Origin, block: &Value) -> String {
             button(origin, &block["accessory"]),
         ]),
     }
+}
+
+fn table(origin: Origin, rows: &Value) -> String {
+    let cell = |cell| format!("| {} ", block(origin, cell).replace('\n', " ").replace('|', "\\|"));
+    let lines = origin.items(rows).enumerate().map(|(at, row)| {
+        let cells = origin.until_full(origin.items(row).map(cell));
+        let rule = if at == 0 { format!("\n{}|", "|-".repeat(cells.len())) } else { String::new() };
+        format!("{}|{rule}", cells.concat())
+    });
+    origin.join(lines, "\n")
 }
 
 /// Puts parts in one line, unless one of them needs several.

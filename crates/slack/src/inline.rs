@@ -79,7 +79,7 @@ fn spans(line: &str, is_markdown: bool) -> Vec<Span> {
         let mark = match run {
             "*" if !is_markdown => "**",
             "~" if !is_markdown => "~~",
-            "*" | "**" | "***" | "_" | "~~" => run,
+            "*" | "**" | "***" | "_" | "~" | "~~" => run,
             _ => continue,
         };
         let (opens, closes) = sides(&line[..start], &line[end..]);

@@ -1,12 +1,16 @@
 //! Shows the Markdown of a message with a terminal's styles.
 
 use papo_client::mentioned;
-use papo_markup::{Crowd, Node};
+use papo_markup::{Align, Crowd, Node};
+use unicode_width::UnicodeWidthStr;
 
 use super::clean;
 use super::paint::{Paint, Style};
 use super::search::highlighted;
 use crate::known::DisplayNames;
+
+/// The widest that a column is padded. One long cell would otherwise wrap every row.
+const COLUMN: usize = 40;
 
 /// The people that the servidor found in a message.
 pub(super) struct Mentioned<'a> {
@@ -36,7 +40,16 @@ pub(super) fn lines(
     let mut lines: Vec<_> = shown.split('\n').map(str::to_owned).collect();
     // The first line of a list or of code belongs above the others, not beside the author's name.
     if lines.len() > 1
-        && matches!(nodes.first(), Some(Node::List { .. } | Node::Block { .. } | Node::Quote { .. }))
+        && matches!(
+            nodes.first(),
+            Some(
+                Node::List { .. }
+                    | Node::Block { .. }
+                    | Node::Quote { .. }
+                    | Node::Table { .. }
+                    | Node::Verbatim { .. }
+            )
+        )
     {
         lines.insert(0, String::new());
     }
@@ -68,8 +81,15 @@ impl Markdown<'_> {
         let and = |style| [styles, &[style]].concat();
         match node {
             Node::Text(text) => self.text(text, styles),
-            Node::Paragraph { children } | Node::Item { children } => self.nodes(children, styles),
-            Node::Strong { children } | Node::Heading { children } => self.nodes(children, &and(Style::Bold)),
+            Node::Paragraph { children }
+            | Node::Item { children }
+            | Node::Task { children, .. }
+            | Node::Cell { children } => self.nodes(children, styles),
+            Node::Verbatim { children } => self.nodes(children, &and(Style::Code)),
+            Node::Table { align, children } => self.table(children, align),
+            Node::Strong { children } | Node::Heading { children, .. } => {
+                self.nodes(children, &and(Style::Bold))
+            }
             Node::Emphasis { children } => self.nodes(children, &and(Style::Italic)),
             Node::Strike { children } => self.nodes(children, &and(Style::Strike)),
             Node::Code { text } | Node::Block { text, .. } => self.text(text, &and(Style::Code)),
@@ -111,6 +131,37 @@ impl Markdown<'_> {
         }
     }
 
+    fn table(&self, rows: &[Node], align: &[Align]) -> String {
+        let width =
+            |cell: &str| anstream::adapter::strip_str(cell).map(UnicodeWidthStr::width).sum::<usize>();
+        let cells = |(at, row): (usize, &Node)| -> Vec<String> {
+            let styles: &[Style] = if at == 0 && !align.is_empty() { &[Style::Bold] } else { &[] };
+            row.children()
+                .iter()
+                .filter(|it| matches!(it, Node::Cell { .. }))
+                .map(|it| self.node(it, styles))
+                .collect()
+        };
+        let mut rows: Vec<_> = rows.iter().enumerate().map(cells).collect();
+        for column in 0..rows.iter().map(Vec::len).max().unwrap_or(0) {
+            let widest =
+                rows.iter().filter_map(|row| row.get(column)).map(|cell| width(cell)).max().unwrap_or(0);
+            for cell in rows.iter_mut().filter_map(|row| row.get_mut(column)) {
+                let room = widest.min(COLUMN).saturating_sub(width(cell));
+                let before = match align.get(column) {
+                    Some(Align::End) => room,
+                    Some(Align::Center) => room / 2,
+                    _ => 0,
+                };
+                *cell = format!("{}{cell}{}", " ".repeat(before), " ".repeat(room - before));
+            }
+        }
+        rows.iter()
+            .map(|row| row.join(&self.paint.dim(" │ ")).trim_end().to_owned())
+            .collect::<Vec<_>>()
+            .join("\n")
+    }
+
     /// Each line is styled by itself, so that no style reaches what is put before the next one.
     fn text(&self, text: &str, styles: &[Style]) -> String {
         let lines = text.split('\n').map(|line| highlighted(self.paint, styles, line, self.highlights));
@@ -126,6 +177,8 @@ const fn is_block(node: &Node) -> bool {
             | Node::Heading { .. }
             | Node::List { .. }
             | Node::Block { .. }
+            | Node::Table { .. }
+            | Node::Verbatim { .. }
             | Node::Rule
     )
 }
@@ -192,6 +245,12 @@ mod tests {
         let text = "3. um\n   - dentro\n4. dois\n\n> alguém\n> disse\n\nfim\n\nmesmo";
         let expected = ["", "3. um", "   • dentro", "4. dois", "▎ alguém", "▎ disse", "fim", "", "mesmo"];
         assert_eq!(shown(text, false), expected);
+    }
+
+    #[test]
+    fn columns_line_up_and_tasks_and_pasted_code_keep_their_marks() {
+        let text = "a|b\n-|-:\n田中|10|c\n- [x] d\n\n# e\nf: 1";
+        assert_eq!(shown(text, false), ["", "a    │  b", "田中 │ 10 │ c", "• [x] d", "# e", "f: 1"]);
     }
 
     #[test]

@@ -28,7 +28,7 @@ use papo_service::Bucket;
 use papo_wire::json::Bounds;
 use papo_wire::names;
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{Instant, interval, sleep_until, timeout, timeout_at};
 
@@ -42,7 +42,7 @@ use super::lookups::{Found, Lookahead};
 use super::meter::Meter;
 use super::problems::Problem;
 use super::relay::Relay;
-use super::{Web, sessions};
+use super::{Web, sessions, tree};
 use crate::people::Person;
 
 /// How long a page may take to send `resume`.
@@ -236,7 +236,7 @@ async fn converse(socket: &mut WebSocket, mut web: Web, proof: Proof, meter: &Me
                     limits.admit_request(&mut requests).await;
                     meter.reset();
                     match take(&person, &mut relay, &text) {
-                        Some(mistake) => mistake.to_string().into(),
+                        Some(answer) => answer.into(),
                         None => continue,
                     }
                 }
@@ -311,8 +311,8 @@ impl Unsaid {
     }
 }
 
-/// Sends a page's request to the chat. Returns an error event if the request is invalid.
-fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<Value> {
+/// Sends a page's request to the chat. Returns the gateway's own answer to `preview`, or an error event.
+fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<String> {
     match json::ask(text) {
         Ok((id, ask)) => {
             if relay.asked(&id, &ask) {
@@ -321,10 +321,21 @@ fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<Value> {
             None
         }
         Err(mistake) => {
+            let keys =
+                Bounds { keys: Some(&["request_id", "service", "text", "mentions"]), ..Bounds::REQUEST };
+            // A request that exceeds the bounds still has an id.
+            let id = Bounds { keys: Some(&["request_id"]), ..Bounds::REQUEST };
             let request =
-                Bounds { keys: Some(&["request_id"]), ..Bounds::REQUEST }.parse(text.as_bytes()).ok();
-            let id = request.and_then(|mut request| request.get_mut("request_id").map(Value::take));
-            Some(json!({ "event": "error", "request_id": id, "text": mistake.to_string() }))
+                keys.parse(text.as_bytes()).or_else(|_| id.parse(text.as_bytes())).unwrap_or_default();
+            let answer = if request["service"] == "preview" {
+                tree::preview(&request)
+            } else {
+                Err(mistake.to_string())
+            };
+            let error = |text| {
+                json!({ "event": "error", "request_id": request["request_id"], "text": text }).to_string()
+            };
+            Some(answer.unwrap_or_else(error))
         }
     }
 }

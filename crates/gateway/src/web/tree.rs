@@ -1,35 +1,55 @@
 //! Adds to the texts in an event their trees, which pages show. A page never gets HTML.
 
+use papo_markup::MAX_MENTIONS;
+use papo_wire::limits::MESSAGE_BYTES;
 use serde::ser::{Serialize, SerializeMap, Serializer};
-use serde_json::Value;
+use serde_json::{Value, json};
+
+use super::highlight::Highlighter;
 
 /// Returns an event as JSON text, with `tree` beside every text.
 pub(super) fn with_trees(event: &Value) -> String {
-    serde_json::to_string(&WithTrees(event)).expect("its keys are texts")
+    serde_json::to_string(&WithTrees(event, &Highlighter::default())).expect("its keys are texts")
+}
+
+/// Answers a page's `preview` with the tree of its `text`, in which the accounts in `mentions` can be mentioned.
+pub(super) fn preview(request: &Value) -> Result<String, String> {
+    let text = request["text"].as_str().filter(|text| text.len() <= MESSAGE_BYTES);
+    let text = text.ok_or_else(|| format!("a preview needs a `text` of at most {MESSAGE_BYTES} bytes"))?;
+    // Each name is compared with the words after each `@`, and a page may ask far more often than it may write.
+    let most = (MAX_MENTIONS * 2 / text.matches(['@', '＠']).count().max(1)).min(MAX_MENTIONS);
+    let names = request["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    let mentions: Vec<_> = names.filter(|name| name.len() <= 64).take(most).collect();
+    Ok(with_trees(
+        &json!({ "event": "preview", "request_id": request["request_id"], "text": text, "mentions": mentions }),
+    ))
 }
 
 /// Writes each tree as soon as it is parsed. As a `Value`, the trees of one page of messages could take 100 MiB.
-struct WithTrees<'a>(&'a Value);
+struct WithTrees<'a>(&'a Value, &'a Highlighter);
 
 impl Serialize for WithTrees<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let object = self.0;
         let keys = match object {
             Value::Object(keys) => keys,
-            Value::Array(messages) => return serializer.collect_seq(messages.iter().map(WithTrees)),
+            Value::Array(messages) => {
+                return serializer.collect_seq(messages.iter().map(|it| WithTrees(it, self.1)));
+            }
             _ => return object.serialize(serializer),
         };
         let mut map = serializer.serialize_map(None)?;
         for (key, value) in keys {
             match key.as_str() {
-                "root" | "messages" | "changed" => map.serialize_entry(key, &WithTrees(value))?,
+                "root" | "messages" | "changed" => map.serialize_entry(key, &WithTrees(value, self.1))?,
                 _ => map.serialize_entry(key, value)?,
             }
         }
         // Events of messages have their text under `text`. Edits and fetched messages have it under `message`.
         if let Some(text) = object["text"].as_str().or_else(|| object["message"].as_str()) {
             let mentioned = object["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str);
-            let tree = papo_markup::parse(text, |name| papo_client::mentioned(name, mentioned.clone()));
+            let mut tree = papo_markup::parse(text, |name| papo_client::mentioned(name, mentioned.clone()));
+            self.1.colour(&mut tree);
             map.serialize_entry("tree", &tree)?;
         }
         map.end()
@@ -39,12 +59,24 @@ impl Serialize for WithTrees<'_> {
 #[cfg(test)]
 mod tests {
     use papo_fuzz::{Counting, peak_of};
-    use serde_json::json;
 
     use super::*;
 
     #[global_allocator]
     static ALLOCATOR: Counting = Counting;
+
+    #[test]
+    fn a_preview_has_mentions_and_colours_and_is_no_longer_than_a_message() {
+        let answer =
+            preview(&json!({ "text": "@ana\n```js\n1\n```", "mentions": ["Ana"] })).expect("it is valid");
+        assert!(
+            answer.contains(r#""user":"Ana""#) && answer.contains(r#""tokens":[[0,1,"constant"]]"#),
+            "{answer}"
+        );
+        for text in [json!(1), json!("a".repeat(MESSAGE_BYTES + 1))] {
+            assert!(preview(&json!({ "text": text })).is_err());
+        }
+    }
 
     #[test]
     fn the_trees_of_a_page_take_little_more_memory_than_their_text() {

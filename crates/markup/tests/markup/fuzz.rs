@@ -66,6 +66,17 @@ const PIECES: &[&str] = &[
     "](data:q)",
     "> > > - - ",
     "**_~~",
+    " |",
+    "q|q\n-|-\n",
+    "q\tq\n",
+    "- [ ] ",
+    " ~q~ ",
+    "q:\n  q: ",
+    "#!/",
+    "\n$ q",
+    "q  q\n",
+    "”",
+    "’",
 ];
 
 fn text() -> impl Strategy<Value = String> {
@@ -92,7 +103,9 @@ impl Content {
             self.add(node.children(), depth + 1);
             match node {
                 Node::Text(text) | Node::Code { text } => self.text.push_str(text),
-                Node::Block { text, language } => self.text.extend(language.iter().chain([text]).cloned()),
+                Node::Block { text, language, .. } => {
+                    self.text.extend(language.iter().chain([text]).cloned())
+                }
                 Node::Mention { user, text } => {
                     self.text.push_str(text);
                     if !self.mentioned.contains(user) {
@@ -131,6 +144,12 @@ proptest! {
     #[test]
     fn any_markdown_gives_a_safe_tree_with_all_its_letters(text in text()) {
         check(&text);
+    }
+
+    #[test]
+    fn the_lines_of_a_diff_keep_every_character(lines in prop::collection::vec("[-+ ][-+*_~#>|q1. \t]{0,12}", 0..8)) {
+        let text = format!("@@ -1 +1 @@\n q\n{}+q", lines.iter().flat_map(|line| [line, "\n"]).collect::<String>());
+        prop_assert_eq!(Content::of(&parse(&text, find)).text, text);
     }
 
     #[test]

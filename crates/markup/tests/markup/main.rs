@@ -2,6 +2,7 @@
 
 mod emoji;
 mod fuzz;
+mod layout;
 mod mentions;
 mod tree;
 mod write;

@@ -10,8 +10,8 @@ fn outline(nodes: &[Node]) -> String {
             Node::Text(text) => return text.clone(),
             Node::Break => return "\n".to_owned(),
             Node::Code { text } => return format!("code({text})"),
-            Node::Block { text, language: None } => return format!("block({text})"),
-            Node::Block { text, language: Some(language) } => return format!("block {language}({text})"),
+            Node::Block { text, language: None, .. } => return format!("block({text})"),
+            Node::Block { text, language: Some(language), .. } => return format!("block {language}({text})"),
             Node::Link { href, .. } => format!("<{href}>"),
             Node::List { start: Some(start), .. } => format!("list {start}"),
             Node::Paragraph { .. } => "p".to_owned(),
@@ -23,7 +23,7 @@ fn outline(nodes: &[Node]) -> String {
 }
 
 #[track_caller]
-fn check(cases: &[(&str, &str)]) {
+pub(crate) fn check(cases: &[(&str, &str)]) {
     let outlines = cases.iter().map(|(text, expected)| (text, outline(&parse(text, find)), expected));
     let wrong: Vec<_> = outlines.filter(|(_, found, expected)| found != **expected).collect();
     assert!(wrong.is_empty(), "text, found, expected: {wrong:#?}");
@@ -58,6 +58,11 @@ fn pasted_text_is_unchanged() {
         "42.",
         "```",
         "wow!",
+        "find -name '*test*' or LIKE '_a_'",
+        "* * * * * backup",
+        "### Part two ###",
+        "-\told\n+\tnew",
+        "~5 min, ~ana/notes~ or ~bia and ~/b, HEAD~1 a~ 好的~谢谢~",
     ];
     let expected = texts.map(|text| format!("p({text})"));
     check(&texts.into_iter().zip(expected.iter().map(String::as_str)).collect::<Vec<_>>());
@@ -71,6 +76,9 @@ fn markdown_is_understood() {
         ("a  \nb\r\nc\n\n---\n# d", "p(a\nb\nc)rule()heading(d)"),
         ("- a\n  - b\n- c\nthanks", "list(item(alist(item(b)))item(c))p(thanks)"),
         ("3. a\n4. b\n9. c", "list 3(item(a)item(b))list 9(item(c))"),
+        ("~not now~, (~10:00~) ~5 min", "p(strike(not now), (strike(10:00)) ~5 min)"),
+        ("- [x] a\n- [ ] *b*\n- [y] c", "list(item(task([x] )a)item(task([ ] )emphasis(b))item([y] c))"),
+        ("1. [X] a\n\n2. b", "list 1(item(p(task([X] )a))item(p(b)))"),
         ("> said\n> so\nanswer", "quote(p(said\nso))p(answer)"),
         (":+1: (:smile::100:), :no_such: `:x:`", "p(👍 (😄💯), :no_such: code(:x:))"),
     ]);
@@ -83,6 +91,7 @@ fn code_is_unchanged() {
         ("```one line```", "p(code(one line))"),
         ("```rust\n  a <b>\n\n+ c\n---\n```\nd", "block rust(  a <b>\n\n+ c\n---)p(d)"),
         ("```let a = 1;\nlet b;```\n*after*", "block(let a = 1;\nlet b;)p(emphasis(after))"),
+        ("```SQL\na\n```\n```SELECT\na\n```", "block SQL(a)block(SELECT\na)"),
         ("```never closed", "block(never closed)"),
         ("````\n```\na```\n````", "block(```\na```)"),
         ("    if a:\n        b\nc", "block(    if a:\n        b)p(c)"),
@@ -97,6 +106,15 @@ fn links_show_where_they_lead() {
             "https://a.org/_b_/:x:/*c*/?d&amp;e.",
             "p(<https://a.org/_b_/:x:/*c*/?d&amp;e>(https://a.org/_b_/:x:/*c*/?d&amp;e).)",
         ),
+        (
+            "“http://a.org/b.” ‘www.a.org/c’, ",
+            "p(“<http://a.org/b>(http://a.org/b).” ‘<https://www.a.org/c>(www.a.org/c)’,)",
+        ),
+        (
+            "http://a.org/b，http://c.org…",
+            "p(<http://a.org/b>(http://a.org/b)，<http://c.org>(http://c.org)…)",
+        ),
+        ("«http://a.org/l’été–1»", "p(«<http://a.org/l’été–1>(http://a.org/l’été–1)»)"),
         ("(www.a.org) a.org", "p((<https://www.a.org>(www.a.org)) a.org)"),
         ("_http://a.org/b_", "p(emphasis(<http://a.org/b>(http://a.org/b)))"),
         ("**https://a.org/**", "p(strong(<https://a.org/>(https://a.org/)))"),

@@ -5,6 +5,8 @@ fn plain_text_becomes_code_only_where_it_would_change() {
     for (text, expected) in [
         ("rm *.log _private 2 * 3", "rm *.log _private 2 * 3"),
         ("a *b* snake_case", "a `*b*` snake_case"),
+        ("$ ls *b*\nabc", "$ ls *b*\nabc"),
+        ("a ~b~", "a `~b~`"),
         ("run `ls` now", "run `` `ls` `` now"),
         ("[a](https://a.org)", "`[a](https://a.org)`"),
         ("# one\n> two\n#three", "#\u{a0}one\n>\u{a0}two\n#three"),

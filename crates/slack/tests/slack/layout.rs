@@ -124,3 +124,16 @@ fn a_storm_keeps_its_first_alerts_and_its_colour() {
     assert!(links(&message.text).len() > 200);
     assert_eq!(message.color.as_deref(), Some("#d00000"));
 }
+
+#[test]
+fn tables_arrive_as_tables() {
+    let cell = |text| json!({ "type": "raw_text", "text": text });
+    let block = json!({ "type": "table", "rows": [[cell("a"), cell("b")], [cell("c|d"), cell("e")]] });
+    for payload in
+        [json!({ "blocks": [block] }), json!({ "text": "|**a**|b|\n|-|-|\n|`c|d`|<https://a.org|e>|" })]
+    {
+        let text = read(&payload).text;
+        assert!(matches!(crate::nodes(&text)[0], papo_markup::Node::Table { .. }), "{text}");
+        assert_eq!(shown(&text), "a|bc|d|e");
+    }
+}

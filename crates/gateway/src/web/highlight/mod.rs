@@ -1,0 +1,133 @@
+//! Colours the code whose language is named.
+//!
+//! All pages share one thread, and a lexer cannot be interrupted. So the lexers are those of `hl-lite`, which read their input once,
+//! without regular expressions and with nothing to load. The size of a block then limits its time, to about a millisecond.
+
+mod languages;
+
+use std::cell::Cell;
+use std::panic::catch_unwind;
+use std::time::{Duration, Instant};
+
+use papo_markup::{Node, Token};
+use papo_wire::limits::MESSAGE_BYTES;
+
+/// What is left for the colours of one event. Once the time or the tokens are used up, further blocks stay plain.
+pub(super) struct Highlighter {
+    time: Cell<Duration>,
+    tokens: Cell<usize>,
+}
+
+impl Default for Highlighter {
+    fn default() -> Self {
+        Self { time: Duration::from_millis(25).into(), tokens: 20_000.into() }
+    }
+}
+
+impl Highlighter {
+    /// Adds the tokens to the blocks of a tree.
+    pub(super) fn colour(&self, nodes: &mut [Node]) {
+        for node in nodes {
+            match node {
+                Node::Block { text, language: Some(language), tokens } if self.admits(text) => {
+                    let (start, language, text) = (Instant::now(), language.as_str(), text.as_str());
+                    // A lexer's bug must not make a channel unreadable.
+                    *tokens = catch_unwind(|| tokens_of(language, text)).unwrap_or_default();
+                    self.time.update(|left| left.saturating_sub(start.elapsed()));
+                    self.tokens.update(|left| left.saturating_sub(tokens.len()));
+                }
+                Node::Quote { children } | Node::List { children, .. } | Node::Item { children } => {
+                    self.colour(children)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn admits(&self, code: &str) -> bool {
+        code.len() <= MESSAGE_BYTES && !self.time.get().is_zero() && self.tokens.get() > 0
+    }
+}
+
+fn tokens_of(language: &str, code: &str) -> Vec<Token> {
+    let mut end = 0;
+    let token = |(text, kind): languages::Part<'_>| {
+        let start = end;
+        end += text.encode_utf16().count();
+        Some((start, end, kind?))
+    };
+    languages::split(&language.to_ascii_lowercase(), code).into_iter().filter_map(token).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+    use serde_json::json;
+
+    use super::*;
+
+    /// A language, code, and one of its tokens.
+    const SAMPLES: [(&str, &str, &str, &str); 21] = [
+        ("yml", "a: 😀 # why", "# why", "comment"),
+        ("JSON", r#"{"a": 1}"#, "1", "constant"),
+        ("toml", "a = 'b'", "'b'", "string"),
+        ("tsx", "type A = 1", "type", "keyword"),
+        ("js", "run()", "run", "name"),
+        ("py", "def a(): pass", "def", "keyword"),
+        ("rust", "let a: Vec", "Vec", "type"),
+        ("go", "\tdefer a()", "defer", "keyword"),
+        ("java", "final int a", "final", "keyword"),
+        ("kotlin", "fun a()", "fun", "keyword"),
+        ("c++", "#include <a>", "#include", "keyword"),
+        ("c#", "using A;", "using", "keyword"),
+        ("ruby", "a # it's\nend", "end", "keyword"),
+        ("bash", "if a; then", "then", "keyword"),
+        ("console", "it's\n$ echo 'a'", "'a'", "string"),
+        ("sql", "-- it's\nSELECT 1", "SELECT", "keyword"),
+        ("diff", "--- a\n-b", "-b", "deleted"),
+        ("dockerfile", "FROM a", "FROM", "keyword"),
+        ("html", "<a b='c'>", "'c'", "string"),
+        ("css", "a { top: 1px }", "1px", "constant"),
+        ("hcl", "a = 1 # why", "# why", "comment"),
+    ];
+
+    #[test]
+    fn each_language_has_its_tokens() {
+        for (language, code, text, kind) in SAMPLES {
+            let units: Vec<_> = code.encode_utf16().collect();
+            let tokens = tokens_of(language, code);
+            let is_expected =
+                |it: &Token| String::from_utf16_lossy(&units[it.0..it.1]) == text && it.2 == kind;
+            assert!(tokens.iter().any(is_expected), "{language}: {tokens:?}");
+        }
+        assert_eq!(tokens_of("text", "let a = 1"), []);
+    }
+
+    #[test]
+    fn blocks_stay_plain_without_a_language_and_beyond_the_limits() {
+        let text = format!(
+            "```\n1\n```\n```js\n{}\n```\n{}",
+            "1 ".repeat(MESSAGE_BYTES),
+            "> ```js\n> 1\n> ```\n".repeat(3)
+        );
+        for (time, tokens, coloured) in
+            [(Duration::MAX, 9, 3), (Duration::MAX, 2, 2), (Duration::from_nanos(1), 9, 1)]
+        {
+            let mut tree = papo_markup::parse(&text, |_| None);
+            Highlighter { time: time.into(), tokens: tokens.into() }.colour(&mut tree);
+            assert_eq!(json!(tree).to_string().matches("tokens").count(), coloured);
+        }
+    }
+
+    proptest! {
+        #![proptest_config(papo_fuzz::cases(500))]
+
+        #[test]
+        fn the_parts_of_any_code_are_that_code(code in "([!-/:-@\\[-`{-~]|[ \t\r\nar1é😀]|--|<<|if|\n\\$ ){0,30}") {
+            for (language, ..) in SAMPLES {
+                let parts = languages::split(language, &code);
+                prop_assert_eq!(&parts.iter().map(|part| part.0).collect::<String>(), &code);
+            }
+        }
+    }
+}
