@@ -4,6 +4,7 @@ import { go } from '../route.js';
 import { t } from '../settings.js';
 import { leavingText } from './closed.js';
 import { confirm, openDialog } from './dialog.js';
+import { drawLinked } from './formatted.js';
 import { field, form } from './forms.js';
 import { hooksSection } from './hooks.js';
 import { checkbox, personInput } from './inputs.js';
@@ -30,7 +31,7 @@ export function openAbout(client, channel, focused) {
   const change = (/** @type {string} */ service, /** @type {object} */ keys) => client.change(service, name, keys);
 
   /** Each part is drawn again only when what it shows changes, so that the others keep the focus and what is typed. */
-  const [intro, forms, members, landing, hooks, buttons] = ['intro', 'forms', 'people', 'default', 'hooks', 'manage']
+  const [intro, linked, forms, members, landing, hooks, buttons] = ['intro', 'subject', 'forms', 'people', 'default', 'hooks', 'manage']
     .map((part) => h('div', { 'data-part': part }));
   /** @type {Map<HTMLElement, string>} */
   const drawn = new Map();
@@ -54,7 +55,7 @@ export function openAbout(client, channel, focused) {
   function draw() {
     const { about, isPrivate, joined, group } = channel;
     if (!about) return content.replaceChildren(h('p', { class: 'hint' }, channel.feed.failure ? t.timeline.gone : t.loading));
-    if (!intro.isConnected) content.replaceChildren(intro, forms, members, landing, retentionSection(client, channel), hooks, buttons);
+    if (!intro.isConnected) content.replaceChildren(intro, linked, forms, members, landing, retentionSection(client, channel), hooks, buttons);
     const { owner, subject, isDefault } = about;
     const posters = about.posters?.map((user) => people.inSentence(user));
     drawPart(intro, [titleOf(channel), isPrivate, posters, owner && people.label(owner)], () => {
@@ -63,8 +64,13 @@ export function openAbout(client, channel, focused) {
       return [isPrivate && h('p', { class: 'hint private' }, icon('lock'), text),
         posters && h('p', { class: 'hint private' }, icon('megaphone'), t.team.announcements.who(posters))];
     });
-    drawPart(forms, [may('subject') || subject, may('invite')], () => [
-      may('subject') ? subjectForm(subject ?? '', change) : subject && h('p', { dir: 'auto' }, subject),
+    drawPart(linked, [subject, may('subject')], () => {
+      const text = h('p', { dir: 'auto' }, drawLinked(subject ?? ''));
+      // A link in the form's field cannot be followed.
+      return [subject && (!may('subject') || text.querySelector('a')) && text];
+    });
+    drawPart(forms, [may('subject'), may('invite')], () => [
+      may('subject') && subjectForm(subject ?? '', change),
       may('invite') && invitationForm(client, channel, change),
     ]);
     const byName = new Intl.Collator(t.locale).compare;

@@ -2,16 +2,28 @@ import { button, h } from '../dom.js';
 import { t } from '../settings.js';
 import { field } from './forms.js';
 
-/** Copies the text of an input. @param {HTMLInputElement} input @returns {Promise<boolean>} whether that has worked */
-async function copy(input) {
-  input.select();
+/** @param {string} text @returns {Promise<boolean>} whether it was copied */
+export async function copyText(text) {
   try {
-    await navigator.clipboard.writeText(input.value);
+    await navigator.clipboard.writeText(text);
     return true;
   } catch {
     // Browsers have a clipboard only over TLS, and may refuse it.
-    return document.execCommand('copy');
+    const fill = (/** @type {ClipboardEvent} */ event) => {
+      event.clipboardData?.setData('text/plain', text);
+      event.preventDefault();
+    };
+    addEventListener('copy', fill, true);
+    const isDone = document.execCommand('copy');
+    removeEventListener('copy', fill, true);
+    return isDone;
   }
+}
+
+/** Copies the text of an input. @param {HTMLInputElement} input @returns {Promise<boolean>} whether that has worked */
+function copy(input) {
+  input.select();
+  return copyText(input.value);
 }
 
 /**

@@ -1,9 +1,12 @@
 /** Draws the tree that the gateway makes of a message's Markdown. */
-import { h } from '../dom.js';
+import { h, icon } from '../dom.js';
 import { splitAtChannels } from '../logic/channels.js';
-import { isTable } from '../logic/tree.js';
+import { isTable, splitAtAddresses } from '../logic/tree.js';
 import { routeTo } from '../route.js';
+import { t } from '../settings.js';
+import { drawCode, drawTokens } from './code-block.js';
 import { drawEmoji } from './picture.js';
+import { copyWithMarks } from './source.js';
 
 /** @typedef {import('../logic/entry.js').TextNode} TextNode */
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -12,6 +15,14 @@ import { drawEmoji } from './picture.js';
 const TAGS = new Map([['item', 'li'], ['strong', 'strong'], ['emphasis', 'em'], ['strike', 's']]);
 /** The blocks of Unicode whose scripts are written from right to left. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{1e900}-\u{1e95f}]/u;
+
+/** A cell with more characters may take several lines. Shorter ones make a table scroll instead. */
+const SHORT_CELL = 28;
+
+addEventListener('copy', copyWithMarks);
+
+/** A text without Markdown, with its addresses as links. @param {string} text @returns {(Node | string)[]} */
+export const drawLinked = (text) => splitAtAddresses(text).map((part) => (typeof part === 'string' ? part : drawLink(part.href, [part.text])));
 
 /** @param {TextNode[]} nodes @param {Client} client @param {boolean} [isInLink] @returns {(Node | string)[]} */
 export const drawTree = (nodes, client, isInLink = false) =>
@@ -41,31 +52,74 @@ function directed(block) {
   return block;
 }
 
+/** @param {string | undefined} href @param {(Node | string)[]} content */
+function drawLink(href, content) {
+  const target = href?.startsWith(`${location.origin}${location.pathname}#/`) ? null : '_blank';
+  // The text of a link may differ from where it leads.
+  return h('a', { href, title: href, target, dir: 'auto', rel: 'noopener noreferrer nofollow' }, content);
+}
+
+/** @param {TextNode} node @returns {TextNode[]} */
+const childrenOf = (node) => (typeof node === 'string' ? [] : node.children ?? []);
+
+/** @param {TextNode[]} rows @param {string[]} align is empty if there is no head @param {Client} client */
+function drawTable(rows, align, client) {
+  const drawRow = (/** @type {TextNode} */ row, /** @type {boolean} */ isHead) =>
+    h('tr', null, childrenOf(row).filter((cell) => typeof cell !== 'string').map(childrenOf).map((words, column) => {
+      const cell = h(isHead && words.length ? 'th' : 'td', { 'data-align': align[column] }, drawTree(words, client));
+      cell.classList.toggle('wraps', (cell.textContent ?? '').length > SHORT_CELL);
+      return cell;
+    }));
+  const hasHead = align.length > 0;
+  return directed(h('div', { class: 'cells', tabIndex: 0 }, h('table', null,
+    hasHead && h('thead', null, drawRow(rows[0], true)), h('tbody', null, rows.slice(Number(hasHead)).map((row) => drawRow(row, false))))));
+}
+
+/** Names and channels stay as they were typed, so that columns line up and a copy is exact. @param {TextNode[]} nodes @param {Client} client */
+const drawVerbatim = (nodes, client) => drawCode(client, nodes.map((node) => {
+  if (typeof node === 'string') return node;
+  return node.href ? drawLink(node.href, childrenOf(node).map(String)) : h(node.user === client.user ? 'mark' : 'span', { class: 'mention' }, node.text);
+}));
+
+/** Each item gets the mark that a copy has in place of its bullet. @param {number | null | undefined} start @param {(Node | string)[]} items */
+function drawList(start, items) {
+  const list = start == null ? h('ul', null, items) : h('ol', { start }, items);
+  [...list.children].forEach((item, at) => {
+    const mark = start == null ? '- ' : `${start + at}. `;
+    const task = item.querySelector(':scope > .task, :scope > p > .task');
+    for (const { dataset } of item.querySelectorAll('li')) dataset.mark = ' '.repeat(mark.length) + dataset.mark;
+    item.setAttribute('data-mark', task ? `${mark}[${task.matches('.done') ? 'x' : ' '}] ` : mark);
+    item.classList.toggle('has-task', !!task);
+  });
+  return directed(list);
+}
+
 /** @param {Exclude<TextNode, string>} node @param {Client} client @param {boolean} isInLink @returns {Node | string} */
-function drawNode({ type, children = [], text, href, user, start }, client, isInLink) {
+function drawNode({ type, children = [], text, href, user, start, level, done, align = [], language, tokens }, client, isInLink) {
+  if (type === 'table') return drawTable(children, align, client);
+  if (type === 'verbatim') return drawVerbatim(children.flatMap(childrenOf), client);
   const content = drawTree(children, client, isInLink || type === 'link');
   switch (type) {
     // A message is no section of the page, so its headings stay out of the page's outline.
     case 'heading':
     case 'paragraph': {
-      const paragraph = h('p', { dir: 'auto', class: type === 'heading' ? type : null }, content);
+      const paragraph = h('p', { dir: 'auto', class: type === 'heading' ? type : null, 'data-mark': level && `${'#'.repeat(level)} ` }, content);
       if (isTable(paragraph.textContent ?? '')) return h('div', { class: 'tabular', tabIndex: 0, dir: 'ltr' }, content);
       if (RIGHT_TO_LEFT.test(paragraph.textContent ?? '')) paragraph.classList.add('bidi');
       return paragraph;
     }
     case 'quote':
-      return directed(h('blockquote', null, content));
+      return directed(h('blockquote', { 'data-mark': '> ' }, content));
     case 'list':
-      return directed(start == null ? h('ul', null, content) : h('ol', { start }, content));
-    case 'link': {
-      const target = href?.startsWith(`${location.origin}${location.pathname}#/`) ? null : '_blank';
-      // The text of a link may differ from where it leads.
-      return h('a', { href, title: href, target, dir: 'auto', rel: 'noopener noreferrer nofollow' }, content);
-    }
+      return drawList(start, content);
+    case 'task':
+      return h('span', { class: done ? 'task done' : 'task', role: 'img', 'aria-label': done ? t.content.done : t.content.notDone }, done && icon('check'));
+    case 'link':
+      return drawLink(href, content);
     case 'code':
       return h('code', { dir: 'ltr' }, text);
     case 'block':
-      return h('pre', { tabIndex: 0, dir: 'ltr' }, h('code', null, text?.replace(/\n$/, '')));
+      return drawCode(client, drawTokens(text ?? '', tokens), language);
     // A mention without a user calls everybody.
     case 'mention':
       return h(!user || user === client.user ? 'mark' : 'span', { class: 'mention', dir: 'auto', title: user ? `@${user}` : null },

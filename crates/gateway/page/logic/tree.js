@@ -7,7 +7,9 @@
 const SIGN = /(?<![\p{L}\p{N}_./@])@(?=\S)/gu;
 /** The line below a table's heading: in Markdown, from a database's shell, or of box drawing characters. */
 const RULE = /^(?=.*[-=─━═]{3})(?=.*[|+┼╋╪╬╇])[-=+|:\s\u2500-\u257f]+$/;
-const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention'];
+const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention', 'task', 'cell'];
+/** A web address without a user before its host. It ends before quotation marks, direction marks and unpaired parentheses. */
+const ADDRESS = /(?<![\w@./])(?:https?:\/\/|www\.)(?![^\s/]*[@\\])[\p{L}\p{N}](?:[^\s\p{C}()<>"`“”„‘«»…—。，、（）「」]|\([^\s\p{C}()]*\))*/giu;
 
 /**
  * Marks the mentions that use a display name, or its first word. The gateway knows only the names of accounts.
@@ -15,7 +17,7 @@ const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention'];
  */
 export const withDisplayNames = (nodes, called) => nodes.flatMap((node) => {
   if (typeof node === 'string') return splitAtNames(node, called);
-  return node.children && node.type !== 'link' ? { ...node, children: withDisplayNames(node.children, called) } : node;
+  return node.children && !['link', 'verbatim'].includes(node.type) ? { ...node, children: withDisplayNames(node.children, called) } : node;
 });
 
 /** @param {string} text @param {Person[]} called @returns {TextNode[]} */
@@ -31,6 +33,18 @@ function splitAtNames(text, called) {
     if (index < done || !longest || longest.length === next?.length) continue;
     parts.push(text.slice(done, index), { type: 'mention', user: longest.user });
     done = index + 1 + longest.length;
+  }
+  return [...parts, text.slice(done)].filter(Boolean);
+}
+
+/** Finds the addresses in a text that has no tree, such as a subject. @param {string} text @returns {(string | {href: string, text: string})[]} */
+export function splitAtAddresses(text) {
+  const parts = [];
+  let done = 0;
+  for (const { 0: found, index } of text.matchAll(ADDRESS)) {
+    const address = found.replace(/[.,;:!?'’*|\]]+$/, '');
+    parts.push(text.slice(done, index), { href: address.replace(/^(?=www)/i, 'https://'), text: address });
+    done = index + address.length;
   }
   return [...parts, text.slice(done)].filter(Boolean);
 }
