@@ -32,7 +32,7 @@ pub(crate) fn emphasis(mark: &str, line: &str) -> String {
 
 fn is_words(text: &str) -> bool {
     text.starts_with(char::is_alphabetic)
-        && !text.ends_with(' ')
+        && !text.ends_with([' ', '\''])
         && text.chars().all(|c| c.is_alphanumeric() || " ,:-'\"!?".contains(c))
 }
 
