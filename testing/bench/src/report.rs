@@ -170,10 +170,14 @@ impl Report {
             write!(f, "\n{starts}")?;
         }
         if !self.search.is_empty() {
-            writeln!(f, "\nfirst page of a search (target: 100 ms)  p50 ms  slowest  hits  requests")?;
+            writeln!(
+                f,
+                "\nfirst page of a search (target: 100 ms)  p50 ms  slowest  hits  requests  ÷ quoted"
+            )?;
         }
-        for Search { kind, p50_ms, slowest_ms, hits, requests } in &self.search {
-            writeln!(f, "{kind:<39}  {p50_ms:>6.1}  {slowest_ms:>7.1}  {hits:>4.0}  {requests:>8}")?;
+        for Search { kind, p50_ms, slowest_ms, to_quoted, hits, requests } in &self.search {
+            let ratio = to_quoted.map(|ratio| format!("{ratio:>10.2}")).unwrap_or_default();
+            writeln!(f, "{kind:<39}  {p50_ms:>6.1}  {slowest_ms:>7.1}  {hits:>4.0}  {requests:>8}{ratio}")?;
         }
         if let Some(activity) = &self.activity {
             write!(f, "\n{activity}")?;

@@ -17,7 +17,7 @@ use crate::words::{character, word};
 
 /// The hits on a full page.
 const PAGE: usize = 20;
-/// The queries of each kind. All are different, so that none profits from the one before.
+/// The queries of each kind. They differ where they can, so that none profits from the one before.
 const QUERIES: usize = 9;
 
 /// The results for one kind of query.
@@ -27,6 +27,8 @@ pub(crate) struct Search {
     /// The median time until the page was full or the history at its end, in milliseconds.
     pub(crate) p50_ms: f64,
     pub(crate) slowest_ms: f64,
+    /// The median relative to that of the same queries with each word in quotes, if they have such words.
+    pub(crate) to_quoted: Option<f64>,
     /// The hits of a query, on average.
     pub(crate) hits: f64,
     /// The most requests for one page. There is more than one if the servidor's deadline cut an answer short.
@@ -36,7 +38,7 @@ pub(crate) struct Search {
 pub(crate) fn measure(chat: &OldChat, bench: &Bench) -> Result<Vec<Search>, Failure> {
     let quiet: Vec<usize> = (0..bench.settings.team()).rev().filter(|rank| !is_private(*rank)).collect();
     let halfway = &timestamp::format(chat.history.begin.shifted(SPAN / 2))[.."2020-12-31".len()];
-    let kinds: [(&str, &dyn Fn(usize) -> String); 14] = [
+    let kinds: [(&str, &dyn Fn(usize) -> String); 30] = [
         ("a common word", &word),
         ("a rare word", &|n| word(100_000 + n)),
         ("a word that nobody wrote", &|n| format!("inexistente{n}")),
@@ -53,6 +55,22 @@ pub(crate) fn measure(chat: &OldChat, bench: &Bench) -> Result<Vec<Search>, Fail
         ("a word before: five years ago", &|n| format!("{} before:{halfway}", word(n))),
         ("a rare word after: five years ago", &|n| format!("{} after:{halfway}", word(150_000 + n))),
         ("only from: and in:", &|n| format!("from:{} in:{}", person(quiet[n]), channel(n))),
+        ("another form of a rare word", &|n| format!("{}s", word(110_000 + n))),
+        ("a word of many forms that nobody wrote", &|n| format!("{}rado", word(16 + n))),
+        ("a camelCase name that nobody wrote", &|n| format!("{}Pointer", word(n))),
+        ("four common words", &|n| [n + 16, n + 32, n + 48, n + 64].map(word).join(" ")),
+        ("a rare word OR another", &|n| format!("{} OR {}", word(120_000 + n), word(130_000 + n))),
+        ("a word without a common one", &|n| format!("{} -{}", word(500 + n), word(n))),
+        ("a word -in: a busy channel", &|n| format!("{} -in:{}", word(600 + n), channel(n))),
+        ("a word on: a day five years ago", &|n| format!("{} on:{halfway}", word(n))),
+        ("a rare word has:link", &|n| format!("{} has:link", word(60_000 + n))),
+        ("a rare word has:reaction", &|n| format!("{} has:reaction", word(70_000 + n))),
+        ("only has:reaction", &|_| "has:reaction".to_owned()),
+        ("only a reaction that nobody gave", &|_| "has::eyes:".to_owned()),
+        ("only has:image, without hits", &|_| "has:image".to_owned()),
+        ("only is:pinned, without hits", &|_| "is:pinned".to_owned()),
+        ("only mentions:me", &|_| "mentions:me".to_owned()),
+        ("only to: a quiet person", &|n| format!("to:{}", person(quiet[n]))),
     ];
     let mut client = PlainClient::new(chat.system.port("broker-1"));
     let mut page = |query: &str| first_page(&mut client, bench, &chat.team.session, query);
@@ -62,17 +80,38 @@ pub(crate) fn measure(chat: &OldChat, bench: &Bench) -> Result<Vec<Search>, Fail
     }
     let mut searches = Vec::new();
     for (kind, query) in kinds {
-        let mut pages = (0..QUERIES).map(|n| page(&query(n))).collect::<Result<Vec<_>, _>>()?;
-        pages.sort_by(|one, other| one.ms.total_cmp(&other.ms));
+        let (mut pages, mut exact) = (Vec::new(), Vec::new());
+        for n in 0..QUERIES {
+            let (typed, quoted) = (query(n), quoted(&query(n)));
+            let mut turns = vec![(&mut pages, &typed)];
+            if quoted != typed {
+                // The second of the two finds warm caches, so they take turns.
+                turns.insert(1 - n % 2, (&mut exact, &quoted));
+            }
+            for (pages, query) in turns {
+                pages.push(page(query)?);
+            }
+        }
+        for pages in [&mut pages, &mut exact] {
+            pages.sort_by(|one, other| one.ms.total_cmp(&other.ms));
+        }
         searches.push(Search {
             kind,
             p50_ms: pages[QUERIES / 2].ms,
+            to_quoted: exact.get(QUERIES / 2).map(|exact| pages[QUERIES / 2].ms / exact.ms),
             slowest_ms: pages[QUERIES - 1].ms,
             hits: pages.iter().map(|page| page.hits).sum::<usize>() as f64 / QUERIES as f64,
             requests: pages.iter().map(|page| page.requests).max().unwrap_or(0),
         });
     }
     Ok(searches)
+}
+
+/// The query with its plain words in quotes, so that they match exactly.
+fn quoted(query: &str) -> String {
+    let is_plain = |it: &str| it != "OR" && it.chars().all(char::is_alphanumeric) && !query.contains('"');
+    let terms = query.split(' ').map(|it| if is_plain(it) { format!("\"{it}\"") } else { it.to_owned() });
+    terms.collect::<Vec<_>>().join(" ")
 }
 
 struct Page {

@@ -148,8 +148,8 @@ pub(super) const COMMANDS: &[Command] = &[
         service: Some("search"),
         usage: Both("PALAVRAS|mais", "WORDS|more"),
         help: Both(
-            "busca mensagens; aceita \"frase\", pala*, de:ana, em:#geral, antes:31/12/2026, depois:ontem",
-            "finds messages; takes \"a phrase\", pre*, from:ana, in:#geral, before:2026-12-31, after:yesterday",
+            "busca mensagens; aceita \"frase\", -palavra, OU, de:ana, em:#geral, antes:ontem, tem:link",
+            "finds messages; takes \"a phrase\", -word, OR, from:ana, in:#geral, before:2026-12-31, has:link",
         ),
         fields: &[(Both("Buscar", "Search for"), Takes::Text)],
         run: |_, words, _| {

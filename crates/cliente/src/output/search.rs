@@ -11,22 +11,8 @@ use crate::language::say;
 
 impl Writer<'_> {
     pub(super) fn hits(&self, page: &SearchPage, is_older: bool) -> String {
-        let is_date = |filter: &&String| {
-            ["before", "after", "antes", "depois"].iter().any(|key| filter.to_lowercase().starts_with(key))
-        };
-        if let Some(filter) = page.unknown.iter().find(is_date) {
-            let filter = clean::line(filter);
-            return self.remark(&say!(
-                "não há data em {filter} (escreva-a como 31/12/2026)",
-                "there is no date in {filter} (write it like 2026-12-31)"
-            ));
-        }
-        if !page.unknown.is_empty() {
-            let filters = clean::line(&page.unknown.join(" "));
-            return self.remark(&say!(
-                "não há pessoa nem conversa para {filters} (veja: /pessoas, /canais)",
-                "there is no person or conversation for {filters} (see: /people, /channels)"
-            ));
+        if !page.unknown.is_empty() && !is_older {
+            return self.remark(&not_understood(page));
         }
         let hits = page.messages.iter().filter_map(|hit| {
             let of = conversation(hit.channel.as_ref(), hit.with.as_ref())?;
@@ -70,6 +56,32 @@ impl Writer<'_> {
         } else {
             clean::line(&self.bracketed(name))
         }
+    }
+}
+
+fn not_understood(page: &SearchPage) -> String {
+    // Servidores of 0.2.0 send no `bad_dates`.
+    let is_date = |filter: &&String| {
+        ["before", "after", "antes", "depois"].iter().any(|key| filter.to_lowercase().starts_with(key))
+    };
+    if let Some(filter) = page.unsupported.first() {
+        let filter = clean::line(filter);
+        say!(
+            "o Papo não tem o filtro {filter} (veja: /ajuda buscar; entre aspas, ele é buscado como texto)",
+            "Papo has no filter {filter} (see: /help search; in quotes, it is searched as text)"
+        )
+    } else if let Some(filter) = page.bad_dates.first().or_else(|| page.unknown.iter().find(is_date)) {
+        let filter = clean::line(filter);
+        say!(
+            "não há data em {filter} (escreva-a como 31/12/2026)",
+            "there is no date in {filter} (write it like 2026-12-31)"
+        )
+    } else {
+        let filters = clean::line(&page.unknown.join(" "));
+        say!(
+            "não há pessoa nem conversa para {filters} (veja: /pessoas, /canais)",
+            "there is no person or conversation for {filters} (see: /people, /channels)"
+        )
     }
 }
 

@@ -23,6 +23,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use papo_core::chat::search::{Candidates, Criteria, SearchIndex};
+use papo_core::chat::views::Rows;
 use papo_core::log::Index;
 
 pub(crate) use self::catalog::Catalog;
@@ -101,9 +102,9 @@ pub(crate) struct OneSearch<'a> {
 }
 
 impl SearchIndex for OneSearch<'_> {
-    fn candidates(&self, last: Index, criteria: &Criteria) -> Option<Candidates> {
+    fn candidates(&self, rows: &dyn Rows, last: Index, criteria: &Criteria) -> Option<Candidates> {
         let (header, file) = self.catalog.open(last)?;
-        match candidates::find(&header, file, criteria) {
+        match candidates::find(&header, file, rows, criteria) {
             Ok(mut messages) => {
                 messages.retain(|message| *message <= last);
                 Some(Candidates { first: header.first, as_of: header.as_of, messages })

@@ -20,7 +20,7 @@ use super::terms::{self, PLACE_MASK, Place, Posting, TERM_BYTES, Term};
 use crate::disk_error::DiskError;
 
 /// The version of this format and of the [`terms`]. There are no migrations: segments of another version are deleted.
-const FORMAT: u32 = 1;
+const FORMAT: u32 = 2;
 
 const BLOCK_BYTES: usize = 4096;
 const DIRECTORY_ROW: usize = TERM_BYTES + 8;
@@ -154,10 +154,11 @@ impl Segment {
         Ok(Self { directory: read(&file, header.directory)?, blocks_end: header.directory.start, file })
     }
 
-    /// Passes on the places of the terms in the range that are `wanted`, ascending for each term.
+    /// Passes on the places of the terms in the ranges that are `wanted`, ascending for each term. The ranges are ascending
+    /// and do not overlap. No block is read twice.
     pub(super) fn scan(
         &self,
-        range: &RangeInclusive<Term>,
+        ranges: &[RangeInclusive<Term>],
         wanted: impl Fn(Term) -> bool,
         mut each: impl FnMut(Place),
     ) -> Result<(), DiskError> {
@@ -167,11 +168,16 @@ impl Segment {
         let number = |row: &[u8; DIRECTORY_ROW], at: usize| {
             u32::from_le_bytes([row[at], row[at + 1], row[at + 2], row[at + 3]])
         };
-        for at in until(range.start()).saturating_sub(1)..until(range.end()) {
+        let mut blocks: Vec<_> = ranges
+            .iter()
+            .flat_map(|range| until(range.start()).saturating_sub(1)..until(range.end()))
+            .collect();
+        blocks.dedup();
+        for at in blocks {
             let start = rows[..at].last().map_or(0, |row| number(row, TERM_BYTES));
             let end = number(&rows[at], TERM_BYTES).min(self.blocks_end);
             let block = read(&self.file, Extent { start, end, crc: number(&rows[at], TERM_BYTES + 4) })?;
-            scan_block(&block, range, &wanted, &mut each)
+            scan_block(&block, ranges, &wanted, &mut each)
                 .ok_or_else(|| DiskError::damaged("a block cannot be decoded"))?;
         }
         Ok(())
@@ -180,15 +186,14 @@ impl Segment {
 
 fn scan_block(
     mut block: &[u8],
-    range: &RangeInclusive<Term>,
+    mut ranges: &[RangeInclusive<Term>],
     wanted: &impl Fn(Term) -> bool,
     each: &mut impl FnMut(Place),
 ) -> Option<()> {
     while let Some(length) = block.split_off_first() {
         let term = terms::from_bytes(block.split_off(..usize::from(*length))?)?;
-        if term > *range.end() {
-            break;
-        }
+        ranges = &ranges[ranges.iter().take_while(|range| *range.end() < term).count()..];
+        let Some(range) = ranges.first() else { break };
         let length = take_number(&mut block)? as usize;
         let (mut places, mut place) = (block.split_off(..length)?, 0_u32);
         if term >= *range.start() && wanted(term) {
@@ -261,7 +266,11 @@ mod tests {
     fn places(bytes: &[u8], range: &RangeInclusive<Term>) -> Result<Vec<Place>, DiskError> {
         let (mut file, mut places) = (tempfile::tempfile().unwrap(), Vec::new());
         file.write_all(bytes).unwrap();
-        Segment::open(&Header::read(&file)?, file)?.scan(range, |_| true, |place| places.push(place))?;
+        Segment::open(&Header::read(&file)?, file)?.scan(
+            std::slice::from_ref(range),
+            |_| true,
+            |place| places.push(place),
+        )?;
         Ok(places)
     }
 
@@ -288,7 +297,7 @@ mod tests {
         #[test]
         fn no_block_makes_the_decoder_panic(blocks: Vec<Vec<u8>>) {
             for block in blocks {
-                scan_block(&block, &(0..=Term::MAX), &|_| true, &mut |place| assert!(place < 1 << 24));
+                scan_block(&block, &[0..=Term::MAX], &|_| true, &mut |place| assert!(place < 1 << 24));
             }
         }
     }

@@ -1,12 +1,12 @@
-//! What a message is indexed under: its words, its author, its conversation and its time.
+//! What a message is indexed under: its words and their parts, its facets, its author, its conversation and its time.
 //!
 //! A term has 13 bytes, and is the upper part of a number. The lower three bytes are a [`Place`]. So sorting such *postings*
 //! is all that it takes to invert a stretch of the log, and a prefix is a range of terms.
 
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 use papo_core::chat::Timeline;
-use papo_core::chat::search::{Document, Words};
+use papo_core::chat::search::{Document, Facet, PhraseWord, Words};
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
 
@@ -21,11 +21,15 @@ pub(super) const TERM_BYTES: usize = 13;
 pub(super) const PLACE_MASK: Posting = (1 << 24) - 1;
 
 // The first bytes of terms that are not words. UTF-8 has none of them.
+const FACET: u8 = 0xfa;
 const CONTINUATION: u8 = 0xfb;
 const AUTHOR: u8 = 0xfc;
 const TIME: u8 = 0xfd;
 const CHANNEL: u8 = 0xfe;
 const PRIVATE: u8 = 0xff;
+
+/// Follows a part of a word. So a search in quotes skips it, and any other finds it in the block of the whole word.
+const PART: &str = "\u{1}";
 
 /// A longer word goes on in further terms, each with a tag and three bytes of a hash of what came before.
 const CONTINUATION_BYTES: usize = TERM_BYTES - 4;
@@ -44,10 +48,14 @@ pub(super) fn add(postings: &mut Vec<Posting>, offset: u16, message: &Document) 
     for text in message.texts() {
         for word in Words::of(text).iter() {
             postings.extend(pieces(word.folded).map(|(term, _)| term | place(position)));
+            for part in word.parts(text) {
+                postings.extend(pieces(&[part, PART].concat()).map(|(term, _)| term | place(position)));
+            }
             position = position.wrapping_add(1);
         }
     }
     postings.extend([author(message.author), time(message.time)].map(|term| term | place(0)));
+    postings.extend(message.facets().iter().map(|it| facet(it) | place(0)));
     match message.timeline {
         Timeline::Channel(id) => postings.push(channel(id) | place(0)),
         Timeline::Pair(one, other) => {
@@ -63,6 +71,29 @@ pub(super) fn word(folded: &str, is_prefix: bool) -> RangeInclusive<Term> {
     term..=if is_prefix { term | Term::MAX >> (8 * length) } else { term }
 }
 
+/// The terms of which a message has one if this word matches it: ascending, and without overlaps.
+pub(super) fn matching(wanted: &PhraseWord) -> Vec<RangeInclusive<Term>> {
+    let mut ranges = vec![word(&wanted.folded, wanted.is_prefix)];
+    for form in wanted.forms.iter().chain([&wanted.folded]) {
+        ranges.push(word(form, false));
+        ranges.extend(wanted.may_be_part.then(|| word(&[form, PART].concat(), false)));
+    }
+    // The sort is stable, so the prefix stays before the terms that it contains.
+    ranges.sort_by_key(|range| *range.start());
+    ranges.dedup_by(|later, earlier| later.end() <= earlier.end());
+    ranges
+}
+
+pub(super) fn facet(facet: &Facet) -> Term {
+    match facet {
+        Facet::Link => numbered(FACET, 0, 0),
+        Facet::File => numbered(FACET, 1, 0),
+        Facet::Extension(end) => numbered(FACET, 2, crc32fast::hash(end.as_bytes()).into()),
+        Facet::Reply => numbered(FACET, 3, 0),
+        Facet::Mention(user) => numbered(FACET, 4, *user),
+    }
+}
+
 pub(super) fn author(user: Index) -> Term {
     numbered(AUTHOR, user, 0)
 }
@@ -70,6 +101,14 @@ pub(super) fn author(user: Index) -> Term {
 pub(super) fn time(time: WallTime) -> Term {
     let quarter = time.as_nanos().div_euclid(QUARTER_NANOS) - i64::MIN.div_euclid(QUARTER_NANOS);
     numbered(TIME, quarter.unsigned_abs(), 0)
+}
+
+/// Whether the terms of these times cover no others.
+pub(super) fn are_whole_quarters(times: &Range<WallTime>) -> bool {
+    let is_edge = |time: WallTime| {
+        time == WallTime::NEVER || time.as_nanos() == i64::MIN || time.as_nanos() % QUARTER_NANOS == 0
+    };
+    is_edge(times.start) && is_edge(times.end)
 }
 
 pub(super) fn channel(channel: Index) -> Term {

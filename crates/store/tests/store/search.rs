@@ -306,11 +306,15 @@ fn a_lost_damaged_or_foreign_index_changes_no_result_and_is_built_again() {
 
 #[test]
 fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
-    const WORDS: [&str; 12] = [
+    const WORDS: [&str; 16] = [
         "a",
         "ab",
         "Ação",
         "acaso",
+        "ações",
+        "trezeLetras",
+        "@bia",
+        "https://ab.png",
         "北",
         "京",
         "🎉",
@@ -333,7 +337,7 @@ fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
             let words = if number == 0 { 400 } else { random.usize(1..5) };
             let mut keys = json!({
                 "channel": random.choice(["geral", "cofre"]), "dst": random.choice(USERS), "message": text(&mut random, words),
-                "target": random.u64(..=chat.state.last_applied()),
+                "target": random.u64(..=chat.state.last_applied()), "emoji": random.choice(["👍", "👍🏽", "🎉"]),
             });
             let author = random.choice(USERS).unwrap();
             if number % 50 == 1 {
@@ -341,7 +345,11 @@ fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
             }
             let _ = chat.tries(
                 author,
-                random.choice(["publish", "publish", "message", "edit", "delete"]).unwrap(),
+                random
+                    .choice([
+                        "publish", "publish", "message", "edit", "delete", "react", "react", "pin", "save",
+                    ])
+                    .unwrap(),
                 keys,
             );
         }
@@ -359,16 +367,24 @@ fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
         "in:@caio in:geral",
         "after:2025-11-05",
         "before:2025-11-07",
+        "-on:2025-11-05 -from:ana",
+        "-in:geral -acaso",
+        "has:link",
+        "-has:link",
+        "has:file OR is:pinned OR is:saved",
+        "has::+1:",
+        "has:reaction",
+        "to:me",
+        "letras OR",
     ];
     let mut found = 0;
-    for _ in 0..60 {
+    for filter in filters.repeat(4) {
         let words = random.usize(..3);
         let mut words = text(&mut random, words);
         if random.bool() {
             words = words.chars().take(random.usize(..50)).collect::<String>().trim_end().to_owned() + "*";
         }
-        let query =
-            format!("{} {}{words}", random.choice(filters).unwrap(), random.choice(["", "\""]).unwrap());
+        let query = format!("{filter} {}{words}", random.choice(["", "\""]).unwrap());
         let user = random.choice(USERS).unwrap();
         let expected = mirror.chat.ask(user, "search", json!({"query": query, "limit": 50})).unwrap();
         let expected: Vec<_> = expected["messages"]
@@ -381,9 +397,20 @@ fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
         found += usize::from(!expected.is_empty());
     }
     assert!(found > 20, "only {found} queries found anything");
-    for query in
-        ["nenhuma", "acasos*", "\"a a a a a a a\"", "from:eva in:cofre", "a before:2020", "in:@dora from:eva"]
-    {
+    for query in [
+        "nenhuma",
+        "acasos*",
+        "\"a a a a a a a\"",
+        "from:eva in:cofre",
+        "a before:2020",
+        "in:@dora from:eva",
+        "has:video",
+        "has::eyes:",
+        "is:thread",
+        "mentions:eva",
+        "is:pinned -is:dm -in:geral -in:cofre",
+        "-during:2025",
+    ] {
         mirror.wait_until_it_finds(query, &[]);
     }
 }

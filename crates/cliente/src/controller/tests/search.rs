@@ -91,3 +91,13 @@ fn an_unknown_name_in_a_filter_is_explained() {
     harness.answer(Answer::Read(QueryReply::Search(page.into())));
     assert_eq!(harness.lines(), ["* não há pessoa nem conversa para from:zed (veja: /pessoas, /canais)"]);
 }
+
+#[test]
+fn a_filter_of_another_chat_is_named() {
+    let mut harness = Harness::in_geral(false);
+    harness.enter("/search is:unread");
+    let unknown = vec!["is:unread".to_owned()];
+    let page = SearchPage { unsupported: unknown.clone(), unknown, ..Default::default() };
+    harness.answer(Answer::Read(QueryReply::Search(page.into())));
+    assert!(harness.lines()[0].starts_with("* o Papo não tem o filtro is:unread"));
+}

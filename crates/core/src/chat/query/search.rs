@@ -1,3 +1,4 @@
+mod filters;
 mod find;
 mod names;
 
@@ -7,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use self::find::Found;
 use super::messages::show;
 use super::{Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply};
-use crate::chat::search::syntax::{Calendar, Parsed};
+use crate::chat::search::syntax::{Calendar, parse};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::Index;
 
@@ -18,7 +19,7 @@ const DAY_MINUTES: i32 = 24 * 60;
 /// Finds messages in the conversations that the asker may read, newest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Search {
-    /// Words, `prefixes*`, "phrases", and the filters `from:`, `in:`, `before:` and `after:`. Every text is valid.
+    /// Words in any form, "exact phrases", `-word`, `OR`, and filters such as `from:`, `in:`, `on:` and `has:`. Every text is valid.
     pub query: String,
     /// Only messages before this index: the `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -44,9 +45,15 @@ pub struct SearchPage {
     /// The percentage of the history that is indexed, while searches are slow for that reason.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub indexing: Option<u8>,
-    /// The filters that name no date, or nobody and no conversation that the asker can see, as typed. Then nothing is found.
+    /// The filters that were not understood, as typed, such as names that the asker cannot see. Then nothing is found.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unknown: Vec<String>,
+    /// The `unknown` filters that name no date.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub bad_dates: Vec<String>,
+    /// The `unknown` filters that Papo does not have, such as `is:unread`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unsupported: Vec<String>,
 }
 
 /// A message that was found.
@@ -81,23 +88,26 @@ impl QueryHandler for Search {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
-        let parsed =
-            Parsed::new(&self.query, Calendar { now: asker.time, utc_offset: self.utc_offset.unwrap_or(0) });
-        let nothing =
-            |unknown| Plan::Reply(QueryReply::Search(Box::new(SearchPage { unknown, ..Default::default() })));
-        if parsed.is_empty() {
-            return Ok(nothing(Vec::new()));
-        }
-        let criteria = match names::resolve(asker.chat, user, parsed) {
-            Ok(criteria) => criteria,
-            Err(unknown) => return Ok(nothing(unknown)),
+        let calendar = Calendar { now: asker.time, utc_offset: self.utc_offset.unwrap_or(0) };
+        let (criteria, nothing) = filters::resolve(asker.chat, user, calendar, &parse(&self.query));
+        let Some(mut criteria) = criteria else {
+            return Ok(Plan::Reply(QueryReply::Search(Box::new(nothing))));
         };
         let limit = self.limit.map_or(DEFAULT_HITS, |limit| limit.clamp(1, MAX_HITS as u64) as usize);
         let before = self.before;
         Ok(Plan::search(
-            move |tables, index| find::page(tables, index, &criteria, before, limit),
+            move |tables, index| {
+                criteria.read_pins(tables);
+                find::page(tables, index, &criteria, before, limit)
+            },
             move |found, chat, find_mentions| {
-                Ok(QueryReply::Search(Box::new(page(chat, user, found, find_mentions))))
+                let page = page(chat, user, found, find_mentions);
+                let is_empty = page.messages.is_empty() && !page.more;
+                Ok(QueryReply::Search(Box::new(if is_empty {
+                    SearchPage { indexing: page.indexing, ..nothing }
+                } else {
+                    page
+                })))
             },
         ))
     }
@@ -122,5 +132,5 @@ fn page(chat: &ChatState, user: Index, found: Found, find_mentions: &dyn Fn(&mut
         }
         messages.push(SearchHit { message, channel, title, with, highlights: hit.highlights });
     }
-    SearchPage { messages, more: next.is_some(), next, indexing, unknown: Vec::new() }
+    SearchPage { messages, more: next.is_some(), next, indexing, ..SearchPage::default() }
 }

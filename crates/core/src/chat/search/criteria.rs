@@ -1,9 +1,12 @@
 //! What a message must have to be found.
 
-use std::ops::Range;
+use std::ops::{Not, Range};
 
-use super::{Document, Words};
+use super::reactions::has_reaction;
+use super::syntax::QUOTES;
+use super::{Document, Facet, Phrase, Words};
 use crate::chat::Timeline;
+use crate::chat::views::{List, Rows};
 use crate::clock::WallTime;
 use crate::log::Index;
 
@@ -13,32 +16,65 @@ const MAX_HIGHLIGHTS: usize = 64;
 /// A query with ids instead of names. A message must meet all of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Criteria {
-    /// Each must occur in its text, or in the name of one of its files.
-    pub phrases: Vec<Phrase>,
-    /// One of them wrote it, unless there are none.
-    pub authors: Vec<Index>,
-    /// Where it is.
+    /// What was asked for.
+    pub conditions: Vec<Condition>,
+    /// What the asker may read.
     pub scope: Scope,
+    /// The pinned messages of the scope, ascending, once they are read for [`Condition::Pinned`].
+    pub pins: Vec<Index>,
+}
+
+/// Something that is true of a message, or not.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Condition {
+    /// It occurs in its text, or in the name of one of its files.
+    Phrase(Phrase),
+    /// These characters occur in its text, in lower case and without quotes, and no letter comes before them.
+    Verbatim(String),
+    /// One of them wrote it. They are ascending.
+    From(Vec<Index>),
+    /// Where it is.
+    In(Scope),
     /// When it was first written.
-    pub times: Range<WallTime>,
+    During(Range<WallTime>),
+    /// What else it has.
+    Has(Facet),
+    /// It has this reaction in any skin tone, or any reaction.
+    Reaction(Option<String>),
+    /// It is pinned.
+    Pinned,
+    /// It is one of these messages, which are ascending.
+    Among(Vec<Index>),
+    /// Each of these is true.
+    All(Vec<Self>),
+    /// At least one of these is true.
+    Any(Vec<Self>),
+    /// This is false.
+    Not(Box<Self>),
 }
 
-/// Words that follow each other.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Phrase {
-    /// At least one.
-    pub words: Vec<PhraseWord>,
-    /// Whether the last one may go on.
-    pub is_prefix: bool,
+impl Condition {
+    /// At least one of the items. A single one stands for itself.
+    pub(in crate::chat) fn any<T>(items: impl IntoIterator<Item = T>, each: impl Fn(T) -> Self) -> Self {
+        let any: Vec<_> = items.into_iter().map(each).collect();
+        <[Self; 1]>::try_from(any).map_or_else(Self::Any, |[only]| only)
+    }
+
+    fn needs_pins(&self) -> bool {
+        match self {
+            Self::All(inner) | Self::Any(inner) => inner.iter().any(Self::needs_pins),
+            Self::Not(inner) => inner.needs_pins(),
+            other => *other == Self::Pinned,
+        }
+    }
 }
 
-/// A [word](super::Word) of a phrase.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PhraseWord {
-    /// The form in which it is compared.
-    pub folded: String,
-    /// Whether nothing may separate it from the word before.
-    pub is_joined: bool,
+impl Not for Condition {
+    type Output = Self;
+
+    fn not(self) -> Self {
+        Self::Not(Box::new(self))
+    }
 }
 
 /// The conversations that are searched.
@@ -53,6 +89,15 @@ pub struct Scope {
 }
 
 impl Scope {
+    pub(in crate::chat) fn new(
+        reader: Index,
+        mut channels: Vec<Index>,
+        partners: Option<Vec<Index>>,
+    ) -> Self {
+        channels.sort_unstable();
+        Self { reader, channels, partners }
+    }
+
     /// Whether that conversation is searched.
     pub fn includes(&self, timeline: Timeline) -> bool {
         match timeline {
@@ -66,72 +111,68 @@ impl Scope {
 }
 
 impl Criteria {
+    pub(in crate::chat) fn read_pins(&mut self, rows: &dyn Rows) {
+        if self.conditions.iter().any(Condition::needs_pins) {
+            let Scope { reader, channels, .. } = &self.scope;
+            let pairs =
+                rows.all(List::Partners(*reader)).into_iter().map(|row| Timeline::pair(*reader, row.index));
+            let timelines = channels.iter().copied().map(Timeline::Channel).chain(pairs);
+            self.pins = timelines.flat_map(|it| rows.all(List::Pins(it))).map(|row| row.index).collect();
+            self.pins.sort_unstable();
+        }
+    }
+
     /// The distinct pieces of a message that match, as they are written there. `None` if it does not meet the criteria.
-    pub fn highlights(&self, message: &Document) -> Option<Vec<String>> {
-        let is_by_them = self.authors.is_empty() || self.authors.contains(&message.author);
-        if !is_by_them || !self.times.contains(&message.time) || !self.scope.includes(message.timeline) {
+    pub fn highlights(&self, rows: &dyn Rows, message: &Document) -> Option<Vec<String>> {
+        if !self.scope.includes(message.timeline) {
             return None;
         }
-        let texts: Vec<_> = message.texts().map(|text| (text, Words::of(text))).collect();
-        let mut highlights: Vec<String> = Vec::new();
-        for phrase in &self.phrases {
-            let pieces =
-                texts.iter().flat_map(|(text, words)| phrase.spans(words).map(move |span| &text[span]));
-            let mut pieces = pieces.peekable();
-            pieces.peek()?;
-            for piece in pieces {
-                if highlights.len() < MAX_HIGHLIGHTS && !highlights.iter().any(|known| known == piece) {
-                    highlights.push(piece.to_owned());
-                }
-            }
-        }
-        Some(highlights)
+        let texts = message.texts().map(|text| (text, Words::of(text))).collect();
+        let (candidate, mut highlights) = (Candidate { rows, pins: &self.pins, message, texts }, Vec::new());
+        self.conditions.iter().all(|it| candidate.meets(it, &mut highlights)).then_some(highlights)
     }
 }
 
-/// Where a text has the [highlights](Criteria::highlights) of a hit as whole words: ascending, and without overlaps.
-pub fn highlighted_spans(text: &str, highlights: &[String]) -> Vec<Range<usize>> {
-    if highlights.is_empty() {
-        return Vec::new();
-    }
-    let (words, mut spans) = (Words::of(text), Vec::new());
-    for phrase in highlights.iter().map(|highlight| Phrase::of(highlight)).filter(|it| !it.words.is_empty()) {
-        spans.extend(phrase.spans(&words));
-    }
-    spans.sort_by_key(|span| span.start);
-    spans.dedup_by(|later, earlier| {
-        let overlaps = later.start <= earlier.end;
-        if overlaps {
-            earlier.end = earlier.end.max(later.end);
-        }
-        overlaps
-    });
-    spans
+struct Candidate<'a> {
+    rows: &'a dyn Rows,
+    pins: &'a [Index],
+    message: &'a Document,
+    texts: Vec<(&'a str, Words)>,
 }
 
-impl Phrase {
-    /// The words of a text. There may be none.
-    pub(super) fn of(text: &str) -> Self {
-        let words = Words::of(text);
-        let words =
-            words.iter().map(|word| PhraseWord { folded: word.folded.to_owned(), is_joined: word.is_joined });
-        Self { words: words.collect(), is_prefix: false }
+impl Candidate<'_> {
+    fn meets(&self, condition: &Condition, highlights: &mut Vec<String>) -> bool {
+        let (message, index) = (self.message, self.message.entry.index);
+        match condition {
+            Condition::Phrase(phrase) => self.has_phrase(phrase, highlights),
+            Condition::Verbatim(piece) => message.texts().any(|text| {
+                let text = text.replace(QUOTES, "").to_lowercase();
+                text.match_indices(piece).any(|(at, _)| !text[..at].ends_with(char::is_alphanumeric))
+            }),
+            Condition::From(authors) => authors.binary_search(&message.author).is_ok(),
+            Condition::In(scope) => scope.includes(message.timeline),
+            Condition::During(times) => times.contains(&message.time),
+            Condition::Has(facet) => message.facets().contains(facet),
+            Condition::Reaction(emoji) => has_reaction(self.rows, index, emoji.as_deref()),
+            Condition::Pinned => self.pins.binary_search(&index).is_ok(),
+            Condition::Among(messages) => messages.binary_search(&index).is_ok(),
+            Condition::All(all) => all.iter().all(|it| self.meets(it, highlights)),
+            // Every alternative adds its highlights.
+            Condition::Any(any) => any.iter().filter(|it| self.meets(it, highlights)).count() > 0,
+            Condition::Not(inner) => !self.meets(inner, &mut Vec::new()),
+        }
     }
 
-    /// Where it occurs in the text that has these words.
-    fn spans<'a>(&'a self, text: &'a Words) -> impl Iterator<Item = Range<usize>> + 'a {
-        text.iter().enumerate().filter_map(move |(start, first)| {
-            let mut end = first.span.end;
-            for (at, wanted) in self.words.iter().enumerate() {
-                let word = text.get(start + at)?;
-                let may_go_on = self.is_prefix && at + 1 == self.words.len();
-                let rest = word.folded.strip_prefix(wanted.folded.as_str())?;
-                if !rest.is_empty() && !may_go_on || wanted.is_joined && !word.is_joined {
-                    return None;
-                }
-                end = word.span.end;
+    fn has_phrase(&self, phrase: &Phrase, highlights: &mut Vec<String>) -> bool {
+        let mut is_found = false;
+        for piece in
+            self.texts.iter().flat_map(|(text, words)| phrase.spans(text, words).map(|span| &text[span]))
+        {
+            is_found = true;
+            if highlights.len() < MAX_HIGHLIGHTS && !highlights.iter().any(|known| known == piece) {
+                highlights.push(piece.to_owned());
             }
-            Some(first.span.start..end)
-        })
+        }
+        is_found
     }
 }

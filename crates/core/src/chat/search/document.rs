@@ -1,6 +1,6 @@
 //! A message as it is indexed and searched.
 
-use crate::chat::views::{List, Tables, present};
+use crate::chat::views::{List, Tables, present_with_mentions};
 use crate::chat::{Operation, Timeline};
 use crate::clock::WallTime;
 use crate::log::{Entry, Index};
@@ -24,7 +24,10 @@ impl Document {
     /// Reads an entry. `None` if it is no message, or its text is erased. The log also holds messages that were refused.
     pub fn load(tables: &dyn Tables, index: Index) -> Option<Self> {
         let mut entry = tables.entry(index).filter(|entry| text(entry).is_some())?;
-        present(tables, &mut entry);
+        // An edit erases the text that it replaces, so other messages need no lookup.
+        if text(&entry)?.is_none() {
+            present_with_mentions(tables, &mut entry);
+        }
         text(&entry)??;
         let (operation, author) = (entry.payload.operation()?, entry.author.id(index));
         let timeline = Timeline::between(author, operation.handler().conversation()?.id(index));

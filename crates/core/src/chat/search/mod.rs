@@ -8,22 +8,31 @@
 mod criteria;
 mod dates;
 mod document;
+mod facet;
+mod forms;
+mod phrase;
+mod reactions;
 mod rewrites;
 pub(super) mod syntax;
 mod words;
 
-pub use criteria::{Criteria, Phrase, PhraseWord, Scope, highlighted_spans};
+pub use criteria::{Condition, Criteria, Scope};
 pub use document::Document;
+pub use facet::Facet;
+pub use phrase::{Phrase, PhraseWord, highlighted_spans};
+pub use reactions::ever_reacted;
+pub(super) use reactions::note_reactions;
 pub use rewrites::last_rewrite;
 pub(super) use rewrites::{edited_since, note_rewrites};
 pub use words::{WORDS_VERSION, Word, Words};
 
+use crate::chat::views::Rows;
 use crate::log::Index;
 
 /// Narrows a search down.
 pub trait SearchIndex {
     /// Proposes messages of a stretch of the log that ends at `last`. `None` if that entry is not indexed.
-    fn candidates(&self, last: Index, criteria: &Criteria) -> Option<Candidates>;
+    fn candidates(&self, rows: &dyn Rows, last: Index, criteria: &Criteria) -> Option<Candidates>;
 
     /// Whether the search must answer with what it has found so far.
     fn is_late(&self) -> bool;
@@ -48,7 +57,7 @@ pub struct Candidates {
 pub struct NoIndex;
 
 impl SearchIndex for NoIndex {
-    fn candidates(&self, _: Index, _: &Criteria) -> Option<Candidates> {
+    fn candidates(&self, _: &dyn Rows, _: Index, _: &Criteria) -> Option<Candidates> {
         None
     }
 

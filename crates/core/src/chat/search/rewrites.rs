@@ -15,7 +15,7 @@ pub(in crate::chat) fn note_rewrites(rows: &mut dyn RowsMut, update: &ViewUpdate
         update.erases.iter().filter(|what| matches!(what, ErasableData::Text(_))).map(|what| what.index());
     // A second edit erases only the text of the first, but the words are indexed under the message.
     let edited = update.changes.iter().filter_map(|change| match change {
-        Change::Edited { message, .. } => Some(*message),
+        Change::Edited { message, .. } | Change::Detached { message, .. } => Some(*message),
         _ => None,
     });
     for block in erased.chain(edited).map(|entry| entry / BLOCK).collect::<BTreeSet<_>>() {

@@ -1,113 +1,196 @@
-//! Reads what a person typed. There are no errors: what is not a filter is searched as words.
+//! Splits what a person typed into words and filters. Every text is a query.
 
-use std::ops::Range;
-
-use super::Phrase;
 pub(in crate::chat) use super::dates::Calendar;
-use crate::clock::WallTime;
+use super::{Condition, Phrase, Words};
 
-/// Further words and names are ignored, which bounds the work of one search.
+/// Further words and filters are ignored, which bounds the work of one search.
 const MAX_WORDS: usize = 64;
-const MAX_NAMES: usize = 16;
+const MAX_FILTERS: usize = 40;
 
-const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '＂', '「', '」'];
-const ALWAYS: Range<WallTime> = WallTime::from_nanos(i64::MIN)..WallTime::NEVER;
+pub(super) const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '＂', '「', '」'];
 
-/// A query whose names are not looked up yet.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::chat) struct Parsed<'a> {
-    pub(in crate::chat) phrases: Vec<Phrase>,
-    pub(in crate::chat) authors: Vec<Named<'a>>,
-    pub(in crate::chat) conversations: Vec<Named<'a>>,
-    pub(in crate::chat) times: Range<WallTime>,
-    /// The date filters that name no date, as typed.
-    pub(in crate::chat) bad_dates: Vec<&'a str>,
-    /// Whether it has a filter. One with a far date leaves `times` as they are.
-    has_filter: bool,
-}
-
-/// A filter that names a person or a channel.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::chat) struct Named<'a> {
-    /// The whole filter.
+/// A word, a phrase or a filter.
+#[derive(Clone, Debug)]
+pub(in crate::chat) struct Term<'a> {
+    /// All of it.
     pub(in crate::chat) typed: &'a str,
-    /// The `@` or `#` before the name.
-    pub(in crate::chat) sigil: Option<char>,
-    pub(in crate::chat) name: &'a str,
+    pub(in crate::chat) filter: Option<Filter<'a>>,
+    /// Whether it begins with a minus.
+    pub(in crate::chat) is_excluded: bool,
+    /// Whether it follows an `OR`.
+    pub(in crate::chat) is_alternative: bool,
+    is_quoted: bool,
+    /// Its words, as far as there is room for them.
+    phrase: Phrase,
 }
 
-impl<'a> Parsed<'a> {
-    pub(in crate::chat) fn new(query: &'a str, calendar: Calendar) -> Self {
-        let mut parsed = Self {
-            phrases: Vec::new(),
-            authors: Vec::new(),
-            conversations: Vec::new(),
-            times: ALWAYS,
-            bad_dates: Vec::new(),
-            has_filter: false,
-        };
-        let mut rest = query.trim_start();
-        while !rest.is_empty() {
-            let after_filter = parsed.filter(rest, calendar);
-            parsed.has_filter |= after_filter.is_some();
-            rest = after_filter.unwrap_or_else(|| parsed.phrase(rest)).trim_start();
-        }
-        parsed
-    }
+/// `key:value`, whose value is not looked up yet.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::chat) struct Filter<'a> {
+    pub(in crate::chat) key: Key,
+    /// The `@` or `#` before the value.
+    pub(in crate::chat) sigil: Option<char>,
+    pub(in crate::chat) value: &'a str,
+    /// The key as typed, if the whole may be a piece of a message, such as `on:click` or `sent from: London`.
+    label: Option<&'a str>,
+}
 
-    /// Whether it asks for nothing.
-    pub(in crate::chat) fn is_empty(&self) -> bool {
-        self.phrases.is_empty() && !self.has_filter
-    }
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::chat) enum Key {
+    From,
+    In,
+    With,
+    To,
+    Mentions,
+    Before,
+    After,
+    On,
+    Since,
+    Until,
+    /// `has:` and `is:`, which chats use for the same things.
+    Has,
+    Pinned,
+    Extension,
+    /// Only other chats have it.
+    Foreign,
+}
 
-    /// Takes a filter from the beginning of the text, and returns the rest.
-    fn filter(&mut self, text: &'a str, calendar: Calendar) -> Option<&'a str> {
-        let (key, value) = text.split_at(text.find(|c: char| !c.is_ascii_alphabetic())?);
-        let value = value.strip_prefix([':', '：'])?;
-        // After a space only an `@` or a `#` makes it a filter, because "de: Ana" also occurs in texts.
-        let (outer, value) =
-            Some(sigil(value.trim_start())).filter(|it| it.0.is_some()).unwrap_or((None, value));
-        let (value, rest) = piece(value);
-        let (inner, name) = if outer.is_some() { (outer, value.trim()) } else { sigil(value.trim()) };
-        let named = Named { typed: &text[..text.len() - rest.len()], sigil: inner, name };
-        let names = match key.to_ascii_lowercase().as_str() {
-            _ if name.is_empty() => return None,
-            "from" | "de" => &mut self.authors,
-            "in" | "em" => &mut self.conversations,
-            key @ ("before" | "antes" | "after" | "depois") => {
-                match calendar.period(name) {
-                    Some(period) if matches!(key, "before" | "antes") => {
-                        self.times.end = self.times.end.min(period.start);
-                    }
-                    Some(period) => self.times.start = self.times.start.max(period.end),
-                    None if self.bad_dates.len() < MAX_NAMES => self.bad_dates.push(named.typed),
-                    None => {}
-                }
-                return Some(rest);
-            }
+impl Key {
+    /// Knows the keys of Slack, Mattermost, Discord and Zulip.
+    fn of(folded: &str) -> Option<Self> {
+        Some(match folded {
+            "from" | "de" | "sender" | "author" | "autor" => Self::From,
+            "in" | "em" | "channel" | "stream" | "canal" => Self::In,
+            "with" | "com" | "dm" | "dm including" | "dm with" | "pm with" | "group pm with" => Self::With,
+            "to" | "para" => Self::To,
+            "mentions" | "mention" | "menciona" | "mencoes" | "mencao" => Self::Mentions,
+            "before" | "antes" => Self::Before,
+            "after" | "depois" => Self::After,
+            "on" | "during" | "date" | "dia" | "durante" => Self::On,
+            "since" | "desde" => Self::Since,
+            "until" | "ate" => Self::Until,
+            "has" | "is" | "tem" | "e" | "esta" => Self::Has,
+            "pinned" | "fixado" | "fixada" => Self::Pinned,
+            "ext" | "extension" | "filetype" | "extensao" => Self::Extension,
+            "hasmy" | "creator" | "type" | "tipo" | "filename" | "authortype" | "author type" | "topic"
+            | "topico" | "subject" | "near" | "id" | "channels" | "streams" => Self::Foreign,
             _ => return None,
-        };
-        if names.len() < MAX_NAMES {
-            names.push(named);
+        })
+    }
+}
+
+/// The terms of a query, in order. Each has a filter or words.
+pub(in crate::chat) fn parse(query: &str) -> Vec<Term<'_>> {
+    let (mut terms, mut rest) = (Vec::new(), query.trim());
+    let (mut words, mut filters, mut is_alternative) = (0, 0, false);
+    while !rest.is_empty() {
+        let mut term = Term { is_alternative, ..Term::first_of(rest) };
+        rest = rest[term.typed.len()..].trim_start();
+        if matches!(term.typed, "OR" | "OU" | "AND") && !terms.is_empty() && !rest.is_empty() {
+            is_alternative = term.typed != "AND";
+            continue;
         }
-        Some(rest)
+        term.phrase.words.truncate(MAX_WORDS - words);
+        if term.filter.is_some_and(|filter| filter.label.is_none()) {
+            term.phrase.words.clear();
+        }
+        if term.filter.map_or(!term.phrase.words.is_empty(), |_| filters < MAX_FILTERS) {
+            words += term.phrase.words.len();
+            filters += usize::from(term.filter.is_some());
+            is_alternative = false;
+            terms.push(term);
+        }
+    }
+    terms
+}
+
+impl<'a> Term<'a> {
+    fn first_of(text: &'a str) -> Self {
+        let inner = text.trim_start_matches('(');
+        let excluded = inner.strip_prefix('-').filter(|rest| can_be_excluded(rest));
+        let inner = excluded.unwrap_or(inner);
+        let filter = Filter::first_of(inner);
+        let (words, rest) =
+            filter.map_or_else(|| piece(inner), |(_, rest)| (&inner[..inner.len() - rest.len()], rest));
+        let (typed, mut phrase) = (&text[..text.len() - rest.len()], Phrase::of(words));
+        if let Some(last) = phrase.words.last_mut() {
+            last.is_prefix = words.ends_with('*') || rest.starts_with('*');
+        }
+        let (filter, is_quoted) = (filter.map(|(filter, _)| filter), typed.contains(QUOTES));
+        Self { typed, filter, is_excluded: excluded.is_some(), is_alternative: false, is_quoted, phrase }
     }
 
-    /// Takes a word or a quoted phrase from the beginning of the text, and returns the rest. `a-b` is a phrase too.
-    fn phrase(&mut self, text: &'a str) -> &'a str {
-        let (typed, rest) = piece(text);
-        let room = MAX_WORDS - self.phrases.iter().map(|phrase| phrase.words.len()).sum::<usize>();
-        if room == 0 {
-            return rest;
-        }
-        let mut phrase = Phrase::of(typed);
-        phrase.is_prefix = (typed.ends_with('*') || rest.starts_with('*')) && phrase.words.len() <= room;
-        phrase.words.truncate(room);
-        if !phrase.words.is_empty() && !self.phrases.contains(&phrase) {
-            self.phrases.push(phrase);
-        }
-        rest
+    /// The plain words that come right `after` it. They may be the rest of its value, as in `from:Ana Souza`.
+    pub(in crate::chat) fn continuation(&self, after: &[Self]) -> Vec<&'a str> {
+        let is_plain =
+            |it: &&Self| it.filter.is_none() && !(it.is_quoted || it.is_excluded || it.is_alternative);
+        after.iter().take_while(is_plain).filter(|_| !self.is_quoted).map(|it| it.typed).collect()
     }
+
+    /// What its words match, as one of `all` terms. The minus is not applied.
+    pub(in crate::chat) fn words(&self, all: &[Self]) -> Condition {
+        let exact = self.phrase.clone();
+        if self.is_quoted {
+            return Condition::Phrase(exact);
+        }
+        let variants = exact.clone().variants(self.typed);
+        let covers = |other: &Self| {
+            let words = Words::of(other.typed);
+            variants.iter().any(|phrase| phrase.spans(other.typed, &words).next().is_some())
+        };
+        // `deploy -deployed` would leave nothing otherwise.
+        let is_exact =
+            self.is_excluded && all.iter().filter(|it| !it.is_excluded && it.filter.is_none()).any(covers);
+        let words = Condition::any(if is_exact { vec![exact] } else { variants }, Condition::Phrase);
+        if !self.is_excluded {
+            return words;
+        }
+        // `rm -rf` must find that command.
+        Condition::All(vec![words, !Condition::Verbatim(self.typed.to_lowercase())])
+    }
+
+    /// Finds a filter that was not understood in the messages that have it as text, with its colon.
+    pub(in crate::chat) fn as_text(&self) -> Option<Condition> {
+        let label = self.filter?.label.filter(|_| !self.phrase.words.is_empty())?;
+        let label = Condition::Verbatim(format!("{}:", label.to_lowercase()));
+        Some(Condition::All(vec![Condition::Phrase(self.phrase.clone()), label]))
+    }
+}
+
+impl<'a> Filter<'a> {
+    /// Takes a filter from the beginning of the text, and returns the rest too.
+    fn first_of(text: &'a str) -> Option<(Self, &'a str)> {
+        let (label, after) =
+            text.split_at(text.find(|c: char| !c.is_alphabetic() && !matches!(c, '-' | '_'))?);
+        let after = after.strip_prefix([':', '：']).filter(|_| label.starts_with(char::is_alphabetic))?;
+        let name = folded(label);
+        let (key, is_spaced) = (Key::of(&name)?, after.starts_with(char::is_whitespace));
+        let (outer, value) = sigil(after.trim_start());
+        let (inner, rest) = piece(value);
+        let is_bare = !value.starts_with(QUOTES) && !inner.contains('(');
+        let value = if is_bare { inner.trim_end_matches(')') } else { inner.trim() };
+        // `de::Error` and `stream://host` are words, and `has::tada:` is not.
+        let is_path = after.starts_with(['/', '\\']) || after.starts_with(':') && !value.ends_with(':');
+        if is_path || key == Key::Foreign && is_spaced {
+            return None;
+        }
+        let (sigil, value) = if outer.is_some() { (outer, value) } else { sigil(value) };
+        let is_reserved =
+            matches!(name.as_str(), "from" | "de" | "in" | "em") || matches!(key, Key::Before | Key::After);
+        let is_certain = is_reserved && !value.is_empty() && (sigil.is_some() || !is_spaced);
+        Some((Self { key, sigil, value, label: (!is_certain).then_some(label) }, rest))
+    }
+}
+
+/// The folded words of a text, with a space between them.
+pub(in crate::chat) fn folded(text: &str) -> String {
+    Words::of(text).iter().map(|word| word.folded).collect::<Vec<_>>().join(" ")
+}
+
+/// `--force`, `-x`, `->next` and `-1` are words.
+fn can_be_excluded(text: &str) -> bool {
+    let is_word = text.starts_with(|c: char| c.is_alphabetic() || !c.is_ascii() || "@#:".contains(c));
+    text.starts_with(QUOTES) || is_word && piece(text).0.len() > 1
 }
 
 fn sigil(text: &str) -> (Option<char>, &str) {

@@ -12,11 +12,15 @@ use unicode_properties::{GeneralCategory, GeneralCategoryGroup, UnicodeGeneralCa
 /// Differs between builds that may split or fold a text differently. Raise the first number when the rules here, or the
 /// shortcodes, change.
 pub const WORDS_VERSION: [u64; 4] = [
-    3,
+    4,
     unicode_normalization::UNICODE_VERSION.0 as u64,
     unicode_properties::UNICODE_VERSION.0,
     caseless::UNICODE_VERSION.0,
 ];
+
+/// A word with more parts, or with more changes between letters and digits, is a key or a hash.
+const MAX_PARTS: usize = 12;
+const MAX_DIGIT_EDGES: usize = 2;
 
 /// The words of a text.
 #[derive(Clone, Debug)]
@@ -36,6 +40,51 @@ pub struct Word<'a> {
     pub span: Range<usize>,
     /// Whether it directly follows another character of a script without spaces.
     pub is_joined: bool,
+}
+
+impl<'a> Word<'a> {
+    /// What else a word of this text is found by. For `NullPointerException` that is each of its three parts, and
+    /// `pointerexception`. Most words have none.
+    pub fn parts(&self, text: &str) -> Vec<&'a str> {
+        let joints = self.joints(text);
+        let Some((_, earlier)) = joints.split_last() else { return Vec::new() };
+        earlier.iter().map(|at| &self.folded[*at..]).chain(self.split(text)).collect()
+    }
+
+    /// Splits it where a capital or a number begins a new part.
+    pub(super) fn split(&self, text: &str) -> Vec<&'a str> {
+        let edges = [vec![0], self.joints(text), vec![self.folded.len()]].concat();
+        edges.windows(2).map(|edges| &self.folded[edges[0]..edges[1]]).collect()
+    }
+
+    /// Where its further parts begin in the folded form.
+    fn joints(&self, text: &str) -> Vec<usize> {
+        let written = &text[self.span.clone()];
+        let is_plain = !written.chars().skip(1).any(char::is_uppercase)
+            && !written.bytes().any(|it| it.is_ascii_digit());
+        if is_plain || written.starts_with(':') {
+            return Vec::new();
+        }
+        let (mut joints, mut digit_edges) = (Vec::new(), 0);
+        for (before, (at, c)) in written.chars().zip(written.char_indices().skip(1)) {
+            // `HTTPServer` has two parts, and `URLs` has one.
+            let begins_word = || {
+                let rest = &written[at + c.len_utf8()..];
+                rest.starts_with(char::is_lowercase) && rest != "s"
+            };
+            let is_digit_edge = before.is_ascii_digit() != c.is_ascii_digit();
+            if is_digit_edge || c.is_uppercase() && (before.is_lowercase() || begins_word()) {
+                digit_edges += usize::from(is_digit_edge);
+                if joints.len() + 1 == MAX_PARTS || digit_edges > MAX_DIGIT_EDGES {
+                    return Vec::new();
+                }
+                joints.push(if written.is_ascii() { at } else { Words::of(&written[..at]).folded.len() });
+            }
+        }
+        joints.retain(|at| (1..self.folded.len()).contains(at) && self.folded.is_char_boundary(*at));
+        joints.dedup();
+        joints
+    }
 }
 
 #[derive(Clone, Debug)]

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use papo_core::chat::query::{Asker, BadKey, Plan, QueryHandler, QueryReply, Search};
 use papo_core::chat::search::{Candidates, Criteria, SearchIndex, highlighted_spans};
+use papo_core::chat::views::Rows;
 use proptest::prelude::*;
 
 use super::*;
@@ -31,7 +32,7 @@ fn words_are_found_in_any_spelling_and_highlighted_as_written() {
         ("Привет, ΟΔΌΣ", "привет οδος", json!(["Привет", "ΟΔΌΣ"])),
         ("كَتَبَ", "كتب", json!(["كَتَبَ"])),
         ("किताब", "कताब", none.clone()),
-        ("casamento", "casa", none.clone()),
+        ("casamento", "\"casa\"", none.clone()),
         ("casamento na casa", "casa*", json!(["casamento", "casa"])),
         ("bom dia", "dia bom", json!(["dia", "bom"])),
         ("bom dia", "bom tarde", none.clone()),
@@ -55,7 +56,10 @@ fn words_are_found_in_any_spelling_and_highlighted_as_written() {
         ("main.rs:100: e :100:5", "💯", none.clone()),
         ("a::b::c", "b", json!(["b"])),
         ("this AND that, NEAR(x)", "and NEAR( -x ^that", json!(["AND", "NEAR", "x", "that"])),
-        ("de: Ana, before:logo", "de: ana \"before:logo\"", json!(["de", "Ana", "before:logo"])),
+        ("de: Zed, before:logo", "de: zed \"before:logo\"", json!(["before:logo", "de: Zed"])),
+        ("an invoice, two Invoices", "invoice", json!(["invoice", "Invoices"])),
+        ("a NullPointerException", "pointer -nothing", json!(["NullPointerException"])),
+        ("tea and milk", "tea OR coffee OR milk", json!(["tea", "milk"])),
         ("???", "???", none.clone()),
         ("nada", "", none),
     ] {
@@ -66,6 +70,83 @@ fn words_are_found_in_any_spelling_and_highlighted_as_written() {
             highlights,
             "{query} in {text}"
         );
+    }
+}
+
+#[test]
+fn a_word_finds_its_forms_and_the_names_that_it_is_a_part_of() {
+    // A text, the queries that find it, and those that do not.
+    for (text, finding, missing) in [
+        ("invoice", "invoices|invoicing|inv|in*", "\"invoices\"|in|voice"),
+        ("deploying", "deployed|deploys|deployment|deploy -deployed", "\"deploy\"|deploy -deploying"),
+        ("stop the query, fix a PR", "stopped|queries|fixes|prs", "st|f|stop -queries"),
+        ("not a str", "a", "noted|notes|string"),
+        ("reunião aprovada, item, papéis", "reuniões|reunioes|aprovou|itens|papel", "reuniram"),
+        ("reuniões e ações", "reunião|acao", "\"reunião\""),
+        (
+            "NullPointerException.java",
+            "NullPointer|PointerException|exceptions|pointers|Exception.java",
+            "\"pointer\"|ointer",
+        ),
+        ("HTTPServer getUserId relatórioAnual", "server|id|user_id|anual", "us"),
+        ("src/user_name.rs email", "userName|name.rs|src/use|e-mail", "name.r"),
+        ("PROJ-1234 500ms b85a22c0f1", "1234|500|b85a22c0", "PROJ-123|22"),
+        ("rm -rf --force -1", "rm -rf|--force|-1", "force -rm|-\"rm rf\""),
+        ("http://x std::io error:timeout de::Error", "http://x|std::io|error:timeout|de::Error", "std::fs"),
+        ("on:click {\"type\":\"a\"} is unread", "on:click|type:a", "is:unread"),
+        ("tea or milk", "OR|tea AND milk|chá OU tea|(rum OR tea) milk", "rum or tea|rum OR tea sugar"),
+    ] {
+        let mut chat = team();
+        say(&mut chat, "ana", "geral", text);
+        for (queries, expected) in [(finding, 1), (missing, 0)] {
+            for query in queries.split('|') {
+                assert_eq!(hits(&mut chat, "bia", query).len(), expected, "{query} in {text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_filters_of_other_chats_are_understood_or_named() {
+    let mut chat = team();
+    let [picture, paper] = ["Tela.PNG", "ata.pdf"].map(|name| {
+        let file = chat.upload("ana", name, b"GIF", true).unwrap();
+        chat.must("ana", "publish", json!({"channel": "geral", "message": "awww.ok", "files": [file]}))
+    });
+    let link = say(&mut chat, "ana", "geral", "[plano](https://example.org)");
+    let secret = say(&mut chat, "ana", "cofre", "oi");
+    let answer = reply(&mut chat, "caio", link);
+    chat.must("ana", "edit", json!({"target": secret, "message": "oi @bia", "mentions": ["bia"]}));
+    chat.must("ana", "pin", json!({"target": secret}));
+    chat.must("bia", "save", json!({"target": paper}));
+    for (target, emoji, remove) in [(link, "👍🏽", false), (paper, "🎉", false), (paper, "🎉", true)]
+    {
+        chat.must("ana", "react", json!({"target": target, "emoji": emoji, "remove": remove}));
+    }
+    for (queries, expected) in [
+        ("has:link|has: links|TEM:link|has:reaction|has::+1:|tem:👍", vec![link]),
+        ("has:file|tem:anexo|ext:pdf ext:png|has:image OR is:saved", vec![paper, picture]),
+        ("has:image|tem:imagem|has:file -ext:.PDF", vec![picture]),
+        ("is:saved|is:starred|é:salva", vec![paper]),
+        ("has:pin|is:pinned|pinned:true|mentions:me|to:@bia|is:mentioned", vec![secret]),
+        ("is:thread|é:resposta|pinned:false -has:file -has:link", vec![answer]),
+        ("has::tada:|has:video|mentions:caio|has:link has:file", vec![]),
+    ] {
+        for query in queries.split('|') {
+            let page = search(&mut chat, "bia", query);
+            assert_eq!((&indices(&page["messages"]), &page["unknown"]), (&expected, &Value::Null), "{query}");
+        }
+    }
+    assert_eq!(hits(&mut chat, "caio", "is:pinned OR is:saved OR mentions:bia OR -in:geral"), [0; 0]);
+    for (key, filters) in [
+        ("unsupported", "is:unread|-has:poll|topic:plano|hasmy::eyes:|has::nonesuch:|has:"),
+        ("bad_dates", "on:someday|during: 2026-13"),
+        ("unknown", "with:zed|from: zed|-in:nowhere"),
+    ] {
+        for filter in filters.split('|') {
+            let page = search(&mut chat, "bia", &format!("plano {filter}"));
+            assert_eq!([&page[key], &page["unknown"]], [&json!([filter]); 2]);
+        }
     }
 }
 
@@ -90,6 +171,18 @@ fn filters_name_people_and_conversations_in_both_languages() {
         ("from:@\"jose lima\"", vec![of_jose]),
         ("from:jose", vec![of_jose]),
         ("from:jose from:ana from:\"caio souza\" in:gerál", vec![of_jose, of_caio, of_ana]),
+        ("from:Caio Souza plano", vec![of_caio]),
+        ("from:@Caio Souza", vec![of_caio]),
+        ("from:souza", vec![of_caio]),
+        ("sender: José Lima channel: geral", vec![of_jose]),
+        ("from:caio lima", vec![]),
+        ("in:Reunião Secreta plano", vec![secret]),
+        ("plano -in:geral -from:me", vec![private]),
+        ("(from:lima OR in:cofre)", vec![secret, of_jose]),
+        ("with:@ana", vec![private]),
+        ("is:dm", vec![note, private]),
+        ("to:me", vec![private]),
+        ("to:ana", vec![]),
         ("de:eu", vec![note, secret]),
         ("in:@ana", vec![private]),
         ("in:ana in:cofre", vec![private, secret]),
@@ -125,13 +218,22 @@ fn dates_leave_out_the_period_that_they_name_in_the_askers_zone() {
         ("after:11/2025", 0, vec![]),
         ("after:0001 before:9999-12-31", 0, vec![fifth, fourth, third]),
         ("after:9999", 0, vec![]),
+        ("on:2025-11-04", 0, vec![fourth]),
+        ("on:2025-11-04", 180, vec![third]),
+        ("on: today on:Monday", 0, vec![fifth, third]),
+        ("em:ontem em:geral", 0, vec![fourth]),
+        ("-on:yesterday during:november", 0, vec![fifth, third]),
+        ("durante:nov 2024", 0, vec![]),
+        ("after:december after:last week during:year", 0, vec![fifth, fourth, third]),
+        ("desde:terça-feira até:ontem", 0, vec![fourth]),
     ] {
         let page = chat.ask("bia", "search", json!({"query": query, "utc_offset": utc_offset})).unwrap();
         assert_eq!(indices(&page["messages"]), expected, "{query}");
     }
     assert_eq!(
         search(&mut chat, "bia", "oi before:2026-02-30 after:2025-10 depois:12/31/2026"),
-        json!({"messages": [], "more": false, "unknown": ["before:2026-02-30", "depois:12/31/2026"]})
+        json!({"messages": [], "more": false, "unknown": ["before:2026-02-30", "depois:12/31/2026"],
+            "bad_dates": ["before:2026-02-30", "depois:12/31/2026"]})
     );
     assert_eq!(
         Search { utc_offset: Some(1441), ..Search::default() }.check(),
@@ -195,7 +297,7 @@ fn a_message_is_found_as_it_is_now_with_the_names_of_its_files() {
 struct Impatient(Cell<u32>, u32);
 
 impl SearchIndex for Impatient {
-    fn candidates(&self, _: Index, _: &Criteria) -> Option<Candidates> {
+    fn candidates(&self, _: &dyn Rows, _: Index, _: &Criteria) -> Option<Candidates> {
         None
     }
 
@@ -258,7 +360,7 @@ fn a_search_finds_what_the_pages_of_its_asker_show() {
 }
 
 /// Pieces of queries, and any characters.
-const TYPED: &str = "(from:|em:|before:|depois：|2025|-11|/|hoje|eu|ana|geral|[\"“”*@# \n\0]|北|\u{301}|ﷺ|ㅠ|\\PC|\\p{M}){0,16}";
+const TYPED: &str = "(from:|has:|on:|to:| OR | -|[():_]|aB|É|ing|em:|before:|depois：|2025|-11|/|hoje|eu|ana|geral|[\"“”*@# \n\0]|北|\u{301}|ﷺ|ㅠ|\\PC|\\p{M}){0,16}";
 
 proptest! {
     #![proptest_config(papo_fuzz::cases(256))]

@@ -64,7 +64,7 @@ fn candidates(
     criteria: &Criteria,
     last: Index,
 ) -> (Index, Vec<Index>) {
-    let Some(Candidates { first, as_of, mut messages }) = index.candidates(last, criteria) else {
+    let Some(Candidates { first, as_of, mut messages }) = index.candidates(tables, last, criteria) else {
         let first = last.saturating_sub(UNINDEXED) + 1;
         return (first, (first..=last).collect());
     };
@@ -76,7 +76,8 @@ fn candidates(
 
 fn check(tables: &dyn Tables, criteria: &Criteria, candidate: Index) -> Option<Hit> {
     let message = Document::load(tables, candidate)?;
-    let highlights = criteria.highlights(&message).filter(|_| was_accepted(tables, &message.entry))?;
+    let highlights =
+        criteria.highlights(tables, &message).filter(|_| was_accepted(tables, &message.entry))?;
     let stored = Stored::load(tables, message.timeline, candidate)?;
     // The texts differ if the message was edited between the two reads.
     let is_same = stored.entry.payload.operation()?.text() == message.entry.payload.operation()?.text();

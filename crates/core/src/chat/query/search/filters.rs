@@ -1,0 +1,197 @@
+//! What the terms of a query mean for the person who asks.
+
+use super::SearchPage;
+use super::names::{Directory, Named};
+use crate::chat::ChatState;
+use crate::chat::search::syntax::{Calendar, Filter, Key, Term, folded};
+use crate::chat::search::{Condition, Criteria, Facet, Scope};
+use crate::chat::views::EVERYBODY;
+use crate::clock::WallTime;
+use crate::log::Index;
+
+const IMAGES: &str = "png jpg jpeg gif webp avif heic svg bmp tif tiff";
+const VIDEOS: &str = "mp4 m4v mov webm mkv avi ogv";
+const SOUNDS: &str = "mp3 m4a aac ogg oga opus wav flac weba";
+
+/// Why a filter is not understood.
+enum Fault {
+    Name,
+    Date,
+    Unsupported,
+}
+
+/// Returns the criteria, unless nothing can meet them, and the reply for the case that nothing is found.
+pub(super) fn resolve(
+    chat: &ChatState,
+    reader: Index,
+    calendar: Calendar,
+    terms: &[Term<'_>],
+) -> (Option<Criteria>, SearchPage) {
+    let (directory, resolver) = (Directory { chat, reader }, Resolver { chat, reader, calendar });
+    let (names, mut nothing) = (directory.look_up(terms), SearchPage::default());
+    // Each has alternatives, and the key that all of them share.
+    let mut clauses = Vec::<(Option<Key>, Vec<Condition>)>::new();
+    let (mut texts, mut at) = (Vec::new(), 0);
+    while let Some(term) = terms.get(at) {
+        let meaning = match term.filter {
+            Some(filter) => resolver.filter(filter, &names[at], &term.continuation(&terms[at + 1..])),
+            None => Ok((term.words(terms), 0)),
+        };
+        at += 1;
+        let condition = match meaning {
+            Ok((condition, further_terms)) => {
+                at += further_terms;
+                if term.is_excluded { !condition } else { condition }
+            }
+            Err(fault) => {
+                nothing.note(term.typed, &fault);
+                texts.push(term.as_text());
+                continue;
+            }
+        };
+        let key = term.filter.filter(|_| !term.is_excluded).map(|filter| match filter.key {
+            Key::In if matches!(condition, Condition::During(_)) => Key::On,
+            key => key,
+        });
+        match clauses.last_mut().filter(|_| term.is_alternative) {
+            Some((shared, alternatives)) => {
+                shared.take_if(|shared| Some(*shared) != key);
+                alternatives.push(condition);
+            }
+            None => clauses.push((key, vec![condition])),
+        }
+    }
+    // No message has two authors, so repeating such a key means any of its values.
+    for key in [Key::From, Key::In, Key::On, Key::Extension] {
+        let any: Vec<_> = clauses.extract_if(.., |it| it.0 == Some(key)).flat_map(|it| it.1).collect();
+        clauses.extend((!any.is_empty()).then_some((None, any)));
+    }
+    let conditions = clauses.into_iter().map(|(_, any)| Some(Condition::any(any, |it| it))).chain(texts);
+    let criteria =
+        conditions.collect::<Option<Vec<_>>>().filter(|all| !all.is_empty()).map(|conditions| Criteria {
+            conditions,
+            scope: Scope::new(reader, directory.readable().collect(), None),
+            pins: Vec::new(),
+        });
+    (criteria, nothing)
+}
+
+impl SearchPage {
+    fn note(&mut self, filter: &str, fault: &Fault) {
+        self.unknown.push(filter.to_owned());
+        match fault {
+            Fault::Name => {}
+            Fault::Date => self.bad_dates.push(filter.to_owned()),
+            Fault::Unsupported => self.unsupported.push(filter.to_owned()),
+        }
+    }
+}
+
+struct Resolver<'a> {
+    chat: &'a ChatState,
+    reader: Index,
+    calendar: Calendar,
+}
+
+impl Resolver<'_> {
+    /// Also returns how many of the `next` words belong to the value.
+    fn filter(&self, filter: Filter<'_>, named: &Named, next: &[&str]) -> Result<(Condition, usize), Fault> {
+        let (Filter { key, sigil, value, .. }, Named { people, channels, further_terms }) = (filter, named);
+        let condition = match key {
+            Key::Before | Key::After | Key::On | Key::Since | Key::Until => {
+                return self.time(key, value, next).ok_or(Fault::Date);
+            }
+            Key::Has => self.property(value).ok_or(Fault::Unsupported)?,
+            Key::Pinned if matches!(folded(value).as_str(), "true" | "yes" | "sim") => Condition::Pinned,
+            Key::Pinned if matches!(folded(value).as_str(), "false" | "no" | "nao") => !Condition::Pinned,
+            Key::Extension if !value.is_empty() => extensions(value),
+            Key::Pinned | Key::Extension | Key::Foreign => return Err(Fault::Unsupported),
+            _ if !channels.is_empty() => self.within(channels.clone(), Some(Vec::new())),
+            // Portuguese says `em:` for a time too.
+            Key::In if people.is_empty() && sigil.is_none() => {
+                return self.time(key, value, next).ok_or(Fault::Name);
+            }
+            _ if people.is_empty() => return Err(Fault::Name),
+            Key::From => Condition::From(people.clone()),
+            Key::In => self.within(Vec::new(), Some(people.clone())),
+            Key::With => self.private_with(people),
+            Key::Mentions => self.mentions(people),
+            Key::To => {
+                let received =
+                    Condition::All(vec![self.private_with(people), !Condition::From(people.clone())]);
+                Condition::Any(vec![received, self.mentions(people)])
+            }
+        };
+        Ok((condition, *further_terms))
+    }
+
+    fn time(&self, key: Key, value: &str, next: &[&str]) -> Option<(Condition, usize)> {
+        let longer = next.first().and_then(|word| self.calendar.period(&format!("{value} {word}")));
+        let further_terms = usize::from(longer.is_some());
+        let (period, earliest) =
+            (longer.or_else(|| self.calendar.period(value))?, WallTime::from_nanos(i64::MIN));
+        let times = match key {
+            Key::Before => earliest..period.start,
+            Key::Until => earliest..period.end,
+            Key::Since => period.start..WallTime::NEVER,
+            Key::After => period.end..WallTime::NEVER,
+            _ => period,
+        };
+        Some((Condition::During(times), further_terms))
+    }
+
+    /// The meaning of a value of `has:` or `is:`.
+    fn property(&self, value: &str) -> Option<Condition> {
+        let custom =
+            papo_markup::between_colons(value).filter(|name| !self.chat.emoji_named(name).is_empty());
+        if let Some(emoji) = custom.map(|_| value).or_else(|| papo_markup::emoji(value)) {
+            return Some(Condition::Reaction(Some(emoji.to_owned())));
+        }
+        let name = folded(value);
+        Some(match name.strip_suffix('s').unwrap_or(&name) {
+            "link" | "url" => Condition::Has(Facet::Link),
+            "file" | "attachment" | "arquivo" | "anexo" => Condition::Has(Facet::File),
+            "image" | "picture" | "photo" | "imagem" | "imagen" | "foto" => extensions(IMAGES),
+            "video" => extensions(VIDEOS),
+            "audio" | "sound" | "som" => extensions(SOUNDS),
+            "thread" | "reply" | "resposta" => Condition::Has(Facet::Reply),
+            "reaction" | "reacao" | "reacoe" => Condition::Reaction(None),
+            "pin" | "pinned" | "fixada" | "fixado" => Condition::Pinned,
+            "saved" | "star" | "starred" | "flagged" | "salva" | "salvo" => {
+                Condition::Among(self.chat.personal(self.reader).saved.keys().copied().collect())
+            }
+            "dm" | "private" | "direct" | "privada" | "privado" | "md" => self.private_with(&[self.reader]),
+            "mentioned" | "mencionado" | "mencionada" => self.mentions(&[self.reader]),
+            _ => return None,
+        })
+    }
+
+    fn within(&self, channels: Vec<Index>, partners: Option<Vec<Index>>) -> Condition {
+        Condition::In(Scope::new(self.reader, channels, partners))
+    }
+
+    /// The reader's private conversations and groups in which one of these people takes part. They are ascending.
+    fn private_with(&self, people: &[Index]) -> Condition {
+        let (chat, is_named) = (self.chat, |user| people.binary_search(&user).is_ok());
+        let groups =
+            chat.channels_of(self.reader).filter(|it| chat.is_group(*it) && chat.members(*it).any(is_named));
+        self.within(groups.collect(), (!is_named(self.reader)).then(|| people.to_vec()))
+    }
+
+    /// For the reader, the `@all` of others counts too, in the reader's channels.
+    fn mentions(&self, people: &[Index]) -> Condition {
+        let mut any: Vec<_> = people.iter().map(|user| Condition::Has(Facet::Mention(*user))).collect();
+        if people == [self.reader] {
+            let joined = self.within(self.chat.channels_of(self.reader).collect(), None);
+            let of_others = !Condition::From(vec![self.reader]);
+            any.push(Condition::All(vec![Condition::Has(Facet::Mention(EVERYBODY)), of_others, joined]));
+        }
+        Condition::Any(any)
+    }
+}
+
+/// A file with one of these extensions, of which the first 16 count. `.PDF` and `tar.gz` are understood.
+fn extensions(list: &str) -> Condition {
+    let ends = list.split([' ', ',']).filter_map(|it| it.rsplit('.').next()).take(16);
+    Condition::any(ends, |end| Condition::Has(Facet::Extension(end.to_lowercase())))
+}
