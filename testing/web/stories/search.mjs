@@ -108,6 +108,10 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
 
   await search(page, 'tapioca de:zzz');
   await shows(page, '.outcome', [t.search.unknown(['de:zzz'])]);
+  await search(page, 'tapioca is:unread');
+  await shows(page, '.outcome', [t.search.unsupported(['is:unread'])]);
+  await search(page, 'orçamentos tem:arquivo');
+  await shows(page, '.hits mark', ['Orçamento']);
   await search(page, 'tapioca antes:30/02/2026');
   await shows(page, '.outcome', [t.search.badDates(['antes:30/02/2026'])]);
   await search(page, 'tapioca" OR (');
@@ -129,4 +133,57 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
   await go(page, '#/');
   await page.tap('papo-sidebar [name=search]');
   await page.waitForSelector('.outcome:has-text("2020")');
+  await page.tap('papo-search .back');
+  await page.waitForSelector('papo-chat.at-list');
+});
+
+test('closing a search returns to the thread, the pins or the list, with their places and drafts', async (context) => {
+  const page = await arrive(context, 'Valquíria', { locale: 'en' });
+  await meet('pomar', page);
+  await request(page, Array.from({ length: 40 }, (_, n) => ({ service: 'publish', channel: 'pomar', message: `caju ${n}\n\nmaduro` })));
+  await say(page, 'colheita');
+  await act(page, message('colheita'), 'reply');
+  await page.fill(`${PANEL} textarea`, 'half a reply');
+  await page.fill(`${MAIN} textarea`, 'a draft');
+  await page.keyboard.press('Home');
+
+  /** Scrolls a list, searches, and expects the same rows in the same places afterwards. */
+  const roundTrip = async (list, meanwhile) => {
+    const sight = () => page.$eval(list, (log) => [location.hash, Math.round(log.scrollTop / 10)]);
+    await page.$eval(list, (log) => new Promise((done) => {
+      log.addEventListener('scroll', done, { once: true });
+      log.scrollTop = 700;
+    }));
+    const before = await sight();
+    await page.keyboard.press('Control+g');
+    await page.waitForSelector(`${FIELD}:focus`);
+    await meanwhile?.();
+    await page.keyboard.press('Escape');
+    await eventually(async () => assert.deepEqual(await sight(), before));
+  };
+  let targets;
+  await roundTrip(`${MAIN} .log`, async () => {
+    await search(page, 'cajus');
+    await shows(page, '.outcome', [LANGUAGES.en.search.found(20, true)]);
+    targets = await page.$$eval('.hits a', (links) => links.map(({ dataset }) => Number(dataset.index)));
+    await page.click('.hits a');
+    await page.waitForSelector('.found');
+    await page.click('papo-results-bar a');
+    await page.waitForSelector('.hits a:focus');
+  });
+  await page.keyboard.type('still ');
+  assert.deepEqual([await page.inputValue(`${MAIN} textarea`), await page.inputValue(`${PANEL} textarea`)], ['still a draft', 'half a reply']);
+
+  await request(page, targets.flatMap((target) => [{ service: 'pin', target }, { service: 'save', target }]));
+  for (const [route, pane] of [['#/c/pomar/fixadas', PANEL], ['#/salvas', '.list-page']]) {
+    await go(page, route);
+    await eventually(async () => assert.equal(await page.locator(`${pane} article`).count(), targets.length));
+    await roundTrip(`${pane} .log`);
+  }
+
+  await go(page, '#/canais');
+  await page.fill('[name=filter]', 'pom');
+  await page.keyboard.press('Control+g');
+  await page.click('papo-search .close');
+  assert.equal(await page.inputValue('[name=filter]'), 'pom');
 });

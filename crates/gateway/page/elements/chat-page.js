@@ -15,6 +15,7 @@ import { peoplePage } from './people-list.js';
 import { openSwitcher } from './pickers.js';
 import { NameOffer } from './profile.js';
 import { savedPage } from './saved.js';
+import { SearchOrigin } from './search-origin.js';
 import { openSearch, ResultsBar, searchIn, SearchPage } from './search-page.js';
 import { openHelp } from './settings-dialog.js';
 import { Sidebar } from './sidebar.js';
@@ -39,6 +40,12 @@ export class ChatPage extends View {
   #last;
   /** What the shown page depends on, as JSON. */
   #basis = '';
+  /** The address of what is shown. */
+  #hash = SEARCH;
+  /** @type {SearchOrigin | undefined} */
+  #origin;
+  /** The same, from closing the search until its address is shown. @type {SearchOrigin | undefined} */
+  #returning;
 
   build() {
     const { client } = this;
@@ -60,7 +67,11 @@ export class ChatPage extends View {
       client.retention.refresh();
       client.changed();
     };
-    addEventListener('hashchange', () => this.#navigate(), { signal });
+    addEventListener('hashchange', () => {
+      if (this.#returning?.hash === location.hash) this.#returning.restore(() => this.#navigate());
+      else this.#navigate();
+      this.#returning = undefined;
+    }, { signal });
     phone.addEventListener('change', () => this.classList.contains('at-list') && this.#fill(), { signal });
     addEventListener('keydown', (event) => this.#press(event), { signal });
     addEventListener('online', wake, { signal });
@@ -144,8 +155,11 @@ export class ChatPage extends View {
     const { id = null, panel } = placeOfAddress() ?? {};
     // On a phone, the back button also closes dialogs.
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
-    client.show(id, panel, found, isRevisit());
     const { search, store } = client;
+    const beginsSearch = location.hash === SEARCH && this.#hash !== SEARCH && !search.opened;
+    if (beginsSearch && this.content) this.#origin = new SearchOrigin(this.#hash, this.content, client);
+    this.#hash = location.hash || '#/';
+    client.show(id, panel, found, isRevisit() || !!this.#returning);
     if (search.opened && location.hash !== SEARCH && store.get(search.opened.id).id !== store.shown) search.opened = undefined;
     if (id) client.drawer.set('last', routeTo(id));
     const view = this.content?.firstElementChild;
@@ -178,7 +192,7 @@ export class ChatPage extends View {
       case SAVED:
         return client.features.hasActivity ? savedPage(client) : undefined;
       case SEARCH:
-        return Object.assign(new SearchPage(), { client });
+        return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch() });
       case CHANNELS:
         return client.guest ? undefined : channelsPage(client);
       case PEOPLE:
@@ -192,6 +206,14 @@ export class ChatPage extends View {
       case CLUSTER:
         return client.admin ? Object.assign(new ClusterPage(), { client }) : undefined;
     }
+  }
+
+  /** After a reload, only the last conversation is known. */
+  #leaveSearch() {
+    const origin = this.#origin;
+    if (!origin) return location.assign((!phone.matches && this.client.drawer.get('last')) || '#/');
+    this.#returning = origin;
+    location.assign(origin.hash);
   }
 
   /** Goes elsewhere without a step for the back button. @param {string | null} id @param {import('../route.js').Panel} [panel] @param {number} [found] */

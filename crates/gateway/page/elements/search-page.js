@@ -32,6 +32,9 @@ export function searchIn(client, conversation) {
 
 /** The search field and its results. */
 export class SearchPage extends View {
+  /** Returns to where the user was. */
+  leave = () => {};
+
   #input = h('input', {
     type: 'search', name: 'query', placeholder: t.search.placeholder, 'aria-label': t.search.title, dir: 'auto', maxLength: 1000,
     autocomplete: 'off', autocapitalize: 'none', spellcheck: false, enterKeyHint: 'search',
@@ -59,9 +62,9 @@ export class SearchPage extends View {
     };
     this.className = 'pane';
     this.replaceChildren(
-      h('header', null, backButton(client), h('h1', { class: 'spoken' }, t.search.title),
+      h('header', null, backButton(client, t.search.close, () => this.leave()), h('h1', { class: 'spoken' }, t.search.title),
         h('form', { role: 'search', class: 'with-button', onsubmit }, this.#input, iconButton('search', t.search.submit, null, { type: 'submit' })),
-        iconButton('close', t.search.close, () => this.#leave(), { class: 'icon-button close' })),
+        iconButton('close', t.search.close, () => this.leave(), { class: 'icon-button close' })),
       h('div', { class: 'page' },
         h('div', { class: 'filters' }, filterButtons(client, (filter) => this.#filter(filter)), this.#helpButton),
         h('div', { class: 'outcomes' }, this.#status, this.#retry), this.#indexing, this.#help, this.#list, h('div', { class: 'more' }, this.#more)));
@@ -125,14 +128,14 @@ export class SearchPage extends View {
 
   /** @returns {string} */
   #outcome() {
-    const { search: { query, hits, isLoading, hasMore, failure, unknown, indexing }, connection } = this.client;
+    const { search: { query, hits, isLoading, hasMore, failure, unknown, badDates, unsupported, indexing }, connection } = this.client;
     if (!query) return '';
     if (failure) return `${t.search.failed} ${t.errorText(failure)}`;
     if (isLoading && connection.state !== 'online') return t.search.offline;
     if (hits.length) return t.search.found(hits.length, hasMore);
     if (isLoading) return t.search.searching;
-    const dates = unknown.filter((filter) => /^(before|after|antes|depois)/i.test(filter));
-    if (dates.length) return t.search.badDates(dates.map(isolate));
+    if (unsupported.length) return t.search.unsupported(unsupported.map(isolate));
+    if (badDates.length) return t.search.badDates(badDates.map(isolate));
     if (unknown.length) return t.search.unknown(unknown.map(isolate));
     return (hasMore || indexing !== undefined ? t.search.nothingYet : t.search.nothing)(isolate(query));
   }
@@ -172,10 +175,6 @@ export class SearchPage extends View {
     return [...this.#list.querySelectorAll('a')];
   }
 
-  #leave() {
-    location.assign((!matchMedia('(max-width: 720px)').matches && this.client.drawer.get('last')) || '#/');
-  }
-
   /** @param {KeyboardEvent} event */
   #press(event) {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
@@ -183,7 +182,7 @@ export class SearchPage extends View {
     /** @type {HTMLElement[]} */
     const stops = [this.#input, ...this.#links(), ...(this.#more.hidden ? [] : [this.#more])];
     const at = stops.findIndex((stop) => stop === target);
-    if (key === 'Escape') this.#leave();
+    if (key === 'Escape') this.leave();
     else if (at >= 0 && (key === 'ArrowDown' || key === 'ArrowUp')) stops[at + (key === 'ArrowDown' ? 1 : -1)]?.focus();
     else return;
     event.preventDefault();

@@ -25,8 +25,12 @@ export class Search {
   isLoading = false;
   /** @type {import('./outbox.js').Failure | undefined} */
   failure;
-  /** The filters that name nobody and no conversation. @type {string[]} */
+  /** The filters that were not understood. @type {string[]} */
   unknown = [];
+  /** The unknown filters that name no date. @type {string[]} */
+  badDates = [];
+  /** The unknown filters that only other chats have. @type {string[]} */
+  unsupported = [];
   /** How complete the index is, in percent, while much is missing. @type {number | undefined} */
   indexing;
   /** The hit that the user has gone to, until they go elsewhere. @type {{id: string, index: number} | undefined} */
@@ -69,7 +73,7 @@ export class Search {
   /** @param {string} query */
   #reset(query) {
     clearTimeout(this.#timer);
-    Object.assign(this, { query, hits: [], isLoading: false, failure: undefined, unknown: [], indexing: undefined, opened: undefined });
+    Object.assign(this, { query, hits: [], isLoading: false, failure: undefined, unknown: [], badDates: [], unsupported: [], indexing: undefined, opened: undefined });
     this.#next = this.#top = this.#request = undefined;
     this.#isStale = false;
   }
@@ -187,8 +191,10 @@ export class Search {
   }
 
   /** @param {ChatEvent} page @param {Hit[]} hits */
-  #adopt({ unknown = [], indexing }, hits) {
-    Object.assign(this, { hits, unknown, indexing: indexing ?? undefined });
+  #adopt({ unknown = [], unsupported = [], bad_dates, indexing }, hits) {
+    // Release 0.2.0 does not tell dates from names.
+    const badDates = bad_dates ?? unknown.filter((/** @type {string} */ filter) => /^(before|after|antes|depois)/i.test(filter));
+    Object.assign(this, { hits, unknown, badDates, unsupported, indexing: indexing ?? undefined });
   }
 
   /** Ends a request, and plans the next check. @param {number} [pause] */

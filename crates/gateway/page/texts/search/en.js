@@ -19,6 +19,8 @@ export default {
   unknown: (filters) =>
     `No person or conversation that you can see fits ${list.format(filters.map((filter) => `“${filter}”`))}. Check the name, or choose it with the buttons above.`,
   badDates: (filters) => `There is no date in ${list.format(filters.map((filter) => `“${filter}”`))}. Write it like 2026-12-31.`,
+  unsupported: (filters) =>
+    `Papo cannot filter by ${list.format(filters.map((filter) => `“${filter}”`))}. Use one of the filters below, or quotes to search for that text.`,
   indexing: (percent) => `The search index is still being built (${percent}%). Until then, finding old messages takes longer.`,
   offline: 'No connection. The search goes on as soon as it is back.',
   failed: 'The search failed.',
@@ -37,13 +39,15 @@ export default {
   dateHint: 'The day itself is left out.',
 
   help: 'How to search',
-  helpText: 'A search finds messages and file names with all your words. Case and accents do not matter.',
+  helpText: 'A search finds messages and file names with all your words, also as beginnings or in other forms. Case and accents do not matter.',
   examples: [
-    ['"good morning"', 'These words, in this order'],
-    ['budg*', 'Words that begin like this'],
+    ['"good morning"', 'Exactly these words, in this order'],
+    ['bug OR error -test', 'Either word, but not the one with a minus'],
     ['from:@ana', 'From a person; from:me finds your own'],
     ['in:#general', 'In a channel; in:@ana in your conversation with a person'],
-    ['after:yesterday', 'After a day, a month (2026-03) or a year'],
-    ['before:2026-12-31', 'Before a day, a month or a year'],
+    ['mentions:me', 'With a mention; to:me adds private messages'],
+    ['on:2026-12-31', 'By day, month or year; also after:yesterday and before:march'],
+    ['has:link', 'Also has:file, has:image, has:reaction, has:👍 and ext:pdf'],
+    ['is:pinned', 'Also is:saved, is:thread and is:dm'],
   ],
 };

@@ -19,6 +19,8 @@ export default {
   unknown: (/** @type {string[]} */ filters) =>
     `Não há pessoa nem conversa sua para ${list.format(filters.map((filter) => `“${filter}”`))}. Confira o nome, ou escolha-o nos botões acima.`,
   badDates: (/** @type {string[]} */ filters) => `Não há data em ${list.format(filters.map((filter) => `“${filter}”`))}. Escreva-a como 31/12/2026.`,
+  unsupported: (/** @type {string[]} */ filters) =>
+    `O Papo não filtra por ${list.format(filters.map((filter) => `“${filter}”`))}. Use um dos filtros abaixo, ou aspas para buscar esse texto.`,
   indexing: (/** @type {number} */ percent) => `O índice da busca ainda está sendo montado (${percent} %). Até lá, buscar mensagens antigas demora mais.`,
   offline: 'Sem conexão. A busca continua assim que ela voltar.',
   failed: 'A busca falhou.',
@@ -37,13 +39,15 @@ export default {
   dateHint: 'O próprio dia fica de fora.',
 
   help: 'Como buscar',
-  helpText: 'A busca acha mensagens e nomes de arquivos com todas as palavras. Maiúsculas e acentos não importam.',
+  helpText: 'A busca acha mensagens e nomes de arquivos com todas as palavras, também como começo ou em outras formas. Maiúsculas e acentos não importam.',
   examples: [
-    ['"bom dia"', 'Estas palavras, nesta ordem'],
-    ['orça*', 'Palavras que começam assim'],
+    ['"bom dia"', 'Exatamente estas palavras, nesta ordem'],
+    ['bug OU erro -teste', 'Uma das palavras, mas não a que tem o sinal de menos'],
     ['de:@ana', 'De uma pessoa; de:eu acha as suas'],
     ['em:#geral', 'Num canal; em:@ana na conversa com uma pessoa'],
-    ['depois:ontem', 'Depois de um dia, um mês (2026-03) ou um ano'],
-    ['antes:31/12/2026', 'Antes de um dia, um mês ou um ano'],
+    ['menciona:eu', 'Com uma menção; para:mim inclui as mensagens privadas'],
+    ['em:31/12/2026', 'Por dia, mês ou ano; também depois:ontem e antes:março'],
+    ['tem:link', 'Também tem:arquivo, tem:imagem, tem:reação, tem:👍 e ext:pdf'],
+    ['é:fixada', 'Também é:salva, é:resposta e é:privada'],
   ],
 };
