@@ -25,3 +25,8 @@ import './stories/away.mjs';
 import './stories/accounts.mjs';
 import './stories/announcements.mjs';
 import './stories/custom-emoji.mjs';
+import './stories/forwarding.mjs';
+import './stories/composing.mjs';
+import './stories/content.mjs';
+import './stories/reactions.mjs';
+import './stories/viewing.mjs';

@@ -71,11 +71,11 @@ function renew(element, model) {
   for (const name of element.getAttributeNames()) if (!model.hasAttribute(name)) element.removeAttribute(name);
   for (const { name, value } of model.attributes) if (element.getAttribute(name) !== value) element.setAttribute(name, value);
   const [before, now] = [[...element.childNodes], [...model.childNodes]];
-  const from = before.findIndex(identityOf);
-  const to = from < 0 ? -1 : now.findIndex((child) => identityOf(child) === identityOf(before[from]));
-  if (to < 0) return renewChildren(element, before, now, null);
-  renewChildren(element, before.slice(0, from), now.slice(0, to), before[from]);
-  renewChildren(element, before.slice(from + 1), now.slice(to + 1), null);
+  for (const kept of before.filter(identityOf)) {
+    const at = now.findIndex((child) => identityOf(child) === identityOf(kept));
+    if (at >= 0) renewChildren(element, before.splice(0, before.indexOf(kept) + 1).slice(0, -1), now.splice(0, at + 1).slice(0, -1), kept);
+  }
+  renewChildren(element, before, now, null);
 }
 
 /** @param {Node} node */
@@ -102,6 +102,8 @@ const ICONS = {
   bell: 'M4 14h12l-1.5-2.5v-3a4.5 4.5 0 0 0-9 0v3zM8.5 16.7h3',
   bellOff: 'M12.5 14H4l1.5-2.5v-3c0-.5.1-1 .2-1.4M7.7 4.6a4.5 4.5 0 0 1 6.8 3.9v2.7M8.5 16.7h3M3.5 3.5l13 13',
   bellOn: 'M4 14h12l-1.5-2.5v-3a4.5 4.5 0 0 0-9 0v3zM8.5 16.7h3M2.8 7c.2-1.4.9-2.7 2-3.6M17.2 7c-.2-1.4-.9-2.7-2-3.6',
+  block: 'M3 3.5h14v13H3zM8.3 8l-2 2 2 2M11.7 8l2 2-2 2',
+  bold: 'M6 4h4.8a2.9 2.9 0 0 1 0 5.8H6zM6 9.8h5.6a3.1 3.1 0 0 1 0 6.2H6z',
   bookmark: 'M5.5 3.5h9v13L10 13l-4.5 3.5z',
   bot: 'M4.5 7h11v9h-11zM10 7V4M10 3.6h.01M7.8 10.3v.9M12.2 10.3v.9M8.3 13.6h3.4M2.3 10.3v2.4M17.7 10.3v2.4',
   check: 'm4.5 10.5 3.5 3.5 7.5-8',
@@ -109,15 +111,19 @@ const ICONS = {
   clock: 'M10 3.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M10 6.5V10l2.3 1.6',
   close: 'm5 5 10 10M15 5 5 15',
   cluster: 'M4 3.5h12v4H4zM4 12.5h12v4H4zM7 5.5h.01M7 14.5h.01M10 7.5v5',
+  code: 'm7 6-4 4 4 4M13 6l4 4-4 4',
+  copy: 'M7.5 7.5h9v9h-9zM12.5 7.5v-4h-9v9h4',
   eye: 'M2.5 10c3.5-6.5 11.5-6.5 15 0-3.5 6.5-11.5 6.5-15 0M10 7.7a2.3 2.3 0 1 0 0 4.6 2.3 2.3 0 0 0 0-4.6',
   down: 'M10 4v12M5 11l5 5 5-5',
   download: 'M10 3.5v9M6 9l4 4 4-4M4 16.5h12',
   file: 'M5 3h6.5L15 6.5V17H5zM11.3 3v3.7H15',
+  format: 'M2 15.5 6.3 4.5l4.3 11M3.5 12h5.6M17.7 10v5.5M15.2 10a2.5 2.75 0 1 0 0 5.5 2.5 2.75 0 0 0 0-5.5',
   forward: 'm8 4 6 6-6 6',
   gear: 'M3 6h7M14 6h3M3 14h3M10 14h7M12 4a2 2 0 1 0 0 4 2 2 0 0 0 0-4M8 12a2 2 0 1 0 0 4 2 2 0 0 0 0-4',
   hash: 'M8 3.5 6.5 16.5M13.5 3.5 12 16.5M4 7.5h12.5M3.5 12.5H16',
   help: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M8 8a2 2 0 1 1 2.8 1.9c-.5.3-.8.6-.8 1.4M10 13.8h.01',
   inbox: 'M3 11l2-6.5h10l2 6.5v4.5H3zM3 11h4l1 2h4l1-2h4',
+  italic: 'M8.5 4h6M5.5 16h6M11.5 4l-3 12',
   leave: 'M8.5 4h-4v12h4M8.5 10H17M14 7l3 3-3 3',
   link: 'M8.7 11.3a3.2 3.2 0 0 0 4.5 0l2.6-2.6a3.2 3.2 0 0 0-4.5-4.5l-.8.8M11.3 8.7a3.2 3.2 0 0 0-4.5 0l-2.6 2.6a3.2 3.2 0 0 0 4.5 4.5l.8-.8',
   list: 'M7.5 5.5h9M7.5 10h9M7.5 14.5h9M4 5.5h.01M4 10h.01M4 14.5h.01',
@@ -126,18 +132,24 @@ const ICONS = {
   megaphone: 'M3.5 8v4h3l8 3.5v-11L6.5 8zM6.5 12l1 4.5M17 8.5v3',
   moon: 'M16.5 11.5A6.8 6.8 0 1 1 8.5 3.5a5.8 5.8 0 0 0 8 8',
   more: 'M4.5 10h.01M10 10h.01M15.5 10h.01',
+  numbers: 'M9 5.5h7.5M9 10h7.5M9 14.5h7.5M3.7 4.5l1.2-.8V8M3.5 12.5c.8-1.4 3-.6 2.2 1L3.5 16H6',
   pencil: 'm4 16 .8-3.6 8.7-8.7 2.8 2.8-8.7 8.7zM11.7 5.5l2.8 2.8',
   people: 'M7.5 4a2.8 2.8 0 1 0 0 5.6 2.8 2.8 0 0 0 0-5.6M2.5 16.5c0-3 2.2-4.6 5-4.6s5 1.6 5 4.6M13 4.4a2.8 2.8 0 0 1 0 4.9M14.5 12.3c2 .6 3.2 2 3.2 4.2',
   picture: 'M3.5 4h13v12h-13zM3.5 13.5l4-4 3.5 3.5 2-2 3.5 3.5M12.8 7.5h.01',
   pin: 'M7 3.5h6M8 3.5V8l-2.5 4h9L12 8V3.5M10 12v5',
   plus: 'M10 4v12M4 10h12',
+  quote: 'M4 4v12M8 6h8.5M8 10h8.5M8 14h5',
   search: 'M9 3.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11M13 13l4 4',
   send: 'M10 16.5v-13M4.5 9 10 3.5 15.5 9',
+  share: 'm12.5 4.5 4 4-4 4M16.5 8.5H8.5a5 5 0 0 0-5 5v2',
   smile: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M7 11.5c1.4 2.4 4.6 2.4 6 0M7.5 8h.01M12.5 8h.01',
   star: 'm10 3 2.2 4.6 5 .7-3.6 3.5.8 5-4.4-2.4-4.4 2.4.8-5-3.6-3.5 5-.7z',
+  strike: 'M3.5 10h13M13.6 6C13 3.3 6.4 3.2 6.4 6.8c0 .5.2.9.4 1.2M6.2 13.8c.8 3.2 8.3 3 7.3-1.3',
   thread: 'M3.5 4.5h13v9H9.5L6 16.5v-3H3.5zM7 7.7h6M7 10.3h4',
   trash: 'M4 5.5h12M8 5.5V3.5h4v2M5.5 5.5l.8 11h7.4l.8-11M8.5 8.5v5M11.5 8.5v5',
   up: 'M10 16V4M5 9l5-5 5 5',
+  video: 'M2.5 5.5h10.5v9H2.5zM13 9l4.5-2.5v7L13 11',
+  wrap: 'M3.5 5h13M3.5 10h10.5a2.5 2.5 0 0 1 0 5h-4M12 13l-2 2 2 2M3.5 15H7',
 };
 
 /** @param {keyof typeof ICONS} name */

@@ -1,27 +1,35 @@
 import { h, iconButton, isTouch } from '../dom.js';
+import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { addressOfMessage, go } from '../route.js';
 import { t } from '../settings.js';
-import { copyField } from './copy.js';
+import { copyField, copyText } from './copy.js';
 import { confirm, openDialog } from './dialog.js';
 import { pickEmoji } from './emoji-picker.js';
+import { forward } from './forward.js';
 import { menuItem, openMenu } from './menu.js';
+import { offerQuickReactions } from './quick-reactions.js';
+import { quote } from './quoting.js';
+import { showWhoReacted } from './reactions.js';
 import { savingItems } from './saved.js';
+import { copySource } from './source.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
 /** The buttons of the toolbar, each with its icon. */
 const BUTTONS = /** @type {const} */ ([['show', 'eye'], ['react', 'smile'], ['reply', 'thread'], ['edit', 'pencil'], ['more', 'more']]);
 /** The actions behind its last button. */
-const MENU = /** @type {const} */ ([['unread', 'inbox'], ['pin', 'pin'], ['unpin', 'pin'], ['link', 'link'], ['delete', 'trash']]);
-const LABELS = { ...t.actions, ...t.activity.actions };
+const MENU = /** @type {const} */ ([['unread', 'inbox'], ['pin', 'pin'], ['unpin', 'pin'], ['who', 'people'], ['quote', 'quote'], ['forward', 'share'],
+  ['copy', 'copy'], ['link', 'link'], ['delete', 'trash']]);
+const LABELS = { ...t.actions, ...t.activity.actions, forward: t.forwarding.action, copy: t.content.copySource, who: t.reactions.who };
 /** The keys that act on the message that was reached with the arrow keys. @type {Record<string, string>} */
-const KEYS = { r: 'react', t: 'thread', e: 'edit', l: 'link', u: 'unread', delete: 'delete', backspace: 'delete' };
+const KEYS = { r: 'react', t: 'thread', e: 'edit', q: 'quote', f: 'forward', c: 'copy', l: 'link', u: 'unread', delete: 'delete', backspace: 'delete' };
 
 /** What the user can do with the messages of a timeline: by pointer, and by keyboard. */
 export class MessageActions {
+  #quick = h('span', { class: 'quick' });
   /** One toolbar for all messages. It moves to the message under the pointer, or with the focus. */
-  #toolbar = h('div', { class: 'actions', role: 'group', 'aria-label': t.actions.label, 'aria-live': 'off' },
+  #toolbar = h('div', { class: 'actions', role: 'group', 'aria-label': t.actions.label, 'aria-live': 'off' }, this.#quick,
     BUTTONS.map(([action, name]) => iconButton(name, LABELS[action], null, { 'data-action': action, 'aria-haspopup': action === 'more' ? 'dialog' : null })));
   /** @type {HTMLElement | null} */
   #message = null;
@@ -64,6 +72,7 @@ export class MessageActions {
     this.#message = message ?? this.#message;
     const entry = this.#timeline.entryOf(message?.dataset.key);
     if (!message || !entry) return;
+    offerQuickReactions(this.#quick, entry, this.#timeline.client);
     const buttons = [...this.#toolbar.querySelectorAll('button')];
     for (const button of buttons) button.toggleAttribute('hidden', !this.#allows(button.dataset.action ?? '', entry));
     if (buttons.every(({ hidden }) => hidden)) this.#toolbar.remove();
@@ -84,6 +93,16 @@ export class MessageActions {
         return MENU.some(([item]) => this.#allows(item, entry));
       case 'unread':
         return client.features.hasActivity && conversation.joined && !!entry.link && !entry.deleted;
+      case 'copy':
+        return !!entry.text;
+      case 'who':
+        return Object.keys(entry.reactions ?? {}).length > 0;
+      case 'quote':
+        return hasContent(entry) && !!entry.link && !!this.#timeline.nextElementSibling?.querySelector('textarea');
+      case 'detach':
+        return client.may(conversation, 'delete', entry);
+      case 'forward':
+        return !!entry.link && !entry.deleted;
       case 'link':
         return !!entry.link;
       case 'show':
@@ -106,7 +125,7 @@ export class MessageActions {
     if (!button?.dataset.action || !message) return;
     // The button may be gone when a dialog returns the focus.
     message.focus({ preventScroll: true });
-    this.#act(button.dataset.action, message, button.dataset.emoji);
+    this.#act(button.dataset.action, message, button.dataset.emoji ?? button.dataset.file ?? button.value);
   }
 
   /** @param {KeyboardEvent} event */
@@ -117,14 +136,17 @@ export class MessageActions {
     if (/** @type {Element} */ (target).closest('papo-composer')) return;
     const action = KEYS[key.toLowerCase()];
     if (key === 'ArrowUp' || key === 'ArrowDown') this.focusMessage(message, key === 'ArrowUp' ? -1 : 1);
-    else if (!message || target instanceof HTMLPreElement || target instanceof HTMLMediaElement) return;
+    else if (!message || /** @type {Element} */ (target).matches('pre, .cells, .tabular, audio, video')) return;
     else if (key === 'ArrowLeft' || key === 'ArrowRight') focusControl(message, key === 'ArrowLeft' ? -1 : 1);
     else if (!action || (key.length === 1 && !this.#isBrowsing) || !this.#act(action, message)) return;
     event.preventDefault();
   }
 
-  /** @param {string} action @param {HTMLElement} message @param {string} [emoji] @returns {boolean} whether the action is allowed */
-  #act(action, message, emoji = '') {
+  /**
+   * @param {string} action @param {HTMLElement} message @param {string} [part] the emoji, the file or the selected text that it is about
+   * @returns {boolean} whether the action is allowed
+   */
+  #act(action, message, part = '') {
     const timeline = this.#timeline;
     const { client } = timeline;
     const { key } = message.dataset;
@@ -141,7 +163,7 @@ export class MessageActions {
         if (entry.write?.isHeld) client.held.takeBack(entry.write);
         if (!isTouch()) timeline.focusField();
       },
-      toggle: () => client.react(id, entry, emoji),
+      toggle: () => client.react(id, entry, part),
       react: () => pickEmoji(client, t.actions.react, (chosen) => client.react(id, timeline.entryOf(key) ?? entry, chosen)),
       reply: openThread,
       thread: openThread,
@@ -151,6 +173,11 @@ export class MessageActions {
       pin: () => client.pin(id, entry),
       unpin: () => client.pin(id, entry),
       show: () => location.assign(addressOfMessage(entry.link ?? '')),
+      who: () => showWhoReacted(client, entry),
+      quote: () => quote(timeline, entry, part || selectedIn(message)),
+      copy: () => copySource(client, entry),
+      detach: async () => (await askToRemove(entry, part)) && client.detach(id, entry, part),
+      forward: () => forward(client, entry),
       link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
       delete: async () => {
         if (!(await askToDelete(client, entry))) return;
@@ -165,8 +192,10 @@ export class MessageActions {
 
   /** @param {HTMLElement} message @param {Entry} entry */
   #openMenu(message, entry) {
+    // A dialog ends the selection.
+    const selected = selectedIn(message);
     const items = MENU.filter(([action]) => this.#allows(action, entry))
-      .map(([action, symbol]) => menuItem(action, symbol, LABELS[action], () => this.#act(action, message)));
+      .map(([action, symbol]) => menuItem(action, symbol, LABELS[action], () => this.#act(action, message, selected)));
     openMenu(this.#toolbar, [...savingItems(this.#timeline.client, entry), ...items], t.actions.label);
   }
 }
@@ -183,17 +212,28 @@ function focusControl(message, step) {
 
 /** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
 function askToDelete({ people }, { from, bot, text, files }) {
-  const quote = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })), h('p', { dir: 'auto' }, summaryOf(text, files)));
-  return confirm({ title: t.timeline.deleteTitle, text: files?.length ? t.files.deleteText : t.timeline.deleteText, action: t.actions.delete }, quote);
+  const excerpt = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })), h('p', { dir: 'auto' }, summaryOf(text, files)));
+  return confirm({ title: t.timeline.deleteTitle, text: files?.length ? t.files.deleteText : t.timeline.deleteText, action: t.actions.delete }, excerpt);
 }
 
 /** @param {import('../logic/client.js').Client} client @param {string} address @returns {Promise<void>} */
 async function copyLink(client, address) {
-  try {
-    await navigator.clipboard.writeText(address);
-    client.notice((t) => t.actions.copied);
-  } catch {
-    // Browsers have a clipboard only over TLS, and may refuse it.
-    openDialog({ title: t.actions.link, kind: 'small' }, copyField('link', t.actions.address, address)).querySelector('input')?.focus();
-  }
+  if (await copyText(address)) client.notice((t) => t.actions.copied);
+  else openDialog({ title: t.actions.link, kind: 'small' }, copyField('link', t.actions.address, address)).querySelector('input')?.focus();
+}
+
+/** @param {Entry} entry @param {string} file its id @returns {Promise<boolean>} */
+function askToRemove({ files }, file) {
+  const name = h('p', { class: 'excerpt', dir: 'auto' }, files?.find(({ id }) => id === file)?.name);
+  return confirm({ title: t.timeline.removeFileTitle, text: t.timeline.removeFileText, action: t.timeline.removeFile }, name);
+}
+
+/** The part of a message's text that is selected. A triple click selects beyond its end. @param {HTMLElement} message @returns {string} */
+function selectedIn(message) {
+  const [selection, text] = [getSelection(), message.querySelector('.text')];
+  if (!text || !selection?.rangeCount || !selection.containsNode(text, true)) return '';
+  const range = selection.getRangeAt(0);
+  if (!text.contains(range.startContainer)) range.setStart(text, 0);
+  if (!text.contains(range.endContainer)) range.setEnd(text, text.childNodes.length);
+  return String(selection);
 }

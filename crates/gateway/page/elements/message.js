@@ -1,15 +1,20 @@
 import { button, h, icon } from '../dom.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
+import { referencesOf } from '../logic/forwards.js';
+import { withoutDayPeriod } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
 import { isRoom, labelOf } from '../logic/store.js';
-import { plainText, withDisplayNames } from '../logic/tree.js';
+import { plainText } from '../logic/tree.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { drawAttachments } from './attachments.js';
-import { drawTree } from './formatted.js';
-import { drawEmoji } from './picture.js';
+import { drawLinked } from './formatted.js';
+import { drawLinkedMessage } from './linked-message.js';
+import { describeMessage } from './message-label.js';
+import { drawText } from './message-text.js';
+import { drawReactions } from './reactions.js';
 import { avatar, botTag, drawSymbol, guestTag } from './symbol.js';
 import { drawHeldFiles } from './upload-list.js';
 
@@ -25,8 +30,6 @@ const shortDay = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium' });
 const dayOfYear = new Intl.DateTimeFormat(t.locale, { dateStyle: 'long' });
 /** How much a reply quotes of its thread's first message, in characters. More than this fits no line. */
 const EXCERPT = 160;
-/** Messages that consist only of a few emoji are shown larger. */
-const ONLY_EMOJI = /^[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\u200d\ufe0f\s]{1,20}$/u;
 
 /**
  * Creates the element for a row of the timeline. Its buttons have no listeners: `MessageActions` handles their `data-action`.
@@ -43,7 +46,7 @@ export function drawRow(row, client) {
     case 'replies':
       return h('div', { class: 'divider' }, h('span', null, row.count ? t.threads.replies(row.count) : t.threads.noReplies));
     case 'event':
-      return h('div', { class: 'event' }, sentence(row.entry, client));
+      return h('div', { class: 'event' }, row.entry.subject ? drawLinked(sentence(row.entry, client)) : sentence(row.entry, client));
     case 'joins':
       return h('div', { class: 'event' }, t.team.joined(row.users.map((user) => client.people.inSentence(user))));
     case 'message':
@@ -71,12 +74,11 @@ function drawReplyTo({ entry: { id, reply_to, link }, root }) {
 function drawThreadSummary({ entry: { last_reply: last }, replies, unread, hasDraft }, { people }) {
   const opens = { tabIndex: -1, 'data-action': 'thread' };
   const date = new Date(last?.timestamp ?? 0);
-  const format = date.toDateString() === new Date().toDateString() ? time : shortDay;
   return h('div', { class: 'thread-summary' },
     replies > 0 && button([icon('thread'), t.threads.replies(replies), unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread))],
       null, 'replies', opens),
     last && h('span', { class: 'last-reply name', title: moment.format(date), 'aria-live': 'off' },
-      t.activity.threads.lastReply(people.inSentence(last.user), format.format(date))),
+      t.activity.threads.lastReply(people.inSentence(last.user), timeOrDay(date))),
     hasDraft && button([icon('pencil'), t.composer.draft], null, 'quiet draft', opens));
 }
 
@@ -91,32 +93,38 @@ function drawMessage(row, client) {
     : h('span', { class: 'author', dir: 'auto' }, author);
   const date = new Date(timestamp);
   // There is no room for AM and PM beside the text.
-  const clock = first ? time.format(date) : time.format(date).replace(/\s[AP]M$/, '');
+  const clock = first ? time.format(date) : withoutDayPeriod(time, date);
   const when = h('time', { dateTime: timestamp, title: moment.format(date) }, clock);
   const failure = write?.failure;
   const isPending = !!write && !write.index && !failure;
   const mark = isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored);
   const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && 'colored',
     reacts && 'reacts'];
-  const label = client.people.markedAuthor(entry);
+  const spoken = { 'aria-label': client.people.markedAuthor(entry), 'aria-description': describeMessage(row, client) };
   // A hook may have the name of a person.
   const picture = client.people.hasAccount(entry) ? client.people.pictureOf(from) : undefined;
   const isWaiting = !!write?.isHeld && !client.uploads.inWrite(write).every(({ info }) => info);
   const files = write?.isHeld ? client.uploads.inWrite(write).flatMap(({ info }) => info ?? []) : entry.files;
-  const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, 'aria-label': label },
+  const canRemove = client.features.hasActivity && client.may(client.store.get(entry.id), 'delete', entry);
+  const { words, forwarded, linked } = referencesOf(entry);
+  const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, ...spoken },
     first ? (bot ? drawSymbol('bot', author, picture) : avatar(author, picture)) : when,
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), guestTag(client.people.isByGuest(entry)), when),
       !!entry.reply_to && !isInThread && drawReplyTo(row),
-      text ? drawText(entry, client) : !hasContent(entry) && h('p', { class: 'deleted' }, t.timeline.deleted),
+      words.length ? drawText(words, entry, client, isFound)
+        : !hasContent(entry) && h('p', { class: 'deleted' }, text === '' ? t.timeline.fileRemoved : t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && h('p', { class: 'failure' }, `${whyFailed(write, failure)} `,
         button(t.retry, null, 'link', { 'data-action': 'retry' }), ' ',
         button(t.timeline.discard, null, 'link', { 'data-action': 'discard' })),
-      own && text && !failure && mark,
-      write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files),
+      own && words.length > 0 && !failure && mark,
+      forwarded && [h('p', { class: 'forwarded' }, icon('share'), t.forwarding.mark, own && !words.length && !failure && mark),
+        drawLinkedMessage(client, forwarded, true)],
+      write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files, { canRemove }),
       own && !text && hasContent(entry) && !failure && !isWaiting && mark,
-      pinned && h('p', { class: 'pinned' }, icon('pin'), t.pins.mark),
+      linked.map((link) => drawLinkedMessage(client, link)),
+      pinned && drawPin(entry, client),
       isInThread && entry.also_to_channel
         && h('p', { class: 'also-sent' }, t.activity.threads[isRoom(client.store.get(entry.id)) ? 'alsoSent' : 'alsoSentToConversation']),
       drawReactions(entry, client),
@@ -144,28 +152,14 @@ function whyFailed(write, failure) {
   return `${t.timeline.failed} ${failure.reason === 'no_such_message' ? t.composer.closed : t.files.why(failure) ?? t.errorText(failure)}`;
 }
 
-/** A text has no tree until the chat has stored it. @param {Entry} entry @param {Client} client */
-function drawText({ text, tree, mentions }, client) {
-  const called = (mentions ?? []).flatMap((user) => client.people.get(user) ?? []);
-  const element = h('div', { class: 'text' }, drawTree(withDisplayNames(tree ?? [{ type: 'paragraph', children: [text ?? ''] }], called), client));
-  element.classList.toggle('large', ONLY_EMOJI.test(element.textContent + '🙂'.repeat(element.querySelectorAll('.custom-emoji').length)));
-  return element;
+/** An imported pin names nobody. @param {Entry} entry @param {Client} client */
+function drawPin({ pinned_by: user, pinned_at: at }, { people }) {
+  const who = user ? t.pins.by(people.inSentence(user)) : t.pins.mark;
+  return h('p', { class: 'pinned', title: at && moment.format(new Date(at)) }, icon('pin'), at ? `${who} · ${timeOrDay(new Date(at))}` : who);
 }
 
-/** @param {Entry} entry @param {Client} client */
-function drawReactions({ reactions = {} }, { user, people, emoji: custom }) {
-  // An answer does not say which emoji came first, so all devices sort them.
-  const chips = Object.keys(reactions).sort().map((emoji) => {
-    const names = reactions[emoji];
-    const file = custom.fileOf(emoji);
-    return button([h('span', { class: !file && emoji.startsWith(':') ? 'name' : null }, drawEmoji(emoji, file)), String(names.length)], null, 'reaction', {
-      tabIndex: -1, title: t.reactions.given(names.map((name) => people.inSentence(name)), emoji), 'aria-pressed': String(names.includes(user)),
-      'data-action': 'toggle', 'data-emoji': emoji,
-    });
-  });
-  const add = { tabIndex: -1, title: t.actions.react, 'aria-label': t.actions.react, 'data-action': 'react' };
-  return chips.length > 0 && h('div', { class: 'reactions', 'aria-live': 'off' }, chips, button(icon('smile'), null, 'add-reaction', add));
-}
+/** @param {Date} date */
+const timeOrDay = (date) => (date.toDateString() === new Date().toDateString() ? time : shortDay).format(date);
 
 /** @param {Date} date */
 function dayName(date) {

@@ -128,6 +128,16 @@ export function pickConversation(client, title, choose) {
   client.directory.refresh();
 }
 
+/** Offers where a message can go, the most recent conversations first. @param {Client} client @param {string} title @param {(id: string) => void} choose */
+export function pickRecipient(client, title, choose) {
+  const recent = Object.values(client.store.list()).flat().filter((one) => !isWithDeleted(one)).sort((a, b) => b.last - a.last);
+  const list = () => distinct([...recent.map((conversation) => itemOf(client, conversation)), ...channelsOf(client), ...peopleOf(client)])
+    .filter(({ kind }) => kind !== 'archive').map((item) => ({ ...item, choose: () => choose(item.key ?? '') }));
+  pickLive(client, { title, placeholder: t.search.findConversation, nothing: t.switcher.nothing }, list);
+  client.people.refresh();
+  client.directory.refresh();
+}
+
 /** @param {Client} client */
 export function openPeople(client) {
   const { nothing, title, search, several } = t.people;

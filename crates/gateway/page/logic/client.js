@@ -8,12 +8,14 @@ import { Features } from './features.js';
 import { HeldMessages } from './files/held.js';
 import { Uploads } from './files/uploads.js';
 import { watchFollowing } from './following.js';
+import { LinkedMessages } from './linked.js';
 import { Markers } from './markers.js';
 import { isMessage } from './pending.js';
 import { People } from './people.js';
 import { Preferences } from './preferences.js';
 import { Presence } from './presence.js';
 import { Preview } from './preview.js';
+import { toggleReaction } from './reactions.js';
 import { Reading } from './reading.js';
 import { Replay } from './replay.js';
 import { Retention } from './retention.js';
@@ -111,6 +113,8 @@ export class Client extends EventTarget {
     this.search = new Search(this);
     /** @type {Retention} */
     this.retention = new Retention(this);
+    /** @type {LinkedMessages} */
+    this.linked = new LinkedMessages(this);
   }
 
   /** Whether the user is an administrator. @returns {boolean} */
@@ -156,6 +160,7 @@ export class Client extends EventTarget {
     this.preferences.hear(event);
     this.search.hear(event);
     this.retention.hear(event);
+    this.linked.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -299,6 +304,7 @@ export class Client extends EventTarget {
       this.reading.update();
       this.markers.send();
       this.preview.follow();
+      this.linked.update();
       this.dispatchEvent(new Event('change'));
     }, FRAME);
   }
@@ -440,8 +446,8 @@ export class Client extends EventTarget {
   }
 
   /** Gives a reaction, or takes it back if the entry shows it. @param {string} id @param {Entry} entry @param {string} emoji */
-  react(id, { index: target, reactions }, emoji) {
-    this.#write(id, 'react', { target, emoji, remove: !!reactions?.[emoji]?.includes(this.user) });
+  react(id, entry, emoji) {
+    for (const keys of toggleReaction(entry, emoji, this)) this.#write(id, 'react', keys);
   }
 
   /** Pins a message, or unpins it if the entry is pinned. @param {string} id @param {Entry} entry */
@@ -452,6 +458,11 @@ export class Client extends EventTarget {
   /** @param {string} id @param {Entry} entry */
   delete(id, { index: target }) {
     this.#write(id, 'delete', { target });
+  }
+
+  /** Removes one file from a message. @param {string} id @param {Entry} entry @param {string} file */
+  detach(id, { index: target }, file) {
+    this.#write(id, 'detach', { target, file });
   }
 
   /** @param {string} id @param {string} service @param {object} keys @param {string[]} [uploads] */

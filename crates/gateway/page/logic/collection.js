@@ -8,7 +8,7 @@ import { afterEvent, isIncomplete, ofMessage } from './entry.js';
  */
 
 /** The most messages in one request `lookup`. */
-const BATCH = 50;
+export const BATCH = 50;
 
 /** Chosen messages from any conversations, in any order, as they are now. A timeline shows it like a feed. */
 export class Collection {
@@ -53,6 +53,17 @@ export class Collection {
   redraw(index) {
     const entry = this.#known.get(index);
     if (entry) this.#known.set(index, { ...entry });
+  }
+
+  /** Has a message fetched again. It is shown as it is meanwhile. @param {number} index */
+  refresh(index) {
+    this.#stale.add(index);
+  }
+
+  /** @param {number} index */
+  forget(index) {
+    this.#known.delete(index);
+    this.#stale.delete(index);
   }
 
   /** Forgets all messages, so that they are fetched again. */

@@ -3,7 +3,8 @@
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /**
  * A part of a formatted text, as the gateway sends it.
- * @typedef {string | {type: string, children?: TextNode[], text?: string, href?: string, user?: string, start?: number | null}} TextNode
+ * @typedef {string | {type: string, children?: TextNode[], text?: string, href?: string, user?: string, start?: number | null,
+ *   level?: number, done?: boolean, align?: string[], language?: string, tokens?: [number, number, string][]}} TextNode
  */
 /**
  * A message, or something else that happened in a conversation, which `service` names.
@@ -24,6 +25,7 @@
  * @property {string[]} [mentions]
  * @property {boolean} [mentions_all]
  * @property {Record<string, string[]>} [reactions]
+ * @property {import('./reactions.js').ReactionGroup[]} [reaction_groups]
  * @property {number} [replies]
  * @property {number} [reply_to]
  * @property {boolean} [also_to_channel]  Whether a reply is also among the messages of its conversation.
@@ -31,6 +33,8 @@
  * @property {string} [edited]
  * @property {boolean} [deleted]
  * @property {boolean} [pinned]
+ * @property {string} [pinned_by]
+ * @property {string} [pinned_at]
  * @property {string} [link]
  * @property {string} [request_id]
  * @property {string} [service]

@@ -1,4 +1,5 @@
 /** Shows the user's writes before they arrive as events. */
+import { withReaction } from './reactions.js';
 
 /** @typedef {import('./entry.js').Entry} Entry */
 /** @typedef {import('./outbox.js').Write} Write */
@@ -15,30 +16,20 @@ export function withChanges(entries, writes, user) {
 
 /** @param {Entry} entry @param {Write} write @param {string} user @returns {Entry} */
 function afterWrite(entry, write, user) {
-  const { service, target, message, emoji, remove } = write.request;
+  const { service, target, message, emoji, remove, file } = write.request;
   if (target !== entry.index || entry.deleted) return entry;
   switch (service) {
     case 'edit':
       return { ...entry, text: message, tree: undefined, write };
     case 'react':
-      return { ...entry, reactions: withReaction(entry.reactions, emoji, user, !remove) };
+      return withReaction(entry, emoji, user, !remove);
     case 'pin':
       return { ...entry, pinned: !remove };
+    case 'detach':
+      return { ...entry, files: entry.files?.filter(({ id }) => id !== file) };
     default:
       return { ...entry, write };
   }
-}
-
-/**
- * @param {Entry['reactions']} reactions @param {string} emoji @param {string} user @param {boolean} isGiven
- * @returns {Record<string, string[]>}
- */
-function withReaction(reactions = {}, emoji, user, isGiven) {
-  const before = reactions[emoji] ?? [];
-  if (before.includes(user) === isGiven) return reactions;
-  const after = { ...reactions, [emoji]: isGiven ? [...before, user] : before.filter((other) => other !== user) };
-  if (!after[emoji].length) delete after[emoji];
-  return after;
 }
 
 /**
@@ -50,7 +41,7 @@ export function awaitedIn({ id, entries, thread, through }, writes, user, bot) {
   const belongs = (/** @type {Write} */ { request, failure }) => request.reply_to === thread || (!thread && (failure || request.also_to_channel));
   const messages = writes.filter((write) => isMessage(write) && belongs(write));
   return messages.flatMap((write) => {
-    const { request: { request_id, message: text }, written, index = Infinity, files } = write;
+    const { request: { request_id, message }, correction: text = message, written, index = Infinity, files } = write;
     if (index <= through || entries.some((entry) => entry.own && entry.request_id === request_id)) return [];
     return { index, id, asOf: 0, from: user, own: true, bot, text, files, timestamp: new Date(written).toISOString(), request_id, write };
   });

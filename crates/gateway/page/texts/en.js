@@ -11,6 +11,10 @@ import search from './search/en.js';
 import sso from './sso/en.js';
 import team from './team/en.js';
 import tokens from './tokens/en.js';
+import forwarding from './forwarding/en.js';
+import viewing from './viewing/en.js';
+import writing from './writing/en.js';
+import content from './content/en.js';
 
 /** @param {number} n @param {string} one @param {string} many */
 const count = (n, one, many) => (n === 1 ? `1 ${one}` : `${n.toLocaleString('en')} ${many}`);
@@ -86,6 +90,10 @@ export default {
   search,
   retention,
   reading,
+  forwarding,
+  viewing,
+  writing,
+  content,
   activity,
   arranging,
   accounts,
@@ -178,6 +186,10 @@ export default {
   },
 
   timeline: {
+    removeFile: 'Remove file',
+    removeFileTitle: 'Remove this file?',
+    removeFileText: 'It is erased for everybody, and cannot be brought back. The message stays.',
+    fileRemoved: 'File removed',
     label: 'Messages',
     newMessages: 'New',
     today: 'Today',
@@ -216,6 +228,7 @@ export default {
     pin: 'Pin',
     unpin: 'Unpin',
     show: 'Show in the conversation',
+    quote: 'Quote',
     link: 'Copy link',
     delete: 'Delete',
     address: 'Link to the message',
@@ -225,6 +238,8 @@ export default {
   editor: { label: 'Edit the message', hint: 'Enter saves, Esc cancels', empty: 'A message needs a text. To remove it, use Delete.' },
 
   reactions: {
+    who: 'Who reacted',
+    give: (emoji) => `React with ${emoji}`,
     given: (names, emoji) => `${list.format(names.length > 20 ? [...names.slice(0, 15), `${names.length - 15} others`] : names)} reacted with ${emoji}`,
   },
 
@@ -249,7 +264,12 @@ export default {
     nothing: 'Threads that you write in, are mentioned in or follow appear here.',
   },
 
-  pins: { title: 'Pinned messages', mark: 'Pinned', nothing: 'Nothing is pinned yet. Pin a message, and everybody finds it here.' },
+  pins: {
+    title: 'Pinned messages',
+    mark: 'Pinned',
+    by: (name) => `Pinned by ${name}`,
+    nothing: 'Nothing is pinned yet. Pin a message, and everybody finds it here.',
+  },
 
   manage: {
     announcements: 'Who can post',
@@ -399,6 +419,7 @@ export default {
       ['↑ / ↓', 'From message to message'],
       ['← / →', 'Through the buttons of the selected message'],
       ['R, T, E, L', 'React, open the thread, edit, copy the link'],
+      ['Q, F, C', 'Quote, forward, copy the text'],
       ['U', 'Mark the selected message as unread'],
       ['Delete', 'Delete the selected message'],
       ['Esc', 'Cancel the edit, close the panel, or go back to the newest'],

@@ -11,6 +11,10 @@ import search from './search/pt-BR.js';
 import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
 import tokens from './tokens/pt-BR.js';
+import forwarding from './forwarding/pt-BR.js';
+import viewing from './viewing/pt-BR.js';
+import writing from './writing/pt-BR.js';
+import content from './content/pt-BR.js';
 
 /** @param {number} n @param {string} one @param {string} many */
 const count = (n, one, many) => (n === 1 ? `1 ${one}` : `${n.toLocaleString('pt-BR')} ${many}`);
@@ -84,6 +88,10 @@ export default {
   search,
   retention,
   reading,
+  forwarding,
+  viewing,
+  writing,
+  content,
   activity,
   arranging,
   accounts,
@@ -184,6 +192,10 @@ export default {
   },
 
   timeline: {
+    removeFile: 'Remover arquivo',
+    removeFileTitle: 'Remover este arquivo?',
+    removeFileText: 'Ele é apagado para todos, e não pode ser recuperado. A mensagem fica.',
+    fileRemoved: 'Arquivo removido',
     label: 'Mensagens',
     newMessages: 'Novas',
     today: 'Hoje',
@@ -231,6 +243,7 @@ export default {
     pin: 'Fixar',
     unpin: 'Desafixar',
     show: 'Ver na conversa',
+    quote: 'Citar',
     link: 'Copiar link',
     delete: 'Apagar',
     address: 'Link da mensagem',
@@ -240,6 +253,9 @@ export default {
   editor: { label: 'Editar a mensagem', hint: 'Enter salva, Esc cancela', empty: 'A mensagem precisa de um texto. Para removê-la, use Apagar.' },
 
   reactions: {
+    who: 'Quem reagiu',
+    /** @param {string} emoji */
+    give: (emoji) => `Reagir com ${emoji}`,
     /** @param {string[]} names @param {string} emoji */
     given: (names, emoji) =>
       `${list.format(names.length > 20 ? [...names.slice(0, 15), `mais ${names.length - 15}`] : names)} ${names.length > 1 ? 'reagiram' : 'reagiu'} com ${emoji}`,
@@ -268,7 +284,13 @@ export default {
     nothing: 'Aqui aparecem as respostas que você segue, onde escreveu ou onde falaram com você.',
   },
 
-  pins: { title: 'Mensagens fixadas', mark: 'Fixada', nothing: 'Nada fixado ainda. Fixe uma mensagem para que todos a encontrem aqui.' },
+  pins: {
+    title: 'Mensagens fixadas',
+    mark: 'Fixada',
+    /** @param {string} name */
+    by: (name) => `Fixada por ${name}`,
+    nothing: 'Nada fixado ainda. Fixe uma mensagem para que todos a encontrem aqui.',
+  },
 
   manage: {
     announcements: 'Quem pode publicar',
@@ -458,6 +480,7 @@ export default {
       ['↑ / ↓', 'De mensagem em mensagem'],
       ['← / →', 'Pelos botões da mensagem escolhida'],
       ['R, T, E, L', 'Reagir, responder, editar, copiar o link'],
+      ['Q, F, C', 'Citar, encaminhar, copiar o texto'],
       ['U', 'Marcar a mensagem escolhida como não lida'],
       ['Delete', 'Apagar a mensagem escolhida'],
       ['Esc', 'Cancelar a edição, fechar o painel, ou voltar às mais novas'],

@@ -110,7 +110,7 @@ impl Lookups {
     }
 
     fn read(&self, session: &str, targets: Vec<Index>, seen: Index) -> Reading {
-        let body = Body::read(Lookup { targets });
+        let body = Body::read(Lookup::of(targets));
         let reply =
             self.people.call(Request { session: Some(session.to_owned()), seen, ..Request::new(body) });
         let read = timeout(PATIENCE, reply).map(|reply| {

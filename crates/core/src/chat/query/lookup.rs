@@ -1,23 +1,32 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::messages::find::{Stored, conversation_of};
+use super::messages::find::{Stored, conversation_of, linked};
 use super::messages::show;
 use super::{Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply};
 use crate::chat::views::{ALL, List, RowKind, Tables};
 use crate::chat::{ConversationId, Refusal, Timeline};
 use crate::log::Index;
 
-/// Reads messages as they are now, by their indices, from any conversations.
+/// Reads messages as they are now, by their indices or links, from any conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Lookup {
     /// Up to 50 indices. One that is not a message, or that the asker may not read, is left out of the reply.
+    #[serde(default)]
     pub targets: Vec<Index>,
+    /// More targets, each named by its `link`, which is what follows `#/m/` in a message's address. They count towards the 50.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub links: Vec<String>,
 }
 
 impl Lookup {
     /// The most targets of one request.
     pub const MAX_TARGETS: usize = 50;
+
+    /// Asks for the messages with these indices.
+    pub const fn of(targets: Vec<Index>) -> Self {
+        Self { targets, links: Vec::new() }
+    }
 }
 
 /// The messages that were looked up, in the order of the targets.
@@ -56,7 +65,7 @@ pub struct LookedUp {
     /// The other person of its private conversation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with: Option<String>,
-    /// The index of the last record of which it shows something: itself, an edit, a reaction or a reply.
+    /// The index of the last record of which it shows something: itself, an edit, a reaction, a pin or a reply.
     pub revision: Index,
     /// If it is a reply: the other users who had taken part in its thread by then. Who has chosen to follow it, or not to,
     /// is private.
@@ -83,13 +92,15 @@ impl QueryHandler for Lookup {
     }
 
     fn check(&self) -> Result<(), BadKey> {
-        if self.targets.len() <= Self::MAX_TARGETS { Ok(()) } else { Err(BadKey::Range("targets")) }
+        let key = if self.links.is_empty() { "targets" } else { "links" };
+        if self.targets.len() + self.links.len() <= Self::MAX_TARGETS { Ok(()) } else { Err(BadKey::Range(key)) }
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let (user, targets) = (asker.user()?, self.targets.clone());
+        let (user, Self { targets, links }) = (asker.user()?, self.clone());
         let read = move |tables: &dyn Tables| -> Vec<Found> {
-            targets.into_iter().filter_map(|index| find(tables, user, index)).collect()
+            let linked = links.iter().filter_map(|link| Some(linked(tables, link)?.index));
+            targets.into_iter().chain(linked).filter_map(|index| find(tables, user, index)).collect()
         };
         Ok(Plan::read(read, move |found, chat, find_mentions| {
             let (mut reply, mut bytes) = (LookupReply::default(), 0);

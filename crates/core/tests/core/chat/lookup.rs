@@ -48,6 +48,27 @@ fn a_message_is_found_as_its_page_shows_it_and_only_by_its_readers() {
 }
 
 #[test]
+fn a_link_shows_its_message_only_to_its_readers_and_only_while_it_exists() {
+    let mut chat = team();
+    let root = say(&mut chat, "ana", "geral", "oi");
+    let answer = reply(&mut chat, "bia", root);
+    let secret = say(&mut chat, "ana", "cofre", "segredo");
+    let private = chat.must("ana", "message", json!({"dst": "bia", "message": "só nós"}));
+    let by_index = look_up(&mut chat, "bia", &[private, secret, answer, root]);
+    let real = by_index["messages"].as_array().expect("a list").iter().map(|it| it["link"].clone());
+    let links: Vec<_> = real.chain(["", "1-1", "é-", "ffffffffffffffff-0"].map(Value::from)).collect();
+    let follow =
+        |chat: &mut MemoryChat, user| chat.ask(user, "lookup", json!({ "links": links })).expect("a user");
+
+    assert_eq!(follow(&mut chat, "bia"), by_index);
+    assert_eq!(indices(&follow(&mut chat, "caio")["messages"]), [answer, root]);
+    chat.must("ana", "remove", json!({"channel": "cofre", "user": "bia"}));
+    chat.must("ana", "delete", json!({ "target": private }));
+    assert_eq!(indices(&follow(&mut chat, "bia")["messages"]), [answer, root]);
+    assert_eq!(follow(&mut chat, "caio")["removed"], json!([]));
+}
+
+#[test]
 fn what_does_not_fit_is_named() {
     let mut chat = team();
     let targets: Vec<_> = (0..50).map(|_| say(&mut chat, "ana", "geral", &"a".repeat(20_000))).collect();

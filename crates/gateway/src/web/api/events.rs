@@ -297,7 +297,7 @@ impl Feed {
         while !wanted.is_empty() {
             let targets = wanted.split_off(wanted.len().saturating_sub(Lookup::MAX_TARGETS));
             let Ok(Answer::Read(QueryReply::Lookup(reply))) =
-                self.call(Body::read(Lookup { targets })).await.answer
+                self.call(Body::read(Lookup::of(targets))).await.answer
             else {
                 return None;
             };

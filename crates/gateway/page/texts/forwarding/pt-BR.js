@@ -1,0 +1,16 @@
+export default {
+  action: 'Encaminhar',
+  choose: 'Encaminhar para',
+  to: (/** @type {string} */ place) => `Encaminhar para ${place}`,
+  comment: 'Comente, se quiser',
+  sent: (/** @type {string} */ place) => `Encaminhada para ${place}.`,
+  closed: (/** @type {string} */ place) => `Você não pode escrever para ${place}. Escolha outra conversa.`,
+  onlyPartners: 'Esta mensagem é privada. Só quem está na conversa dela vai vê-la. Para mostrá-la a outras pessoas, copie o texto.',
+  onlyMembers: (/** @type {string} */ channel) => `Só os membros de ${channel} vão ver esta mensagem. Para mostrá-la a outras pessoas, copie o texto.`,
+  notGuests: (/** @type {string} */ channel) => `Convidados só vão ver esta mensagem se estiverem em ${channel}.`,
+  mark: 'Encaminhada',
+  of: (/** @type {string} */ author) => `Mensagem de ${author}`,
+  private: 'Conversa privada',
+  open: 'Ir para a mensagem',
+  absent: 'Esta mensagem foi apagada, ou você não pode lê-la.',
+};
