@@ -30,3 +30,4 @@ import './stories/composing.mjs';
 import './stories/content.mjs';
 import './stories/reactions.mjs';
 import './stories/viewing.mjs';
+import './stories/cards.mjs';

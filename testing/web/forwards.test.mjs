@@ -21,6 +21,7 @@ test('code that ends like a forward stays whole, and a comment cannot swallow th
   const tree = [{ type: 'block', text: code }];
   assert.deepEqual(referencesOf({ text: `\`\`\`\n${code}`, tree }), { words: tree, forwarded: undefined, linked: [] });
   assert.equal(forwardText('```\nx', 'A'), '```\nx\n```\n\n↪ A');
+  assert.equal(forwardText('````\nx', 'A'), '````\nx\n````\n\n↪ A');
 });
 
 test('a list of links shows its first three messages, each once', () => {

@@ -20,6 +20,7 @@ class Page {
     const notifier = new Notifier(session.client, {
       show: (title, body, subject) => page.shown.push({ title, body, ...subject }),
       close: async (isObsolete) => (page.shown = page.shown.filter((subject) => !isObsolete(subject))),
+      forwarded: 'Encaminhada',
     });
     session.client.addEventListener('news', ({ detail }) => notifier.add(detail));
     session.client.addEventListener('heard', ({ detail }) => notifier.hear(detail));
@@ -88,6 +89,12 @@ test('levels and the pause decide what notifies', async () => {
     [level('none'), []],
     [{ ...level('all'), paused: true }, []],
   ]) assert.deepEqual((await Page.open(preferences)).hearAllKinds(), expected);
+});
+
+test('the notification of a forward has a word in place of its address', async () => {
+  const page = await Page.open();
+  page.hear('veja\n\n↪ https://chat.example/#/m/a-1', { to: 'ana', tree: undefined });
+  assert.deepEqual(page.bodies, ['veja\n↪ Encaminhada']);
 });
 
 test('a notification has the display name and short, plain text', async () => {

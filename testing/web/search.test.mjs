@@ -80,6 +80,14 @@ test('hits follow deletions and edits, also those that overtake the answer', asy
   assert.deepEqual(shown(session), []);
 });
 
+test('a hit is checked when it loses a file, whose name may have been the match', async () => {
+  const session = await searching();
+  const [message] = page([20]).messages;
+  await session.answer('search', page([], { messages: [{ ...message, files: [{ id: 'f', name: 'bolo.txt' }] }] }));
+  session.gateway.tell(happened(101, 'detach', { target: 20, changed: [{ ...message, files: [] }] }));
+  assert.equal(session.open('search').length, 1);
+});
+
 test('a hit is checked when an event does not bring its message', async () => {
   for (const keys of [{ stale: true }, { changed: undefined, removed: undefined }]) {
     const session = await searching();

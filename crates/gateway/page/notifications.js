@@ -2,7 +2,7 @@
 import { Device } from './logic/device.js';
 import { Drawer } from './logic/drawer.js';
 import { Notifier } from './logic/notifier.js';
-import { language } from './settings.js';
+import { language, t } from './settings.js';
 import { browserShelf } from './storage.js';
 
 /** @typedef {import('./logic/client.js').Client} Client */
@@ -86,6 +86,7 @@ export function watchNotifications(client, signal) {
   const notifier = new Notifier(client, {
     show: (title, body, subject) => device.isOn && (subject.reminder || !document.hasFocus()) && show(title, body, subject),
     close: (isObsolete) => signal.aborted || close(isObsolete),
+    forwarded: t.forwarding.mark,
   });
   /** @param {string} name @param {(detail: any) => void} listener */
   const on = (name, listener) => client.addEventListener(name, (event) => listener(/** @type {CustomEvent} */ (event).detail), { signal });

@@ -147,6 +147,17 @@ test('Up edits a message that is still on its way', async (context) => {
   for (const key of ['y', 'Enter']) await page.keyboard.press(key);
   await page.reload();
   await eventually(async () => assert.deepEqual(await texts(page), ['hello', 'sent', 'next', 'lefx', 'eighty']));
+
+  // The sent text does not come back as a draft.
+  gate = new Promise((resolve) => (open = resolve));
+  await say(page, 'once');
+  await page.press(FIELD, 'ArrowUp');
+  await holds(page, 'once');
+  await go(page, '#/');
+  await gone(page, 'papo-composer');
+  open();
+  await go(page, '#/c/haste');
+  await holds(page, '');
 });
 
 test('a call is one press away, and a phone has formatting and a preview', async (context) => {

@@ -65,7 +65,7 @@ export class Composer extends View {
     const draft = `draft:${this.#draft}`;
     const written = () => {
       const { value } = this.#field.textarea;
-      client.drawer.set(draft, (!isSecret(value) && value) || undefined);
+      client.drawer.set(draft, (!isSecret(value) && !this.#early?.isUntouched && value) || undefined);
       this.#enableSending();
       if (value && !value.startsWith('/')) client.presence.type(conversation, thread);
     };

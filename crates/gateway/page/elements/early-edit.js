@@ -1,3 +1,4 @@
+import { editable } from '../logic/forwards.js';
 import { isMessage } from '../logic/pending.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -25,8 +26,18 @@ export class EarlyEdit {
     if (!last || last.index) return false;
     this.write = last;
     this.#field.note = t.writing.correcting;
-    this.#field.setText(last.correction ?? last.request.message);
+    this.#field.setText(editable({ text: this.#text }).own);
     return true;
+  }
+
+  /** @returns {string | undefined} */
+  get #text() {
+    return this.write?.correction ?? this.write?.request.message;
+  }
+
+  /** Whether the field only repeats the message. As a draft, that would be sent twice. @returns {boolean} */
+  get isUntouched() {
+    return !!this.write && this.#field.textarea.value === editable({ text: this.#text }).own;
   }
 
   /** @param {string} [text] stays in the field */
@@ -57,10 +68,11 @@ export class EarlyEdit {
     this.end();
   }
 
-  /** @param {string} text @returns {Promise<void>} */
-  async save(text) {
+  /** @param {string} typed @returns {Promise<void>} */
+  async save(typed) {
     const { client, conversation, feed } = this.#timeline;
-    const before = this.write?.correction ?? this.write?.request.message;
+    const before = this.#text;
+    const text = editable({ text: before }).complete(typed);
     if (!text && !this.write?.uploads) throw complaint(t.editor.empty);
     this.#isSaving = true;
     const isWanted = await confirmEdit(conversation, { text: before, reply_to: feed.thread }, text);

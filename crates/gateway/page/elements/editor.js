@@ -1,20 +1,25 @@
 import { button, h } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
-import { callToAll } from '../logic/outgoing.js';
+import { editable } from '../logic/forwards.js';
+import { callToAll, flawOf } from '../logic/outgoing.js';
 import { holdsToken } from '../logic/tokens.js';
 import { t } from '../settings.js';
 import { drawAttachments } from './attachments.js';
+import { complaint } from './complaint.js';
+import { drawLinkedMessage } from './linked-message.js';
 import { MessageField } from './message-field.js';
 import { confirmAsText, confirmCall, confirmToken } from './sending.js';
 import { avatar } from './symbol.js';
 import { forgetUncalled } from './uncalled.js';
 
 /**
- * Asks the questions that a new message would raise, about what an edit adds.
+ * Asks the questions that a new message would raise, about what an edit adds. Throws if a forward's address makes it too long.
  * @param {import('../logic/store.js').Conversation} conversation @param {{text?: string | null, reply_to?: number}} before @param {string} text
  * @returns {Promise<boolean>} whether it may be saved
  */
 export async function confirmEdit(conversation, before, text) {
+  const flaw = flawOf(text);
+  if (flaw && 'excess' in flaw) throw complaint(t.writing.tooLong(flaw.excess));
   if (text !== before.text && holdsToken(text) && !(await confirmToken())) return false;
   const command = commandIn(text);
   if (command && command.word !== commandIn(before.text ?? '')?.word && !(await confirmAsText({ conversation }, command))) return false;
@@ -30,14 +35,16 @@ export function createEditor(timeline, entry, close) {
   const { client } = timeline;
   const conversation = client.store.get(entry.id);
   const edits = timeline.editsOf(entry);
+  const { own, forwarded, complete } = editable(entry);
   /** @type {MessageField} */
   const field = new MessageField({
     client,
     conversation,
     thread: entry.reply_to,
     isEdit: () => true,
-    written: () => edits.set(entry.index, field.textarea.value === entry.text ? undefined : field.textarea.value),
-    async submit(text) {
+    written: () => edits.set(entry.index, field.textarea.value === own ? undefined : field.textarea.value),
+    async submit(typed) {
+      const text = complete(typed);
       if (!text && !entry.files?.length) return client.notice((t) => t.editor.empty);
       if (!(await confirmEdit(conversation, entry, text))) return;
       if (text !== entry.text || entry.write?.failure) {
@@ -52,10 +59,11 @@ export function createEditor(timeline, entry, close) {
     },
   });
   const { textarea } = field;
-  textarea.value = edits.texts.get(entry.index) ?? entry.text ?? '';
+  textarea.value = edits.texts.get(entry.index) ?? own;
   textarea.ariaLabel = t.editor.label;
   const author = avatar(client.people.label(entry.from), client.people.pictureOf(entry.from));
-  const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, author, h('div', null, drawAttachments(entry.files), field.element,
+  const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, author, h('div', null,
+    forwarded && drawLinkedMessage(client, forwarded, true), drawAttachments(entry.files), field.element,
     h('div', { class: 'buttons' }, h('span', { class: 'hint' }, t.editor.hint), button(t.cancel, close), button(t.save, () => field.submit(), 'primary'))));
   const focus = () => {
     field.fit();

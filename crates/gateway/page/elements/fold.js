@@ -20,7 +20,8 @@ export function foldable(text, { id, index }, isSought = false) {
     show(/** @type {HTMLElement} */ (/** @type {Element} */ (target).closest('.long')), isOpen);
   };
   const reveal = (/** @type {Event} */ event) => isOutOfSight(event) && choose(event, true);
-  const onclick = (/** @type {Event} */ event) => choose(event, !choices.get(key));
+  // The same message may be shown twice, as in its thread or in a card.
+  const onclick = (/** @type {Event} */ event) => choose(event, !!(/** @type {Element} */ (event.target).closest('.folded')));
   return show(h('div', { class: 'long' }, h('div', { class: 'clip', onfocusin: reveal, onscroll: reveal }, text),
     button('', null, 'unfold', { onclick, 'aria-live': 'off' })), !!choices.get(key));
 }

@@ -1,6 +1,7 @@
 import { h, iconButton, isTouch } from '../dom.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
+import { gistOf } from '../logic/forwards.js';
 import { addressOfMessage, go } from '../route.js';
 import { t } from '../settings.js';
 import { copyField, copyText } from './copy.js';
@@ -212,7 +213,8 @@ function focusControl(message, step) {
 
 /** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
 function askToDelete({ people }, { from, bot, text, files }) {
-  const excerpt = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })), h('p', { dir: 'auto' }, summaryOf(text, files)));
+  const excerpt = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })),
+    h('p', { dir: 'auto' }, summaryOf(gistOf({ text }, t.forwarding.mark), files)));
   return confirm({ title: t.timeline.deleteTitle, text: files?.length ? t.files.deleteText : t.timeline.deleteText, action: t.actions.delete }, excerpt);
 }
 
@@ -230,8 +232,9 @@ function askToRemove({ files }, file) {
 
 /** The part of a message's text that is selected. A triple click selects beyond its end. @param {HTMLElement} message @returns {string} */
 function selectedIn(message) {
-  const [selection, text] = [getSelection(), message.querySelector('.text')];
-  if (!text || !selection?.rangeCount || !selection.containsNode(text, true)) return '';
+  const selection = getSelection();
+  const text = [...message.querySelectorAll('.text')].find((one) => selection?.containsNode(one, true));
+  if (!text || !selection?.rangeCount) return '';
   const range = selection.getRangeAt(0);
   if (!text.contains(range.startContainer)) range.setStart(text, 0);
   if (!text.contains(range.endContainer)) range.setEnd(text, text.childNodes.length);

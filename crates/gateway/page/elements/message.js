@@ -1,12 +1,11 @@
 import { button, h, icon } from '../dom.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
-import { referencesOf } from '../logic/forwards.js';
+import { gistOf, referencesOf } from '../logic/forwards.js';
 import { withoutDayPeriod } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
 import { isRoom, labelOf } from '../logic/store.js';
-import { plainText } from '../logic/tree.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { drawAttachments } from './attachments.js';
@@ -65,7 +64,7 @@ function drawPlace({ id, index, link, replies, timestamp, listing }, { store }) 
 
 /** Leads from a reply to its thread, where that is not shown. @param {MessageRow} row */
 function drawReplyTo({ entry: { id, reply_to, link }, root }) {
-  const excerpt = root ? summaryOf(root.tree ? plainText(root.tree) : root.text, root.files) : '';
+  const excerpt = root ? summaryOf(gistOf(root, t.forwarding.mark), root.files) : '';
   return h('a', { class: 'reply-to', tabIndex: -1, href: link ? addressOfMessage(link) : routeTo(id, { thread: reply_to }) },
     icon('thread'), h('span', { class: 'name' }, t.activity.threads.replyTo(excerpt && isolate([...excerpt].slice(0, EXCERPT).join('')))));
 }

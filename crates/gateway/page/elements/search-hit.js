@@ -1,8 +1,8 @@
 /** One result of a search. */
 import { h, icon } from '../dom.js';
+import { gistOf } from '../logic/forwards.js';
 import { excerptOf, splitAtMatches } from '../logic/highlights.js';
 import { isRoom, titleOf } from '../logic/store.js';
-import { plainText } from '../logic/tree.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
 import { avatar, botTag, drawSymbol, guestTag, kindOf } from './symbol.js';
@@ -30,9 +30,9 @@ export function rowOf(client, hit) {
 
 /** The text without its formatting, unless that would hide a match, as in a link's address. @param {Row} row @returns {Part[]} */
 function partsOf({ text, tree, highlights }) {
-  const plain = plainText(tree ?? []);
+  const plain = gistOf({ text, tree }, t.forwarding.mark);
   const hidesMatch = highlights.some((piece) => text.includes(piece) && !plain.includes(piece));
-  return excerptOf(splitAtMatches(hidesMatch ? text : plain || text, highlights));
+  return excerptOf(splitAtMatches(hidesMatch ? text : plain, highlights));
 }
 
 /** @param {Part[]} parts */

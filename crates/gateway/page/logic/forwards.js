@@ -1,4 +1,5 @@
 /** How a text refers to other messages. It holds only their addresses, so that every client can show it, and no copy outlives an original. */
+import { fenceFor } from './formatting.js';
 import { endsInBlock } from './outgoing.js';
 import { plainText } from './tree.js';
 
@@ -13,7 +14,7 @@ const MOST = 3;
 
 /** The text of a forward. @param {string} comment @param {string} address @returns {string} */
 export const forwardText = (comment, address) =>
-  [endsInBlock(comment) ? `${comment}\n\`\`\`` : comment, `↪ ${address}`].filter(Boolean).join('\n\n');
+  [endsInBlock(comment) ? `${comment}\n${fenceFor(comment, 4).slice(1)}` : comment, `↪ ${address}`].filter(Boolean).join('\n\n');
 
 /**
  * Separates a message's own words from the messages that it refers to. A text has no tree until the chat has stored it.
@@ -28,6 +29,25 @@ export function referencesOf({ text, tree }) {
   const words = isForward ? tree.slice(0, -1) : tree;
   const linked = [...new Set(linksIn(words))].filter((link) => !isForward || link !== forwarded).slice(0, MOST);
   return { words, forwarded: isForward ? forwarded : undefined, linked };
+}
+
+/**
+ * What an editor shows of a message, and how that becomes its text again. A key pressed after a forward's address would break it.
+ * @param {{text?: string | null, tree?: TextNode[]}} message @returns {{own: string, forwarded?: string, complete: (own: string) => string}}
+ */
+export function editable(message) {
+  const [text, { forwarded }] = [message.text ?? '', referencesOf(message)];
+  if (!forwarded) return { own: text, complete: (own) => own };
+  return { own: text.replace(FORWARD, ''), forwarded, complete: (own) => forwardText(own, text.slice(text.lastIndexOf(' ') + 1)) };
+}
+
+/**
+ * A message without its formatting, for places that show no card.
+ * @param {{text?: string | null, tree?: TextNode[]}} message @param {string} mark stands for a forward's address @returns {string}
+ */
+export function gistOf(message, mark) {
+  const { words, forwarded } = referencesOf(message);
+  return forwarded ? `${plainText(words)}\n↪ ${mark}`.trim() : plainText(message.tree ?? []) || (message.text ?? '');
 }
 
 /** @param {TextNode[]} nodes @returns {string[]} */

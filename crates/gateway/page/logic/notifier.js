@@ -1,8 +1,8 @@
 import { placeOfAddress, routeTo } from '../route.js';
 import { summaryOf } from './files/display.js';
+import { gistOf } from './forwards.js';
 import { LateCalls } from './late-calls.js';
 import { labelOf } from './store.js';
-import { plainText } from './tree.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /**
@@ -15,6 +15,7 @@ import { plainText } from './tree.js';
  * @typedef {object} Tray
  * @property {(title: string, body: string, subject: Subject) => void} show
  * @property {(isObsolete: (subject: Subject) => boolean) => void} close
+ * @property {string} forwarded  The word for a forward, in the user's language.
  */
 
 /** The most letters in a notification's text. */
@@ -125,7 +126,7 @@ export class Notifier {
     for (const message of messages) {
       const [conversation, subject] = [store.get(store.idOf(message) ?? ''), this.#subjectOf(message)];
       if (!preferences.calls(conversation, message) || this.#isObsolete(subject)) continue;
-      newest.set(subject.route, [this.#titleOf(conversation, message), bodyOf(message), subject]);
+      newest.set(subject.route, [this.#titleOf(conversation, message), bodyOf(message, this.#tray), subject]);
     }
     for (const notification of newest.values()) this.#tray.show(...notification);
   }
@@ -141,7 +142,9 @@ export class Notifier {
       const subject = { route: `#/m/${item.link}`, index: item.at, user, [isReminder ? 'reminder' : 'late']: item.index };
       // The user has chosen a reminder's time, so only a pause silences it.
       const isWanted = isReminder ? !preferences.isPaused : preferences.calls(conversation, message);
-      if (isWanted && !this.#isObsolete(subject)) this.#tray.show((isReminder ? '⏰ ' : '') + this.#titleOf(conversation, message), bodyOf(message), subject);
+      if (isWanted && !this.#isObsolete(subject)) {
+        this.#tray.show((isReminder ? '⏰ ' : '') + this.#titleOf(conversation, message), bodyOf(message, this.#tray), subject);
+      }
     }
   }
 
@@ -181,8 +184,8 @@ export class Notifier {
 const mayCount = ({ newest, unlisted }, index) =>
   newest.some((message) => message.index === index) || (unlisted.unread > 0 && index <= unlisted.end);
 
-/** A message without its formatting, and shortened. @param {ChatEvent} message @returns {string} */
-function bodyOf({ tree, text, files }) {
-  const letters = [...summaryOf(plainText(tree ?? []) || text, files).replace(/\n+/g, '\n')];
+/** A message without its formatting, and shortened. @param {ChatEvent} message @param {Tray} tray @returns {string} */
+function bodyOf({ tree, text, files }, { forwarded }) {
+  const letters = [...summaryOf(gistOf({ text, tree }, forwarded), files).replace(/\n+/g, '\n')];
   return letters.length > LONGEST ? `${letters.slice(0, LONGEST - 1).join('')}…` : letters.join('');
 }

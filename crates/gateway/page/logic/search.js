@@ -167,7 +167,7 @@ export class Search {
       return hit;
     }
     if (!changed || changed.deleted) return undefined;
-    this.#isStale ||= changed.text !== hit.text;
+    this.#isStale ||= changed.text !== hit.text || (changed.files?.length ?? 0) < (hit.files?.length ?? 0);
     return { ...changed, title: hit.title, highlights: hit.highlights };
   }
 
