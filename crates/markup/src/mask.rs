@@ -75,11 +75,16 @@ pub(crate) fn destination(text: &str, start: usize) -> Option<Range<usize>> {
 
 /// Hides the first character of lines that only look like a list, a heading or a rule.
 fn mask_lines(text: &str, bytes: &mut [u8]) {
-    let is_diff = text.lines().any(|line| {
-        line.strip_prefix('+').is_some_and(|rest| rest.starts_with(|c: char| !c.is_ascii_digit()))
-    });
+    let is_added = |line: &&str| {
+        line.strip_prefix('+')
+            .is_some_and(|rest| rest.starts_with(|c: char| !c.is_ascii_digit() && c != '\n'))
+    };
+    let lines: Vec<_> = text.split_inclusive('\n').collect();
+    let paragraphs = lines.chunk_by(|_, next| !next.starts_with(['\r', '\n']) && !next.starts_with("```"));
     let (mut end, mut after_blank) = (0, true);
-    for line in text.split_inclusive('\n') {
+    for (line, is_diff) in
+        paragraphs.flat_map(|lines| lines.iter().zip(std::iter::repeat(lines.iter().any(is_added))))
+    {
         end += line.len();
         let rest = line.trim_start_matches([' ', '\t', '>']);
         let content = rest.trim_ascii_end();

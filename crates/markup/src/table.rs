@@ -88,9 +88,11 @@ fn with_tabs<'a>(lines: &[&'a str]) -> Option<Table<'a>> {
 /// Diffs, and lists from a word processor, also have a tab after their first mark.
 fn starts_with_cell(line: &str) -> bool {
     let cell = line.split('\t').next().unwrap_or_default().trim();
-    let is_number = cell.strip_suffix(['.', ')']).is_some_and(|digits| digits.parse::<u32>().is_ok());
+    let is_number =
+        cell.strip_suffix(['.', ')']).is_some_and(|mark| mark.len() == 1 || mark.parse::<u32>().is_ok());
     !(is_number
         || matches!(cell, "" | "-" | "+" | "*" | "•" | "·")
+        || cell.starts_with("- ")
         || cell.starts_with("--- ")
         || cell.starts_with("+++ "))
 }

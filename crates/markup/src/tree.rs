@@ -9,6 +9,7 @@ use crate::mask::{Masked, mask};
 use crate::mention::{Find, Names};
 use crate::node::{Node, push};
 use crate::table::Table;
+use crate::verbatim::is_item;
 use crate::{MAX_DEPTH, layout, link, words};
 
 const FENCE: &str = "```";
@@ -34,16 +35,20 @@ pub(crate) fn build(source: &str, find: Find<'_>) -> (Vec<Node>, Vec<String>) {
     }
     let (mut nodes, mut done) = (Vec::new(), 0);
     for region in regions {
-        nodes.extend(markdown(&source[done..region.range.start], &mut names));
+        nodes.extend(between(&source[done..region.range.start], &mut names));
         done = region.range.end;
-        names.is_quoted = false;
         nodes.push(match region.table {
             Some(source) => table(source, &mut names),
             None => verbatim(&source[region.range], &mut names),
         });
     }
-    nodes.extend(markdown(&source[done..], &mut names));
+    nodes.extend(between(&source[done..], &mut names));
     (nodes, names.unknown)
+}
+
+/// A region may have cut a nested list, whose next item would then be indented like code.
+fn between(source: &str, names: &mut Names<'_>) -> Vec<Node> {
+    markdown(Some(source.trim_start()).filter(|rest| is_item(rest)).unwrap_or(source), names)
 }
 
 /// Returns the nodes of a text without looking for tables and verbatim lines.
@@ -62,7 +67,17 @@ fn verbatim(source: &str, names: &mut Names<'_>) -> Node {
 
 fn unformatted(source: &str, names: &mut Names<'_>) -> Vec<Node> {
     let mut nodes = Vec::new();
-    words::append(&mut nodes, source, names);
+    for line in source.split_inclusive('\n') {
+        // An indented line is the body of something pasted, and no call to everybody.
+        names.is_quoted = line.starts_with([' ', '\t']);
+        for (position, part) in line.split_inclusive('`').enumerate() {
+            if position % 2 == 1 && part.ends_with('`') {
+                push(&mut nodes, Node::Text(part.to_owned()));
+            } else {
+                words::append(&mut nodes, part, names);
+            }
+        }
+    }
     nodes
 }
 

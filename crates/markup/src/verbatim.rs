@@ -19,6 +19,8 @@ const OPENINGS: [&str; 11] = [
 /// After `# `, these show that it starts a comment and not a heading.
 const COMMANDS: &str = "apt apt-get brew cargo cd chmod cp curl def docker echo export git helm import kubectl ls mkdir mv npm npx pip \
                         python python3 rm source ssh sudo systemctl terraform yarn CMD COPY ENV FROM GROUP ORDER RUN WHERE";
+/// After the name of a command, these show a sentence about it.
+const VERBS: &str = "is was has keeps does fails failed é está foi não caiu";
 
 /// Whether a line and the next one, which may be empty, show that they are not Markdown.
 pub(crate) fn is_evident(line: &str, next: &str) -> bool {
@@ -74,7 +76,7 @@ pub(crate) fn is_prose(line: &str) -> bool {
     is_sentence && (!has_code || is_remark) && !is_statement(line) && !is_opening(line)
 }
 
-/// Whether a line has a quotation, a labelled link or bold text, which are hardly ever an accident.
+/// Whether a line has a quotation, a task, a labelled link or bold text, which are hardly ever an accident.
 pub(crate) fn is_formatted(line: &str) -> bool {
     let is_bold = line.split_once("**").is_some_and(|(before, rest)| {
         let inner = rest.split_once("**").map_or("", |(inner, _)| inner);
@@ -82,7 +84,9 @@ pub(crate) fn is_formatted(line: &str) -> bool {
             && !inner.is_empty()
             && inner.trim_matches([' ', '/', '(']) == inner
     });
-    line.starts_with("> ") || line.starts_with("↪ ") || line.contains("](http") || is_bold
+    ["> ", "↪ ", "- [ ] ", "- [x] "].iter().any(|start| line.starts_with(start))
+        || line.contains("](http")
+        || is_bold
 }
 
 /// The columns before the first character. A tab counts as four.
@@ -94,7 +98,7 @@ fn is_opening(line: &str) -> bool {
     OPENINGS.iter().any(|opening| line.starts_with(opening))
 }
 
-fn is_item(line: &str) -> bool {
+pub(crate) fn is_item(line: &str) -> bool {
     let rest = line.trim_start_matches(|c: char| c.is_ascii_digit());
     ["- ", "* ", "• ", ". ", ") "].iter().any(|mark| rest.starts_with(mark))
 }
@@ -119,14 +123,22 @@ fn is_statement(line: &str) -> bool {
         || line.split_once('=').is_some_and(|(name, _)| is_name(name.trim_end()))
         || line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).is_some_and(is_name)
         || line.starts_with("./")
-        || line.split_once(' ').is_some_and(|(word, _)| COMMANDS.split(' ').any(|command| command == word))
+        || is_command(line)
+}
+
+fn is_command(line: &str) -> bool {
+    let has = |list: &str, word: &str| list.split(' ').any(|listed| listed == word);
+    let mut words = line.split(' ');
+    words.next().is_some_and(|word| has(COMMANDS, word)) && words.next().is_some_and(|word| !has(VERBS, word))
 }
 
 fn opens_block(line: &str, inner: &str) -> bool {
     ["{", "[", "(", "):", " \\", "; then", "; do", ": |"].iter().any(|end| line.ends_with(end))
         && !is_item(inner)
+        && !line.ends_with(":(")
         || line.starts_with('<') && inner.starts_with('<')
         || line.ends_with(':')
+            && !is_item(line)
             && (has_key(line) && has_key(inner) && inner.split_whitespace().count() <= 2
                 || is_statement(inner))
         || line.strip_prefix("- ").is_some_and(is_setting) && is_setting(inner)

@@ -47,6 +47,7 @@ pub fn payload(notification: &Notification, page: &str, language: &str) -> Optio
     let route = route(notification);
     let mut text = String::new();
     flatten(&papo_markup::parse(&notification.text, |_| None), &mut text);
+    name_forward(&mut text, language);
     let mut data = json!({"route": route, "index": notification.index, "user": notification.receiver});
     match notification.route {
         Route::Reminder { message, .. } => data["reminder"] = message.into(),
@@ -70,6 +71,17 @@ pub fn payload(notification: &Notification, page: &str, language: &str) -> Optio
         });
         Some(json.to_string()).filter(|json| json.len() <= MAX_PAYLOAD)
     })
+}
+
+/// Puts a word in place of the address that ends a forward. The original stays out, since a push cannot be taken back.
+fn name_forward(text: &mut String, language: &str) {
+    let last = text.trim_end().rfind('\n').map_or(0, |end| end + 1);
+    if text[last..]
+        .strip_prefix("↪ ")
+        .is_some_and(|address| address.contains("#/m/") && !address.contains(' '))
+    {
+        text.replace_range(last.., if language.starts_with("pt") { "↪ Encaminhada" } else { "↪ Forwarded" });
+    }
 }
 
 /// Appends the text without its formatting, each block on a line of its own.

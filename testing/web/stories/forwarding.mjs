@@ -25,13 +25,17 @@ for (const [n, options] of SCREENS.entries()) {
     const [sender, reader] = [await arrive(context, `Remetente${n}`, options), await arrive(context, `Leitora${n}`, options)];
     await meet(target, sender, reader);
     await meet(source, sender);
-    await pick(sender, [{ name: 'laudo.bin', mimeType: 'application/octet-stream', buffer: Buffer.from([0, 1, 2]) }]);
+    await pick(sender, { 'laudo.bin': Buffer.from([0, 1, 2]) });
     await say(sender, 'O **banco** caiu, @all');
     await sender.waitForSelector(`${message('O banco caiu')} strong`);
     await beginForward(sender, message('O banco caiu'), target);
     await sender.waitForSelector('.forward .linked');
     assert.equal(await sender.locator('.forward .limited').count(), 0);
     await sender.fill('.forward textarea', 'Vejam isto');
+    await sender.keyboard.press('Escape');
+    await gone(sender, 'dialog');
+    await beginForward(sender, message('O banco caiu'), target);
+    assert.equal(await sender.inputValue('.forward textarea'), 'Vejam isto');
     await inspect(sender, `forward-dialog-${locale}`);
     await sender.click('.forward .primary');
     await reader.waitForSelector(`${card('O banco caiu')}:has-text("laudo.bin"):has-text("${source}")`);

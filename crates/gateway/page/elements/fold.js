@@ -7,20 +7,22 @@ const LONG = 24;
 /** Whether a message is unfolded, once that was decided. Its elements are redrawn, and cannot keep this. @type {Map<string, boolean>} */
 const choices = new Map();
 
+/** A sought text starts unfolded. One in a card gets a third of the room. @typedef {{isSought?: boolean, isInCard?: boolean}} Folding */
+
 /**
- * @param {HTMLElement} text @param {{id: string, index: number}} entry @param {boolean} [isSought] whether it starts unfolded
+ * @param {HTMLElement} text @param {{id: string, index: number}} entry @param {Folding} [folding]
  * @returns {HTMLElement} the text itself, if it is short
  */
-export function foldable(text, { id, index }, isSought = false) {
-  if (linesOf(text, Math.min(80, (innerWidth - 70) / 7)) <= LONG) return text;
-  const key = `${id} ${index}`;
+export function foldable(text, { id, index }, { isSought, isInCard = false } = {}) {
+  if (linesOf(text, Math.min(80, (innerWidth - 70) / 7)) <= (isInCard ? LONG / 3 : LONG)) return text;
+  const key = `${id} ${index} ${isInCard}`;
   if (isSought && !choices.has(key)) choices.set(key, true);
   const choose = (/** @type {Event} */ { target }, /** @type {boolean} */ isOpen) => {
     choices.set(key, isOpen);
     show(/** @type {HTMLElement} */ (/** @type {Element} */ (target).closest('.long')), isOpen);
   };
   const reveal = (/** @type {Event} */ event) => isOutOfSight(event) && choose(event, true);
-  // The same message may be shown twice, as in its thread or in a card.
+  // The same message may be shown twice, as in its thread.
   const onclick = (/** @type {Event} */ event) => choose(event, !!(/** @type {Element} */ (event.target).closest('.folded')));
   return show(h('div', { class: 'long' }, h('div', { class: 'clip', onfocusin: reveal, onscroll: reveal }, text),
     button('', null, 'unfold', { onclick, 'aria-live': 'off' })), !!choices.get(key));

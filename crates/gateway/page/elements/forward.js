@@ -2,6 +2,7 @@ import { button, h, icon, isTouch } from '../dom.js';
 import { forwardText, referencesOf } from '../logic/forwards.js';
 import { flawOf } from '../logic/outgoing.js';
 import { isRoom, labelOf } from '../logic/store.js';
+import { holdsToken } from '../logic/tokens.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -9,11 +10,14 @@ import { openDialog } from './dialog.js';
 import { drawLinkedMessage } from './linked-message.js';
 import { MessageField } from './message-field.js';
 import { pickRecipient } from './pickers.js';
-import { confirmCall } from './sending.js';
+import { confirmCall, confirmToken } from './sending.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
+
+/** Unsent comments, by user and link. Whoever closes the dialog, as to choose another recipient, gets theirs back. @type {Map<string, string>} */
+const comments = new Map();
 
 /** Asks where a message goes, and for a comment. @param {Client} client @param {Entry} entry */
 export function forward(client, entry) {
@@ -30,12 +34,15 @@ async function compose(client, { id, link = '' }, conversation) {
   await Promise.all([client.store.fetch(conversation.id, { limit: 1 }), conversation.isChannel && client.loadAbout(conversation.id)]);
   if (!client.may(conversation, 'post')) throw complaint(t.forwarding.closed(labelOf(conversation)));
 
+  const key = `${client.user} ${link}`;
   const submit = async (/** @type {string} */ comment) => {
     const text = forwardText(comment, addressOfMessage(link));
     const flaw = flawOf(text);
     if (flaw && 'excess' in flaw) throw complaint(t.composer.tooLong(flaw.excess));
+    if (holdsToken(comment) && !(await confirmToken())) return;
     if (!(await confirmCall({ conversation }, comment))) return;
     client.say(conversation.id, text);
+    field.setText('');
     dialog.close();
     client.notice((t) => t.forwarding.sent(labelOf(conversation)));
   };
@@ -47,6 +54,8 @@ async function compose(client, { id, link = '' }, conversation) {
     warning && h('p', { class: 'hint limited' }, icon('lock'), warning),
     field.element,
     h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), button(t.forwarding.action, () => field.submit(), 'primary'))));
+  field.setText(comments.get(key) ?? '');
+  dialog.addEventListener('close', () => comments.set(key, field.textarea.value));
   if (!isTouch()) field.textarea.focus();
 }
 

@@ -1,4 +1,5 @@
 import { h, icon, reconcile } from '../dom.js';
+import { hasContent } from '../logic/entry.js';
 import { referencesOf } from '../logic/forwards.js';
 import { labelOf } from '../logic/store.js';
 import { addressOfMessage } from '../route.js';
@@ -62,7 +63,8 @@ function drawCard(entry, client) {
       h('strong', { class: 'name' }, people.author(entry)), entry.bot && botTag('bot'), guestTag(people.isByGuest(entry)),
       h('a', { class: 'name', href: addressOfMessage(entry.link ?? ''), title: t.forwarding.open },
         `${placeOf(entry, client)} · ${moment.format(new Date(entry.timestamp))}`)),
-    words.length > 0 && drawText(words, entry, client),
+    words.length > 0 && drawText(words, entry, client, { isInCard: true }),
+    !hasContent(entry) && h('p', { class: 'deleted' }, t.timeline.fileRemoved),
     entry.edited && h('span', { class: 'edited' }, t.timeline.edited),
     // A card holds no cards, so messages that refer to each other cannot fill the page.
     forwarded && h('a', { class: 'forwarded', href: addressOfMessage(forwarded) }, icon('share'), t.forwarding.mark),

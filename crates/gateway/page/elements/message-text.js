@@ -4,16 +4,16 @@ import { foldable } from './fold.js';
 import { drawTree } from './formatted.js';
 
 /** Messages that consist only of a few emoji are shown larger. */
-const ONLY_EMOJI = /^[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\u200d\ufe0f\s]{1,20}$/u;
+const ONLY_EMOJI = /^(?:[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}\s]|\u200d|\ufe0f){1,20}$/u;
 
 /**
  * Draws the words of a message.
  * @param {import('../logic/entry.js').TextNode[]} words @param {import('../logic/entry.js').Entry} entry
- * @param {import('../logic/client.js').Client} client @param {boolean} [isSought] whether a long text starts unfolded @returns {HTMLElement}
+ * @param {import('../logic/client.js').Client} client @param {import('./fold.js').Folding} [folding] @returns {HTMLElement}
  */
-export function drawText(words, entry, client, isSought) {
+export function drawText(words, entry, client, folding) {
   const called = (entry.mentions ?? []).flatMap((user) => client.people.get(user) ?? []);
   const element = h('div', { class: 'text' }, drawTree(withDisplayNames(words, called), client));
   element.classList.toggle('large', ONLY_EMOJI.test(element.textContent + '🙂'.repeat(element.querySelectorAll('.custom-emoji').length)));
-  return foldable(element, entry, isSought);
+  return foldable(element, entry, folding);
 }

@@ -111,7 +111,7 @@ function drawMessage(row, client) {
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), guestTag(client.people.isByGuest(entry)), when),
       !!entry.reply_to && !isInThread && drawReplyTo(row),
-      words.length ? drawText(words, entry, client, isFound)
+      words.length ? drawText(words, entry, client, { isSought: isFound })
         : !hasContent(entry) && h('p', { class: 'deleted' }, text === '' ? t.timeline.fileRemoved : t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && h('p', { class: 'failure' }, `${whyFailed(write, failure)} `,

@@ -15,8 +15,7 @@ export class LinkedMessages {
   /** The links that need not be asked for again. @type {Set<string>} */
   #settled = new Set();
   #isAsking = false;
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #timer;
+  #isPollDue = false;
   #client;
   #messages;
 
@@ -52,7 +51,9 @@ export class LinkedMessages {
     this.#messages.show([...this.#indexes.values()].flatMap((index) => (index ? { index, at: index } : [])));
     const missing = [...links].filter((link) => !this.#settled.has(link));
     if (missing.length && !this.#isAsking && !this.#messages.failure) this.#resolve(missing.slice(-BATCH));
-    if (this.#messages.failure || this.#unreported().length) this.#timer ??= setTimeout(() => this.#poll(), PAUSE);
+    if (this.#isPollDue || (!this.#messages.failure && !this.#unreported().length)) return;
+    this.#isPollDue = true;
+    setTimeout(() => this.#poll(), PAUSE);
   }
 
   /** Only members get a channel's events. @returns {Entry[]} */
@@ -62,7 +63,8 @@ export class LinkedMessages {
   }
 
   #poll() {
-    this.#timer = this.#messages.failure = undefined;
+    this.#isPollDue = false;
+    this.#messages.failure = undefined;
     for (const { index } of this.#unreported()) this.#messages.refresh(index);
     this.update();
   }

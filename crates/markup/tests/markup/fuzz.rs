@@ -104,7 +104,7 @@ impl Content {
             match node {
                 Node::Text(text) | Node::Code { text } => self.text.push_str(text),
                 Node::Block { text, language, .. } => {
-                    self.text.extend(language.iter().chain([text]).cloned())
+                    self.text.extend(language.iter().chain([text]).cloned());
                 }
                 Node::Mention { user, text } => {
                     self.text.push_str(text);

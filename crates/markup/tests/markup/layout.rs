@@ -76,6 +76,11 @@ fn ordinary_writing_is_neither_verbatim_nor_a_table() {
         "**Host:**  a\n**Zone:**  b",
         "$ 5 each\nor less",
         "ls | wc\ncat | sort",
+        "# Notes\ndocker is *down* again\n- fix it",
+        "1. Install:\n   npm install `foo`\n2. Run it",
+        "sorry :(\n I *forgot*",
+        "a.\tfirst\nb.\tsecond",
+        "- a\n\t- b\tc\n- d\te",
         "all:\n\tone\n\ttwo",
     ] {
         let tree = parse(text, find);
@@ -83,5 +88,28 @@ fn ordinary_writing_is_neither_verbatim_nor_a_table() {
             !tree.iter().any(|node| matches!(node, Node::Verbatim { .. } | Node::Table { .. })),
             "{tree:?}"
         );
+    }
+}
+
+#[test]
+fn pasted_lines_change_nothing_about_who_is_called() {
+    let called = |text| all_mentions(text, |name| ["all", "ana"].into_iter().find(|known| *known == name)).0;
+    for (text, expected) in [
+        ("$ ls\nfoo\nnote: never type `@all`, @ana", &["ana"][..]),
+        ("Name:\tAna\nRole:\t`@all`", &[]),
+        (" > a  b @all\n > c  d", &[]),
+        ("def f():\n    x = 1\n\n    notify @all", &[]),
+        ("@all it is down (again)\n\tat a.B.c(B.java:1)", &["all"]),
+        ("1. Deploy\n   - run:\n     npm install\n     - **then** ask @ana", &["ana"]),
+        ("- a\n  | a | b |\n  |-|-|\n  | 1 | 2 |\n    - sub @ana", &["ana"]),
+    ] {
+        assert_eq!(called(text), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_list_stays_one_beside_a_diff_or_settings() {
+    for text in ["- one\n- two\n\n+cc @ana", "- one\n```diff\n+x\n```", "status: done\ntodo:\n- [ ] fix"] {
+        assert!(parse(text, find).iter().any(|node| matches!(node, Node::List { .. })), "{text}");
     }
 }

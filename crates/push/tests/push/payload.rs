@@ -36,6 +36,7 @@ fn the_body_is_the_text_without_its_formatting() {
     for (text, body) in [
         ("**a** _b_ `*c*` [d](https://example.com) :+1:", "a b *c* d 👍"),
         ("main.rs:100:5 <b>\"x\"</b>", "main.rs:100:5 <b>\"x\"</b>"),
+        ("a\n\n↪ https://example.com/#/m/1-2", "a\n↪ Encaminhada"),
         ("> a\n\nb\nc\n```\nd\n```\ne", "a\nb\nc\nd\ne"),
         ("- a\n- b\n\n3. c\n\n4. d", "•\u{a0}a\n•\u{a0}b\n3.\u{a0}c\n4.\u{a0}d"),
     ] {

@@ -157,7 +157,7 @@ impl Finder<'_> {
                 found.combine(&excluded, |found, excluded| found | !excluded);
             }
             Condition::During(_) | Condition::Reaction(_) | Condition::Not(_) | Condition::Verbatim(_) => {
-                found.0.fill(u64::MAX)
+                found.0.fill(u64::MAX);
             }
         }
         Ok(())

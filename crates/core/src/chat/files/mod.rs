@@ -239,7 +239,7 @@ impl ChatState {
             if self.require_ready(context.author, *id).is_ok() {
                 self.put(*id, Place::Message(context.index, conversation));
                 self.files.by_message.insert((context.index, *id));
-                self.note(Change::Attached { upload: self.files.by_id[id].name.set });
+                self.note(Change::Attached { message: context.index, upload: self.files.by_id[id].name.set });
             }
         }
         Ok(())
@@ -259,6 +259,7 @@ impl ChatState {
         }
         self.put(file, Place::Message(message, conversation));
         self.files.by_message.insert((message, file));
+        self.note(Change::Attached { message, upload: self.files.by_id[&file].name.set });
         Ok(())
     }
 

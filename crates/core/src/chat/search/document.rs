@@ -3,7 +3,7 @@
 use crate::chat::views::{List, Tables, present_with_mentions};
 use crate::chat::{Operation, Timeline};
 use crate::clock::WallTime;
-use crate::log::{Entry, Index};
+use crate::log::{Entry, Index, Payload};
 
 /// A message that has a text now.
 #[derive(Clone, Debug)]
@@ -32,7 +32,9 @@ impl Document {
         let (operation, author) = (entry.payload.operation()?, entry.author.id(index));
         let timeline = Timeline::between(author, operation.handler().conversation()?.id(index));
         let has_files = operation.extensions().is_some_and(|extensions| !extensions.files.is_empty());
-        let uploads = if has_files { tables.all(List::Uploads(index)) } else { Vec::new() };
+        // An imported message may have got its files from a later run.
+        let is_imported = matches!(entry.payload, Payload::Restore(_));
+        let uploads = if has_files || is_imported { tables.all(List::Uploads(index)) } else { Vec::new() };
         let uploads = uploads.iter().filter_map(|row| tables.entry(row.index)).collect();
         Some(Self { timeline, author, time: entry.first_written().0, entry, uploads })
     }

@@ -16,6 +16,7 @@ pub(in crate::chat) fn note_rewrites(rows: &mut dyn RowsMut, update: &ViewUpdate
     // A second edit erases only the text of the first, but the words are indexed under the message.
     let edited = update.changes.iter().filter_map(|change| match change {
         Change::Edited { message, .. } | Change::Detached { message, .. } => Some(*message),
+        Change::Attached { message, .. } if *message != update.index => Some(*message),
         _ => None,
     });
     for block in erased.chain(edited).map(|entry| entry / BLOCK).collect::<BTreeSet<_>>() {

@@ -104,6 +104,9 @@ pub(in crate::chat) fn parse(query: &str) -> Vec<Term<'_>> {
     terms
 }
 
+/// Longer terms are not compared with each exclusion, because writes wait while a query is planned.
+const WORD_BYTES: usize = 32;
+
 impl<'a> Term<'a> {
     fn first_of(text: &'a str) -> Self {
         let inner = text.trim_start_matches('(');
@@ -139,8 +142,8 @@ impl<'a> Term<'a> {
             variants.iter().any(|phrase| phrase.spans(other.typed, &words).next().is_some())
         };
         // `deploy -deployed` would leave nothing otherwise.
-        let is_exact =
-            self.is_excluded && all.iter().filter(|it| !it.is_excluded && it.filter.is_none()).any(covers);
+        let is_wanted = |it: &&Self| !it.is_excluded && it.filter.is_none() && it.typed.len() <= WORD_BYTES;
+        let is_exact = self.is_excluded && all.iter().filter(is_wanted).any(covers);
         let words = Condition::any(if is_exact { vec![exact] } else { variants }, Condition::Phrase);
         if !self.is_excluded {
             return words;
@@ -151,7 +154,7 @@ impl<'a> Term<'a> {
 
     /// Finds a filter that was not understood in the messages that have it as text, with its colon.
     pub(in crate::chat) fn as_text(&self) -> Option<Condition> {
-        let label = self.filter?.label.filter(|_| !self.phrase.words.is_empty())?;
+        let label = self.filter?.label.filter(|_| !self.phrase.words.is_empty() && !self.is_excluded)?;
         let label = Condition::Verbatim(format!("{}:", label.to_lowercase()));
         Some(Condition::All(vec![Condition::Phrase(self.phrase.clone()), label]))
     }

@@ -28,7 +28,7 @@ pub enum Change {
     /// The message is the first of a run of messages that cannot be unread.
     BackfillBegan,
     /// The message has the file whose upload this entry started.
-    Attached { upload: Index },
+    Attached { message: Index, upload: Index },
     /// A file was removed from a message. A restored message may never have had its upload.
     Detached { message: Index, upload: Option<Index> },
     /// The entry holds the new text of a message. The mentions that it adds count as made by the entry `called_at`.
@@ -110,7 +110,9 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
     for change in &update.changes {
         match (change, update.timelines.first()) {
             (&Change::Imported { micros, clock }, _) => rows.put(List::Imported(micros), Row::new(at, clock)),
-            (&Change::Attached { upload }, _) => rows.put(List::Uploads(at), Row::new(upload, 0)),
+            (&Change::Attached { message, upload }, _) => {
+                rows.put(List::Uploads(message), Row::new(upload, 0))
+            }
             (&Change::Joined { user, channel }, _) => {
                 rows.put(List::Joined(user), Row::new(channel, at));
                 rows.remove(List::Replies(user, ConversationId::Channel(channel)), ALL);
@@ -192,10 +194,10 @@ impl Conversation<'_> {
             }
             Change::Deleted { message, thread } => self.delete(message, thread),
             Change::Detached { message, upload: Some(upload) } => {
-                self.rows.delete(List::Uploads(message), upload)
+                self.rows.delete(List::Uploads(message), upload);
             }
             Change::Reacted { message, user, ref emoji, remove } => {
-                self.react(at, message, user, emoji, remove)
+                self.react(at, message, user, emoji, remove);
             }
             Change::Pinned { message, remove: true } => {
                 self.rows.remove(List::Pins(self.timeline), message..=message);
@@ -215,7 +217,7 @@ impl Conversation<'_> {
         let mut rows = self.rows.all(list);
         match rows.iter().find(|row| row.value == user && row.emoji.as_deref() == Some(emoji)).cloned() {
             None if !remove => {
-                self.rows.put(list, Row { index: at, value: user, emoji: Some(emoji.to_owned()) })
+                self.rows.put(list, Row { index: at, value: user, emoji: Some(emoji.to_owned()) });
             }
             Some(own) if remove => {
                 rows.retain(|row| row.emoji.as_deref().map(Emoji::toneless) == Some(base));

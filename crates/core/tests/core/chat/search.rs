@@ -93,7 +93,8 @@ fn a_word_finds_its_forms_and_the_names_that_it_is_a_part_of() {
         ("PROJ-1234 500ms b85a22c0f1", "1234|500|b85a22c0", "PROJ-123|22"),
         ("rm -rf --force -1", "rm -rf|--force|-1", "force -rm|-\"rm rf\""),
         ("http://x std::io error:timeout de::Error", "http://x|std::io|error:timeout|de::Error", "std::fs"),
-        ("on:click {\"type\":\"a\"} is unread", "on:click|type:a", "is:unread"),
+        ("on:click {\"type\":\"a\"} is unread", "on:click|type:a", "is:unread|unread -on:click"),
+        ("Date: 2024-01-05", "Date: 2024-01-05", "date:2024-01-05"),
         ("tea or milk", "OR|tea AND milk|chá OU tea|(rum OR tea) milk", "rum or tea|rum OR tea sugar"),
     ] {
         let mut chat = team();

@@ -37,7 +37,7 @@ impl Highlighter {
                     self.tokens.update(|left| left.saturating_sub(tokens.len()));
                 }
                 Node::Quote { children } | Node::List { children, .. } | Node::Item { children } => {
-                    self.colour(children)
+                    self.colour(children);
                 }
                 _ => {}
             }

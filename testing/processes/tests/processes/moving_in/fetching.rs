@@ -60,6 +60,8 @@ fn a_later_run_with_a_token_fetches_files_pictures_and_emoji_once() {
     chat.operate("role ana admin");
     delete("tarde");
     let mistake = ana.message("geral", "engano");
+    let found = ana.must("search", &json!({"query": "engano has:file"}));
+    assert_eq!(found["messages"][0]["index"], mistake["index"]);
     ana.must("detach", &json!({"target": mistake["index"], "file": mistake["files"][0]["id"]}));
     ana.must(
         "remove_emoji",

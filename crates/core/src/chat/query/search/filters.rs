@@ -45,7 +45,7 @@ pub(super) fn resolve(
             }
             Err(fault) => {
                 nothing.note(term.typed, &fault);
-                texts.push(term.as_text());
+                texts.push(term.as_text().filter(|_| !term.is_alternative));
                 continue;
             }
         };
@@ -53,6 +53,12 @@ pub(super) fn resolve(
             Key::In if matches!(condition, Condition::During(_)) => Key::On,
             key => key,
         });
+        // `Date: 2024-01-05` may be a line that was copied from a message.
+        let is_header = term.typed.starts_with(char::is_uppercase) && term.typed.contains(": ");
+        let condition = match term.as_text().filter(|_| is_header) {
+            Some(text) => Condition::any(vec![condition, text], |it| it),
+            None => condition,
+        };
         match clauses.last_mut().filter(|_| term.is_alternative) {
             Some((shared, alternatives)) => {
                 shared.take_if(|shared| Some(*shared) != key);
