@@ -22,8 +22,7 @@ pub(crate) fn regions<'a>(text: &'a str, fenced: &[Range<usize>]) -> Vec<Region<
         let code = fenced.get(fenced.partition_point(|code| code.end <= end));
         starts.push(end);
         end += line.len();
-        let is_taken = code.is_some_and(|code| code.start < end)
-            || line.trim_start().starts_with("> ") && indentation(line) < 4;
+        let is_taken = code.is_some_and(|code| code.start < end) || line.starts_with("> ");
         lines.push(if is_taken { "" } else { line.trim_end_matches(['\r', '\n']) });
     }
     let bytes = |part: Range<usize>| starts[part.start]..starts[part.end - 1] + lines[part.end - 1].len();
