@@ -111,7 +111,7 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
         match (change, update.timelines.first()) {
             (&Change::Imported { micros, clock }, _) => rows.put(List::Imported(micros), Row::new(at, clock)),
             (&Change::Attached { message, upload }, _) => {
-                rows.put(List::Uploads(message), Row::new(upload, 0))
+                rows.put(List::Uploads(message), Row::new(upload, 0));
             }
             (&Change::Joined { user, channel }, _) => {
                 rows.put(List::Joined(user), Row::new(channel, at));
