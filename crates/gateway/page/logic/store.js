@@ -179,6 +179,7 @@ export class Store {
         if (!conversation.joined) this.#forget(Object.assign(conversation, { isPrivate: null }));
         Object.assign(conversation, { name: event.channel, joined: true, ending: null });
         this.#told.add(conversation);
+        this.#readmit(conversation);
         return;
       }
       case 'left':
@@ -214,6 +215,11 @@ export class Store {
   /** Forgets a conversation's entries, so that they are fetched again. @param {Conversation} conversation */
   #forget(conversation) {
     for (const feed of this.feedsOf(conversation)) feed.reset();
+  }
+
+  /** A page that has missed its user's removal may have been refused until they were let in again. @param {Conversation} conversation */
+  #readmit(conversation) {
+    for (const feed of this.feedsOf(conversation)) if (feed.failure?.reason === 'no_such_channel') feed.reset();
   }
 
   /** @param {Conversation} conversation */
@@ -266,6 +272,7 @@ export class Store {
   /** @param {Conversation} conversation @param {ChatEvent} event @returns {ChatEvent | undefined} a message that the user has not seen */
   #hearIn(conversation, event) {
     if (!conversation.journal.add(event)) return;
+    if (event.service === 'invite') this.#readmit(conversation);
     for (const feed of this.feedsOf(conversation)) feed.apply(event);
     if (conversation.id !== this.shown) conversation.feed.rest();
     if (event.index <= conversation.heard) return;
