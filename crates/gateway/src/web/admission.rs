@@ -9,6 +9,7 @@ use tokio::sync::Semaphore;
 
 use super::arrivals::Arrivals;
 use super::budget::Budget;
+use super::fan_out::FanOut;
 use crate::capacity::{Capacity, USUAL_STATE};
 
 /// By how many bytes the pages of a full gateway may grow, all together, before one has to leave.
@@ -21,6 +22,7 @@ const REPETITIONS: usize = 128;
 pub(crate) struct Admission {
     pub(super) room: Arc<Room>,
     pub(super) arrivals: Arrivals,
+    pub(super) fan_out: FanOut,
     pub(super) budget: Arc<Budget>,
     /// For the tables of HTTP/2 connections.
     pub(super) tables: Arc<Budget>,
@@ -59,6 +61,7 @@ impl Admission {
         Self {
             room: Room::new(capacity, limit),
             arrivals: Arrivals::new(),
+            fan_out: FanOut::new(capacity.request_bytes() / 4),
             budget: Arc::new(Budget::new(capacity.request_bytes(), turned_away.clone())),
             // Closing an idle connection turns nobody away, so it is not counted.
             tables: Arc::new(Budget::new(capacity.request_bytes(), Counter::default())),

@@ -18,7 +18,7 @@ use super::buffers;
 use super::http2::Tables;
 
 /// About so many bytes may wait in the kernel for a page without being counted.
-const UNSENT: usize = 2 * 1024;
+pub(super) const UNSENT: usize = 2 * 1024;
 /// The most bytes of one read. hyper doubles a connection's buffer whenever a read fills it, so this keeps that at 16 KiB.
 const READ: usize = 15 * 1024;
 

@@ -17,6 +17,7 @@ mod compatibility;
 mod cookie;
 mod counts;
 mod emoji;
+mod fan_out;
 mod files;
 mod forwarded;
 mod guard;

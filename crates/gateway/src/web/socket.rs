@@ -50,6 +50,7 @@ use super::problems::Problem;
 use super::relay::Relay;
 use super::websocket::{COPIES, WebSocket};
 use super::{Web, sessions, tree};
+use crate::backlog::Held;
 use crate::capacity::USUAL_STATE;
 use crate::people::Person;
 
@@ -63,9 +64,6 @@ const TICK: Duration = Duration::from_secs(10);
 /// for a minute.
 const PING: u32 = 2;
 const PING_EVENT: &str = r#"{"event":"ping"}"#;
-/// How long a message may take to be sent before it counts for its page. All its readers share the text, and a long one makes them all wait
-/// for a round trip.
-const SHARING: Duration = Duration::from_secs(1);
 /// The bytes of one parsed value of a request, such as a name in a list, besides its text.
 const VALUE: usize = 72;
 
@@ -208,8 +206,8 @@ struct Page {
     /// Held until the page has caught up.
     turn: Option<Turn>,
     unsent: Vec<Utf8Bytes>,
-    /// Whether `unsent` is a message that other pages get too.
-    is_shared: bool,
+    /// This page's part of `unsent`, if that is a message that other pages get too.
+    share: Option<Held>,
     next_tick: Instant,
     /// The number of ticks since the last message.
     silence: u32,
@@ -248,7 +246,7 @@ impl Page {
             turn,
             unsent: first.into_iter().collect(),
             next_tick: Instant::now() + TICK,
-            is_shared: false,
+            share: None,
             silence: 0,
         }))
     }
@@ -264,11 +262,13 @@ impl Page {
         let mut timer = pin!(sleep_until(self.next_tick));
         let mut requests = Bucket::default();
         loop {
-            let is_shared = std::mem::take(&mut self.is_shared);
+            let share = self.share.take();
             for text in std::mem::take(&mut self.unsent) {
                 let bytes = text.len();
                 let mut sending = pin!(socket.send(text));
-                if is_shared && let Ok(sent) = timeout(SHARING, &mut sending).await {
+                if share.is_some()
+                    && let Some(sent) = web.admission.fan_out.send(bytes, &mut sending).await
+                {
                     sent.map_err(|_| None)?;
                 } else {
                     let _held = self.person.backlog.hold(bytes);
@@ -276,6 +276,7 @@ impl Page {
                 }
                 self.silence = 0;
             }
+            drop(share);
             let due = self.relay.counts_due().map_or(self.next_tick, |due| due.min(self.next_tick));
             if due != timer.deadline() {
                 timer.as_mut().reset(due);
@@ -303,7 +304,7 @@ impl Page {
     }
 
     fn hear(&mut self, next: Upcoming, admitted: &mut Admitted) -> Result<(), End> {
-        let Upcoming { event, found, held: _held } = next;
+        let Upcoming { event, found, held } = next;
         match &event {
             Event::Answered(answered) if self.login.take_if(|id| *id == answered.request).is_some() => {
                 return match answered.outcome {
@@ -313,7 +314,7 @@ impl Page {
                 };
             }
             Event::CaughtUp { .. } => self.turn = None,
-            Event::Message(shown) => self.is_shared = !shown.missed,
+            Event::Message(shown) if !shown.missed => self.share = Some(held),
             Event::SessionRejected(_) => return Err(LOG_IN_AGAIN),
             _ => {}
         }
