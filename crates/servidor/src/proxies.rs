@@ -19,8 +19,8 @@ use papo_wire::topic::Topic;
 
 use self::outbox::Outbox;
 
-/// How long connecting to a proxy may take once its address is known. If it takes longer, publications are lost, and our
-/// clients fetch them.
+/// How long publications wait for a proxy whose address is known. If the first attempt to connect fails and the next ones take longer,
+/// publications are lost, and our clients fetch them.
 const CONNECTING: Duration = Duration::from_millis(200);
 
 /// How long to wait for proxies while none of their addresses is known.

@@ -42,8 +42,10 @@ struct Target {
     address: SocketAddr,
     state: State,
     pause: Duration,
-    /// Publications for a peer that was connected before. Its subscribers may be back before we are, and plain ones fetch nothing.
+    /// Publications during the first attempt, or for a peer that was connected before. Its subscribers may be there before we are, and
+    /// plain ones fetch nothing.
     backlog: Option<Backlog>,
+    was_open: bool,
 }
 
 #[derive(Default)]
@@ -67,8 +69,8 @@ impl Dialer {
         registry: Arc<Registry>,
         refusals: Refusals,
     ) -> Self {
-        let unread_bytes = if side == Side::Publisher { KEPT_BYTES } else { usize::MAX };
-        let limits = SocketOptions { share: Share { unread_bytes, ..Share::ALL }, ..options.clone() };
+        // Not by address: several peers may have one, and a frozen peer would use up the share of the others.
+        let limits = SocketOptions { share: Share::ALL, ..options.clone() };
         Self {
             connections: Connections::outgoing(side, limits, registry, refusals),
             side,
@@ -81,8 +83,8 @@ impl Dialer {
 
     pub(crate) fn connect(&mut self, address: SocketAddr) {
         if self.targets.iter().all(|target| target.address != address) {
-            let state = State::Waiting(Instant::now());
-            self.targets.push(Target { address, state, pause: FIRST_PAUSE, backlog: None });
+            let (state, backlog) = (State::Waiting(Instant::now()), Some(Backlog::default()));
+            self.targets.push(Target { address, state, pause: FIRST_PAUSE, backlog, was_open: false });
         }
     }
 
@@ -114,8 +116,12 @@ impl Dialer {
             }
             Side::Publisher => {
                 for target in &mut self.targets {
-                    if matches!(target.state, State::Open(token) if self.connections.peer(token).is_some()) {
-                        target.offer(&mut self.connections, frames);
+                    if let State::Open(token) = target.state
+                        && let Some(peer) = self.connections.peer(token)
+                    {
+                        if peer.held_bytes() < KEPT_BYTES {
+                            target.offer(&mut self.connections, frames);
+                        }
                     } else if let Some(backlog) = &mut target.backlog
                         && backlog.messages.len() < self.send_queue
                         && backlog.bytes < KEPT_BYTES
@@ -171,7 +177,7 @@ impl Dialer {
                 State::Connecting(token)
                     if connections.peer(token).is_some_and(|it| it.session.is_open()) =>
                 {
-                    (target.state, target.pause) = (State::Open(token), FIRST_PAUSE);
+                    (target.state, target.pause, target.was_open) = (State::Open(token), FIRST_PAUSE, true);
                     let backlog = target.backlog.replace(Backlog::default()).unwrap_or_default().messages;
                     for frames in topics.keys().map(|topic| subscription(true, topic)).chain(backlog) {
                         queue(connections, token, &frames);
@@ -184,6 +190,7 @@ impl Dialer {
             {
                 target.state = State::Waiting(now + target.pause);
                 target.pause = LONGEST_PAUSE.min(target.pause * 2);
+                target.backlog.take_if(|_| !target.was_open);
             }
         }
         // A proxy subscribes to everything, so a publisher need not know what it asks for.

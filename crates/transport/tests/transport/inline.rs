@@ -202,6 +202,27 @@ fn a_publisher_keeps_one_queue_of_messages_for_a_proxy_that_is_away() {
 }
 
 #[test]
+fn a_proxy_misses_nothing_during_its_handshake_or_beside_a_frozen_one() {
+    let (mut net, mut frozen) = (plain(), plain());
+    let ((proxy, address), (other, other_address)) =
+        (listen(&mut net, Kind::ProxyIn), listen(&mut frozen, Kind::ProxyIn));
+    let publisher = dial(&mut net, Kind::Publish, address);
+    net.connect(publisher, other_address).unwrap();
+    net.send(publisher, frames(&["early"])).unwrap();
+    assert_eq!(receive(&mut net, proxy), frames(&["early"]));
+    eventually("the other connection", || {
+        turn(&mut net);
+        turn(&mut frozen);
+        frozen.receive(other)
+    });
+    // Each burst is more than the kernel takes at once, and less than what is kept for one peer.
+    for _ in 0..4 {
+        (0..7).for_each(|number| net.send(publisher, vec![vec![number; 1 << 20]]).unwrap());
+        (0..7).for_each(|number| assert_eq!(receive(&mut net, proxy)[0][0], number));
+    }
+}
+
+#[test]
 fn nothing_is_sent_until_the_peer_has_the_right_keys() {
     let context = service(&SecretKey::generate().unwrap());
     for (mut wrong, says_so) in [(plain(), false), (keyed(), true)] {
