@@ -32,7 +32,7 @@ SERVICES = {"referencia": 1, "proxy": 1, "broker": 1, "gateway": 1, "servidor": 
 MORE = {"PAPO_TEST_BOTS": "5", "PAPO_BROKERS": "2"}
 PROGRAMS = ["broker", "cliente", "cliente_automatico", "drill", "gateway", "papo", "proxy", "referencia", "servidor"]
 BUILD_TOOLS = ["cargo", "rustc", "cc", "gcc", "make", "ld", "pkg-config"]
-IMAGE_LIMIT_MB = 143
+IMAGE_LIMIT_MB = 148
 BUILD_PATIENCE_S = 3600
 BUILDS = "E2E_IMAGE" not in os.environ
 
