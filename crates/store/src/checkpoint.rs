@@ -7,7 +7,7 @@
 //! [`LIMIT`] frames. Without it, the WAL would grow for as long as the load lasts.
 //!
 //! Data that was erased from the database is still in the WAL, so the WAL has to be emptied afterwards. The writer does that once the
-//! thread is done, and tries again later if a reader is in the way. An empty WAL has to grow again, which makes commits slower for a while,
+//! thread is done, and tries again soon if a reader is in the way. An empty WAL has to grow again, which makes commits slower for a while,
 //! so it is emptied at most once every [`GATHER`].
 //!
 //! A WAL that has its usual size is overwritten, not extended, and it has that size from the start (see [`sqlite::secure`]). SQLite is built
@@ -33,8 +33,15 @@ const LIMIT: u32 = 4096;
 /// The length of such a WAL in bytes: a header, and a page with its own header in each frame.
 pub(crate) const USUAL_WAL_BYTES: usize = 32 + LIMIT as usize * (24 + 4096);
 
-/// The minimum time between two attempts to empty the WAL.
+/// The minimum time before the WAL is emptied again, or before another round of [`WAITS`].
 const GATHER: Duration = Duration::from_secs(5);
+
+/// How many milliseconds each attempt of a round waits for readers, during which nothing is committed. Where one read follows the other,
+/// an attempt must outlast two of them: those that begin after that no longer use the WAL.
+const WAITS: [u64; 5] = [10, 25, 50, 100, 200];
+
+/// The time between two attempts of a round.
+const RETRY: Duration = Duration::from_millis(500);
 
 /// How often the writer checks on a WAL that has to be emptied.
 const LOOK: Duration = Duration::from_millis(50);
@@ -55,8 +62,10 @@ pub(crate) struct Checkpoints {
     limit: u32,
     /// Whether something was erased that the WAL may still hold.
     erased: bool,
-    /// When the WAL was last emptied, or could not be.
-    emptied: Option<Instant>,
+    /// When the WAL may be emptied next.
+    next_attempt: Instant,
+    /// How many attempts in a row have met a reader.
+    failures: usize,
     thread: Option<JoinHandle<()>>,
 }
 
@@ -90,7 +99,8 @@ impl Checkpoints {
             due_at: limit,
             limit,
             erased: false,
-            emptied: None,
+            next_attempt: Instant::now(),
+            failures: 0,
             thread: Some(thread),
         })
     }
@@ -121,7 +131,7 @@ impl Checkpoints {
         if restarted {
             self.due_at = self.limit;
         }
-        let to_empty = self.erased && self.emptied.is_none_or(|emptied| emptied.elapsed() >= GATHER);
+        let to_empty = self.erased && Instant::now() >= self.next_attempt;
         if self.running {
             if self.done.try_recv().is_ok() {
                 self.running = false;
@@ -143,9 +153,16 @@ impl Checkpoints {
     }
 
     fn empty(&mut self, connection: &Connection) -> Result<(), DiskError> {
-        self.emptied = Some(Instant::now());
-        tolerate_full(sqlite::try_empty_wal(connection).map(|emptied| {
+        self.next_attempt = Instant::now() + GATHER;
+        let wait = Duration::from_millis(WAITS[self.failures % WAITS.len()]);
+        tolerate_full(sqlite::try_empty_wal(connection, wait).map(|emptied| {
             self.erased = !emptied;
+            self.failures = if emptied { 0 } else { self.failures + 1 };
+            if !self.failures.is_multiple_of(WAITS.len()) {
+                self.next_attempt = Instant::now() + RETRY;
+            } else if self.failures == WAITS.len() {
+                tracing::warn!("erased texts stay in the WAL until a long read of the log ends");
+            }
         }))
     }
 }

@@ -16,9 +16,6 @@ use crate::disk_error::DiskError;
 /// WAL mode readers and writers do not wait for each other.
 const BUSY: Duration = Duration::from_secs(5);
 
-/// How long the writer's checkpoints wait for readers.
-const MOMENT: Duration = Duration::from_millis(10);
-
 /// How many prepared statements each connection keeps: more than there are.
 const STATEMENTS: usize = 32;
 
@@ -55,9 +52,9 @@ fn empty_wal(connection: &Connection) -> Result<bool, DiskError> {
     Ok(!blocked)
 }
 
-/// Empties the WAL, unless that would block the connection for longer than a moment. Returns whether it is empty.
-pub(crate) fn try_empty_wal(connection: &Connection) -> Result<bool, DiskError> {
-    connection.busy_timeout(MOMENT)?;
+/// Empties the WAL, unless that would block the connection for longer than `wait`. Returns whether it is empty.
+pub(crate) fn try_empty_wal(connection: &Connection, wait: Duration) -> Result<bool, DiskError> {
+    connection.busy_timeout(wait)?;
     let emptied = empty_wal(connection);
     connection.busy_timeout(BUSY)?;
     emptied

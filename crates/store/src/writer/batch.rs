@@ -215,7 +215,9 @@ mod tests {
             write(keep, Vec::new());
             last = keep;
         }
-        assert!(sqlite::try_empty_wal(&opened.connection).expect("the disk is well"));
+        assert!(
+            sqlite::try_empty_wal(&opened.connection, std::time::Duration::ZERO).expect("the disk is well")
+        );
         let file = std::fs::read(dir.log()).expect("it is there");
         let begins = file.windows(10).filter(
             |text| matches!(text, [b'<', number @ .., b'>'] if number.iter().all(u8::is_ascii_digit)),

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use papo_core::chat::{Timeline, ViewUpdate};
 use papo_core::log::{DiskWrite, Entry, Epoch, ErasableData, Index};
@@ -74,6 +75,28 @@ fn erased_text_is_removed_from_all_files_at_run_time() {
     wait_until("the WAL is emptied", || traces(dir.path()).is_empty());
     drop(started);
     assert!(scan(dir.path()).unwrap().into_iter().eq((1..=LAST).map(|index| left(1, index))));
+}
+
+#[test]
+fn reads_without_a_gap_between_them_do_not_keep_erased_text() {
+    /// Longer than the writer waits at first.
+    const READ: Duration = Duration::from_millis(40);
+    let dir = tempfile::tempdir().unwrap();
+    let started = open(dir.path());
+    store(&started, 1, 0, LAST);
+    let wal_bytes = || fs::metadata(dir.path().join("log.db-wal")).unwrap().len();
+    let (mut reading, mut last, full) = ((read_on(dir.path()), Instant::now()), LAST, wal_bytes());
+    erase(&started);
+    wait_until("the WAL is emptied", || {
+        if reading.1.elapsed() >= READ {
+            reading = (read_on(dir.path()), Instant::now());
+            // Without new entries, the next read would not need the WAL.
+            started.submit(append(1, last, last + 1));
+            last += 1;
+        }
+        wal_bytes() < full
+    });
+    assert_eq!(traces(dir.path()), [""; 0]);
 }
 
 #[test]
