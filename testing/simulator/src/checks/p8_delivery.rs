@@ -82,6 +82,11 @@ impl Deliveries {
         self.shown.remove(&(reader.to_owned(), topic.to_owned()));
     }
 
+    /// Records that `reader` follows nothing any more.
+    pub fn unfollows_all(&mut self, reader: &str) {
+        self.shown.retain(|(follower, _), _| follower != reader);
+    }
+
     /// Records that `reader` is shown the message `index`. Topics that the reader does not follow are not checked.
     ///
     /// # Errors

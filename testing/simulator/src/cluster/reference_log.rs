@@ -4,13 +4,15 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use papo_core::chat::operation::{DeleteAccount, DeleteChannel, Field, RenameChannel};
+use papo_core::chat::views::Change;
 use papo_core::chat::{
     ChatState, ConversationName, Delivery, HistoryDigest, Operation, Outcome, Record, RequestKey,
 };
 use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Entry, Epoch, ErasableData, Index, Name, NameRef, Payload, RequestId};
+use papo_core::log::{Entry, Epoch, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId};
 use papo_core::voters::{ServerId, VoterHistory, VoterSet};
 use papo_fuzz::Orphans;
+use papo_wire::names;
 
 use crate::checks::agreement::Agreement;
 use crate::checks::files::Files;
@@ -41,6 +43,8 @@ pub struct ReferenceLog {
     erased: Erased,
     ages: Ages,
     orphans: Orphans,
+    /// The users who, at some time, lacked a second factor that was required.
+    locked_out: HashSet<Index>,
     /// What must be marked as unread.
     pub noticed: Noticed,
     /// The files, and what became of them.
@@ -82,6 +86,7 @@ impl ReferenceLog {
         let applied = self.chat.apply(entry);
         self.log.extend(entry, self.chat.digest());
         applied.view_update.iter().for_each(|update| self.noticed.marks.accepted(&self.chat, entry, update));
+        self.note_lockouts(entry, applied.view_update.as_ref().map_or(&[], |update| &update.changes));
         if let Some(key) = applied.key {
             require(self.once.applied(key, entry.index, applied.retry_of, applied.outcome));
         }
@@ -116,6 +121,22 @@ impl ReferenceLog {
             require(self.deliveries.applied(*delivery));
         }
         applied.outcome
+    }
+
+    fn note_lockouts(&mut self, entry: &Entry, changes: &[Change]) {
+        let barred = changes.iter().filter_map(|change| match change {
+            Change::Barred { user } => Some(*user),
+            _ => None,
+        });
+        // A new account has the index of its first login.
+        let users = barred.chain([entry.index]);
+        self.locked_out.extend(users.filter(|user| self.chat.needs_second_factor(*user)));
+    }
+
+    /// Whether the user, at some time, lacked a second factor that was required.
+    pub(super) fn was_locked_out(&self, name: &str) -> bool {
+        let user = names::refer(name).ok().and_then(|name| self.chat.id_of(NameKind::User, &name));
+        user.is_some_and(|user| self.locked_out.contains(&user) || self.chat.needs_second_factor(user))
     }
 
     fn check_orphans(&mut self, entry: &Entry) {

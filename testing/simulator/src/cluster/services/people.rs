@@ -138,7 +138,7 @@ impl Person {
     }
 
     /// Handles the outcome of a request, and returns whether it proves that the person is served.
-    fn proves(&mut self, outcome: &RequestOutcome) -> bool {
+    fn proves(&mut self, outcome: &RequestOutcome, was_locked_out: bool) -> bool {
         if !self.logged_in && matches!(outcome, RequestOutcome::Refused(_)) {
             // An earlier login took the name, and its answer was lost. A final refusal is an answer too.
             return std::mem::take(&mut self.probes).contains(&Probe::Write);
@@ -146,6 +146,9 @@ impl Person {
         let Some(probe) = self.probing.take() else { return false };
         match outcome {
             RequestOutcome::Stored(_) => return probe == Probe::Write,
+            RequestOutcome::Refused(failure) if was_locked_out && is_lockout(failure.reason) => {
+                self.probes.clear();
+            }
             RequestOutcome::Refused(failure) => require(p6_names::free_for(&self.fresh, failure)),
             RequestOutcome::Unknown(_) | RequestOutcome::Failed(_) => self.probes.push_front(probe),
         }
@@ -329,6 +332,9 @@ impl Cluster {
                 self.reference_log.deliveries.follows(&name, &channel, after);
             }
             Event::Unfollowed { channel, .. } => self.reference_log.deliveries.unfollows(&name, &channel),
+            Event::SessionRejected(_) if self.reference_log.was_locked_out(&name) => {
+                self.reference_log.deliveries.unfollows_all(&name);
+            }
             Event::Message(shown) => {
                 self.coverage.count(if shown.missed { Happening::ShownLate } else { Happening::Shown });
                 let topic = match &shown.to {
@@ -402,7 +408,8 @@ impl Cluster {
     fn person_has_answer(&mut self, person: usize, name: &str, answered: Answered) {
         let Answered { request, seen, index, outcome, service } = answered;
         let id = log::RequestId::Client(request.as_str().to_owned());
-        if self.services_mut().people[person].proves(&outcome) {
+        let was_locked_out = self.reference_log.was_locked_out(name);
+        if self.services_mut().people[person].proves(&outcome, was_locked_out) {
             self.proven += 1;
         }
         match outcome {
@@ -445,6 +452,11 @@ impl Cluster {
         let after = self.rng.u64(MS..most);
         self.at(after, ServiceEvent::PersonRequests { person });
     }
+}
+
+/// Whether a missing second factor explains a refusal. A client drops its session once its stream was refused for that reason.
+fn is_lockout(reason: Reason) -> bool {
+    matches!(reason, Reason::Refused(Refusal::SecondFactorRequired) | Reason::InvalidSession)
 }
 
 /// Returns both topics of a conversation, each with the key that a proxy finds it by.
