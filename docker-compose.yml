@@ -284,7 +284,10 @@ services:
     volumes: ["gateway-keys:/keys:ro"]
     depends_on: *after-services
     stop_grace_period: 5s
-    deploy: *small
+    deploy:
+      resources:
+        # The memory holds 10,000 open pages, which is the most that one gateway serves.
+        limits: { cpus: "1", memory: 320M, pids: 64 }
 
   # Bots that test the chat: each says something every few seconds and checks what it is promised, and once more when it is stopped,
   # for which it takes up to 24 s. PAPO_TEST_BOTS says how many run.

@@ -45,6 +45,10 @@ containerSecurityContext:
   readOnlyRootFilesystem: true
   capabilities: { drop: [ALL] }
 
+volumePermissions:
+  # -- Give the volumes that the chart creates to the pods' user, for storage that ignores `fsGroup`. This adds an init container that runs as root, which Pod Security "restricted" refuses
+  enabled: false
+
 # Values for every pod. Each component can add to them or override them.
 all:
   # -- Seconds until the pods of an unreachable node are evicted. Kubernetes' default is 300
@@ -246,7 +250,7 @@ gateway:
   # -- CPU and memory requests and limits. The memory limit decides how many open pages a gateway accepts (docs/performance.md)
   resources:
     requests: { cpu: 50m, memory: 32Mi }
-    limits: { memory: 128Mi }
+    limits: { memory: 320Mi }
   podDisruptionBudget:
     # -- How many pods a node drain may evict at once. A single replica gets no budget
     maxUnavailable: 1
@@ -361,7 +365,7 @@ servidor:
   # -- CPU and memory requests and limits. The memory limit caps the writes per day and the number of files (docs/performance.md)
   resources:
     requests: { cpu: 100m, memory: 128Mi }
-    limits: { memory: 160Mi }
+    limits: { memory: 512Mi }
   # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
   # -- Extra command-line arguments

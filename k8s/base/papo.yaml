@@ -1725,7 +1725,7 @@ spec:
                 seconds: 3
           resources:
             limits:
-              memory: 128Mi
+              memory: 320Mi
             requests:
               cpu: 50m
               memory: 32Mi
@@ -2129,7 +2129,7 @@ metadata:
     app.kubernetes.io/version: dev
   annotations:
     papo/data: claims of 2Gi
-    papo/pod-checksum: fba454d02cbe3d7b863e61373af6a798f0495bf2efc2c384f2357279933b6a42
+    papo/pod-checksum: 0020bf1da37b5405feaff13c0816f2e6694187995e8cbbc6647a8e29ccc8873e
 spec:
   replicas: 3
   serviceName: papo-servidor
@@ -2261,7 +2261,7 @@ spec:
             failureThreshold: 3
           resources:
             limits:
-              memory: 160Mi
+              memory: 512Mi
             requests:
               cpu: 100m
               memory: 128Mi
@@ -2301,7 +2301,10 @@ spec:
     whenDeleted: Retain
     whenScaled: Retain
   volumeClaimTemplates:
-    - metadata:
+    # The API server adds apiVersion and kind. Without them, Argo CD would report a difference for ever.
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
         # Constant for ever: Kubernetes refuses every change of a claim template.
         labels:

@@ -28,7 +28,7 @@ gateway:
   existingSecret: ""
   resources:
     requests: { cpu: 50m, memory: 32Mi }
-    limits: { memory: 128Mi }
+    limits: { memory: 320Mi }
   podDisruptionBudget:
     maxUnavailable: 1
   <<: &pod
@@ -155,3 +155,5 @@ restore:
   until: ""
   partial: false
   resources: {}
+volumePermissions:
+  enabled: false

@@ -7,6 +7,7 @@ The pod of every component. Takes a dict of
   own        what no other component has:
                args              of the program, which is called `program`
                env, ports, volumes, volumeMounts, lifecycle, tty, initContainers
+               claim             the name of its volume, if the chart creates the claim for it
                probes            path to seconds that may pass until it must say yes, where the program serves them
                stopSeconds       how long it may take to stop
                affinity, spread  where it wants to be
@@ -22,6 +23,10 @@ The pod of every component. Takes a dict of
 {{- $own := .own -}}
 {{- $all := $root.Values.all -}}
 {{- $readsSettings := ne (get $own "settings" | toString) "false" -}}
+{{- $initContainers := $own.initContainers | default list -}}
+{{- if and $root.Values.volumePermissions.enabled $own.claim -}}
+{{- $initContainers = prepend $initContainers (include "papo.volumePermissions" . | fromYaml) -}}
+{{- end -}}
 metadata:
   labels:
     {{- $labels := include "papo.selectorLabels" . | fromYaml }}
@@ -30,7 +35,7 @@ metadata:
   {{- if $readsSettings }}
   {{- $_ := set $annotations "checksum/settings" (include "papo.settingsChecksum" .) }}
   {{- end }}
-  {{- if $own.initContainers }}
+  {{- if $initContainers }}
   {{- /* Otherwise every `kubectl exec` says which container it chose. */}}
   {{- $_ := set $annotations "kubectl.kubernetes.io/default-container" .component }}
   {{- end }}
@@ -89,7 +94,7 @@ spec:
     {{- with concat $all.tolerations $values.tolerations }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-  {{- with $own.initContainers }}
+  {{- with $initContainers }}
   initContainers:
     {{- toYaml . | nindent 4 }}
   {{- end }}
@@ -187,6 +192,29 @@ spec:
     {{- with concat ($own.volumes | default list) $all.extraVolumes $values.extraVolumes }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+{{- end -}}
+
+{{- /*
+The init container that gives a pod's volume to its user. Takes the same dict as papo.pod.
+Only the top folder changes its owner, because the user creates everything below it.
+*/ -}}
+{{- define "papo.volumePermissions" -}}
+{{- $user := dig "runAsUser" 10001 (.root.Values.podSecurityContext | default dict) -}}
+{{- $user = dig "runAsUser" $user (.root.Values.containerSecurityContext | default dict) -}}
+name: volume-permissions
+image: {{ include "papo.image" . }}
+imagePullPolicy: {{ (merge (dict) (.values.image | default dict) .root.Values.image).pullPolicy }}
+command: [chown, {{ int64 $user | quote }}, /volume]
+terminationMessagePolicy: FallbackToLogsOnError
+resources: {{ toJson .values.resources }}
+securityContext:
+  runAsNonRoot: false
+  runAsUser: 0
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL], add: [CHOWN] }
+volumeMounts:
+  - { name: {{ .own.claim }}, mountPath: /volume }
 {{- end -}}
 
 {{- /* Two pods of a kind are on two nodes where there are two. */ -}}

@@ -86,6 +86,9 @@ spec:
 {{- else }}
 {{- $files := dict "root" . "component" "backup-files" "values" (omit .Values.backup "extraArgs") }}
 {{- $idle := dict "program" "sleep" "args" (list "infinity") "settings" false "stopSeconds" 1 "volumes" $own.volumes "volumeMounts" $own.volumeMounts }}
+{{- if not .Values.backup.persistence.existingClaim }}
+{{- $_ := set $idle "claim" "backups" }}
+{{- end }}
 # Keeps the volume mounted, so that `kubectl exec` reaches the backups, and `helm --wait` sees the claim bound before the first night.
 # It has no keys and no network.
 apiVersion: apps/v1

@@ -18,6 +18,9 @@ env:
   {{- end }}
 tty: true
 stopSeconds: 5
+{{- if .Values.cliente.persistence.enabled }}
+claim: data
+{{- end }}
 volumeMounts:
   - { name: data, mountPath: /data }
 volumes:

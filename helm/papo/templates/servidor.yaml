@@ -48,6 +48,9 @@ probes: { startupSeconds: {{ .Values.servidor.startupSeconds }} }
 {{ include "papo.lifecycle" .Values.servidor }}
 stopSeconds: {{ include "papo.stopSeconds" (dict "root" . "key" "servidor") }}
 {{- $s3 := and .Values.files.bucket (include "papo.s3.volume" .Values.s3) }}
+{{- if .Values.servidor.persistence.enabled }}
+claim: data
+{{- end }}
 volumeMounts:
   - { name: data, mountPath: /data }
   {{- if $s3 }}
@@ -143,7 +146,10 @@ spec:
     whenDeleted: {{ .whenDeleted }}
     whenScaled: {{ .whenScaled }}
   volumeClaimTemplates:
-    - metadata:
+    # The API server adds apiVersion and kind. Without them, Argo CD would report a difference for ever.
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
         # Constant for ever: Kubernetes refuses every change of a claim template.
         labels:

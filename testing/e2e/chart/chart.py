@@ -139,8 +139,8 @@ def installed(program):
 
 
 def needs(test, program):
-    """Skips the test where a program is missing, unless it must not be (E2E_TOOLS is `required`)."""
+    """Skips the test where a program is missing, unless it must not be (CI is `true`, or E2E_TOOLS is `required`)."""
     if not installed(program):
-        if os.environ.get("E2E_TOOLS") == "required":
+        if os.environ.get("CI") == "true" or os.environ.get("E2E_TOOLS") == "required":
             test.fail(f"{program} is not installed")
         test.skipTest(f"{program} is not installed")

@@ -58,13 +58,13 @@ class EveryPod(unittest.TestCase):
 
 
 class Whole(unittest.TestCase):
-    def test_the_default_install_fits_into_one_and_a_quarter_gibibytes(self):
+    def test_the_default_install_fits_into_two_and_three_quarter_gibibytes(self):
         total = 0
         for workload in rendered():
             if workload["kind"] in ("Deployment", "StatefulSet"):
                 limit = container(workload["spec"]["template"])["resources"]["limits"]["memory"]
                 total += workload["spec"]["replicas"] * mebibytes(limit)
-        self.assertLessEqual(total, 1280)
+        self.assertLessEqual(total, 2816)
         self.assertGreater(total, 0)
 
     def test_the_small_example_has_the_size_that_it_states(self) -> None:

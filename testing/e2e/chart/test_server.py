@@ -1,6 +1,7 @@
 """A real API server takes what the chart renders, as a dry run, in a namespace that enforces the restricted standard."""
 
 import copy
+import functools
 import json
 import pathlib
 import secrets
@@ -9,8 +10,11 @@ import unittest
 from chart import CHART, COMPONENTS, EVERYTHING, EXAMPLES, KNOWS_KINDS, ROOT, Objects, environment, installed, key, parse, render, run
 
 
+@functools.cache
 def cluster_answers():
-    return installed("kubectl") and run("kubectl", "get", "--raw", "/readyz", "--request-timeout=5s").returncode == 0
+    # Without a context, kubectl would ask whatever listens on localhost:8080.
+    is_configured = installed("kubectl") and run("kubectl", "config", "current-context").returncode == 0
+    return is_configured and run("kubectl", "get", "--raw", "/readyz", "--request-timeout=30s").returncode == 0
 
 
 @unittest.skipUnless(cluster_answers(), "no cluster answers")
@@ -51,7 +55,16 @@ class Server(unittest.TestCase):
     def test_every_example_is_taken(self):
         for example in EXAMPLES:
             with self.subTest(example.name):
-                self.applied("--values", example)
+                # The init container of the trial is not "restricted". The story helm-smoke installs it under "baseline".
+                self.applied("--values", example, "--set=volumePermissions.enabled=false")
+
+    def test_a_claim_template_without_its_kind_can_be_upgraded(self):
+        """Release 2a59ace wrote it so, and Kubernetes refuses every real change of a claim template."""
+        old, new = self.installed(0), self.installed(0)
+        (claim,) = old["spec"]["volumeClaimTemplates"]
+        del claim["apiVersion"], claim["kind"]
+        self.create(old)
+        self.taken(json.dumps(new))
 
     def test_every_switch_is_taken_on_and_off(self):
         for settings in (

@@ -96,7 +96,7 @@ def install(check, scene):
     notes = release.helm("get", "notes", release.name)
     check.that("the notes say how to attach", "attach -it deploy/papo-cliente" in notes, notes)
     limits = sum(memory_limit(pod) for pod in release.pods())
-    check.that(f"all pods together may take no more than 1.25 GiB ({limits} MiB)", limits <= 1280, limits)
+    check.that(f"all pods together may take no more than 2.75 GiB ({limits} MiB)", limits <= 2816, limits)
 
 
 def memory_limit(pod):
