@@ -3,6 +3,9 @@
 use std::error::Error;
 use std::process::ExitCode;
 
+/// Starts the message for an API server that does not answer. The diagnosis looks for it in the logs of pods.
+pub(crate) const UNREACHABLE: &str = "the API server cannot be reached";
+
 /// How the program ends, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Ending {
@@ -91,7 +94,7 @@ impl From<kube::Error> for Stop {
         match error {
             kube::Error::Api(status) if matches!(status.code, 401 | 403) => Self::Rights(status.message),
             kube::Error::Api(status) => Self::Unknown(status.message),
-            other => Self::Unknown(format!("the API server cannot be reached: {}", root_cause(&other))),
+            other => Self::Unknown(format!("{UNREACHABLE}: {}", root_cause(&other))),
         }
     }
 }

@@ -1,9 +1,10 @@
 //! Explains why the pods of a release are missing or do not start, from the API server's objects alone.
 //!
 //! [`Snapshot::read`] does all I/O. The rules are pure functions of the snapshot: `workloads` for pods that do not exist,
-//! `pods` for pods that do not run, and `keys` for the Secret that all of them need.
+//! `pods` for pods that do not run, `keys` for the Secret that all of them need, and `network` for pods that are cut off.
 
 mod keys;
+mod network;
 mod pods;
 mod read;
 mod workloads;
@@ -15,6 +16,9 @@ use k8s_openapi::api::apps::v1::{Deployment, StatefulSet};
 use k8s_openapi::api::batch::v1::Job;
 use k8s_openapi::api::core::v1::{Event, PersistentVolumeClaim, Pod};
 use kube::api::ObjectMeta;
+
+/// The chart's init container that gives volumes to the pod's user.
+const VOLUME_PERMISSIONS: &str = "volume-permissions";
 
 /// The objects of a release at one moment.
 #[derive(Debug, Default)]
@@ -31,6 +35,8 @@ pub struct Snapshot {
     pub jobs: Vec<Job>,
     /// Its pods.
     pub pods: Vec<Pod>,
+    /// Whether it has network policies.
+    pub has_policies: bool,
     /// The volume claims of the namespace.
     pub claims: Vec<PersistentVolumeClaim>,
     /// The events of the namespace.
@@ -70,6 +76,7 @@ impl Snapshot {
         if findings.is_empty() {
             findings.extend(pods::unready(self));
         }
+        findings.extend(network::diagnose(self));
         findings
     }
 

@@ -3,15 +3,27 @@
 use k8s_openapi::api::core::v1::{ContainerStateTerminated, ContainerStateWaiting, Pod};
 use kube::ResourceExt;
 
-use super::{Finding, Snapshot};
+use super::{Finding, Snapshot, VOLUME_PERMISSIONS};
 use crate::archive::RESTORE;
 use crate::pod::COMPONENT_LABEL;
 use crate::rollout::{STARTING, containers, is_ready};
 
 const IMAGE_ERRORS: [&str; 4] = ["ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName"];
+/// What the kernel, containerd and Docker say about an image for another processor.
+const PLATFORM_ERRORS: [&str; 3] = ["exec format error", "no match for platform", "no matching manifest for"];
 
 pub(super) fn diagnose(snapshot: &Snapshot) -> Vec<Finding> {
-    let rules = [unbound, unschedulable, unmounted, image, not_created, restoring, crashed];
+    let rules = [
+        unbound,
+        unschedulable,
+        unmounted,
+        wrong_processor,
+        image,
+        not_created,
+        unwritable,
+        restoring,
+        crashed,
+    ];
     not_ready(snapshot).filter_map(|pod| rules.iter().find_map(|rule| rule(snapshot, pod))).collect()
 }
 
@@ -39,7 +51,7 @@ pub(super) fn failure(pod: &Pod) -> Option<&ContainerStateTerminated> {
 }
 
 /// The pods that should be ready and are not.
-fn not_ready(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
+pub(super) fn not_ready(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
     snapshot.pods.iter().filter(|pod| {
         let phase = pod.status.as_ref().and_then(|status| status.phase.as_deref());
         !is_ready(pod)
@@ -49,9 +61,9 @@ fn not_ready(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
 }
 
 fn waiting(pod: &Pod) -> Option<&ContainerStateWaiting> {
-    let restore = containers(pod).find(|container| container.name == RESTORE);
-    // While there is a restore, the servidor only waits for that.
-    let mut first = containers(pod).filter(|container| restore.is_none() || container.name == RESTORE);
+    let init = containers(pod).find(|it| [VOLUME_PERMISSIONS, RESTORE].contains(&it.name.as_str()));
+    // While an init container is unfinished, the later containers only wait for that one.
+    let mut first = containers(pod).filter(|container| init.is_none_or(|init| container.name == init.name));
     first.find_map(|container| container.state.as_ref()?.waiting.as_ref())
 }
 
@@ -164,6 +176,50 @@ fn missing_object(snapshot: &Snapshot, pod: &Pod, message: &str) -> Option<Findi
 
 fn describe(snapshot: &Snapshot, pod: &Pod) -> String {
     snapshot.kubectl(&format!("describe pod {}", pod.name_any()))
+}
+
+/// The lines that a failed container has logged, and what its runtime said about it.
+fn failure_lines<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> impl Iterator<Item = &'a str> {
+    let message = failure(pod).and_then(|end| end.message.as_ref());
+    snapshot.logs.get(&pod.name_any()).into_iter().chain(message).flat_map(|text| text.lines())
+}
+
+fn wrong_processor(snapshot: &Snapshot, pod: &Pod) -> Option<Finding> {
+    let state = waiting(pod);
+    // Between two pulls, the state may say only that the kubelet backs off. The events keep the reason.
+    let pulls = state.and_then(|it| it.reason.as_deref()).is_some_and(|it| IMAGE_ERRORS.contains(&it));
+    let events = snapshot.events.iter().filter(|it| pulls && it.involved_object.uid == pod.metadata.uid);
+    let evidence = failure_lines(snapshot, pod)
+        .chain(state.and_then(|it| it.message.as_deref()))
+        .chain(events.filter_map(|event| event.message.as_deref()))
+        .find(|line| PLATFORM_ERRORS.iter().any(|words| line.contains(words)))?;
+    let image = pod.spec.as_ref()?.containers.first()?.image.as_deref()?;
+    let set = snapshot.upgrade("--set image.repository=REPOSITORY,image.tag=NEW");
+    let fix = format!(
+        "Build it for the nodes' processor, under a new tag:\n  kubectl get nodes -L kubernetes.io/arch\n  \
+         docker build --platform linux/ARCH -t REPOSITORY:NEW .\nPush or load that image, and use it:\n  {set}"
+    );
+    Some(Finding::new(format!("the image {image} is for another processor"), pod.name_any(), evidence, fix))
+}
+
+fn unwritable(snapshot: &Snapshot, pod: &Pod) -> Option<Finding> {
+    failure(pod)?;
+    if containers(pod).next()?.name == VOLUME_PERMISSIONS {
+        let evidence = failure_lines(snapshot, pod).next().unwrap_or_default();
+        let set = snapshot.upgrade("--set volumePermissions.enabled=false");
+        let fix = format!("Set the owner on the storage itself, and remove the init container:\n  {set}");
+        return Some(Finding::new("the owner of a volume cannot be changed", pod.name_any(), evidence, fix));
+    }
+    let evidence = failure_lines(snapshot, pod).find(|line| {
+        line.contains("/data") && (line.contains("cannot be written") || line.contains("Permission denied"))
+    })?;
+    let set = snapshot.upgrade("--set volumePermissions.enabled=true");
+    let fix = format!(
+        "If the volume is read-only, repair its disk or its mount.\n\
+         If it belongs to root, its storage class ignores fsGroup, as that of minikube does.\n\
+         Let an init container, which runs as root, change the owner:\n  {set}"
+    );
+    Some(Finding::new("these pods cannot write to their volumes", pod.name_any(), evidence, fix))
 }
 
 fn image(snapshot: &Snapshot, pod: &Pod) -> Option<Finding> {

@@ -1,6 +1,7 @@
 //! Takes a snapshot from the API server.
 
 use k8s_openapi::api::core::v1::{Pod, Secret};
+use k8s_openapi::api::networking::v1::NetworkPolicy;
 use kube::ResourceExt;
 use kube::api::{ListParams, LogParams, ObjectList};
 
@@ -16,7 +17,7 @@ const LOG_LINES: i64 = 10;
 const LOG_BYTES: i64 = 4096;
 
 impl Snapshot {
-    /// Reads the objects of a release. Jobs, claims, events and logs are left out if the rights for them are missing.
+    /// Reads the objects of a release. Jobs, policies, claims, events and logs are left out if the rights for them are missing.
     ///
     /// # Errors
     /// Fails if the workloads, the pods or the Secret with the keys cannot be read.
@@ -29,6 +30,7 @@ impl Snapshot {
             deployments: connection.api().list(&ours).await?.items,
             pods: connection.api().list(&ours).await?.items,
             jobs: optional(connection.api().list(&ours).await),
+            has_policies: !optional(connection.api::<NetworkPolicy>().list(&ours).await).is_empty(),
             claims: optional(connection.api().list(&all).await),
             events: optional(connection.api().list(&all).await),
             ..Self::default()

@@ -5,7 +5,7 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt;
 
 use super::pods::component;
-use super::{Finding, Snapshot};
+use super::{Finding, Snapshot, VOLUME_PERMISSIONS};
 use crate::pod::COMPONENT_LABEL;
 use crate::rollout;
 
@@ -57,6 +57,10 @@ fn refused(snapshot: &Snapshot, workload: String, message: &str) -> Finding {
         let show = snapshot.kubectl("describe limitrange");
         let set = snapshot.upgrade("--set COMPONENT.resources.limits.memory=SIZE");
         ("a LimitRange refuses the pods", format!("Choose resources within its bounds:\n  {show}\n  {set}"))
+    } else if says("violates PodSecurity") && says(VOLUME_PERMISSIONS) {
+        let set = snapshot.upgrade("--set volumePermissions.enabled=false");
+        let fix = format!("Most storage classes do not need that container:\n  {set}");
+        ("Pod Security refuses the init container that runs as root", fix)
     } else if says("security context constraint") {
         let unset =
             ["runAsUser", "runAsGroup", "fsGroup"].map(|key| format!("podSecurityContext.{key}=null"));

@@ -261,3 +261,73 @@ fn a_restore_that_runs_or_fails_is_named() {
     explains(&restoring(killed), &["restore.resources.limits.memory"]);
     explains(&restoring(json!({"waiting": {"reason": "ErrImagePull"}})), &["cannot be pulled"]);
 }
+
+/// A release whose servidor has crashed with this log.
+fn crashed_with(log: &str) -> Snapshot {
+    let mut snapshot = release(vec![crashing(1, "Error")], Vec::new());
+    snapshot.logs.insert("papo-servidor-0".to_owned(), log.to_owned());
+    snapshot
+}
+
+#[test]
+fn an_image_for_another_processor_is_named_whether_it_was_loaded_or_pulled() {
+    let words = ["papo:dev is for another processor", "docker build --platform"];
+    explains(&crashed_with("exec /usr/local/bin/servidor: exec format error"), &words);
+    let pull = "no matching manifest for linux/amd64 in the manifest list entries";
+    explains(&release(vec![waiting("ErrImagePull", pull)], Vec::new()), &words);
+    let events = ["no match for platform in manifest: not found", "Error: ImagePullBackOff"];
+    let events = Vec::from(events.map(|message| event("pod", "Failed", message)));
+    explains(&release(vec![waiting("ImagePullBackOff", "Back-off")], events.clone()), &words);
+    explains(&release(vec![crashing(78, "Error")], events), &["exit code 78"]);
+}
+
+#[test]
+fn an_unwritable_volume_is_told_from_other_missing_permissions() {
+    let log = "/data cannot be written (Permission denied (os error 13)): fix its owner and permissions";
+    explains(&crashed_with(log), &["cannot write to their volumes", log, "volumePermissions.enabled=true"]);
+    explains(&crashed_with("/keys/services.yaml: Permission denied"), &["exit code 1"]);
+}
+
+#[test]
+fn trouble_of_the_init_container_for_volumes_is_not_blamed_on_the_restore() {
+    let initializing = |state: Value| {
+        let status = |name: &str, state: Value| json!({"name": name, "ready": false, "state": state});
+        let later = |name: &str| status(name, json!({"waiting": {"reason": "PodInitializing"}}));
+        let init = [status("volume-permissions", state), later("restore")];
+        let status = json!({"initContainerStatuses": init, "containerStatuses": [later("servidor")]});
+        release(vec![pod(&status)], Vec::new())
+    };
+    explains(&initializing(json!({"waiting": {"reason": "ErrImagePull"}})), &["cannot be pulled"]);
+    let failed = json!({"terminated": {"exitCode": 1, "message": "chown: Operation not permitted"}});
+    explains(&initializing(failed), &["owner of a volume", "not permitted"]);
+    let refusal = "violates PodSecurity \"restricted:latest\": container \"volume-permissions\"";
+    let events = vec![event("set", "FailedCreate", refusal)];
+    explains(&release(Vec::new(), events), &["volumePermissions.enabled=false"]);
+}
+
+#[test]
+fn network_policies_are_suspected_only_if_they_exist_and_something_is_cut_off() {
+    let probed =
+        |message: &str| release(vec![crashing(0, "Completed")], vec![event("pod", "Unhealthy", message)]);
+    let without_keys = |snapshot: Snapshot| {
+        let failed = json!({"conditions": [{"type": "Failed", "status": "True"}]});
+        Snapshot { keys: None, jobs: vec![job("papo-keys-1", "keys", &failed)], ..snapshot }
+    };
+    let suspects = |snapshot: &Snapshot| {
+        snapshot.diagnose().iter().any(|finding| finding.fix.contains("networkPolicy.enabled=false"))
+    };
+    for (mut snapshot, is_cut_off) in [
+        (release(vec![container(false, &json!({"running": {}}), &json!({}))], Vec::new()), true),
+        (probed("Startup probe failed: context deadline exceeded"), true),
+        (crashed_with("the API server cannot be reached: deadline has elapsed"), true),
+        (without_keys(release(Vec::new(), Vec::new())), true),
+        (without_keys(crashed_with("exec format error")), false),
+        (probed("Readiness probe failed: HTTP probe failed with statuscode: 503"), false),
+        (release(vec![waiting("ErrImagePull", "i/o timeout")], Vec::new()), false),
+        (release(vec![running_since("12:00:01")], vec![event("pod", "Unhealthy", "i/o timeout")]), false),
+    ] {
+        assert!(!suspects(&snapshot), "{snapshot:?}");
+        snapshot.has_policies = true;
+        assert_eq!(suspects(&snapshot), is_cut_off, "{snapshot:?}");
+    }
+}
