@@ -11,9 +11,9 @@ const deleted = (index, target) => happened(index, 'delete', { target, removed: 
 const stale = (index, target) => happened(index, 'edit', { target, stale: true });
 const range = (first, last) => Array.from({ length: last - first + 1 }, (_, n) => first + n);
 
-/** A page that shows the channel, and has asked for its newest messages. @param {object} [gateway] */
-async function open(gateway) {
-  const page = await Session.open(undefined, undefined, gateway);
+/** A page that shows the channel, and has asked for its newest messages. */
+async function open() {
+  const page = await Session.open();
   await page.report({ index: 100, conversations: [] });
   page.client.show(ID);
   const { feed } = page.client.store.get(ID);
@@ -98,8 +98,8 @@ test('a refresh that fails for now is repeated, and one that is refused shows wh
   assert.deepEqual([texts(), feed.loaded, feed.failure.reason], [[], 'failed', 'no_such_channel']);
 });
 
-test('with a gateway of the earlier release, messages are still news, and the page fetches what has changed', async () => {
-  const { page, texts, answer, tell } = await open({ isEarlier: true });
+test('records that come without their changes are still news, and the page fetches what has changed', async () => {
+  const { page, texts, answer, tell } = await open();
   const news = [];
   page.client.addEventListener('news', ({ detail }) => news.push(detail.text));
   await answer(100, [whole(10)]);

@@ -177,17 +177,17 @@ class Story {
   }
 }
 
-/** @param {number} seed @param {(kind: string) => void} tally @param {{isEarlier?: boolean, rounds?: number}} [options] */
-async function play(seed, tally, { isEarlier = false, rounds = ROUNDS } = {}) {
+/** @param {number} seed @param {(kind: string) => void} tally */
+async function play(seed, tally) {
   const team = await Team.gather(seed, tally);
-  const tab = new Tab(team.ana, { isEarlier });
+  const tab = new Tab(team.ana);
   const story = new Story(team, tab);
   try {
     const { main, secret, outside, places } = team;
     // The calm stretches take turns, so that every seed has each of these.
     const tour = [[main, 'long thread'], [places.at(-1), 'thread'], [main, 'pins'], [outside], [main, 'link'], [secret]];
     story.navigate(main);
-    for (let round = 0; round < rounds; round++) {
+    for (let round = 0; round < ROUNDS; round++) {
       const [place, view] = tour[round % tour.length];
       await story.storm();
       if (round === 4) {
@@ -200,7 +200,7 @@ async function play(seed, tally, { isEarlier = false, rounds = ROUNDS } = {}) {
       await story.check();
       if (view === 'pins') await story.scrollToTop();
       else if (team.random(2)) await story.scroll();
-      if (!isEarlier) await story.calm();
+      await story.calm();
     }
   } finally {
     tab.client.end();
@@ -223,10 +223,7 @@ test('a photo without text counts as unread', async (context) => {
 test('after random operations and lost connections, the page equals a fresh fetch', { concurrency: true }, async (context) => {
   const tallies = {};
   const tally = (kind) => (tallies[kind] = (tallies[kind] ?? 0) + 1);
-  await Promise.all([
-    ...SEEDS.map((seed) => context.test(`seed ${seed}`, () => play(seed, tally))),
-    context.test('with a gateway that sends neither whole messages nor counts', () => play(SEEDS[0] + 1000, () => {}, { isEarlier: true, rounds: 6 })),
-  ]);
+  await Promise.all(SEEDS.map((seed) => context.test(`seed ${seed}`, () => play(seed, tally))));
   context.diagnostic(JSON.stringify(tallies));
   const compared = [
     'a thread', 'pins', 'a private conversation', 'a preview', 'a link', 'older pages', 'a deleted root', 'a file without text', 'a subject',

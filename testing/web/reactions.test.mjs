@@ -16,10 +16,6 @@ test('a press takes back all own skin tones, or gives the chosen one', () => {
   assert.deepEqual(['✌️', '👍🏻', '🤷‍♀️', '👨‍👩‍👧', ':ok:'].map((emoji) => withTone(emoji, '🏽')), ['✌🏽', '👍🏽', '🤷🏽‍♀️', '👨‍👩‍👧', ':ok:']);
 });
 
-test('the reactions of an earlier release are shown without groups', () => {
-  assert.equal(chips(withReaction({ reactions: entry.reactions }, '👍🏽', 'ana', false)), '🎉1 👍2');
-});
-
 test('an emoji displaces a default once it was used twice, in any skin tone', () => {
   const drawer = new Map();
   for (const emoji of ['👏🏽', '👏', '🍕']) toggleReaction(entry, emoji, { user: 'eva', drawer });

@@ -9,20 +9,20 @@ export class Session {
   gateway = new Gateway();
   #answered = new Set();
 
-  /** @param {Shelf} [shelf] @param {object} [fileTools] */
-  constructor(shelf = new Shelf(), fileTools) {
-    this.client = new Client({ user: 'ana', admin: false, connect: this.gateway.connect, shelf, fileTools });
+  /** @param {Shelf} [shelf] @param {object} [fileTools] @param {string} [user] */
+  constructor(shelf = new Shelf(), fileTools, user = 'ana') {
+    this.client = new Client({ user, admin: false, connect: this.gateway.connect, shelf, fileTools });
     this.client.connection.start();
     this.gateway.socket.onopen();
   }
 
   /**
-   * Logs in, as a member of `geral`. A gateway of the earlier release does not begin with `counts`.
-   * @param {Shelf} [shelf] @param {object} [fileTools] @param {{isEarlier?: boolean}} [gateway] @returns {Promise<Session>}
+   * Logs in, as a member of `geral`.
+   * @param {Shelf} [shelf] @param {object} [fileTools] @returns {Promise<Session>}
    */
-  static async open(shelf, fileTools, { isEarlier = false } = {}) {
+  static async open(shelf, fileTools) {
     const session = new Session(shelf, fileTools);
-    if (!isEarlier) session.gateway.tell({ event: 'counts', conversations: [] });
+    session.gateway.tell({ event: 'counts', conversations: [] });
     session.gateway.tell({ event: 'login', user: 'ana' }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 100 });
     await settle();
     return session;

@@ -36,26 +36,6 @@ test('counts that arrive after the user has left a channel call nobody', async (
   assert.deepEqual([page.client.waiting(), page.client.store.unreadThreads()], [0, []]);
 });
 
-test('a gateway of the earlier release is asked for the counts, at most once a second', async () => {
-  const page = await Session.open(undefined, undefined, { isEarlier: true });
-  await page.answer('unread', counts(100));
-  for (const index of [101, 102]) page.gateway.tell({ event: 'message', index, from: 'bia', channel: 'geral', text: 'oi' });
-  assert.deepEqual(page.open('unread'), []);
-  await page.wait(1000);
-  await page.answer('unread', counts(102, { unread: 2, last: 102 }));
-  await page.wait(5000);
-  assert.deepEqual([unreadOf(page), page.open('unread')], [[2, 0], []]);
-});
-
-test('a page that reaches an earlier gateway after a lost connection begins to ask', async () => {
-  const page = await Session.open();
-  await page.report(counts(100));
-  page.gateway.break();
-  await page.wait(1000);
-  page.gateway.accept();
-  assert.equal(page.open('unread').length, 1);
-});
-
 test('what release 2ec15c8 has left in a browser still opens, and the account learns what was read', async () => {
   const shelf = new Shelf();
   const conversations = { '#geral': { joined: true, isPrivate: false, heard: 90, read: 80, line: null, unread: 2, mentions: 1 } };

@@ -40,7 +40,6 @@ fn main() {
 }
 
 fn build() -> Result<(), Box<dyn Error>> {
-    // The sources are served too, since the index of an earlier release asks for them.
     let mut files = Files::new();
     read_folder(Path::new("page"), "", &mut files)?;
     let text = |path: &str| {
@@ -64,9 +63,15 @@ fn build() -> Result<(), Box<dyn Error>> {
     println!("cargo::rustc-env=PAGE_VERSION={version}");
     println!("cargo::rustc-env=PAGE_SCRIPT_HASHES={}", script_hashes(&index));
 
+    files.retain(|path, _| !is_joined(path));
     let built = [(script_path, script), (style_path, style), ("index.html".to_owned(), index)];
     files.extend(built.map(|(path, text)| (path, text.into_bytes())));
     write_table(&files)
+}
+
+/// Whether a source reaches browsers only as a part of a built file. A service worker needs an address of its own.
+fn is_joined(path: &str) -> bool {
+    path != "worker.js" && matches!(media_type(path), "text/javascript" | "text/css")
 }
 
 fn read_folder(folder: &Path, prefix: &str, files: &mut Files) -> io::Result<()> {

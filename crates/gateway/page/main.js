@@ -37,14 +37,12 @@ function retry(address) {
 
 /** Runs the page's script, unless its styles are missing. */
 function load() {
-  const [script, style] = ['modulepreload', 'stylesheet'].map((rel) => /** @type {HTMLLinkElement | null} */ (document.querySelector(`link[rel=${rel}]`)));
+  const [script, style] = ['modulepreload', 'stylesheet'].map((rel) => /** @type {HTMLLinkElement} */ (document.querySelector(`link[rel=${rel}]`)));
   // Browsers differ in what they tell about a sheet that has failed, so this looks for one of its colours.
-  if (script && style && !getComputedStyle(document.documentElement).getPropertyValue('--muted')) return retry(style.href);
-  // The index of an earlier release loads this file by its name, and knows no joined script.
-  const address = script ? script.href : './app.js';
-  import(address).then(() => count(false), (error) => {
+  if (!getComputedStyle(document.documentElement).getPropertyValue('--muted')) return retry(style.href);
+  import(script.href).then(() => count(false), (error) => {
     console.error(error);
-    retry(address);
+    retry(script.href);
   });
 }
 

@@ -20,14 +20,10 @@ export class Tab {
   #place = [null];
   #socket;
   #account;
-  #isEarlier;
 
-  /**
-   * With `isEarlier`, the gateway is not told that the page understands `changed`. It then sends what one of the earlier release does.
-   * @param {import('./account.mjs').Account} account @param {{isEarlier?: boolean}} [options]
-   */
-  constructor(account, { isEarlier = false } = {}) {
-    [this.#account, this.#isEarlier] = [account, isEarlier];
+  /** @param {import('./account.mjs').Account} account */
+  constructor(account) {
+    this.#account = account;
     this.#load();
   }
 
@@ -53,10 +49,8 @@ export class Tab {
     socket.on('error', () => {});
     const send = socket.send.bind(socket);
     socket.send = (text) => {
-      const request = JSON.parse(text);
-      if (request.understands && this.#isEarlier) request.understands.events = request.understands.events.filter((event) => event !== 'changed');
-      this.sent.push(request);
-      send(JSON.stringify(request));
+      this.sent.push(JSON.parse(text));
+      send(text);
     };
     return socket;
   }

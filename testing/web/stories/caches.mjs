@@ -56,7 +56,7 @@ test('only addresses that name their content last, and only those who ask get gz
   const get = (path, headers) => fetch(`${address}/${path}`, { headers });
   const assets = (await (await get('')).text()).match(ASSET);
   assert.equal(assets.length, 2);
-  for (const path of [...assets, '', 'main.js', 'logic/store.js', 'style.css', 'worker.js', 'emoji.json']) {
+  for (const path of [...assets, '', 'worker.js', 'emoji.json']) {
     const [plain, gzip] = [await get(path, { 'accept-encoding': 'identity' }), await get(path, { 'accept-encoding': 'gzip' })];
     const known = await get(path, { 'if-none-match': gzip.headers.get('etag') });
     assert.deepEqual([plain.headers.get('content-encoding'), gzip.headers.get('content-encoding'), known.status], [null, 'gzip', 304], path);
@@ -105,15 +105,6 @@ for (const [kind, isIndexNext] of [['js', true], ['css', true], ['js', false]]) 
     assert.equal(await page.$eval('papo-login', (form) => getComputedStyle(form).display), 'grid');
   });
 }
-
-test('the index of release 0.2.0 finds the files that it names', async (context) => {
-  const page = await open(browser, 'about:blank');
-  context.after(() => page.context().close());
-  const body = '<!doctype html><link rel="stylesheet" href="style.css"><script type="module" src="main.js"></script>';
-  await page.route(`${address}/`, (route) => route.fulfill({ contentType: 'text/html', body }));
-  await page.goto(address);
-  await page.waitForSelector('papo-login');
-});
 
 test('the socket opens while the session is checked, and does not outlive a refused session', async (context) => {
   const page = await arrive(context, 'Cedo');

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
@@ -213,6 +214,9 @@ test('unread threads of several conversations are one list, whose messages stay 
 
 test('a row that is drawn again keeps its elements, and only the listeners of its latest state', async (context) => {
   const page = await arrive(context, 'Uli');
+  // A gateway serves the modules only as one joined script.
+  const body = readFileSync(new URL('../../../crates/gateway/page/dom.js', import.meta.url));
+  await page.route('**/dom.js', (route) => route.fulfill({ contentType: 'text/javascript', body }));
   const outcome = await page.evaluate(async () => {
     const { button, h, reconcile } = await import(new URL('dom.js', document.baseURI));
     const [list, pressed] = [h('ul'), []];

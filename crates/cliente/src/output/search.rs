@@ -60,17 +60,13 @@ impl Writer<'_> {
 }
 
 fn not_understood(page: &SearchPage) -> String {
-    // Servidores of 0.2.0 send no `bad_dates`.
-    let is_date = |filter: &&String| {
-        ["before", "after", "antes", "depois"].iter().any(|key| filter.to_lowercase().starts_with(key))
-    };
     if let Some(filter) = page.unsupported.first() {
         let filter = clean::line(filter);
         say!(
             "o Papo não tem o filtro {filter} (veja: /ajuda buscar; entre aspas, ele é buscado como texto)",
             "Papo has no filter {filter} (see: /help search; in quotes, it is searched as text)"
         )
-    } else if let Some(filter) = page.bad_dates.first().or_else(|| page.unknown.iter().find(is_date)) {
+    } else if let Some(filter) = page.bad_dates.first() {
         let filter = clean::line(filter);
         say!(
             "não há data em {filter} (escreva-a como 31/12/2026)",

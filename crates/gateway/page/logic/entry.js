@@ -67,8 +67,7 @@ export const ofHappening = ({ index, timestamp, service, by, from = by, user, su
   ({ index, id, timestamp, service, from, user, subject: subject ?? undefined, title, days, remove, own: from === reader, asOf });
 
 /**
- * Whether an event has changed messages that it does not bring. So it is with those that the page has missed, with records of `history`,
- * and with a gateway of an earlier release.
+ * Whether an event has changed messages that it does not bring. So it is with those that the page has missed, and with records of `history`.
  * @param {ChatEvent} event @returns {boolean}
  */
 export const isIncomplete = ({ changed, stale, service, target }) => (changed ? !!stale : !service || !!target);

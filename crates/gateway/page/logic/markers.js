@@ -12,8 +12,6 @@ import { adopt, counterOf, countersOf, isAhead, recount } from './unread.js';
 const PAUSE = 1000;
 /** How long a request may stay without effect on the counts before it is repeated. */
 const REPEAT = 5000;
-/** The events after which the counts may have changed. */
-const COUNTED = ['login', 'joined', 'caught_up', 'message', 'happened', 'read', 'marks_changed'];
 
 /** Exchanges with the account what the user has read. */
 export class Markers {
@@ -22,8 +20,6 @@ export class Markers {
   /** The messages whose reminders are due. @type {number[]} */
   reminders = [];
 
-  /** Whether the gateway reports the counts by itself. One of an earlier release must be asked. */
-  #isReported = false;
   /** Whether this connection has brought counts. Older ones may lack a `mark_unread`, which a marker would undo. */
   #isCurrent = false;
   /** Whether marks have changed since the last counts. */
@@ -50,13 +46,11 @@ export class Markers {
 
   /** @param {ChatEvent} event any event of the connection */
   hear(event) {
-    if (event.event === 'counts' || event.event === 'offline') this.#isReported = event.event === 'counts';
     if (event.event === 'offline' || event.event === 'lost') [this.#isCurrent, this.#sent] = [false, new Set()];
     if (event.event === 'restored') [this.#ownMark, this.reminders] = [0, []];
     if (event.event === 'marks_changed') this.#awaitsMarks = true;
     if (event.event === 'counts' || event.event === 'unread') this.#adopt(event);
     if (event.event === 'unread' || (event.event === 'answer' && event.service === 'unread')) this.hasAnswer = true;
-    if (!this.#isReported && COUNTED.includes(event.event)) this.refresh();
   }
 
   /** @param {ChatEvent} counts */

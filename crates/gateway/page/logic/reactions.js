@@ -15,9 +15,8 @@ const bare = (emoji) => emoji.replace(/(?<=.)[\p{Emoji_Modifier}\ufe0f]/gu, '');
 export const withTone = (emoji, tone) =>
   (tone ? emoji.replace(/^(?![👪👯🤼])(\p{Emoji_Modifier_Base})[\p{Emoji_Modifier}\ufe0f]?(?=\P{Emoji_Modifier_Base}*$)/u, `$1${tone}`) : emoji);
 
-/** An earlier release sends no groups. @param {Entry} entry @returns {ReactionGroup[]} */
-export const groupsOf = ({ reactions = {}, reaction_groups: groups }) =>
-  groups ?? Object.keys(reactions).sort().map((emoji) => ({ emoji, variants: [emoji], count: reactions[emoji].length }));
+/** @param {Entry} entry @returns {ReactionGroup[]} */
+export const groupsOf = ({ reaction_groups: groups }) => groups ?? [];
 
 /** @param {Entry} entry @param {ReactionGroup} group @returns {string[]} */
 export const giversOf = ({ reactions = {} }, { variants }) => [...new Set(variants.flatMap((variant) => reactions[variant] ?? []))];

@@ -1,7 +1,7 @@
 import { withDisplayNames } from './tree.js';
 
 /**
- * Asks the gateway for the tree of a text that is not sent. It fails without a connection, and at a gateway of an earlier release.
+ * Asks the gateway for the tree of a text that is not sent. It fails without a connection.
  * @param {import('./client.js').Client} client @param {string} text @returns {Promise<import('./entry.js').TextNode[]>}
  */
 export async function treeOf({ connection, people }, text) {

@@ -191,9 +191,7 @@ export class Search {
   }
 
   /** @param {ChatEvent} page @param {Hit[]} hits */
-  #adopt({ unknown = [], unsupported = [], bad_dates, indexing }, hits) {
-    // Release 0.2.0 does not tell dates from names.
-    const badDates = bad_dates ?? unknown.filter((/** @type {string} */ filter) => /^(before|after|antes|depois)/i.test(filter));
+  #adopt({ unknown = [], unsupported = [], bad_dates: badDates = [], indexing }, hits) {
     Object.assign(this, { hits, unknown, badDates, unsupported, indexing: indexing ?? undefined });
   }
 

@@ -9,7 +9,7 @@
 //! * Each record comes with its [`Changes`](super::changes::Changes), and without its own text and files.
 //! * The gateway asks for `unread` itself, and the page gets the answer. After that, `counts` has the conversations whose counts
 //!   have changed, each with its `index`. If the page asks for `unread`, a new answer follows, but not under the page's request id.
-//! * An empty `counts` comes first, by which the page knows that the gateway is not of an earlier release.
+//! * An empty `counts` comes first. Without it, a page of release 2a59ace asks for `unread` after every record.
 
 use std::convert::Infallible;
 use std::hash::{BuildHasher, RandomState};

@@ -162,7 +162,7 @@ fn a_wrong_setup_is_named_and_logged_once_while_the_files_are_served() {
     let public = ["host: chat.example", "x-forwarded-proto: https"];
     for _ in 0..2 {
         for (request, headers, refusal) in [
-            ("GET /main.js", replaced, (200, "")),
+            ("GET /worker.js", replaced, (200, "")),
             ("GET /", public, (200, "")),
             ("POST /session", replaced, (403, "foreign_origin")),
             ("GET /chat", replaced, (403, "foreign_origin")),

@@ -78,7 +78,8 @@ fn hits_have_a_colour_for_people_and_keys_for_programs() {
 fn a_mistyped_date_is_explained() {
     let mut harness = Harness::in_geral(false);
     harness.enter("/search Depois:12/31/2026");
-    let page = SearchPage { unknown: vec!["Depois:12/31/2026".to_owned()], ..Default::default() };
+    let bad_dates = vec!["Depois:12/31/2026".to_owned()];
+    let page = SearchPage { unknown: bad_dates.clone(), bad_dates, ..Default::default() };
     harness.answer(Answer::Read(QueryReply::Search(page.into())));
     assert_eq!(harness.lines(), ["* não há data em Depois:12/31/2026 (escreva-a como 31/12/2026)"]);
 }

@@ -203,7 +203,7 @@ pub(super) async fn call(people: &People, request: Request, bearer: &str) -> Res
             ))
         }
         Ok(mut reply) => {
-            // A servidor names no link if it is of an earlier release, or if this repeats a request of long ago.
+            // A servidor names no link if this repeats a request of long ago.
             if let (Ok(Answer::Done(_, done)), Some(of)) = (&mut reply.answer, conversation)
                 && done.link.is_none()
             {
@@ -229,16 +229,6 @@ async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Res
         Body::Features | Body::Write(Operation::EnableSecondFactor(_)) => {
             prove_before_setup(people, bearer, &request).await?;
             people.call(request).await
-        }
-        Body::Write(Operation::CreateInvitationLink(link))
-            if link.guest_of.is_some() || link.guest_until.is_some() =>
-        {
-            // Older servidores ignore these keys, and would make a link for full members.
-            let features = Request { session: request.session.clone(), ..Request::new(Body::Features) };
-            match succeeded(people.call(features).await)?.answer {
-                Ok(Answer::Features(features)) if features.offers("guest") => people.call(request).await,
-                _ => return Err(Failure::new(request.service(), Reason::UpgradeUnfinished).into()),
-            }
         }
         Body::Write(_) | Body::Invitation { .. } => people.call(request).await,
         // Without keys, servidores cannot tell a gateway from an operator's tool.

@@ -214,7 +214,6 @@ impl Feed {
             Ok(Answer::Read(QueryReply::Lookup(reply))) => reply.last_before,
             _ => None,
         };
-        // Servidores of 0.2.0 cannot tell, so the client waits for their upgrade.
         self.position.index = last.ok_or_else(|| Failure::new(None, Reason::Unavailable))?;
         Ok(())
     }

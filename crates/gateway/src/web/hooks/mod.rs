@@ -11,7 +11,7 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::any;
 use axum::{Extension, Router};
-use papo_client::{Answer, Failure, Reason, Refusal};
+use papo_client::{Failure, Reason, Refusal};
 use papo_core::chat::HOOK_PREFIX;
 use papo_core::chat::operation::{Extensions, SendToChannel};
 use papo_slack::{Message, PayloadError};
@@ -30,8 +30,6 @@ const PATH: &str = "/hooks";
 const DIGITS: usize = 40;
 /// The most bytes of a body. A group of a thousand alerts fits, although only its beginning is shown.
 const BODY: usize = 1024 * 1024;
-/// The cluster version from which every servidor checks the token of a hook that asks for `features`.
-const CHECKS_TOKENS: u32 = 3;
 /// The headers that are the same in every attempt of one delivery.
 const DELIVERY_IDS: [&str; 2] = ["idempotency-key", "x-gitea-delivery"];
 
@@ -100,20 +98,13 @@ async fn admit(web: &Web, home: Home, method: &Method, token: &str) -> Result<()
 }
 
 async fn check_token(web: &Web, home: Home, token: &str) -> Result<(), Refused> {
-    let features = |session| web.people.call(Request { session, ..Request::new(request::Body::Features) });
-    match features(Some(token.to_owned())).await.answer {
+    let features = Request { session: Some(token.to_owned()), ..Request::new(request::Body::Features) };
+    match web.people.call(features).await.answer {
         Ok(_) => {
             web.wrong_tokens.trust(token);
             Ok(())
         }
-        Err(failure) if failure.reason == Reason::InvalidSession => match features(None).await.answer {
-            Ok(Answer::Features(chat)) if chat.cluster_version >= CHECKS_TOKENS => {
-                Err(wrong_token(web, home, token))
-            }
-            // Older servidores refuse right tokens too, so only the message itself can tell.
-            Ok(_) => Ok(()),
-            Err(failure) => Err(Refused::Chat(failure)),
-        },
+        Err(failure) if failure.reason == Reason::InvalidSession => Err(wrong_token(web, home, token)),
         Err(failure) => Err(Refused::Chat(failure)),
     }
 }

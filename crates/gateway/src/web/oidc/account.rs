@@ -53,7 +53,7 @@ impl Admitted {
     async fn tell_address(&self, web: &Web, provider: &Provider) -> Result<(), Failure> {
         let Some(email) = self.email.as_deref() else { return Ok(()) };
         let identity = SingleSignOn::identity_of(&provider.issuer, &self.subject);
-        let harmless = [Reason::UpgradeUnfinished, Reason::UnknownService, Reason::BadRequest];
+        let harmless = [Reason::UpgradeUnfinished, Reason::BadRequest];
         match write(web, SsoEmail { identity, email: Some(email.into()) }.into(), any_name(), None, None)
             .await
         {
@@ -120,7 +120,7 @@ pub(super) fn explain(why: &papo_client::Failure) -> Failure {
         Reason::Refused(Refusal::Denied) => {
             Cause::Removed.because("an administrator has removed this person from the chat")
         }
-        Reason::UpgradeUnfinished | Reason::UnknownService => {
+        Reason::UpgradeUnfinished => {
             Cause::UpgradeUnfinished.because("the upgrade is unfinished: see `papo upgrade`")
         }
         Reason::InvalidSession => {

@@ -172,14 +172,8 @@ impl<'a> Directory<'a> {
     }
 
     async fn send(&self, request: Request) -> Result<Answer, Error> {
-        match succeeded(self.people.call(Request { session: Some(self.bearer.to_owned()), ..request }).await)
-        {
-            // A provider would take 404 to mean that the person is gone.
-            Err(refused) if refused.failure.reason == Reason::UnknownService => {
-                Err(failure(Reason::UpgradeUnfinished))
-            }
-            reply => Ok(reply?.answer?),
-        }
+        let request = Request { session: Some(self.bearer.to_owned()), ..request };
+        Ok(succeeded(self.people.call(request).await)?.answer?)
     }
 }
 

@@ -136,10 +136,7 @@ async fn look_up(
         Conversation::Channel(name) => ("channel", names::key(name)),
         Conversation::Person(name) => ("with", names::key(name)),
     };
-    let reply = match call.ask("lookup", json!({ "links": [ts.link()] })).await {
-        Err(refused) if refused.failure.reason == Reason::UnknownService => return Ok(None),
-        reply => reply?,
-    };
+    let reply = call.ask("lookup", json!({ "links": [ts.link()] })).await?;
     let mut found = reply["messages"].as_array().into_iter().flatten().filter(|message| {
         Timestamp::of(message) == Some(ts) && message[key].as_str().is_some_and(|it| names::key(it) == name)
     });
