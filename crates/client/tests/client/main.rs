@@ -6,4 +6,5 @@ mod fake;
 
 mod driver;
 mod message_list;
+mod released_fields;
 mod session;
