@@ -3,6 +3,9 @@
 services:
   broker:
     ports: ["127.0.0.1::5557"]
+    environment:
+      # stack.py gives an unoptimised image more time. Empty is the default.
+      PAPO_DEADLINE: ${E2E_BROKER_DEADLINE:-}
   proxy:
     ports: ["127.0.0.1::5556"]
   servidor:

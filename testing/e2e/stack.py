@@ -10,6 +10,12 @@ import time
 PATIENCE_S = 120
 """How long anything may take that a busy machine has to get done. Generous: it only ends tests that fail."""
 
+PREBUILT = "E2E_IMAGE" in os.environ
+"""Whether the image is given. It may then be unoptimised, so no check may depend on its speed or size."""
+
+SLOW_DEADLINE_S = 60
+"""How long brokers of such an image wait for a servidor. With their default, a busy machine would fail the checks that nothing is refused."""
+
 
 class CommandFailed(Exception):
     """A command of Docker said no."""
@@ -37,6 +43,7 @@ class Stack:
             "PAPO_IMAGE": self.image,
             # Terminals speak Portuguese, whatever this machine speaks.
             "LANG": "pt_BR.UTF-8",
+            "E2E_BROKER_DEADLINE": f"{SLOW_DEADLINE_S}s" if PREBUILT else "",
             # Any free port.
             "PAPO_WEB": "127.0.0.1:",
         }

@@ -4,7 +4,6 @@ One line a check; exit code 1 if any failed. Everything is removed at the end, e
 """
 
 import json
-import os
 import signal
 import subprocess
 import sys
@@ -17,6 +16,7 @@ sys.path.insert(0, str(ROOT / "testing" / "interop" / "python"))
 
 import zmq  # noqa: E402
 
+import plain  # noqa: E402
 from archives import archive_and_restore  # noqa: E402
 from backups import back_up_and_restore  # noqa: E402
 from checks import SHORT, Checks  # noqa: E402
@@ -25,7 +25,7 @@ from load import Load  # noqa: E402
 from plain import Asker, NoAnswer  # noqa: E402
 from second_chat import a_second_chat_leaves_the_first_alone  # noqa: E402
 from servidores import Servidores  # noqa: E402
-from stack import PATIENCE_S, Stack, until  # noqa: E402
+from stack import PATIENCE_S, PREBUILT, SLOW_DEADLINE_S, Stack, until  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
 SERVICES = {"referencia": 1, "proxy": 1, "broker": 1, "gateway": 1, "servidor": 3, "cliente": 1}
@@ -34,7 +34,7 @@ PROGRAMS = ["broker", "cliente", "cliente_automatico", "drill", "gateway", "papo
 BUILD_TOOLS = ["cargo", "rustc", "cc", "gcc", "make", "ld", "pkg-config"]
 IMAGE_LIMIT_MB = 148
 BUILD_PATIENCE_S = 3600
-BUILDS = "E2E_IMAGE" not in os.environ
+BUILDS = not PREBUILT
 
 
 class Scene:
@@ -327,6 +327,9 @@ def free_port():
 def main():
     # Everything started must also be removed after a signal to stop.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("told to stop"))
+    if PREBUILT:
+        # Plain clients must wait longer than the broker does.
+        plain.ANSWER_WITHIN_MS += SLOW_DEADLINE_S * 1000
     check, scene = Checks(), Scene()
     try:
         check.part("up", everything_comes_up, scene)

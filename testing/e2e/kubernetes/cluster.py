@@ -13,8 +13,6 @@ from stack import CommandFailed, until
 PATIENCE_S = 180
 """How long a command may take. Generous: it only ends tests that fail."""
 
-RESTRICTED = {"pod-security.kubernetes.io/enforce": "restricted"}
-
 
 class Release:
     """A release of the chart in a namespace that refuses everything that Pod Security calls unsafe."""
@@ -37,10 +35,9 @@ class Release:
     def helm(self, *arguments, **options):
         return self.run("helm", "--namespace", self.namespace, *arguments, **options)
 
-    def create_namespace(self):
-        labels = [f"{key}={value}" for key, value in RESTRICTED.items()]
+    def create_namespace(self, standard="restricted"):
         self.kubectl("create", "namespace", self.namespace)
-        self.kubectl("label", "namespace", self.namespace, *labels)
+        self.kubectl("label", "namespace", self.namespace, f"pod-security.kubernetes.io/enforce={standard}")
 
     def delete_namespace(self):
         self.kubectl("delete", "namespace", self.namespace, "--ignore-not-found", "--wait=true")

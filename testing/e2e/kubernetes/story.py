@@ -23,7 +23,7 @@ from checks import SHORT, Checks  # noqa: E402
 from kubernetes import archive, keys, operations  # noqa: E402
 from kubernetes.bots import Bots  # noqa: E402
 from kubernetes.cluster import Release, drill_program, provide_image, restarts  # noqa: E402
-from stack import until  # noqa: E402
+from stack import PREBUILT, SLOW_DEADLINE_S, until  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
 CHART = "helm/papo"
@@ -34,6 +34,8 @@ only printed: one machine, which may have other work, plays the whole cluster, a
 COMPONENTS = {"broker": 2, "proxy": 2, "gateway": 2, "referencia": 1, "servidor": 3, "cliente": 1, "repair": 1}
 BROKEN = "--set=image.tag=nosuch"
 """An image that cannot be had."""
+UNOPTIMISED = {"broker.settings.deadline": f"{SLOW_DEADLINE_S}s", "referencia.resources.limits.memory": "64Mi"} if PREBUILT else {}
+"""Values for an image that may be unoptimised. Its referencia maps more code than the default memory limit could cache."""
 
 
 class Scene:
@@ -66,6 +68,7 @@ def values(scene, **more):
         "tests.patienceSeconds": "120",
         "drillHooks.enabled": "true",
         "networkPolicy.apiServerPorts": f"{{443,{api_server_port()}}}",
+        **UNOPTIMISED,
         **more,
     }
     return [f"--set={key}={value}" for key, value in chosen.items()]
