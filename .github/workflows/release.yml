@@ -28,6 +28,12 @@ jobs:
           fi
           echo "image=ghcr.io/${GITHUB_REPOSITORY,,}:$version" >> "$GITHUB_OUTPUT"
 
+  tests:
+    needs: names
+    permissions:
+      contents: read
+    uses: ./.github/workflows/tests.yml
+
   programs:
     needs: names
     strategy:
@@ -51,7 +57,7 @@ jobs:
 
   # Each architecture is built on its own kind of machine, because compiling under emulation is many times slower.
   images:
-    needs: [names, programs]
+    needs: [names, tests, programs]
     strategy:
       matrix:
         include:
