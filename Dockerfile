@@ -7,22 +7,27 @@ RUN echo "This build needs BuildKit. Install Docker's buildx plugin (docker-buil
 
 FROM rust:1-bookworm AS build
 
+# First, so that a builder with too little memory is told at once.
+COPY scripts/build-jobs /usr/local/bin/
+RUN build-jobs
+
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends libzmq3-dev pkg-config rsync \
     && rm -rf /var/lib/apt/lists/*
 
 # Programs carry the list of the crates that they are made of. Scanners read it there, and so does scripts/sbom. (Not optimised: it runs
 # for moments.)
-RUN cargo install cargo-auditable@0.7.7 --locked --debug
+RUN cargo install cargo-auditable@0.7.7 --locked --debug --jobs "$(build-jobs)"
 
-# Nobody debugs inside the image: no debug information and no symbols. (Panics name file and line all the same.)
-# A panic ends a program anyway, so nothing is needed to unwind. Incremental: a change in the core, which everything depends on,
-# takes seconds; the code was measured to be as fast. Few units, or the code would be a third larger.
-ENV CARGO_PROFILE_RELEASE_DEBUG=false CARGO_PROFILE_RELEASE_STRIP=symbols CARGO_PROFILE_RELEASE_PANIC=abort \
-    CARGO_PROFILE_RELEASE_INCREMENTAL=true CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16
+# Nobody debugs inside the image, so it has no symbols. (Panics name file and line all the same.)
+# A panic ends a program anyway, so nothing is needed to unwind.
+ENV CARGO_PROFILE_RELEASE_STRIP=symbols CARGO_PROFILE_RELEASE_PANIC=abort
 
 # For a build that is no release, such as the negative control of the drills: papo-servidor/sabotage.
 ARG FEATURES=""
+
+# For tests (scripts/test-image): a `papo` in the context that is built already. Cargo then only checks what it would compile.
+ARG PROGRAM=""
 
 # What cargo built before stays in a cache mount, so that only what a change concerns is compiled. Cargo tells a change by the
 # file's time, and that of a file in a build context says little: it may come from another branch, or a clone of another day.
@@ -32,9 +37,9 @@ RUN --mount=type=bind,target=/context \
     --mount=type=cache,id=papo-build,target=/build,sharing=locked \
     --mount=type=cache,id=papo-registry,target=/usr/local/cargo/registry,sharing=locked \
     rsync --recursive --checksum --delete --exclude=/target /context/ /build/ \
-    && cargo auditable build --release --locked --bin papo --features "papo/all $FEATURES" \
-    && mkdir /programs \
-    && cp target/release/papo /programs/ \
+    && set -- --locked --package papo --features "papo/all $FEATURES" \
+    && if [ -z "$PROGRAM" ]; then cargo auditable build --release --jobs "$(build-jobs)" "$@"; else cargo auditable tree --depth 0 "$@"; fi \
+    && install -D "${PROGRAM:-target/release/papo}" /programs/papo \
     && strip /programs/papo \
     && cd /programs \
     && for program in broker cliente cliente_automatico drill gateway proxy referencia servidor; do ln -s papo $program; done
