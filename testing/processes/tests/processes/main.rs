@@ -47,6 +47,7 @@ mod people_backups;
 mod private;
 mod probes;
 mod push;
+mod release_2a59ace;
 mod release_2ec15c8;
 mod release_6275897;
 mod releases;

@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use papo_core::chat::CLUSTER_VERSION;
-use papo_kit::cluster::{Cluster, PATIENCE, Shape, beside, local};
+use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, Shape, beside, local};
 use papo_kit::{PlainClient, PlainReply, Terminal, until};
 use papo_service::keys;
 use papo_transport::ZmqContext;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// The files of a release, by its commit.
 #[derive(Clone, Copy)]
@@ -62,7 +62,13 @@ impl Release {
 
     /// Starts a chat on copies of the disks. Its upgrade is not finished.
     pub(crate) fn start(self) -> OldChat {
+        self.start_with(None)
+    }
+
+    /// Like [`Release::start`], with the programs in a folder instead of today's.
+    pub(crate) fn start_with(self, programs: Option<&Path>) -> OldChat {
         let mut cluster = self.lay_out();
+        cluster.processes().for_each(|process| process.comes_from(programs));
         cluster.start_all();
         cluster.wait_until_whole();
         OldChat::new(self, cluster)
@@ -72,6 +78,26 @@ impl Release {
     pub(crate) fn restore(self, backup: &str) -> OldChat {
         let cluster = Cluster::start();
         run(papo(&cluster).arg("import").arg(self.path(backup)));
+        OldChat::new(self, cluster)
+    }
+
+    /// Restores the archive of the release onto the first disk of a new chat. The other servidores copy it from there.
+    pub(crate) fn restore_archive(self) -> OldChat {
+        let mut cluster =
+            Cluster::lay_out(Shape::default(), &std::env::temp_dir(), &|_, _, port| local(port));
+        run(Command::new("tar").current_dir(cluster.folder()).arg("-xzf").arg(self.path("archive.tar.gz")));
+        // The restore asks the other servidores whether their disks are empty too.
+        cluster.processes().filter(|process| process.name() != "servidor-1").for_each(Process::start);
+        let servidores = cluster.servidores();
+        let peers: Vec<_> = servidores.iter().map(|name| local(cluster.port(name)).to_string()).collect();
+        let mut restore = papo(&cluster);
+        restore.arg("restore").arg(cluster.folder().join("archive"));
+        restore.arg("--key").arg(self.path("archive.key"));
+        restore.arg("--data").arg(cluster.data("servidor-1"));
+        restore.args(["--layout=disk", "--name=servidor-1", "--genesis", &servidores.join(",")]);
+        run(restore.args(["--peers", &peers.join(",")]));
+        cluster.process("servidor-1").start();
+        cluster.wait_until_whole();
         OldChat::new(self, cluster)
     }
 
@@ -164,10 +190,28 @@ impl OldChat {
     pub(crate) fn assert_answers(&mut self, reads: impl IntoIterator<Item = RecordedRead>) {
         let mut found = Vec::new();
         for RecordedRead { user, service, data, answer } in reads {
-            let today = self.ask(&user, &service, &data).data;
+            let today = match service.as_str() {
+                "search" => self.search(&user, data.clone()),
+                _ => self.ask(&user, &service, &data).data,
+            };
             found.extend(differences(&format!("{user} asks for {service} {data}: "), &answer, Some(&today)));
         }
         assert!(found.is_empty(), "{}", found.join("\n"));
+    }
+
+    /// Returns all hits as one page. A busy servidor ends a page early, and one that has just started may still be indexing.
+    #[track_caller]
+    fn search(&mut self, user: &str, mut data: Value) -> Value {
+        let mut hits = Vec::new();
+        let mut last = until("the search ends", PATIENCE, || {
+            let mut page =
+                Some(self.must(user, "search", &data)).filter(|page| page["indexing"].is_null())?;
+            hits.append(page["messages"].as_array_mut().expect("a list"));
+            data["before"] = page["next"].clone();
+            (page["more"] == false).then_some(page)
+        });
+        last["messages"] = hits.into();
+        last
     }
 
     /// This is no audit, which knows neither imported clocks nor logins that replace a password.
@@ -190,6 +234,98 @@ impl OldChat {
         let shown = terminal.see("enquanto tito estava fora") + &terminal.see("de ana para tito");
         assert!(!shown.contains("do terminal"), "it shows again what it had shown: {shown}");
     }
+}
+
+/// Checks a chat that has the log of its release. From 6275897 on, each release has the people and files that this needs.
+pub(crate) fn assert_as_left(chat: &mut OldChat) {
+    chat.assert_answers(chat.release.reads());
+    chat.assert_terminal_continues();
+    assert_files_and_credentials(chat);
+    for user in chat.people() {
+        chat.must(&user, "publish", &json!({ "channel": "geral", "message": "ainda aqui" }));
+    }
+    chat.assert_equal_digests();
+}
+
+/// Like [`assert_as_left`], for a chat that was restored from a backup.
+pub(crate) fn assert_restored(chat: &mut OldChat) {
+    /// A restore gives records new indices and request ids.
+    fn remove_indices(value: &mut Value) {
+        match value {
+            Value::Object(keys) => {
+                keys.retain(|key, value| key != "request_id" && !holds_index(key, value));
+                keys.values_mut().for_each(remove_indices);
+            }
+            Value::Array(items) => items.iter_mut().for_each(remove_indices),
+            _ => {}
+        }
+    }
+
+    let mut reads = chat.release.reads();
+    // Sessions end with a restore, and `gil` has no password.
+    reads.retain(|read| read.user != "gil" && read.data["thread"].is_null() && read.data["around"].is_null());
+    // A backup lacks parts of the audit trail, such as the acts in deleted channels.
+    reads.retain(|read| read.service != "audit");
+    for read in &mut reads {
+        remove_indices(&mut read.answer);
+        // The id of a section is an index too, unlike the ids of tokens and invitations.
+        for section in read.answer.get_mut("sections").and_then(Value::as_array_mut).into_iter().flatten() {
+            section.as_object_mut().expect("a map").remove("id");
+        }
+    }
+    chat.assert_answers(reads);
+    assert_files_and_credentials(chat);
+}
+
+fn holds_index(key: &str, value: &Value) -> bool {
+    match key {
+        "index" | "previous" | "reply_to" | "target" | "thread" | "upto" | "joined" | "last" | "found"
+        | "at" | "first" | "marked" | "revision" | "section" | "closed" => value.is_number(),
+        "all" | "reminders" | "chosen_threads" => value.is_array(),
+        // A deleted account is named by a placeholder, a colon and an index.
+        "with" => value.as_str().is_some_and(|name| name.contains(':')),
+        _ => false,
+    }
+}
+
+fn assert_files_and_credentials(chat: &mut OldChat) {
+    let gateway = Gateway::start(&chat.cluster, "gateway", &["--registration=invite"]);
+    for (name, file) in chat.release.json("files.json").as_object().expect("a map") {
+        let session = chat.session(text(&file["user"]));
+        let download = gateway.download(&session, text(&file["file"]), &[]);
+        assert_eq!(download.status, 200, "{name}: {}", download.body);
+        let path = chat.cluster.folder().join(name);
+        fs::write(&path, download.bytes).expect("the folder is ours");
+        assert_eq!(sha256(&path), file["sha256"], "{name}");
+    }
+
+    let tokens = chat.release.json("tokens.json");
+    let read = |token| gateway.call(text(&tokens[token]), "about", &json!({ "channel": "cofre" })).status;
+    assert_eq!([read("bia"), read("revoked")], [200, 401]);
+
+    let post = |hook| {
+        let path = format!("/hooks/{}", text(&tokens[hook]));
+        gateway.ask("POST", &path, "", &json!({ "text": "disco livre" })).status
+    };
+    assert_eq!([post("hook"), post("revoked_hook")], [200, 404]);
+
+    let register = |link| {
+        let login = json!({ "user": link, "password": "um bom segredo", "register": true, "invitation": tokens[link], "request_id": link });
+        let answer = gateway.ask("POST", "/session", "", &login);
+        (answer.cookie.is_some(), answer.body["reason"].clone())
+    };
+    assert_eq!(register("invitation"), (true, Value::Null));
+    assert_eq!(register("revoked_invitation"), (false, "invitation_used".into()));
+
+    for (user, password) in [("expulsa", "senha de expulsa"), ("caio", "primeira senha")] {
+        let answer = chat.client.settle("login", &json!({ "user": user, "password": password }));
+        assert_eq!(answer.reason(), "wrong_password", "{user}: {answer:?}");
+    }
+}
+
+#[track_caller]
+pub(crate) fn text(value: &Value) -> &str {
+    value.as_str().expect("a text")
 }
 
 /// Returns today's `papo`, with the keys and addresses of the cluster.

@@ -1,0 +1,81 @@
+/** Today's page opens what the page of release 2a59ace stored in Chromium. `testing/releases/2a59ace/README.md` describes it. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { UnfinishedEdits } from '../../crates/gateway/page/logic/edits.js';
+import { draftOf } from '../../crates/gateway/page/logic/files/held.js';
+import { mostUsed, toggleReaction } from '../../crates/gateway/page/logic/reactions.js';
+import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import { Session } from './session.mjs';
+import { Shelf } from './stand-ins.mjs';
+
+const BROWSER = JSON.parse(readFileSync(new URL('../releases/2a59ace/browser.json', import.meta.url), 'utf8'));
+const USER = 'paula';
+const HOUR = 3600_000;
+
+/** The user's stored values whose keys begin with a word. @param {string} word */
+const stored = (word) => Object.entries(BROWSER.localStorage).filter(([key]) => key.startsWith(`papo:${USER}:${word}`)).map(([, text]) => JSON.parse(text));
+
+function storage() {
+  const shelf = new Shelf();
+  for (const [key, text] of Object.entries(BROWSER.localStorage)) shelf.setItem(key, text);
+  return shelf;
+}
+
+/** Opens the page some time after the release's page was closed. @param {number} [later] in milliseconds */
+async function open(later = HOUR) {
+  const page = new Session(storage(), undefined, USER);
+  page.clock.now = BROWSER.time + later;
+  page.gateway.tell({ event: 'login', user: USER }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 1000 });
+  await page.wait(0);
+  return page;
+}
+
+test('the page resumes where that of 2a59ace stopped, with its conversations and counts', async () => {
+  const { gateway, client } = await open();
+  assert.equal(gateway.socket.sent[0].positions, stored('state')[0].positions);
+  assert.deepEqual([client.store.list().people.map(titleOf), client.waiting()], [['Bia Lima'], 1]);
+  assert.deepEqual(client.drawer.keys().filter((key) => client.drawer.get(key) === undefined), [], 'these count as damaged');
+});
+
+test('the drafts and the unfinished edit of 2a59ace are kept', async () => {
+  const { drawer } = (await open()).client;
+  const lastMessage = stored('state')[0].conversations['#geral'].last;
+  assert.deepEqual([undefined, lastMessage].map((thread) => drawer.get(`draft:${draftOf('#geral', thread)}`)), ['rascunho', 'rascunho de resposta']);
+  assert.deepEqual([...new UnfinishedEdits(drawer, '#geral').texts.values()], ['edição por terminar']);
+});
+
+test('the writes that waited in 2a59ace are sent once, under their ids and with their file', async () => {
+  const page = await open();
+  const [withFile, plain] = stored('outbox').sort((a, b) => a.written - b.written).map(({ request }) => request);
+  const [{ id: file }] = stored('upload');
+  assert.deepEqual(await page.answer('publish', { event: 'answer', outcome: 'stored', index: 1001 }), plain);
+  assert.equal((await page.answer('file')).file, file);
+  assert.deepEqual(await page.answer('publish', { event: 'answer', outcome: 'stored', index: 1002 }), { ...withFile, files: [file] });
+  assert.deepEqual([page.open('publish'), page.client.drawer.keys('outbox:')], [[], []]);
+});
+
+test('a write that 2a59ace sent two days ago is kept, but not repeated', async () => {
+  const page = await open(48 * HOUR);
+  const { request, failure } = page.client.connection.outbox.writes.at(-1);
+  assert.deepEqual([request.message, failure, page.open('publish')], ['na fila', { reason: 'expired' }, []]);
+});
+
+test('the sidebar, the level of notifications and the emoji of 2a59ace are kept', async () => {
+  const { client } = await open();
+  const { arrangement } = client.preferences;
+  const [{ id, name }] = arrangement.sections;
+  const channel = client.store.get('#geral');
+  assert.deepEqual([name, arrangement.isFolded(String(id)), arrangement.of(channel).section], ['Trabalho', true, id]);
+  assert.equal(client.preferences.levelOf(channel), 'all');
+  assert.ok(mostUsed(client.drawer).includes('🍕'));
+  assert.equal(toggleReaction({ index: 1 }, '👍', client)[0].emoji, '👍🏽');
+});
+
+test('the theme of 2a59ace is kept', async () => {
+  const browser = { window: { localStorage: storage() }, location: new URL('http://localhost/'), navigator: { languages: [] }, addEventListener() {} };
+  // Newer versions of Node have a `navigator` that cannot be assigned to.
+  for (const [name, value] of Object.entries(browser)) Object.defineProperty(globalThis, name, { value });
+  const { settings } = await import('../../crates/gateway/page/settings.js');
+  assert.equal(settings.theme, 'dark');
+});
