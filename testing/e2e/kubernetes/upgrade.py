@@ -24,8 +24,8 @@ from kubernetes.page import Page  # noqa: E402
 from kubernetes.threads import Threads  # noqa: E402
 from stack import until  # noqa: E402
 
-PREVIOUS = "6275897"
-PREVIOUS_RELEASE, PREVIOUS_CLUSTER_VERSION = "0.2.0", 2
+PREVIOUS = "2a59ace"
+PREVIOUS_RELEASE, PREVIOUS_CLUSTER_VERSION = "0.3.0", 3
 OLD, NEW = "papo:e2e-previous", story.IMAGE
 CHANNEL = "cozinha"
 
@@ -87,6 +87,9 @@ def install(check, scene):
         release.run("git", "archive", f"--output={source}/source.tar", PREVIOUS)
         release.run("tar", "-xf", f"{source}/source.tar", "-C", source)
         provide_image(OLD, source, os.environ.get("E2E_PREVIOUS_IMAGE"))
+        # Both may report the same version number, so only the images tell them apart.
+        images = release.run("docker", "image", "inspect", "--format={{.Id}}", OLD, NEW).split()
+        check.that("the two releases have different images", len(set(images)) == 2, images)
         values = story.values(scene, **{"image.tag": OLD.split(":")[1], "gateway.settings.registration": "open"})
         release.helm("install", release.name, f"{source}/{story.CHART}", *values, "--wait", "--timeout=5m", timeout=400)
     until("somebody coordinates", lambda: release.status()["healthy"])
@@ -111,8 +114,9 @@ def upgrade(check, scene, reuse):
     notes = scene.helm("upgrade", scene.release.name, story.CHART, reuse, f"--set=image.tag={NEW.split(':')[1]}")
     scene.wait_for(NEW)
     state = json.loads(scene.papo("upgrade", "--json"))
-    is_unfinished = state["cluster_version"] == PREVIOUS_CLUSTER_VERSION and not state["finished"]
-    check.that(f"helm upgrade {reuse} leaves the cluster version as it was", is_unfinished, state)
+    check.that(f"helm upgrade {reuse} leaves the cluster version as it was", state["cluster_version"] == PREVIOUS_CLUSTER_VERSION, state)
+    has_same_formats = state["supported_version"] == PREVIOUS_CLUSTER_VERSION
+    check.that("it counts as finished only if the formats are the same", state["finished"] == has_same_formats, state)
     check.that("and its notes say how to finish", "papo upgrade finish" in notes, notes)
     ended = scene.release.helm("test", scene.release.name, "--filter=name=papo-test-status", check=False)
     check.that("helm test passes before the finish", ended.returncode == 0, ended.stdout + ended.stderr)
@@ -130,7 +134,8 @@ def roll_back(check, scene):
 def finish(check, scene):
     scene.helm("upgrade", scene.release.name, story.CHART, "--reset-then-reuse-values", "--set=upgrade.finish=true")
     state = json.loads(scene.papo("upgrade", "--json"))
-    check.that("upgrade.finish raises the cluster version", state["cluster_version"] > PREVIOUS_CLUSTER_VERSION and state["finished"], state)
+    is_newest = state["cluster_version"] == state["supported_version"] and state["finished"]
+    check.that("after upgrade.finish, the newest cluster version is in force", is_newest, state)
     scene.talk()
     continue_threads(check, scene, "after the finish")
 

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use papo_core::chat::CLUSTER_VERSION;
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, ProcessExit, Shape, beside, local};
@@ -15,7 +14,8 @@ use papo_processes::Load;
 use serde_json::{Value, json};
 
 use crate::deleting::telling;
-use crate::releases::{cluster_versions, finish_upgrade};
+use crate::release_6275897;
+use crate::releases::{cluster_versions, finish_upgrade, sha256};
 use people::{CHANNEL, People};
 
 const GATEWAY: &str = "gateway";
@@ -29,14 +29,14 @@ const AUTHOR: &str = "caio";
 #[test]
 #[ignore = "needs Chromium and the previous release: make upgrade-test ARGS=processes"]
 fn an_upgrade_a_rollback_and_a_finished_upgrade_lose_nothing() {
-    let previous = std::env::var_os("PREVIOUS_PROGRAMS").expect("PREVIOUS_PROGRAMS names a folder");
-    let previous = Path::new(&previous);
-    let release = |papo: PathBuf| Command::new(papo).arg("--version").output().expect("it runs").stdout;
-    assert_ne!(release(previous.join("papo")), release(beside("papo")), "both are the same release");
-
+    let previous = &previous_programs();
     let mut story = Story::begin(previous);
     let version = cluster_versions(&story.cluster);
-    assert_eq!(version, [CLUSTER_VERSION - 1; 3], "only the release before can be rolled back to");
+    let has_same_formats = version == [CLUSTER_VERSION; 3];
+    assert!(
+        has_same_formats || version == [CLUSTER_VERSION - 1; 3],
+        "only the release before can be rolled back to: {version:?}"
+    );
     let written_by_old = story.write("da versão antiga");
 
     println!("upgrading");
@@ -57,7 +57,14 @@ fn an_upgrade_a_rollback_and_a_finished_upgrade_lose_nothing() {
     println!("finishing");
     story.finish();
     story.read_and_delete(&written_after_rollback);
-    story.assert_disk_is_refused_by(previous);
+    if has_same_formats {
+        println!("rolling back after the finish");
+        let written_after_finish = story.write("depois do fim");
+        story.replace_each(Some(previous));
+        story.read_and_delete(&written_after_finish);
+    } else {
+        story.assert_disk_is_refused_by(previous);
+    }
 
     story.people.talk();
     let said = story.people.assert_all_shown_once();
@@ -67,6 +74,35 @@ fn an_upgrade_a_rollback_and_a_finished_upgrade_lose_nothing() {
     println!("the page and the terminal: {} messages, each shown and stored once", said.len());
     let ledger = story.load.finish();
     story.cluster.assert_kept(&[ledger]);
+}
+
+#[test]
+#[ignore = "needs the previous release: make upgrade-test ARGS=processes"]
+fn a_chat_whose_last_upgrade_was_never_finished_rolls_too() {
+    let release = release_6275897::RELEASE;
+    let mut chat = release.start_with(Some(&previous_programs()));
+    for name in chat.cluster.names() {
+        let process = chat.cluster.process(&name);
+        assert_eq!(process.terminate(), ProcessExit::Exited(0), "{name} after SIGTERM");
+        process.comes_from(None);
+        process.start();
+        chat.cluster.wait_until_whole();
+        // No recorded answer includes this conversation.
+        chat.must("lia", "message", &json!({ "dst": "mauro", "message": name }));
+        chat.assert_answers(release.reads());
+    }
+    assert_eq!(cluster_versions(&chat.cluster), [2; 3], "the upgrade finished by itself");
+    finish_upgrade(&chat.cluster);
+    chat.assert_answers(release.reads());
+    chat.assert_equal_digests();
+}
+
+fn previous_programs() -> PathBuf {
+    let folder =
+        PathBuf::from(std::env::var_os("PREVIOUS_PROGRAMS").expect("PREVIOUS_PROGRAMS names a folder"));
+    // Both may report the same version number, so the programs themselves are compared.
+    assert_ne!(sha256(&folder.join("papo")), sha256(&beside("papo")), "both are the same release");
+    folder
 }
 
 struct Story {
