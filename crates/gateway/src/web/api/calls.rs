@@ -230,6 +230,16 @@ async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Res
             prove_before_setup(people, bearer, &request).await?;
             people.call(request).await
         }
+        Body::Write(Operation::CreateInvitationLink(link))
+            if link.guest_of.is_some() || link.guest_until.is_some() =>
+        {
+            // Older servidores ignore these keys, and would make a link for full members.
+            let features = Request { session: request.session.clone(), ..Request::new(Body::Features) };
+            match succeeded(people.call(features).await)?.answer {
+                Ok(Answer::Features(features)) if features.offers("guest") => people.call(request).await,
+                _ => return Err(Failure::new(request.service(), Reason::UpgradeUnfinished).into()),
+            }
+        }
         Body::Write(_) | Body::Invitation { .. } => people.call(request).await,
         // Without keys, servidores cannot tell a gateway from an operator's tool.
         Body::Read(query) if query.handler().audience() == Audience::Backups => {
