@@ -4,12 +4,9 @@
 //! included. So existing messages never change, and a new kind is sent only once the cluster version allows it.
 //! Unreadable messages are counted and dropped: everything important is sent again or arrives by another path.
 
-use std::io::ErrorKind;
-
 use papo_core::log::ClusterId;
 use papo_core::replica::Message;
 use papo_core::voters::{DiskId, ServerId};
-use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -53,9 +50,7 @@ pub(crate) enum BadPeerMessage {
     #[error("version {0} of the protocol between servidores is not known to this release")]
     Version(u8),
     #[error("not a message between servidores")]
-    Malformed(#[from] rmp_serde::decode::Error),
-    #[error("bytes follow the end of a message between servidores")]
-    Trailing,
+    Malformed(#[from] papo_encoding::Error),
     #[error("a message between servidores that contradicts itself")]
     Unsound,
 }
@@ -71,7 +66,7 @@ impl Sender {
 
 /// Encodes the message's frame.
 pub(crate) fn encode(message: &Message) -> Vec<u8> {
-    rmp_serde::to_vec(message).expect("writing to memory does not fail")
+    papo_encoding::encode_message(message)
 }
 
 /// Decodes the two frames of a message.
@@ -79,8 +74,8 @@ pub(crate) fn decode(frames: &[Vec<u8>]) -> Result<PeerMessage, BadPeerMessage> 
     let [header, body] = frames else { return Err(BadPeerMessage::Frames(frames.len())) };
     match header.split_first() {
         Some((&VERSION, header)) => {
-            let sender = read(header)?;
-            let message = read(body)?;
+            let sender = papo_encoding::decode(header)?;
+            let message = papo_encoding::decode_message(body)?;
             if validate::is_sound(&message) {
                 Ok(PeerMessage { sender, message })
             } else {
@@ -88,23 +83,6 @@ pub(crate) fn decode(frames: &[Vec<u8>]) -> Result<PeerMessage, BadPeerMessage> 
             }
         }
         other => Err(BadPeerMessage::Version(other.map_or(0, |(version, _)| *version))),
-    }
-}
-
-/// How deep a message may be nested. Entries with founding members need twelve.
-const DEPTH: usize = 32;
-
-/// Decodes a value that takes up all of `bytes`. Unknown fields are skipped. They may be nested, so the depth is limited to
-/// protect the stack.
-fn read<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, BadPeerMessage> {
-    let mut reader = rmp_serde::Deserializer::from_read_ref(bytes);
-    reader.set_max_depth(DEPTH);
-    let value = T::deserialize(&mut reader)?;
-    match IgnoredAny::deserialize(&mut reader) {
-        Err(rmp_serde::decode::Error::InvalidMarkerRead(end)) if end.kind() == ErrorKind::UnexpectedEof => {
-            Ok(value)
-        }
-        _ => Err(BadPeerMessage::Trailing),
     }
 }
 

@@ -2,7 +2,8 @@
 
 use papo_core::chat::HistoryDigest;
 use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Blob, ClusterId, Entry, Index};
+use papo_core::log::{Blob, ClusterId, Index};
+pub use papo_encoding::{decode_entry, encode_entry};
 use serde::{Deserialize, Serialize};
 
 use crate::codec::{self, BadMessage, Opened};
@@ -10,8 +11,6 @@ use crate::limits::Limits;
 use crate::reply::ArchiveStatus;
 
 const SERVICE: &str = "log";
-/// More than any entry needs. It keeps foreign bytes from exhausting the stack.
-const DEPTH: usize = 24;
 
 /// Asks for applied entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -66,16 +65,4 @@ impl LogPage {
     pub fn decode(payload: &[u8]) -> Result<Self, BadMessage> {
         Ok(Opened::open(payload, &Limits::REPLY)?.read()?)
     }
-}
-
-/// Appends an entry in the form in which servidores exchange it.
-pub fn encode_entry(entry: &Entry, bytes: &mut Vec<u8>) {
-    rmp_serde::encode::write(bytes, entry).expect("an entry is plain data");
-}
-
-/// Takes the first entry from `bytes`; `None` if they begin with none that this release knows.
-pub fn decode_entry(bytes: &mut &[u8]) -> Option<Entry> {
-    let mut reader = rmp_serde::Deserializer::new(bytes);
-    reader.set_max_depth(DEPTH);
-    Entry::deserialize(&mut reader).ok()
 }

@@ -61,7 +61,10 @@ fn bytes_after_a_message_are_rejected() {
     for frame in 0..2 {
         let mut longer = sent.clone();
         longer[frame].push(0xc0);
-        assert!(matches!(decode(&longer), Err(BadPeerMessage::Trailing)), "frame {frame}");
+        assert!(
+            matches!(decode(&longer), Err(BadPeerMessage::Malformed(papo_encoding::Error::Trailing))),
+            "frame {frame}"
+        );
     }
 }
 

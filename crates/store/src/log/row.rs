@@ -6,7 +6,8 @@
 //! has a column of its own ([`words`]). The body holds salted hashes of it, which serve as its checksum.
 
 use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Entry, Index, NameRef, Payload, RequestId};
+use papo_core::log::{Entry, Index};
+use papo_encoding::{decode_body, encode_body};
 use rusqlite::Row;
 use serde::{Deserialize, Serialize};
 
@@ -15,11 +16,6 @@ use crate::disk_error::DiskError;
 
 /// The columns that [`decode`] reads, in order.
 pub(crate) const COLUMNS: &str = "idx, epoch, lamport, time, batch, committed, body, crc, words";
-
-/// The maximum nesting of a body. The voters of a bootstrap entry need seven levels.
-const DEPTH: usize = 24;
-
-type Body = (NameRef, bool, Option<RequestId>, Payload);
 
 /// Encodes rows, and reuses its buffers for each.
 #[derive(Debug, Default)]
@@ -42,9 +38,7 @@ impl Encoder {
         self.words.clear();
         words::encode(&lasting.take_plaintexts(), &mut self.words);
         self.body.clear();
-        let Entry { author, is_authenticated, request_id, payload, .. } = &lasting;
-        rmp_serde::encode::write(&mut self.body, &(author, is_authenticated, request_id, payload))
-            .expect("an entry is plain data, and memory takes any number of bytes");
+        encode_body(&lasting, &mut self.body);
         let time = entry.time.as_nanos().cast_unsigned();
         let crc = checksum([entry.index, entry.epoch, entry.lamport.get(), time], stamp, &self.body);
         Encoded { body: &self.body, crc, words: &self.words }
@@ -90,7 +84,7 @@ pub(crate) fn decode(row: &Row<'_>) -> Result<Decoded, DiskError> {
             "entry {index} is not what was written: its checksum differs"
         )));
     }
-    let (author, is_authenticated, request_id, payload): Body =
+    let (author, is_authenticated, request_id, payload) =
         decode_body(body).map_err(|error| undecodable(&error))?;
     let lamport = Lamport::try_from(lamport).map_err(|error| undecodable(&error))?;
     let time = WallTime::from_nanos(time);
@@ -100,13 +94,6 @@ pub(crate) fn decode(row: &Row<'_>) -> Result<Decoded, DiskError> {
         return Err(DiskError::damaged(format!("entry {index} is not what was written: its words differ")));
     }
     Ok(Decoded { entry, stamp, size: body.len() + words.len() })
-}
-
-/// Decoding skips unknown fields, which may be nested. The limit prevents the input from exhausting the stack.
-fn decode_body(body: &[u8]) -> Result<Body, rmp_serde::decode::Error> {
-    let mut reader = rmp_serde::Deserializer::from_read_ref(body);
-    reader.set_max_depth(DEPTH);
-    Body::deserialize(&mut reader)
 }
 
 fn checksum(numbers: [u64; 4], stamp: Stamp, body: &[u8]) -> u32 {

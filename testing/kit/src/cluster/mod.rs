@@ -279,7 +279,7 @@ impl Cluster {
                     panic!("{} ended by itself: {ended:?}", process.name());
                 }
             }
-            match check_health(&self.reach, Duration::ZERO) {
+            match check_health(&self.reach, Duration::from_millis(500)) {
                 Ok(_) => return,
                 Err(why) => flaw = why.to_string(),
             }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
@@ -278,7 +279,7 @@ impl MemoryChat {
         let mut all = BTreeMap::new();
         let messages = self.messages();
         for service in Operation::WIRE_NAMES.iter().filter(|service| **service != "login") {
-            let mut operation = samples::operation(service, "geral", "ana", "oi");
+            let mut operation = sample(service, "geral", "ana");
             if operation.handler().requester() == Requester::Servidor {
                 continue;
             }
@@ -294,7 +295,7 @@ impl MemoryChat {
                 if *service == "delete_messages" && self.state.user(&name(user)).is_none() {
                     continue;
                 }
-                let operation = samples::operation(service, channel, user, "oi");
+                let operation = sample(service, channel, user);
                 all.insert(json!(operation).to_string(), operation);
             }
         }
@@ -404,4 +405,12 @@ impl Chat for MemoryChat {
         }
         replies
     }
+}
+
+/// Making a sample is slow, and each observation needs a thousand, so they are kept.
+fn sample(service: &'static str, channel: &'static str, user: &'static str) -> Operation {
+    static SAMPLES: Mutex<BTreeMap<[&str; 3], Operation>> = Mutex::new(BTreeMap::new());
+    let mut kept = SAMPLES.lock().expect("making a sample does not panic");
+    let make = || samples::operation(service, channel, user, "oi");
+    kept.entry([service, channel, user]).or_insert_with(make).clone()
 }
