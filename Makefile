@@ -2,20 +2,19 @@
 
 PROGRAMS := $(or $(CARGO_TARGET_DIR),target)/release
 ARGS ?=
-# Some tests fill small disks, which only root may mount. In a namespace of their own everybody is root, and no disk stays behind.
-AS_ROOT = $(shell own="unshare --mount $(if $(filter 0,$(shell id -u)),,--map-root-user)"; $$own true 2>/dev/null && echo "$$own")
 
-# The longest tests wait for half of their time.
-THREADS = $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+# A first build is quicker without the data for incremental builds. Whoever has run cargo directly has that data, and keeps using it.
+ifeq ($(wildcard $(or $(CARGO_TARGET_DIR),target)/debug/incremental/*),)
+export CARGO_INCREMENTAL ?= 0
+endif
 
 .PHONY: help
 help: ## List the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 21
 
 .PHONY: run
-run: setup ## Run the whole chat here, and open the client (ARGS="--servidores 5")
-	cargo build --release -p papo
-	@exec $(PROGRAMS)/papo local $(ARGS)
+run: setup ## Run the whole chat here, and open the client (ARGS="--servidores 5"; RELEASE=1 for full speed)
+	@exec scripts/run $(ARGS)
 
 .PHONY: setup
 setup: ## Install the packages that the build needs, or name them
@@ -32,22 +31,21 @@ dist: ## Make an archive, a Debian package and the packaged chart in dist/, and 
 
 .PHONY: test
 test: setup ## Run all tests that need no container or cluster
-	testing/mutants/run --check
-	testing/web/run logic
-	scripts/garage || test $$? = 69
-	scripts/build-sabotaged
+	@scripts/test
+
+.PHONY: programs
+programs: setup ## Build all programs as the tests use them
 	cargo build --workspace --bins
-	RUST_TEST_THREADS=$(THREADS) $(AS_ROOT) cargo test --workspace
-	testing/web/run live
-	scripts/with-local testing/interop/run
-	scripts/with-local scripts/python testing/api/check.py
-	scripts/with-local testing/api/clients/run
-	scripts/with-local scripts/python testing/scim/check.py
+
+.PHONY: test-image
+test-image: programs ## Build the image papo:test around the program of the tests
+	scripts/test-image
 
 .PHONY: lint
 lint: setup ## Check formatting, lints, documentation and dependencies
 	cargo fmt --all --check
 	scripts/lint-scripts
+	scripts/lint-workflows
 	cargo clippy --workspace --all-targets -- -D warnings
 	RUSTDOCFLAGS="-D warnings" cargo doc --workspace --no-deps --quiet
 	testing/mutants/run --check
@@ -77,7 +75,7 @@ fuzz: ## Corrupt messages, files and histories with fresh seeds (MINUTES=10 SEED
 .PHONY: nemesis
 nemesis: build ## Kill, freeze, cut off, fill and flood the real programs (MINUTES=30 SEED=n PREVIOUS=COMMIT|DIR)
 	cargo build --release -p papo-nemesis
-	$(if $(PREVIOUS),previous=$$(scripts/previous-release '$(PREVIOUS)') && )$(AS_ROOT) $(PROGRAMS)/nemesis --minutes $(or $(MINUTES),30) $(if $(SEED),--seed $(SEED)) $(if $(PREVIOUS),--previous "$$previous") $(ARGS)
+	$(if $(PREVIOUS),previous=$$(scripts/previous-release '$(PREVIOUS)') && )scripts/with-mounts $(PROGRAMS)/nemesis --minutes $(or $(MINUTES),30) $(if $(SEED),--seed $(SEED)) $(if $(PREVIOUS),--previous "$$previous") $(ARGS)
 
 .PHONY: soak
 soak: build ## Run the real programs under load, and check for leaks (MINUTES=60)

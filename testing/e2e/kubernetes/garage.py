@@ -13,7 +13,7 @@ from kubernetes.cluster import Release, provide_image
 IMAGE = "papo-garage:e2e"
 BUCKET = "papo"
 UNAVAILABLE = 69
-"""The exit code of scripts/garage on a machine where it cannot be installed."""
+"""The exit code of scripts/tool on a machine where Garage cannot be installed."""
 
 SETTINGS = """
 metadata_dir = "/data/meta"
@@ -28,7 +28,7 @@ s3_api = { s3_region = "garage", api_bind_addr = "0.0.0.0:3900" }
 
 def provide(base: str) -> bool:
     """Adds Garage to an image of Papo, and brings that to every node. Returns False if Garage cannot be installed here."""
-    found = Release().run("scripts/garage", check=False)
+    found = Release().run("scripts/tool", "garage", check=False)
     if found.returncode == UNAVAILABLE:
         return False
     assert found.returncode == 0, found.stderr

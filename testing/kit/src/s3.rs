@@ -20,12 +20,12 @@ const BUCKET: &str = "papo";
 const REGION: &str = "garage";
 const KEY_ID: &str = "GK0123456789abcdef01234567";
 const SECRET: &str = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
-/// The exit code of `scripts/garage` on a machine where it cannot be installed.
+/// The exit code of `scripts/tool` on a machine where Garage cannot be installed.
 const UNAVAILABLE: i32 = 69;
 
 static GARAGE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scripts/garage");
-    let output = Command::new(script).output().expect("the script can be run");
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scripts/tool");
+    let output = Command::new(script).arg("garage").output().expect("the script can be run");
     // Not `eprintln`, whose output a test that passes would hide.
     let _ = std::io::stderr().write_all(&output.stderr);
     if output.status.code() == Some(UNAVAILABLE) {
