@@ -3,7 +3,7 @@
 use std::sync::mpsc;
 
 use papo_core::chat::{
-    Live, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep, ViewUpdate,
+    DueReminder, Live, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep,
 };
 use papo_core::clock::{Now, WallTime};
 use papo_core::replica::{Availability, Replica};
@@ -58,9 +58,11 @@ impl Pushes {
         self.notifier.follow(now.instant, replica.agreed_time(now));
     }
 
-    /// Notes the reminders among entries that this servidor has applied as the coordinator.
-    pub(crate) fn applied(&mut self, updates: &[ViewUpdate]) {
-        updates.iter().for_each(|update| self.notifier.applied(update));
+    /// Notes the reminders that have appeared by writes of this servidor.
+    pub(crate) fn remind(&mut self, reminders: Vec<DueReminder>) {
+        for reminder in reminders {
+            self.notifier.remind(reminder);
+        }
     }
 
     /// Continues the batch that is being read, or starts one.

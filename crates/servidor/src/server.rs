@@ -315,7 +315,9 @@ impl<N: Net> Server<N> {
     }
 
     fn push(&mut self) {
+        let reminders = self.requests.take_reminders();
         let Some(pushes) = &mut self.pushes else { return };
+        pushes.remind(reminders);
         let now = self.clocks.now();
         pushes.turn(now, &self.replica, self.requests.live(), &mut self.indexing);
         for gone in pushes.gone() {

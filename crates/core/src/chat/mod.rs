@@ -92,7 +92,9 @@ pub use fork::{Fork, ForkStep};
 pub use invitations::{INVITATION_LIFETIME, Invitation, InvitationGrant};
 pub use live::{Live, Signal};
 pub use name_resolver::NameResolver;
-pub use notification::{Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep, Route};
+pub use notification::{
+    DueReminder, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep, Route,
+};
 pub use operation::Operation;
 pub use outcome::{Outcome, Refusal};
 pub use papo_replica::HistoryDigest;

@@ -6,7 +6,8 @@
 //! Other servidores only note when they last heard a coordinator. A successor starts shortly before that moment, so a few
 //! pushes come twice. Browsers recognise them by their index.
 //!
-//! A reminder is pushed at once, by the coordinator that applies it, so no successor repeats it.
+//! A reminder is pushed at once, by the servidor that submitted its entry. A successor may apply that entry as the coordinator,
+//! but does not push it again.
 
 mod read;
 mod rules;
@@ -14,10 +15,9 @@ mod rules;
 use std::sync::Arc;
 use std::time::Duration;
 
-use self::read::{DueReminder, Found, Progress, Read};
-pub use self::read::{NotifierRead, NotifierReadDone};
-use super::views::Change;
-use super::{ChatState, Live, Subscription, ViewUpdate};
+pub use self::read::{DueReminder, NotifierRead, NotifierReadDone};
+use self::read::{Found, Progress, Read};
+use super::{ChatState, Live, Subscription};
 use crate::clock::{Instant, WallTime};
 use crate::log::Index;
 
@@ -119,13 +119,9 @@ impl Notifier {
         self.next_batch = self.next_batch.map(|_| instant + MARKER_TRANSFER);
     }
 
-    /// Notes the reminder in an entry that this servidor has applied as the coordinator.
-    pub fn applied(&mut self, update: &ViewUpdate) {
-        for change in &update.changes {
-            if let Change::Reminded { user, message } = *change {
-                self.reminders.push(DueReminder { user, message, at: update.index });
-            }
-        }
+    /// Notes a reminder that has appeared by a write of this servidor.
+    pub fn remind(&mut self, reminder: DueReminder) {
+        self.reminders.push(reminder);
     }
 
     /// Starts a batch of reminders, if any wait. Call it after [`Notifier::poll`], also after a resignation: no successor pushes them.

@@ -103,9 +103,6 @@ impl ChatState {
         pending.remove(&(reminder.time, user, message));
         (reminder.appeared, reminder.is_unread) = (Some(context.index), true);
         self.note(Change::Saved { user });
-        if !context.is_imported {
-            self.note(Change::Reminded { user, message });
-        }
         Ok(())
     }
 

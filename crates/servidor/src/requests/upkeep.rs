@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use papo_core::chat::query::QueryReply;
-use papo_core::chat::{Operation, Outcome};
+use papo_core::chat::{DueReminder, Operation, Outcome};
 use papo_core::clock::{Instant, Now};
 use papo_core::log::{Index, Payload, RequestId, Salt};
 use papo_core::replica::{
@@ -44,7 +44,10 @@ pub(super) struct Upkeep {
     current: Vec<(RequestToken, QueryReply)>,
     /// The read or the write with which a channel is being purged, and its deadline.
     purge: Option<(RequestToken, Instant)>,
-    reminders: Vec<RequestToken>,
+    /// The reminders and the ends of guests that are on their way. A reminder has its user and its message.
+    reminders: Vec<(RequestToken, Option<(Index, Index)>)>,
+    /// The reminders that have appeared by those writes.
+    appeared: Vec<DueReminder>,
     paused_until: Instant,
 }
 
@@ -77,12 +80,13 @@ impl<B> ClientRequests<B> {
             let reminders = replica
                 .chat()
                 .due_reminders(replica.agreed_time(now))
-                .map(|(user, it)| (Some(user), it.into()));
+                .map(|(user, it)| (Some((user, it.target)), it.into()));
             let guests = replica.chat().ended_guests(replica.confirmed_time(now)).map(|it| (None, it.into()));
             let due: Vec<(_, Operation)> = guests.chain(reminders).take(REMINDERS_AT_ONCE).collect();
-            for (user, operation) in due {
+            for (reminder, operation) in due {
+                let user = reminder.map(|(user, _)| user);
                 let token = self.submit(now, replica, user, operation.into());
-                self.upkeep.reminders.push(token);
+                self.upkeep.reminders.push((token, reminder));
             }
         }
         if let Some(channel) = replica.chat().channel_to_purge().filter(|_| replica.coordinates())
@@ -93,6 +97,11 @@ impl<B> ClientRequests<B> {
             self.reads.add(deadline, Lookup { token, read: Read::Purge(channel) });
         }
         answers
+    }
+
+    /// The reminders that have appeared by writes of this servidor since the last call. No other servidor pushes them.
+    pub fn take_reminders(&mut self) -> Vec<DueReminder> {
+        std::mem::take(&mut self.upkeep.appeared)
     }
 
     /// Submits all markers that the log may lack. A servidor that is about to stop calls this.
@@ -145,8 +154,13 @@ impl<B> ClientRequests<B> {
         self.expiry_decided(now, token, is_done);
         self.deleting.decided(now, token, verdict);
         let upkeep = &mut self.upkeep;
-        if let Some(at) = upkeep.reminders.iter().position(|reminder| *reminder == token) {
-            upkeep.reminders.swap_remove(at);
+        if let Some(at) = upkeep.reminders.iter().position(|(submitted, _)| *submitted == token) {
+            let (_, reminder) = upkeep.reminders.swap_remove(at);
+            if let Some((user, message)) = reminder
+                && let Verdict::Written { outcome: Outcome::Done, index } = verdict
+            {
+                upkeep.appeared.push(DueReminder::new(user, message, index));
+            }
         } else if upkeep.purge.take_if(|(purge, _)| *purge == token).is_none() {
             let Some(at) = upkeep.batches.iter().position(|batch| *batch == token) else { return };
             upkeep.batches.swap_remove(at);

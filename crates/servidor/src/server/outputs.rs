@@ -67,9 +67,6 @@ impl<N: Net> Server<N> {
             }
             Output::UpdateViews { updates, applied } => {
                 self.requests.announce(&self.replica, &updates);
-                if let Some(pushes) = self.pushes.as_mut().filter(|_| self.replica.coordinates()) {
-                    pushes.applied(&updates);
-                }
                 self.indexing.add(updates, applied);
             }
             Output::Publish(mut delivery) => {

@@ -27,12 +27,20 @@ pub(super) enum Read {
     Reminders { progress: Progress, reminders: Vec<DueReminder> },
 }
 
+/// A reminder that is to be pushed.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct DueReminder {
+pub struct DueReminder {
     pub(super) user: Index,
     pub(super) message: Index,
     /// The entry by which it appeared.
     pub(super) at: Index,
+}
+
+impl DueReminder {
+    /// The user's reminder of a message, which appeared by the entry `at`.
+    pub fn new(user: Index, message: Index, at: Index) -> Self {
+        Self { user, message, at }
+    }
 }
 
 /// The result of a [`NotifierRead`].

@@ -60,8 +60,6 @@ pub enum Change {
     AllRead { user: Index },
     /// A user's saved messages have changed. No list has them.
     Saved { user: Index },
-    /// A reminder has appeared, and is to be pushed.
-    Reminded { user: Index, message: Index },
     /// Something of an account has changed that others must not notice.
     Account { user: Index },
     /// A private channel has passed to a user.

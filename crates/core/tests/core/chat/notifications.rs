@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{Notification, Notifier, NotifierStep, Operation, Route, Subscription};
+use papo_core::chat::{DueReminder, Notification, Notifier, NotifierStep, Operation, Route, Subscription};
 use papo_core::clock::Lamport;
 use papo_core::log::Payload;
 use papo_fuzz::samples::name;
@@ -324,7 +324,8 @@ fn only_a_reminder_rings_outside_working_hours() {
     let target = scene.call("geral", "olhem", &["bia", "caio"]);
     assert_eq!(scene.pushes(), ["caio: olhem"]);
     scene.chat.must("bia", "save", json!({"target": target, "remind_at": "2025-11-03T21:00:00Z"}));
+    let (bia, _) = scene.chat.state.due_reminders(scene.chat.time).next().expect("it is due");
     scene.chat.remind();
-    scene.notifier.applied(scene.chat.accepted.last().expect("it is logged"));
+    scene.notifier.remind(DueReminder::new(bia, target, scene.chat.state.last_applied()));
     assert_eq!(scene.pushes(), ["bia: olhem"]);
 }

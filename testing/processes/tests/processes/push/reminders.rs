@@ -71,6 +71,23 @@ fn a_reminder_comes_once_if_all_servidores_are_stopped_over_its_time() {
 }
 
 #[test]
+fn a_new_coordinator_does_not_repeat_a_reminder_that_it_inherits() {
+    let mut service = PushService::start();
+    let mut cluster = start(&service, 1, &["--push-delay=0s"]);
+    let [mut ana, mut bia] = team(&cluster);
+    bia.must("subscribe", service.subscription("/bia"));
+    let target = ana.say("obras", "orçamento");
+    bia.must("save", json!({"target": target, "remind_at": timestamp::format(wall_time())}));
+    service.wait_for("/bia", "orçamento", 1);
+    cluster.process("servidor-1").kill9();
+    // Only the views know that the last entry is committed. Without them, the servidor applies it after its election.
+    std::fs::remove_file(cluster.data("servidor-1").join("views.db")).expect("the views exist");
+    cluster.process("servidor-1").start();
+    cluster.wait_until_whole();
+    assert_eq!(called_once(&mut service, &mut [ana, bia], "orçamento", "reminder")["reminder"], target);
+}
+
+#[test]
 fn a_mention_that_an_edit_adds_to_a_read_message_is_pushed_once() {
     let mut service = PushService::start();
     let cluster = start(&service, 1, &["--push-delay=0s"]);
