@@ -29,6 +29,8 @@ step() {
   log=$(mktemp "$results/log.XXXXXX")
   echo "== $*"
   run_logged "$log" "$@" || code=$?
+  # A command names the parts that it left out in the form of `skip`.
+  grep '^SKIPPED: ' "$log" | sort -u >>"$results/skipped"
   if ((code == 69)); then
     verdict="not run"
     lack "$*" "$(grep -m 1 '^This needs' "$log" || tail -n 1 "$log")"

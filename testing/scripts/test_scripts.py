@@ -35,6 +35,10 @@ class Summary(unittest.TestCase):
         self.assertEqual(code, 0)
         self.assertRegex(summary, r"SKIPPED: .*\. This needs Go\.\n")
 
+    def test_what_a_step_skips_is_named(self):
+        _, summary = summary_of("step echo SKIPPED: the audit. >/dev/null")
+        self.assertIn("\nSKIPPED: the audit.\n", summary)
+
     def test_a_missing_tool_fails_ci(self):
         code, summary = summary_of(MISSING_TOOL, ci="true")
         self.assertEqual(code, 1)
