@@ -137,7 +137,7 @@ impl ChatState {
 
     /// The hash of a request that holds [names](ChatState::put_names), as far as it is the same for all its attempts.
     pub(crate) fn content_hash(&self, content: &mut Payload) -> ContentHash {
-        let mut is_renamed = false;
+        let mut names_may_differ = false;
         for field in content.operation_mut().map(Operation::fields_mut).unwrap_or_default() {
             match field {
                 Field::ExistingName(kind, _, NameRef::ByName(name))
@@ -146,14 +146,19 @@ impl ChatState {
                     if name.key.is_empty() {
                         return ContentHash::UNKNOWN;
                     }
-                    is_renamed |= kind == NameKind::Channel && self.has_aliases(name);
+                    names_may_differ |= kind == NameKind::Channel && self.has_aliases(name);
                 }
+                // A client names a deleted account by its id, and does so in each attempt.
+                Field::ExistingName(NameKind::User, _, NameRef::ById(user))
+                    if self.is_deleted_partner(*user) => {}
+                // A servidor's own write may hold any id, but the hash of its entry is made of the name.
+                Field::ExistingName(_, _, NameRef::ById(1..)) => names_may_differ = true,
                 Field::Text(_, text) if text.as_str().is_none() => return ContentHash::UNKNOWN,
                 _ => {}
             }
         }
         let hash = ContentHash::of(content);
-        if is_renamed { hash.with_any_names() } else { hash }
+        if names_may_differ { hash.with_any_names() } else { hash }
     }
 
     fn has_aliases(&self, channel: &Name) -> bool {

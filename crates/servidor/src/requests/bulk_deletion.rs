@@ -30,8 +30,7 @@ impl Deleting {
     pub(super) fn decided(&mut self, now: Now, token: RequestToken, verdict: Verdict) {
         match verdict {
             _ if !self.open.contains(&token) => {}
-            // These writes hold ids where a request has names, so the core takes their entries for those of other requests.
-            Verdict::Written { .. } | Verdict::IdReused => self.finish(now, token),
+            Verdict::Written { .. } => self.finish(now, token),
             _ => self.next_step = now.instant + PAUSE,
         }
     }
