@@ -32,12 +32,15 @@ ARG PROGRAM=""
 # What cargo built before stays in a cache mount, so that only what a change concerns is compiled. Cargo tells a change by the
 # file's time, and that of a file in a build context says little: it may come from another branch, or a clone of another day.
 # So the sources are compared by content with those of the last build, and only what differs gets a new time.
+#
+# The core takes 1.7 GiB as one unit. So a small builder splits each crate, which takes longer but a third less memory.
 WORKDIR /build
 RUN --mount=type=bind,target=/context \
     --mount=type=cache,id=papo-build,target=/build,sharing=locked \
     --mount=type=cache,id=papo-registry,target=/usr/local/cargo/registry,sharing=locked \
     rsync --recursive --checksum --delete --exclude=/target /context/ /build/ \
     && set -- --locked --package papo --features "papo/all $FEATURES" \
+    && if [ "$(build-jobs)" = 1 ]; then export CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16; fi \
     && if [ -z "$PROGRAM" ]; then cargo auditable build --release --jobs "$(build-jobs)" "$@"; else cargo auditable tree --depth 0 "$@"; fi \
     && install -D "${PROGRAM:-target/release/papo}" /programs/papo \
     && strip /programs/papo \

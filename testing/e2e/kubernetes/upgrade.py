@@ -87,7 +87,7 @@ def install(check, scene):
         release.run("git", "archive", f"--output={source}/source.tar", PREVIOUS)
         release.run("tar", "-xf", f"{source}/source.tar", "-C", source)
         provide_image(OLD, source, os.environ.get("E2E_PREVIOUS_IMAGE"))
-        # Both may report the same version number, so only the images tell them apart.
+        # E2E_IMAGE and E2E_PREVIOUS_IMAGE may name the same image by mistake.
         images = release.run("docker", "image", "inspect", "--format={{.Id}}", OLD, NEW).split()
         check.that("the two releases have different images", len(set(images)) == 2, images)
         values = story.values(scene, **{"image.tag": OLD.split(":")[1], "gateway.settings.registration": "open"})

@@ -148,7 +148,7 @@ impl ChatState {
                     }
                     names_may_differ |= kind == NameKind::Channel && self.has_aliases(name);
                 }
-                // A client names a deleted account by its id, and does so in each attempt.
+                // An import names a deleted account by its id, and does so in each attempt.
                 Field::ExistingName(NameKind::User, _, NameRef::ById(user))
                     if self.is_deleted_partner(*user) => {}
                 // A servidor's own write may hold any id, but the hash of its entry is made of the name.
