@@ -8,12 +8,86 @@
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
 //! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
 
+mod add_emoji;
+mod announcements;
+mod archive;
+mod arrange;
+mod attach;
+mod audit_note;
+mod avatar;
+mod bot;
+mod cancel_upload;
+mod channel;
+mod chunk;
 mod color;
+mod deactivate;
+mod default_channel;
+mod delete;
+mod delete_channel;
+mod delete_messages;
+mod detach;
+mod directory_entry;
+mod disable_second_factor;
+mod display_name;
+mod edit;
+mod email;
+mod enable_second_factor;
 mod extensions;
+mod follow;
+mod forget;
+mod group;
+mod guest;
+mod guest_ended;
+mod hook;
+mod import_mark;
 mod invalid;
+mod invitation_link;
+mod invite;
+mod join;
+mod leave;
+mod login;
+mod logout;
 mod mark;
+mod mark_all_read;
+mod mark_read;
+mod mark_unread;
+mod markers;
+mod message;
+mod messages_deleted;
+mod notify;
+mod password;
+mod pause;
+mod pin;
+mod profile;
+mod provision;
+mod publish;
+mod react;
+mod reactivate;
+mod remind;
+mod remove;
+mod remove_emoji;
+mod rename;
 mod reply;
+mod require_second_factor;
+mod retention;
+mod revoke_invitation;
+mod revoke_token;
+mod role;
+mod save;
+mod section;
+mod set_status;
+mod sso_email;
+mod sso_login;
+mod subject;
+mod subscribe;
 mod target;
+mod token;
+mod transfer;
+mod unarchive;
+mod unsubscribe;
+mod upload;
+mod use_code;
+mod working_hours;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -440,7 +514,7 @@ pub struct Fields<'a>(&'a Operation);
 /// Defines the list: one enum, and what depends on an operation's name on the wire.
 macro_rules! operations {
     ($($wire_name:literal $module:ident::$Operation:ident),* $(,)?) => {
-        $(mod $module; pub use $module::$Operation;)*
+        $(pub use $module::$Operation;)*
 
         /// An operation of the chat.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

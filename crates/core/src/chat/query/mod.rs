@@ -3,9 +3,43 @@
 //! A query is one type in one file of this folder. The file defines its keys, who may ask, its reply, and how that is
 //! found. The wire, the servidor, the client library and the gateway work with [`Query`], whatever is in the list.
 
+mod about;
+mod accounts;
+mod activity;
+mod audit;
+mod channels;
+mod custom_emoji;
+mod departure;
+mod directory;
+mod download;
+mod file;
+mod history;
+mod invitations;
 mod list;
+mod lookup;
+mod messages;
+mod own_messages;
 mod page;
+mod people;
+mod people_changes;
 mod plan;
+mod preferences;
+mod presence;
+mod push;
+mod read;
+mod retention_policy;
+mod save_markers;
+mod saved;
+mod search;
+mod second_factor;
+mod sidebar;
+mod storage;
+mod sync;
+mod threads;
+mod tokens;
+mod typing;
+mod unread;
+mod users;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -171,7 +205,7 @@ fn require_conversation(channel: Option<&NameRef>, with: Option<&NameRef>) -> Re
 /// reply of their own are answered with a page of records.
 macro_rules! queries {
     ($($wire_name:literal $version:literal $module:ident::$Query:ident $(=> $Reply:ident)?),* $(,)?) => {
-        $(mod $module; pub use $module::$Query;)*
+        $(pub use $module::$Query;)*
 
         /// A query. It is encoded as its keys alone.
         #[derive(Clone, Debug, PartialEq, Eq)]
