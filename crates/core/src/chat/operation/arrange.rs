@@ -40,8 +40,11 @@ impl OperationHandler for Arrange {
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let channel = self.channel.iter_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
-        channel.chain(self.with.iter_mut().map(|name| Field::ExistingName(NameKind::User, "with", name))).collect()
+        let channel =
+            self.channel.iter_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
+        channel
+            .chain(self.with.iter_mut().map(|name| Field::ExistingName(NameKind::User, "with", name)))
+            .collect()
     }
 
     fn references_mut(&mut self) -> Vec<&mut Index> {
@@ -61,7 +64,9 @@ impl OperationHandler for Arrange {
         let user = context.author;
         let (conversation, missing) = match (&self.channel, &self.with) {
             (Some(channel), _) => (ConversationId::Channel(channel.id(0)), Refusal::NoSuchChannel),
-            (None, with) => (ConversationId::User(with.as_ref().map_or(0, |with| with.id(0))), Refusal::NoSuchUser),
+            (None, with) => {
+                (ConversationId::User(with.as_ref().map_or(0, |with| with.id(0))), Refusal::NoSuchUser)
+            }
         };
         if !context.is_restored && !chat.may_open(user, conversation) {
             return Err(missing);
@@ -72,11 +77,15 @@ impl OperationHandler for Arrange {
         let own = chat.personal(user);
         let mut placement = own.arranged.get(&conversation).copied().unwrap_or_default();
         placement.favourite = self.favourite.unwrap_or(placement.favourite);
-        placement.closed = self.closed.map_or(placement.closed, |is_closed| is_closed.then_some(context.index));
+        placement.closed =
+            self.closed.map_or(placement.closed, |is_closed| is_closed.then_some(context.index));
         placement.section = self.section.or(placement.section).filter(|section| *section != 0);
         placement.section.map(|section| own.position_of_section(section)).transpose()?;
         let mut removed = Some(conversation);
-        if own.arranged.len() >= MAX_ARRANGED && !own.arranged.contains_key(&conversation) && !placement.is_default() {
+        if own.arranged.len() >= MAX_ARRANGED
+            && !own.arranged.contains_key(&conversation)
+            && !placement.is_default()
+        {
             // The user can neither see nor remove what they have lost access to.
             removed = own.arranged.keys().copied().find(|of| !chat.may_open(user, *of));
         }

@@ -2,7 +2,10 @@ use schemars::JsonSchema;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
-use super::{ApplyContext, ColorChange, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester, target};
+use super::{
+    ApplyContext, ColorChange, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester,
+    target,
+};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{ErasableData, Index, Name, NameRef, Text};
@@ -42,7 +45,8 @@ impl Serialize for EditMessage {
         let has_color = self.color != ColorChange::Keep;
         // The log stores fields by position, so a colour needs the field before it.
         let has_all = !self.mentions_all.is_unset() || has_color && !serializer.is_human_readable();
-        let mut fields = serializer.serialize_struct("EditMessage", 6 + usize::from(has_all) + usize::from(has_color))?;
+        let mut fields =
+            serializer.serialize_struct("EditMessage", 6 + usize::from(has_all) + usize::from(has_color))?;
         fields.serialize_field("target", &self.target)?;
         fields.serialize_field("message", &self.message)?;
         fields.serialize_field("channel", &self.channel)?;

@@ -44,9 +44,15 @@ impl OperationHandler for DeleteAccount {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         let user = self.deleted_user(context);
         // The entry that made a bot, or provisioned a person, has its name in a field. One that adopted an older name may have made a channel.
-        let was_bot = chat.is_bot(user) || chat.named_by_hooks.contains(&user) || chat.directory.provisioned.contains(&user);
+        let was_bot = chat.is_bot(user)
+            || chat.named_by_hooks.contains(&user)
+            || chat.directory.provisioned.contains(&user);
         let of_bot = (was_bot && chat.channels.is_deleted(user)).then_some(ErasableData::ChannelName(user));
-        [ErasableData::Name(user)].into_iter().chain(of_bot).chain(chat.accounts.password_data_to_erase(user)).collect()
+        [ErasableData::Name(user)]
+            .into_iter()
+            .chain(of_bot)
+            .chain(chat.accounts.password_data_to_erase(user))
+            .collect()
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -58,8 +64,9 @@ impl OperationHandler for DeleteAccount {
         if !chat.is_bot(user) {
             chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         }
-        let is_allowed =
-            user == context.author || chat.may_manage_bot(context.author, user) || chat.accounts.is_admin(context.author) && !chat.is_safe_from_admins(user);
+        let is_allowed = user == context.author
+            || chat.may_manage_bot(context.author, user)
+            || chat.accounts.is_admin(context.author) && !chat.is_safe_from_admins(user);
         // An import must not delete accounts of this chat.
         if !context.is_restored && (context.is_imported || !is_allowed) {
             return Err(Refusal::Denied);

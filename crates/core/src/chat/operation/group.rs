@@ -69,12 +69,15 @@ impl OperationHandler for CreateGroup {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         self.users.iter().try_for_each(|user| chat.users.require(user, Refusal::NoSuchUser))?;
-        let people: BTreeSet<Index> = self.users.iter().map(|user| user.id(0)).chain([context.author]).collect();
+        let people: BTreeSet<Index> =
+            self.users.iter().map(|user| user.id(0)).chain([context.author]).collect();
         if !Self::SIZE.contains(&people.len()) {
             return Err(Refusal::BadGroup);
         }
         // Otherwise any member could show a guest more people.
-        if !context.is_imported && people.iter().any(|one| people.iter().any(|other| !chat.may_see(*one, *other))) {
+        if !context.is_imported
+            && people.iter().any(|one| people.iter().any(|other| !chat.may_see(*one, *other)))
+        {
             return Err(Refusal::GuestOutOfReach);
         }
         // A backup's messages need the group under its own name.

@@ -61,7 +61,14 @@ impl OperationHandler for CreateHook {
         }
         let user = chat.add_bot(context, &self.name, Bot::Hook)?;
         let (entry, created) = (context.index, context.time);
-        chat.tokens.add(Token { entry, user, author: context.author, purpose, digest: self.digest.clone(), created });
+        chat.tokens.add(Token {
+            entry,
+            user,
+            author: context.author,
+            purpose,
+            digest: self.digest.clone(),
+            created,
+        });
         chat.note_person(context.author);
         Ok(())
     }

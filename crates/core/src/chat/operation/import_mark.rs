@@ -43,7 +43,8 @@ impl OperationHandler for ImportMark {
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let user = self.user.iter_mut().map(|it| Field::ExistingName(NameKind::User, "user", it));
-        user.chain(self.channel.iter_mut().map(|it| Field::ExistingName(NameKind::Channel, "channel", it))).collect()
+        user.chain(self.channel.iter_mut().map(|it| Field::ExistingName(NameKind::Channel, "channel", it)))
+            .collect()
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {

@@ -72,7 +72,11 @@ impl OperationHandler for CreateInvitationLink {
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let channels = self.guest_of.iter_mut().flatten().map(|it| Field::ExistingName(NameKind::Channel, "guest_of", it));
+        let channels = self
+            .guest_of
+            .iter_mut()
+            .flatten()
+            .map(|it| Field::ExistingName(NameKind::Channel, "guest_of", it));
         self.secret.as_mut().map(|secret| Field::Text("secret", secret)).into_iter().chain(channels).collect()
     }
 
@@ -98,14 +102,24 @@ impl OperationHandler for CreateInvitationLink {
         for channel in self.guest_of.iter().flatten().filter(|_| !context.is_restored) {
             chat.require_moderator(context, channel)?;
         }
-        let guest_of = self.guest_of.as_ref().map(|channels| channels.iter().map(|it| it.id(context.index)).collect());
+        let guest_of =
+            self.guest_of.as_ref().map(|channels| channels.iter().map(|it| it.id(context.index)).collect());
         let guest_until = chat.end_date(context, self.guest_until.as_deref())?;
         let until = until.min(guest_until.unwrap_or(WallTime::NEVER));
         // A backup lacks the secret of a revoked link.
         let secret = ErasableText::new(context.index, self.secret.as_ref().unwrap_or(&"".into()));
         let ApplyContext { author, time: created, .. } = context;
-        let link =
-            InvitationLink { secret, author, created, until, uses: self.uses, used: 0, is_revoked: false, guest_of, guest_until };
+        let link = InvitationLink {
+            secret,
+            author,
+            created,
+            until,
+            uses: self.uses,
+            used: 0,
+            is_revoked: false,
+            guest_of,
+            guest_until,
+        };
         chat.invitation_links.entry(self.id).or_insert(link);
         Ok(())
     }

@@ -39,7 +39,8 @@ impl OperationHandler for InviteToChannel {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let (channel, user) = (chat.require_participant(context, &self.channel)?, self.user.id(context.index));
+        let (channel, user) =
+            (chat.require_participant(context, &self.channel)?, self.user.id(context.index));
         if chat.is_banned(user, channel) || chat.is_guest(user) || !chat.may_invite(context.author, channel) {
             chat.require_moderator(context, &self.channel)?;
         }

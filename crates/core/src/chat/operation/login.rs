@@ -52,7 +52,8 @@ impl OperationHandler for Login {
         // A name that was only imported can still be registered, if no password was imported with it.
         // A guest would get what it wrote in other channels.
         let needs_new_name = context.is_imported || self.grant.is_some_and(|grant| grant.is_guest);
-        let is_taken = chat.accounts.has(context.author) || needs_new_name && chat.users.is_listed(context.author);
+        let is_taken =
+            chat.accounts.has(context.author) || needs_new_name && chat.users.is_listed(context.author);
         if is_taken && (!replaces || chat.is_bot(context.author)) && !context.is_restored {
             return Err(Refusal::UserExists);
         }

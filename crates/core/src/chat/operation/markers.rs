@@ -53,7 +53,8 @@ impl OperationHandler for SaveMarkers {
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let mut fields = Vec::new();
         for Marker { channel, with, users, .. } in &mut self.markers {
-            fields.extend(channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name)));
+            fields
+                .extend(channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name)));
             let people = with.iter_mut().chain(users);
             fields.extend(people.map(|name| Field::ExistingName(NameKind::User, "users", name)));
         }

@@ -1,7 +1,10 @@
 use schemars::JsonSchema;
 
 use super::extensions::message_encoding;
-use super::{ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler, OperationReply, Requester};
+use super::{
+    ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler,
+    OperationReply, Requester,
+};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
@@ -30,7 +33,10 @@ impl OperationHandler for SendMessage {
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let fields = [Field::ExistingName(NameKind::User, "dst", &mut self.dst), Field::Text("message", &mut self.message)];
+        let fields = [
+            Field::ExistingName(NameKind::User, "dst", &mut self.dst),
+            Field::Text("message", &mut self.message),
+        ];
         fields.into_iter().chain(self.extensions.mentions.fields_mut()).collect()
     }
 
@@ -76,8 +82,13 @@ impl OperationHandler for SendMessage {
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         // Like `people`, it is not for a client that only claims a name.
         let recipient = self.dst.name().and_then(|dst| chat.users.find(dst));
-        let recipient = recipient.filter(|user| chat.users.find(author).is_none_or(|me| chat.may_see(me, *user)));
-        let status = recipient.and_then(|user| chat.status(user, chat.time)).filter(|_| chat.is_protected(author));
-        OperationReply { recipient_status: status.map(Box::new), ..OperationReply::message_sent("Mensagem privada enviada.") }
+        let recipient =
+            recipient.filter(|user| chat.users.find(author).is_none_or(|me| chat.may_see(me, *user)));
+        let status =
+            recipient.and_then(|user| chat.status(user, chat.time)).filter(|_| chat.is_protected(author));
+        OperationReply {
+            recipient_status: status.map(Box::new),
+            ..OperationReply::message_sent("Mensagem privada enviada.")
+        }
     }
 }

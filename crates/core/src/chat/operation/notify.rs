@@ -39,7 +39,8 @@ impl OperationHandler for SetNotifyLevel {
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let channel = self.channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
+        let channel =
+            self.channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
         let with = self.with.as_mut().map(|name| Field::ExistingName(NameKind::User, "with", name));
         channel.into_iter().chain(with).collect()
     }

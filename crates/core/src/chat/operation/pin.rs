@@ -61,7 +61,9 @@ impl OperationHandler for Pin {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_changeable(chat, context, self.target, self.conversation())?;
-        self.channel.iter().try_for_each(|channel| chat.require_poster(context, channel.id(context.index)))?;
+        self.channel
+            .iter()
+            .try_for_each(|channel| chat.require_poster(context, channel.id(context.index)))?;
         chat.note(Change::Pinned { message: self.target, remove: self.remove });
         Ok(())
     }

@@ -40,7 +40,9 @@ impl OperationHandler for SetProfile {
         let user = context.author;
         chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         match &self.display_name {
-            Some(name) => chat.set_display_name(user, context.index, name, self.display_key.as_ref().unwrap_or(name)),
+            Some(name) => {
+                chat.set_display_name(user, context.index, name, self.display_key.as_ref().unwrap_or(name))
+            }
             None => chat.remove_display_name(user),
         }
         chat.note(Change::Person { user });

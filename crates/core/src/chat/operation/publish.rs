@@ -1,7 +1,10 @@
 use schemars::JsonSchema;
 
 use super::extensions::message_encoding;
-use super::{ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler, OperationReply, Requester};
+use super::{
+    ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler,
+    OperationReply, Requester,
+};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
@@ -30,8 +33,10 @@ impl OperationHandler for SendToChannel {
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let fields = [Field::ExistingName(NameKind::Channel, "channel", &mut self.channel),
-            Field::Text("message", &mut self.message)];
+        let fields = [
+            Field::ExistingName(NameKind::Channel, "channel", &mut self.channel),
+            Field::Text("message", &mut self.message),
+        ];
         fields.into_iter().chain(self.extensions.mentions.fields_mut()).collect()
     }
 

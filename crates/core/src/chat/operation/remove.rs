@@ -34,7 +34,8 @@ impl OperationHandler for Ban {
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let user = Field::ExistingName(NameKind::User, "user", &mut self.user);
-        let channel = self.channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
+        let channel =
+            self.channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
         [user].into_iter().chain(channel).collect()
     }
 

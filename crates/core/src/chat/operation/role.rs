@@ -43,7 +43,9 @@ impl OperationHandler for SetRole {
         match (self.admin, role) {
             _ if context.is_restored => {}
             (true, _) if !chat.accounts.is_protected(user) => return Err(Refusal::NoPassword),
-            (true, _) if chat.is_removed(user) || chat.is_bot(user) || chat.is_guest(user) => return Err(Refusal::Denied),
+            (true, _) if chat.is_removed(user) || chat.is_bot(user) || chat.is_guest(user) => {
+                return Err(Refusal::Denied);
+            }
             // Even the last administrator: an operator can appoint another.
             _ if is_operator => {}
             (false, Role::AdminByOperator) if user != context.author => return Err(Refusal::Denied),

@@ -35,10 +35,16 @@ impl OperationHandler for SetSection {
     }
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
-        require(!self.remove || self.section.is_some(), "section", "o id de uma seção", "the id of a section")?;
+        require(
+            !self.remove || self.section.is_some(),
+            "section",
+            "o id de uma seção",
+            "the id of a section",
+        )?;
         // A backup lacks a name that was replaced.
         let is_optional = self.section.is_some() || is_restored;
-        let fits = normalize_line(&mut self.name).map_or(is_optional, |length| (1..=MAX_NAME).contains(&length));
+        let fits =
+            normalize_line(&mut self.name).map_or(is_optional, |length| (1..=MAX_NAME).contains(&length));
         require(fits, "name", "um nome de 1 a 64 caracteres", "a name of 1 to 64 characters")
     }
 

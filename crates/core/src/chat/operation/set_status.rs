@@ -32,11 +32,17 @@ impl OperationHandler for SetStatus {
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
         if !is_restored {
-            self.text = self.text.as_ref().and_then(Text::as_str).map(|it| papo_markup::with_emoji(it).into());
+            self.text =
+                self.text.as_ref().and_then(Text::as_str).map(|it| papo_markup::with_emoji(it).into());
         }
         let length = normalize_line(&mut self.text).unwrap_or(0);
         self.text.take_if(|_| length == 0);
-        require(length <= MAX_TEXT, "text", "um texto de até 100 caracteres", "a text of up to 100 characters")?;
+        require(
+            length <= MAX_TEXT,
+            "text",
+            "um texto de até 100 caracteres",
+            "a text of up to 100 characters",
+        )?;
         normalize_time("until", &mut self.until)
     }
 
@@ -51,7 +57,8 @@ impl OperationHandler for SetStatus {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let until = self.until.as_deref().and_then(timestamp::parse);
         let status = self.text.as_ref().map(|text| (ErasableText::new(context.index, text), until));
-        let replaced = std::mem::replace(&mut chat.personal.entry(context.author).or_default().status, status);
+        let replaced =
+            std::mem::replace(&mut chat.personal.entry(context.author).or_default().status, status);
         chat.erasures.extend(replaced.map(|(text, _)| ErasableData::Text(text.set)));
         chat.note(Change::Person { user: context.author });
         Ok(())

@@ -97,7 +97,9 @@ impl OperationHandler for SingleSignOn {
             chat.replace_topics_of(user, context.index);
         }
         match (self.admin, chat.accounts.role(user)) {
-            (Some(true), Role::Member) if !chat.is_removed(user) && !chat.is_guest(user) => chat.set_admin(user, true),
+            (Some(true), Role::Member) if !chat.is_removed(user) && !chat.is_guest(user) => {
+                chat.set_admin(user, true)
+            }
             (Some(false), Role::Admin) => chat.set_admin(user, false),
             _ => {}
         }

@@ -95,17 +95,30 @@ impl OperationHandler for Subscribe {
             // Without a password nobody can log out, so nothing would end it.
             chat.require_protected(user)?;
             // The session may have ended after it was checked.
-            let session = |valid_from| SessionClaims { user, valid_from, until: WallTime::NEVER, id: session_id };
-            let has_ended = self.0.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time));
+            let session =
+                |valid_from| SessionClaims { user, valid_from, until: WallTime::NEVER, id: session_id };
+            let has_ended =
+                self.0.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time));
             if has_ended || context.is_imported {
                 return Err(Refusal::NotAuthenticated);
             }
         }
-        let texts = [&self.0.endpoint, &self.0.p256dh, &self.0.auth, &self.0.language, &self.0.page, &self.0.signing_key];
+        let texts = [
+            &self.0.endpoint,
+            &self.0.p256dh,
+            &self.0.auth,
+            &self.0.language,
+            &self.0.page,
+            &self.0.signing_key,
+        ];
         let texts = texts.map(|text| ErasableText::new(context.index, text));
         let (since, latest) = (context.time, context.time.plus(SESSION_LIFETIME));
         // Other sessions are extended by use.
-        let until = self.0.session_until.filter(|_| chat.is_without_password(user)).map_or(latest, |until| until.min(latest));
+        let until = self
+            .0
+            .session_until
+            .filter(|_| chat.is_without_password(user))
+            .map_or(latest, |until| until.min(latest));
         chat.add_subscription(self.0.id, StoredSubscription { user, session_id, since, until, texts });
         for id in chat.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
             chat.end_subscription(id);

@@ -66,8 +66,16 @@ impl OperationHandler for CreateToken {
                 return Err(Refusal::TooManyTokens);
             }
         }
-        let (entry, purpose) = (context.index, Purpose::Account(ErasableText::new(context.index, &self.name)));
-        chat.tokens.add(Token { entry, user, author: context.author, purpose, digest: self.digest.clone(), created: context.time });
+        let (entry, purpose) =
+            (context.index, Purpose::Account(ErasableText::new(context.index, &self.name)));
+        chat.tokens.add(Token {
+            entry,
+            user,
+            author: context.author,
+            purpose,
+            digest: self.digest.clone(),
+            created: context.time,
+        });
         chat.note_person(context.author);
         Ok(())
     }

@@ -36,7 +36,14 @@ fn is_unlimited(limits: &FileLimits) -> bool {
 impl StartUpload {
     /// The request, without what the servidor sets.
     pub fn new(name: &str, size: Option<u64>) -> Self {
-        Self { name: name.into(), size, thumbnail: None, id: None, in_bucket: false, limits: FileLimits::default() }
+        Self {
+            name: name.into(),
+            size,
+            thumbnail: None,
+            id: None,
+            in_bucket: false,
+            limits: FileLimits::default(),
+        }
     }
 }
 

@@ -37,14 +37,30 @@ impl OperationHandler for SetWorkingHours {
             return Ok(());
         }
         // A backup lacks a zone that was replaced, and may have one that this release does not know.
-        let is_known = is_restored || self.time_zone.as_ref().and_then(Text::as_str).and_then(time_zone).is_some();
-        require(is_known, "time_zone", "um fuso como America/Sao_Paulo", "a time zone such as America/Sao_Paulo")?;
+        let is_known =
+            is_restored || self.time_zone.as_ref().and_then(Text::as_str).and_then(time_zone).is_some();
+        require(
+            is_known,
+            "time_zone",
+            "um fuso como America/Sao_Paulo",
+            "a time zone such as America/Sao_Paulo",
+        )?;
         self.days.sort_unstable();
         self.days.dedup();
         let are_days = !self.days.is_empty() && self.days.iter().all(|day| (1..=7).contains(day));
-        require(are_days, "days", "uma lista de dias, de 1 (segunda) a 7", "a list of days, from 1 (Monday) to 7")?;
+        require(
+            are_days,
+            "days",
+            "uma lista de dias, de 1 (segunda) a 7",
+            "a list of days, from 1 (Monday) to 7",
+        )?;
         [("start", &self.start), ("end", &self.end)].into_iter().try_for_each(|(key, time)| {
-            require(time_of_day(time).is_some(), key, "uma hora de 00:00 a 23:59", "a time from 00:00 to 23:59")
+            require(
+                time_of_day(time).is_some(),
+                key,
+                "uma hora de 00:00 a 23:59",
+                "a time from 00:00 to 23:59",
+            )
         })
     }
 
@@ -58,8 +74,14 @@ impl OperationHandler for SetWorkingHours {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let Self { time_zone, days, start, end } = self.clone();
-        let schedule = time_zone.map(|zone| Schedule { time_zone: ErasableText::new(context.index, &zone), days, start, end });
-        let replaced = std::mem::replace(&mut chat.personal.entry(context.author).or_default().working_hours, schedule);
+        let schedule = time_zone.map(|zone| Schedule {
+            time_zone: ErasableText::new(context.index, &zone),
+            days,
+            start,
+            end,
+        });
+        let replaced =
+            std::mem::replace(&mut chat.personal.entry(context.author).or_default().working_hours, schedule);
         chat.erasures.extend(replaced.map(|schedule| ErasableData::Text(schedule.time_zone.set)));
         chat.note(Change::Preferences { user: context.author });
         Ok(())

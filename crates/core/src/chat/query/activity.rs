@@ -38,7 +38,8 @@ impl QueryHandler for Activity {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user, Self { before, limit, unread }) = (asker.chat, asker.user()?, self.clone());
         let channels: Vec<_> = chat.channels_of(user).collect();
-        let groups: Vec<_> = channels.iter().copied().filter(|channel| unread && chat.is_group(*channel)).collect();
+        let groups: Vec<_> =
+            channels.iter().copied().filter(|channel| unread && chat.is_group(*channel)).collect();
         let last = before.map_or(*ALL.end(), |before| before.saturating_sub(1).min(*ALL.end()));
         let unsaved = asker.live.markers_of(user);
         let reminders: Vec<_> = chat.appeared_reminders(user).filter(|it| it.is_unread || !unread).collect();
@@ -57,7 +58,9 @@ impl QueryHandler for Activity {
         Ok(Plan::read(read, move |items, chat, find_mentions| {
             let mut page = ListPage::of(chat, user, &items, limit, find_mentions);
             // Programs page by the last message's index, as elsewhere. That skips nothing if it is also the message's place.
-            if let Some(end) = page.messages.iter().rposition(|it| it.at == it.message.index).filter(|_| page.more) {
+            if let Some(end) =
+                page.messages.iter().rposition(|it| it.at == it.message.index).filter(|_| page.more)
+            {
                 page.messages.truncate(end + 1);
                 page.next = Some(page.messages[end].at);
             }
@@ -91,7 +94,12 @@ impl Finder<'_> {
     fn add_reminders(&mut self, mut reminders: Vec<AppearedReminder>) {
         let (Reader { tables, user, .. }, kind) = (&self.reader, Some(CallKind::Reminder));
         reminders.retain(|it| !has_expired(*tables, *user, it.conversation, it.message));
-        self.add(reminders.iter().map(|it| Found { at: it.at, message: it.message, conversation: it.conversation, kind }).collect());
+        self.add(
+            reminders
+                .iter()
+                .map(|it| Found { at: it.at, message: it.message, conversation: it.conversation, kind })
+                .collect(),
+        );
         self.reminded = reminders.iter().map(|it| it.message).collect();
     }
 
@@ -99,9 +107,15 @@ impl Finder<'_> {
     fn find_unread(&mut self, groups: &[Index]) {
         for conversation in self.reader.conversations(self.channels).collect::<Vec<_>>() {
             let (_, counted) = self.reader.count(conversation);
-            let calls = counted.into_iter().filter(|(it, _)| it.mention || it.thread.is_some() || is_in(groups, conversation));
+            let calls = counted
+                .into_iter()
+                .filter(|(it, _)| it.mention || it.thread.is_some() || is_in(groups, conversation));
             let kind = |is_mention: bool| is_mention.then_some(CallKind::Mention);
-            self.add(calls.map(|(it, at)| Found { at, message: it.index, conversation, kind: kind(it.mention) }).collect());
+            self.add(
+                calls
+                    .map(|(it, at)| Found { at, message: it.index, conversation, kind: kind(it.mention) })
+                    .collect(),
+            );
         }
     }
 
@@ -133,11 +147,15 @@ impl Finder<'_> {
     }
 
     fn call(&self, &Row { index: at, value, .. }: &Row, is_to_all: bool) -> Option<Found> {
-        let (Reader { tables, user, .. }, CallRow { conversation, is_mention, is_late }) = (&self.reader, CallRow::of(value));
-        if !is_in(self.channels, conversation) || is_to_all && at < Progress::joined(*tables, *user, conversation) {
+        let (Reader { tables, user, .. }, CallRow { conversation, is_mention, is_late }) =
+            (&self.reader, CallRow::of(value));
+        if !is_in(self.channels, conversation)
+            || is_to_all && at < Progress::joined(*tables, *user, conversation)
+        {
             return None;
         }
-        let message = if is_late { tables.entry(at)?.payload.operation()?.handler().target_entry()? } else { at };
+        let message =
+            if is_late { tables.entry(at)?.payload.operation()?.handler().target_entry()? } else { at };
         let is_own = is_to_all && tables.get(List::Mentions(EVERYBODY, conversation), message) == Some(*user);
         let kind = is_mention.then_some(CallKind::Mention);
         (!is_own && !self.reminded.contains(&message)).then_some(Found { at, message, conversation, kind })
@@ -148,7 +166,9 @@ impl Finder<'_> {
         if calls.is_empty() {
             return;
         }
-        self.found.extend(calls.into_iter().filter(|call| call.at <= self.last && !self.reminded.contains(&call.message)));
+        self.found.extend(
+            calls.into_iter().filter(|call| call.at <= self.last && !self.reminded.contains(&call.message)),
+        );
         self.found.sort_by_key(|call| Reverse((call.at, call.kind.is_some())));
         let mut listed = BTreeSet::new();
         self.found.retain(|call| listed.len() < self.wanted && listed.insert(call.message));
@@ -162,9 +182,16 @@ impl Finder<'_> {
             let call = kind.unwrap_or(if thread.is_some() { CallKind::Reply } else { CallKind::Private });
             let is_read = || {
                 let (place, joined) = ((conversation, thread), Progress::joined(tables, user, conversation));
-                self.reader.progress(place, joined).covers(message, at) || is_ticked(tables, user, place, message, at)
+                self.reader.progress(place, joined).covers(message, at)
+                    || is_ticked(tables, user, place, message, at)
             };
-            Some(Item { stored, conversation, at, call: Some(call), unread: are_unread || call != CallKind::Reminder && !is_read() })
+            Some(Item {
+                stored,
+                conversation,
+                at,
+                call: Some(call),
+                unread: are_unread || call != CallKind::Reminder && !is_read(),
+            })
         };
         self.found.iter().filter_map(item).collect()
     }

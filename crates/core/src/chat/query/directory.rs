@@ -79,7 +79,8 @@ impl QueryHandler for Directory {
                 users: group.into_iter().flatten().map(|user| chat.users.display(*user).to_owned()).collect(),
             }
         };
-        let channels = chat.channels.listed().filter(|id| chat.may_read(Some(user), *id)).map(entry).collect();
+        let channels =
+            chat.channels.listed().filter(|id| chat.may_read(Some(user), *id)).map(entry).collect();
         let abandoned = chat.channels.listed().filter(|id| chat.may_delete_abandoned(user, *id));
         let abandoned = abandoned.map(|id| chat.present_name(id)).collect();
         Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned }))))

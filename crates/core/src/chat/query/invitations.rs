@@ -53,9 +53,12 @@ impl QueryHandler for Invitations {
         if !chat.accounts.is_admin(asker.user()?) {
             return Err(Refusal::Denied);
         }
-        let mut open: Vec<_> = chat.invitation_links.iter().filter(|(_, link)| link.is_open(asker.time)).collect();
+        let mut open: Vec<_> =
+            chat.invitation_links.iter().filter(|(_, link)| link.is_open(asker.time)).collect();
         // A link to a private channel would let any administrator in.
-        open.retain(|(_, link)| chat.channels_of_link(link).all(|channel| chat.may_read(asker.user, channel)));
+        open.retain(|(_, link)| {
+            chat.channels_of_link(link).all(|channel| chat.may_read(asker.user, channel))
+        });
         open.sort_by_key(|(_, link)| link.secret.set);
         let invitations = open.into_iter().map(|(&id, link)| OpenInvitation {
             id,
@@ -65,9 +68,14 @@ impl QueryHandler for Invitations {
             expires: (link.until != WallTime::NEVER).then(|| timestamp::format(link.until)),
             uses: link.uses,
             used: link.used,
-            guest_of: link.guest_of.as_ref().map(|_| chat.channels_of_link(link).map(|id| chat.present_name(id)).collect()),
+            guest_of: link
+                .guest_of
+                .as_ref()
+                .map(|_| chat.channels_of_link(link).map(|id| chat.present_name(id)).collect()),
             guest_until: link.guest_until.map(timestamp::format),
         });
-        Ok(Plan::Reply(QueryReply::Invitations(Box::new(OpenInvitations { invitations: invitations.collect() }))))
+        Ok(Plan::Reply(QueryReply::Invitations(Box::new(OpenInvitations {
+            invitations: invitations.collect(),
+        }))))
     }
 }

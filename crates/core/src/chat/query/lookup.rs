@@ -102,7 +102,11 @@ impl QueryHandler for Lookup {
 
     fn check(&self) -> Result<(), BadKey> {
         let key = if self.links.is_empty() { "targets" } else { "links" };
-        if self.targets.len() + self.links.len() <= Self::MAX_TARGETS { Ok(()) } else { Err(BadKey::Range(key)) }
+        if self.targets.len() + self.links.len() <= Self::MAX_TARGETS {
+            Ok(())
+        } else {
+            Err(BadKey::Range(key))
+        }
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -127,12 +131,19 @@ impl QueryHandler for Lookup {
                     reply.removed.push(RemovedMessage { index, channel, with });
                     continue;
                 };
-                let followers: Vec<_> = followers.iter().map(|id| chat.users.display(*id).to_owned()).collect();
+                let followers: Vec<_> =
+                    followers.iter().map(|id| chat.users.display(*id).to_owned()).collect();
                 bytes += show::size(&message) + followers.iter().map(|name| name.len() + 3).sum::<usize>();
                 if bytes > PAGE_BYTES && !reply.messages.is_empty() {
                     reply.rest.push(index);
                 } else {
-                    reply.messages.push(LookedUp { message, channel, with, revision: stored.revision(), followers });
+                    reply.messages.push(LookedUp {
+                        message,
+                        channel,
+                        with,
+                        revision: stored.revision(),
+                        followers,
+                    });
                 }
             }
             Ok(QueryReply::Lookup(Box::new(reply)))
@@ -143,7 +154,9 @@ impl QueryHandler for Lookup {
 /// The entries of a time, given as hexadecimal microseconds. Only imported ones and those of earlier releases may share a time.
 fn written_at(tables: &dyn Tables, time: &str) -> Vec<Index> {
     const MOST: usize = 8;
-    let Some(micros) = u64::from_str_radix(time, 16).ok().filter(|it| ALL.contains(it)) else { return Vec::new() };
+    let Some(micros) = u64::from_str_radix(time, 16).ok().filter(|it| ALL.contains(it)) else {
+        return Vec::new();
+    };
     let is_then = |index: &Index| tables.entry(*index).is_some_and(|entry| entry.time.as_micros() == micros);
     let logged = (first_since(tables, micros)..=tables.applied()).take_while(is_then);
     tables.all(List::Imported(micros)).into_iter().map(|row| row.index).chain(logged).take(MOST).collect()
@@ -154,7 +167,11 @@ fn first_since(tables: &dyn Tables, micros: u64) -> Index {
     let (mut low, mut high) = (1, tables.applied() + 1);
     while low < high {
         let middle = low.midpoint(high);
-        if tables.entry(middle).is_some_and(|entry| entry.time.as_micros() < micros) { low = middle + 1 } else { high = middle }
+        if tables.entry(middle).is_some_and(|entry| entry.time.as_micros() < micros) {
+            low = middle + 1
+        } else {
+            high = middle
+        }
     }
     low
 }
@@ -174,8 +191,15 @@ fn find(tables: &dyn Tables, user: Index, index: Index) -> Option<Found> {
     // The log also holds messages that were refused.
     tables.get(List::Timeline(timeline), index).or_else(|| tables.get(List::Expired(timeline), index))?;
     let row = tables.get(thread.map_or(List::Timeline(timeline), List::Thread), index);
-    let shown = row.filter(|value| RowKind::of(*value).is_shown()).and_then(|_| Stored::load(tables, timeline, index));
+    let shown = row
+        .filter(|value| RowKind::of(*value).is_shown())
+        .and_then(|_| Stored::load(tables, timeline, index));
     let mut followers = thread.map(|root| tables.all(List::Followers(root))).unwrap_or_default();
     followers.retain(|row| row.value <= index && row.index != entry.author.id(index));
-    Some(Found { index, conversation, shown, followers: followers.into_iter().map(|row| row.index).collect() })
+    Some(Found {
+        index,
+        conversation,
+        shown,
+        followers: followers.into_iter().map(|row| row.index).collect(),
+    })
 }

@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply, conversation_names, require_conversation};
+use super::{
+    Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
+};
 use crate::chat::operation::Color;
 use crate::chat::{FileInfo, ReactionGroup, Refusal, Rights};
 use crate::log::{Index, NameKind, NameRef};
@@ -195,7 +197,11 @@ impl QueryHandler for Messages {
     }
 
     fn check(&self) -> Result<(), BadKey> {
-        if self.link.is_some() { Ok(()) } else { require_conversation(self.channel.as_ref(), self.with.as_ref()) }
+        if self.link.is_some() {
+            Ok(())
+        } else {
+            require_conversation(self.channel.as_ref(), self.with.as_ref())
+        }
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -209,7 +215,8 @@ impl QueryHandler for Messages {
             move |found, chat, find_mentions| {
                 // A link may lead anywhere.
                 let found = found.filter(|found| chat.may_open(user, found.conversation));
-                let page = show::page(chat, user, found.ok_or(Refusal::NoSuchMessage)?, all_events, find_mentions);
+                let page =
+                    show::page(chat, user, found.ok_or(Refusal::NoSuchMessage)?, all_events, find_mentions);
                 Ok(QueryReply::Messages(Box::new(page)))
             },
         ))

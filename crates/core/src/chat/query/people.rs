@@ -93,7 +93,9 @@ impl Person {
             removed: chat.is_removed(user),
             bot: chat.is_bot(user),
             owner: match chat.bots.get(&user) {
-                Some(&Bot::Program { owner }) if chat.users.is_listed(owner) && asker.may_see(owner) => Some(chat.users.display(owner).to_owned()),
+                Some(&Bot::Program { owner }) if chat.users.is_listed(owner) && asker.may_see(owner) => {
+                    Some(chat.users.display(owner).to_owned())
+                }
                 _ => None,
             },
             guest: chat.is_guest(user),

@@ -59,14 +59,23 @@ impl QueryHandler for Preferences {
             ChosenLevel { channel, with, level }
         });
         let paused = chat.is_paused(user, asker.time);
-        let until = chosen.and_then(|chosen| chosen.paused_until).filter(|until| paused && *until != WallTime::NEVER);
+        let until =
+            chosen.and_then(|chosen| chosen.paused_until).filter(|until| paused && *until != WallTime::NEVER);
         let (conversations, paused_until) = (conversations.collect(), until.map(timestamp::format));
-        let working_hours = chat.personal(user).working_hours.clone().map(|Schedule { time_zone, days, start, end }| {
-            SetWorkingHours { time_zone: Some((*time_zone.text).into()), days, start, end }
-        });
+        let working_hours =
+            chat.personal(user).working_hours.clone().map(|Schedule { time_zone, days, start, end }| {
+                SetWorkingHours { time_zone: Some((*time_zone.text).into()), days, start, end }
+            });
         let (off_hours, change) = chat.off_hours(user, asker.time);
         let hours_change_at = change.map(timestamp::format);
-        let chosen = ChosenPreferences { conversations, paused, paused_until, working_hours, off_hours, hours_change_at };
+        let chosen = ChosenPreferences {
+            conversations,
+            paused,
+            paused_until,
+            working_hours,
+            off_hours,
+            hours_change_at,
+        };
         Ok(Plan::Reply(QueryReply::Preferences(Box::new(chosen))))
     }
 }

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation};
+use super::{
+    Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
+};
 use crate::chat::{ConversationId, Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 

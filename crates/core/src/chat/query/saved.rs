@@ -27,7 +27,8 @@ impl QueryHandler for SavedMessages {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user, Self { before, limit }) = (asker.chat, asker.user()?, self.clone());
         let older = chat.personal(user).saved.range(..before.unwrap_or(Index::MAX)).rev();
-        let mut saved: Vec<_> = older.filter_map(|(&message, _)| Some((message, chat.saved_in(user, message)?))).collect();
+        let mut saved: Vec<_> =
+            older.filter_map(|(&message, _)| Some((message, chat.saved_in(user, message)?))).collect();
         let read = move |tables: &dyn Tables| -> (Vec<Item>, Vec<Index>) {
             saved.retain(|(message, of)| !has_expired(tables, user, *of, *message));
             let item = |&(at, conversation)| {

@@ -55,7 +55,8 @@ impl QueryHandler for Storage {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let (usage, account_used) = (chat.file_usage(), chat.file_bytes_of(user));
-        let mut largest = if chat.administers(user) { chat.file_bytes_by_user().collect() } else { Vec::new() };
+        let mut largest =
+            if chat.administers(user) { chat.file_bytes_by_user().collect() } else { Vec::new() };
         // Imported emoji belong to no account.
         largest.retain(|(user, _)| *user != OPERATOR);
         largest.sort_by_key(|(_, bytes)| std::cmp::Reverse(*bytes));

@@ -30,7 +30,8 @@ impl QueryHandler for Sync {
         let (chat, user) = (asker.chat, asker.user()?);
         // Clients know channels by name. They must see one go before they get a later one, which may have the same name.
         // Every deletion counts, because the client may not know yet that the user had left that channel.
-        let deletions = || chat.deletions_for(user).range(self.since..).copied().filter(|index| *index > self.since);
+        let deletions =
+            || chat.deletions_for(user).range(self.since..).copied().filter(|index| *index > self.since);
         let later = deletions().next().and_then(|first| chat.channels_of(user).find(|id| *id > first));
         let until = later.and_then(|later| deletions().take_while(|index| *index < later).last());
         let joined = chat.channels_of(user).filter(|id| until.is_none_or(|until| *id < until));

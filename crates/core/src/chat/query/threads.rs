@@ -35,10 +35,17 @@ impl QueryHandler for Threads {
             threads.retain(|row| before.is_none_or(|before| row.value < before));
             threads.sort_unstable_by_key(|row| Reverse(row.value));
             let item = |Row { index: root, value: at, .. }| {
-                let conversation = conversation_of(&tables.entry(root)?, user).filter(|of| is_in(&channels, *of))?;
+                let conversation =
+                    conversation_of(&tables.entry(root)?, user).filter(|of| is_in(&channels, *of))?;
                 let timeline = Timeline::between(user, conversation);
                 tables.get(List::Timeline(timeline), root).filter(|value| RowKind::of(*value).is_shown())?;
-                Some(Item { stored: Stored::load(tables, timeline, root)?, conversation, at, call: None, unread: false })
+                Some(Item {
+                    stored: Stored::load(tables, timeline, root)?,
+                    conversation,
+                    at,
+                    call: None,
+                    unread: false,
+                })
             };
             threads.into_iter().filter_map(item).take(limit.get() + 1).collect()
         };

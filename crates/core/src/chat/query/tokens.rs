@@ -60,11 +60,14 @@ impl QueryHandler for Tokens {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user.unwrap_or(OPERATOR));
-        let channel = match self.channel.as_ref().map(|channel| asker.conversation(Some(channel), None)).transpose()? {
-            Some(ConversationId::Channel(channel)) if chat.may_manage_hooks(user, channel) => Some(channel),
-            Some(_) => return Err(Refusal::Denied),
-            None => None,
-        };
+        let channel =
+            match self.channel.as_ref().map(|channel| asker.conversation(Some(channel), None)).transpose()? {
+                Some(ConversationId::Channel(channel)) if chat.may_manage_hooks(user, channel) => {
+                    Some(channel)
+                }
+                Some(_) => return Err(Refusal::Denied),
+                None => None,
+            };
         let is_wanted = |token: &&Token| match token.purpose {
             Purpose::Hook(of) => channel.map_or(user == OPERATOR, |channel| channel == of),
             Purpose::Account(_) => channel.is_none() && chat.may_manage_token(user, token),

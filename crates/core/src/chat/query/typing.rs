@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation};
+use super::{
+    Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
+};
 use crate::chat::{ConversationId, Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 
@@ -41,7 +43,8 @@ impl QueryHandler for Typing {
             ConversationId::User(other) => chat.require_reach(user, other)?,
             ConversationId::Channel(_) => {}
         }
-        let (user, (channel, _)) = (chat.users.display(user).to_owned(), chat.conversation_keys(conversation));
+        let (user, (channel, _)) =
+            (chat.users.display(user).to_owned(), chat.conversation_keys(conversation));
         asker.live.signal(chat, conversation, Signal::Typing { user, channel, thread: self.thread });
         Ok(Plan::Reply(QueryReply::Typing(Box::default())))
     }

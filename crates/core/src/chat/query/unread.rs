@@ -132,7 +132,10 @@ impl QueryHandler for Unread {
         let read = move |tables: &dyn Tables| -> (Vec<_>, Vec<_>) {
             let reader = Reader::new(tables, user, unsaved);
             let due = due.iter().filter(|it| !has_expired(tables, user, it.conversation, it.message));
-            (reader.conversations(&channels).map(|of| (of, reader.count(of).0)).collect(), due.map(|it| it.message).collect())
+            (
+                reader.conversations(&channels).map(|of| (of, reader.count(of).0)).collect(),
+                due.map(|it| it.message).collect(),
+            )
         };
         Ok(Plan::read(read, move |(counted, reminders), chat, _| {
             let readable = counted.into_iter().filter(|(of, _)| chat.may_open(user, *of));
@@ -144,7 +147,10 @@ impl QueryHandler for Unread {
                 counts.follows_all = chat.follows_all_threads(user, of);
                 UnreadConversation { channel, title: chat.conversation_title(of), with, ..counts }
             });
-            Ok(QueryReply::Unread(Box::new(UnreadCounts { conversations: conversations.collect(), reminders })))
+            Ok(QueryReply::Unread(Box::new(UnreadCounts {
+                conversations: conversations.collect(),
+                reminders,
+            })))
         }))
     }
 }

@@ -23,7 +23,11 @@ pub(in crate::chat::query) struct Stored {
 }
 
 impl Stored {
-    pub(in crate::chat::query) fn load(tables: &dyn Tables, timeline: Timeline, index: Index) -> Option<Self> {
+    pub(in crate::chat::query) fn load(
+        tables: &dyn Tables,
+        timeline: Timeline,
+        index: Index,
+    ) -> Option<Self> {
         Finder { tables, timeline }.stored(index)
     }
 
@@ -71,7 +75,11 @@ pub(super) fn page(
             let entry = linked(tables, query.link.as_deref()?)?;
             let thread = entry.payload.operation()?.extensions()?.reply_to;
             let around = Some(entry.index);
-            (conversation_of(&entry, user)?, Messages { thread, around, limit: query.limit, ..Messages::default() }, around)
+            (
+                conversation_of(&entry, user)?,
+                Messages { thread, around, limit: query.limit, ..Messages::default() },
+                around,
+            )
         }
     };
     let finder = Finder { tables, timeline: Timeline::between(user, conversation) };
@@ -93,7 +101,8 @@ pub(super) fn page(
     };
     let is_forwards = older == 0;
     let mut older = finder.scan(list, 0..=split, Order::Descending, older);
-    let mut newer = finder.scan(list, split + 1..=if is_forwards { last } else { end }, Order::Ascending, newer);
+    let mut newer =
+        finder.scan(list, split + 1..=if is_forwards { last } else { end }, Order::Ascending, newer);
     // Each side gets half of the page, and what the other does not need.
     newer.cut(limit - older.messages().count().min(limit.div_ceil(2)));
     older.cut(limit - newer.messages().count());
@@ -165,7 +174,9 @@ impl Finder<'_> {
     fn root(&self, root: Index) -> Option<Option<Stored>> {
         let root = root.min(*ALL.end());
         if self.tables.get(List::Expired(self.timeline), root).is_some() {
-            return Some(self.tables.get(List::Timeline(self.timeline), root).and_then(|_| self.stored(root)));
+            return Some(
+                self.tables.get(List::Timeline(self.timeline), root).and_then(|_| self.stored(root)),
+            );
         }
         if RowKind::of(self.tables.get(List::Timeline(self.timeline), root)?).is_shown() {
             return Some(self.stored(root));
@@ -182,7 +193,9 @@ impl Finder<'_> {
                     found.items.push((row.index, true));
                     messages += 1;
                 }
-                RowKind::Event if count > 0 && found.items.len() - messages <= MAX_EVENTS => found.items.push((row.index, false)),
+                RowKind::Event if count > 0 && found.items.len() - messages <= MAX_EVENTS => {
+                    found.items.push((row.index, false))
+                }
                 _ => {}
             }
             !found.more
@@ -215,7 +228,11 @@ impl Finder<'_> {
 
     fn load(&self, Indices { items, more }: Indices) -> Side {
         let load = |(index, is_message)| {
-            if is_message { self.stored(index).map(Item::Message) } else { self.tables.entry(index).map(Item::Event) }
+            if is_message {
+                self.stored(index).map(Item::Message)
+            } else {
+                self.tables.entry(index).map(Item::Event)
+            }
         };
         Side { items: items.into_iter().filter_map(load).collect(), more }
     }

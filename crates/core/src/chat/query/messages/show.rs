@@ -14,11 +14,18 @@ use crate::log::{Entry, Index, NameKind};
 /// Upper bound for the keys, numbers and times of one message, in bytes.
 const OVERHEAD: usize = 384;
 
-pub(super) fn page(chat: &ChatState, user: Index, found: Found, all_events: bool, find_mentions: &dyn Fn(&mut Record)) -> MessagePage {
+pub(super) fn page(
+    chat: &ChatState,
+    user: Index,
+    found: Found,
+    all_events: bool,
+    find_mentions: &dyn Fn(&mut Record),
+) -> MessagePage {
     let Found { conversation, older, newer, is_forwards, root, linked, following } = found;
     let show = |stored: &Stored| message(chat, stored, find_mentions);
     let sides = usize::from(!older.items.is_empty()) + usize::from(!newer.items.is_empty());
-    let [older, newer] = [older, newer].map(|side| Shown::of(chat, &side, PAGE_BYTES / sides.max(1), all_events, &show));
+    let [older, newer] =
+        [older, newer].map(|side| Shown::of(chat, &side, PAGE_BYTES / sides.max(1), all_events, &show));
     let (channel, with) = chat.conversation_keys(conversation);
     MessagePage {
         channel,
@@ -105,7 +112,9 @@ pub(in crate::chat::query) fn message(
     let edit = stored.last_edit.as_ref().and_then(|edit| chat.record(edit));
     let (mentions, mentions_all) = match (&edit, record.text()) {
         (_, None) => (&[][..], false),
-        (Some(Record { operation: Operation::EditMessage(edit), .. }), _) => (&edit.mentions.0[..], edit.mentions_all.0),
+        (Some(Record { operation: Operation::EditMessage(edit), .. }), _) => {
+            (&edit.mentions.0[..], edit.mentions_all.0)
+        }
         _ => record.operation.extensions().map(|it| (&it.mentions.0[..], it.mentions_all.0))?,
     };
     let mut reactions: BTreeMap<String, Vec<String>> = BTreeMap::new();
@@ -148,9 +157,16 @@ pub(in crate::chat::query) fn size(message: &PresentMessage) -> usize {
     let reactions = message.reactions.iter().flat_map(|(emoji, users)| users.iter().chain([emoji]));
     let texts = reactions.chain(&message.mentions).chain(&message.message).chain([&message.user]);
     let files = message.files.iter().map(|file| OVERHEAD + file.name.len());
-    let acts = message.last_reply.iter().map(|reply| &reply.user).chain(&message.pinned_by).map(|user| OVERHEAD / 4 + user.len());
+    let acts = message
+        .last_reply
+        .iter()
+        .map(|reply| &reply.user)
+        .chain(&message.pinned_by)
+        .map(|user| OVERHEAD / 4 + user.len());
     let groups = message.reactions.keys().map(|emoji| OVERHEAD / 8 + 2 * emoji.len());
-    OVERHEAD + files.chain(acts).chain(groups).sum::<usize>() + texts.map(|text| text.len() + 3).sum::<usize>()
+    OVERHEAD
+        + files.chain(acts).chain(groups).sum::<usize>()
+        + texts.map(|text| text.len() + 3).sum::<usize>()
 }
 
 fn event_size(event: &ChannelEvent) -> usize {
@@ -165,13 +181,24 @@ fn event(chat: &ChatState, entry: &Entry) -> Option<ChannelEvent> {
     let service = if is_join { "join" } else { operation.wire_name() }.to_owned();
     let days = match &operation {
         Operation::SetRetention(setting) => Some(("days".to_owned(), setting.days.to_string())),
-        Operation::SetAnnouncements(setting) if setting.remove => Some(("remove".to_owned(), true.to_string())),
+        Operation::SetAnnouncements(setting) if setting.remove => {
+            Some(("remove".to_owned(), true.to_string()))
+        }
         _ => None,
     };
-    let details = operation.fields_mut().into_iter().filter(|_| has_details).filter_map(|field| match field {
-        Field::ExistingName(NameKind::User, key, user) => Some((key.to_owned(), user.display().to_owned())),
-        Field::Text(key, text) => Some((key.to_owned(), text.as_str()?.to_owned())),
-        _ => None,
-    });
-    Some(ChannelEvent { index, timestamp: timestamp::format(time), service, by: from, details: details.chain(days).collect() })
+    let details =
+        operation.fields_mut().into_iter().filter(|_| has_details).filter_map(|field| match field {
+            Field::ExistingName(NameKind::User, key, user) => {
+                Some((key.to_owned(), user.display().to_owned()))
+            }
+            Field::Text(key, text) => Some((key.to_owned(), text.as_str()?.to_owned())),
+            _ => None,
+        });
+    Some(ChannelEvent {
+        index,
+        timestamp: timestamp::format(time),
+        service,
+        by: from,
+        details: details.chain(days).collect(),
+    })
 }

@@ -25,13 +25,21 @@ pub(in crate::chat::query) struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     /// `unsaved` are the markers that the log may lack.
-    pub(in crate::chat::query) fn new(tables: &'a dyn Tables, user: Index, unsaved: BTreeMap<Place, Index>) -> Self {
+    pub(in crate::chat::query) fn new(
+        tables: &'a dyn Tables,
+        user: Index,
+        unsaved: BTreeMap<Place, Index>,
+    ) -> Self {
         Self { tables, user, unsaved, all_read: tables.get(List::AllRead, user).unwrap_or(0) }
     }
 
     /// These channels, then the user's private conversations.
-    pub(in crate::chat::query) fn conversations(&self, channels: &[Index]) -> impl Iterator<Item = ConversationId> {
-        let partners = self.tables.all(List::Partners(self.user)).into_iter().map(|row| ConversationId::User(row.index));
+    pub(in crate::chat::query) fn conversations(
+        &self,
+        channels: &[Index],
+    ) -> impl Iterator<Item = ConversationId> {
+        let partners =
+            self.tables.all(List::Partners(self.user)).into_iter().map(|row| ConversationId::User(row.index));
         channels.iter().copied().map(ConversationId::Channel).chain(partners)
     }
 
@@ -47,9 +55,12 @@ impl<'a> Reader<'a> {
         let mut counted = self.count_messages(of, &mut counts);
         counted.extend(self.count_replies(of, &mut counts));
         counted.sort_unstable();
-        counts.newest = counted[counted.len().saturating_sub(MAX_LISTED)..].iter().map(|(it, _)| *it).collect();
+        counts.newest =
+            counted[counted.len().saturating_sub(MAX_LISTED)..].iter().map(|(it, _)| *it).collect();
         let late = counted.iter().filter(|(message, at)| message.index != *at);
-        counts.late = late.map(|&(UnreadMessage { index, thread, .. }, at)| LateMention { at, index, thread }).collect();
+        counts.late = late
+            .map(|&(UnreadMessage { index, thread, .. }, at)| LateMention { at, index, thread })
+            .collect();
         counts.late.sort_unstable();
         counts.late.truncate(MAX_LISTED);
         let chosen = self.tables.take(List::Choices(self.user, of), ALL, Order::Descending, MAX_LISTED);
@@ -60,22 +71,28 @@ impl<'a> Reader<'a> {
     fn count_messages(&self, of: ConversationId, counts: &mut UnreadConversation) -> Vec<Counted> {
         let Self { tables, user, .. } = *self;
         let progress = self.progress((of, None), counts.joined);
-        let ticked: BTreeMap<_, _> = tables.all(List::Ticked(user, of)).iter().map(|row| (row.index, row.value)).collect();
+        let ticked: BTreeMap<_, _> =
+            tables.all(List::Ticked(user, of)).iter().map(|row| (row.index, row.value)).collect();
         let (unread, unscanned) = self.scan(Timeline::between(user, of), &progress, &ticked, counts);
         // Each with the entry that mentioned the user, if one did.
-        let mut unread: BTreeMap<Index, Option<Index>> = unread.into_iter().map(|index| (index, None)).collect();
+        let mut unread: BTreeMap<Index, Option<Index>> =
+            unread.into_iter().map(|index| (index, None)).collect();
         for mentioned in [user, EVERYBODY] {
             let mentions = List::Mentions(mentioned, of);
-            let newer = progress.upto() + 1..=unread.last_key_value().map_or(0, |(last, _)| *last).max(unscanned);
+            let newer =
+                progress.upto() + 1..=unread.last_key_value().map_or(0, |(last, _)| *last).max(unscanned);
             for row in tables.take(mentions, newer, Order::Descending, MAX_COUNT + ticked.len()) {
-                let is_unread = unread.contains_key(&row.index) || row.index <= unscanned && !ticked.contains_key(&row.index);
+                let is_unread = unread.contains_key(&row.index)
+                    || row.index <= unscanned && !ticked.contains_key(&row.index);
                 if is_unread && row.value != user {
                     unread.entry(row.index).or_default().get_or_insert(row.index);
                 }
             }
             let (late, newer) = (List::LateMentions(mentioned, of), progress.marker + 1..=*ALL.end());
             for edit in tables.take(late, newer, Order::Ascending, MAX_COUNT + ticked.len()) {
-                if ticked.get(&edit.value) < Some(&edit.index) && tables.get(mentions, edit.value) != Some(user) {
+                if ticked.get(&edit.value) < Some(&edit.index)
+                    && tables.get(mentions, edit.value) != Some(user)
+                {
                     let at = unread.entry(edit.value).or_default();
                     *at = Some(edit.index).max(*at);
                 }
@@ -118,7 +135,8 @@ impl<'a> Reader<'a> {
                     untracked = Some(row.index).filter(|index| *index > marker);
                     return false;
                 }
-                if (author != self.user || progress.is_target(row.index)) && !ticked.contains_key(&row.index) {
+                if (author != self.user || progress.is_target(row.index)) && !ticked.contains_key(&row.index)
+                {
                     unread.push(row.index);
                     counts.upto = marker;
                 }
@@ -160,7 +178,8 @@ impl<'a> Reader<'a> {
             }
             true
         });
-        conversation.threads = threads.into_values().map(|(_, counts)| counts).filter(|counts| counts.unread > 0).collect();
+        conversation.threads =
+            threads.into_values().map(|(_, counts)| counts).filter(|counts| counts.unread > 0).collect();
         counted
     }
 }

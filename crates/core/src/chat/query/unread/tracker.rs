@@ -82,18 +82,24 @@ impl UnreadTracker {
                 let thread = extensions.reply_to.filter(|_| !is_in_conversation);
                 self.post(UnreadMessage { index, thread, mention }, is_own, is_follower)
             }
-            (Operation::EditMessage(EditMessage { target, .. }) | Operation::DeleteMessage(DeleteMessage { target, .. }), _)
-                if self.may_be_late(|late| late.index == *target) =>
+            (
+                Operation::EditMessage(EditMessage { target, .. })
+                | Operation::DeleteMessage(DeleteMessage { target, .. }),
+                _,
+            ) if self.may_be_late(|late| late.index == *target) => Advance::Gap,
+            // A new mention calls even in a message that was read, and the record does not say whether it is new.
+            (Operation::EditMessage(edit), _)
+                if !is_own && is_mention(edit.thread, &edit.mentions, edit.mentions_all) =>
             {
                 Advance::Gap
             }
-            // A new mention calls even in a message that was read, and the record does not say whether it is new.
-            (Operation::EditMessage(edit), _) if !is_own && is_mention(edit.thread, &edit.mentions, edit.mentions_all) => Advance::Gap,
             (Operation::EditMessage(edit), _) if !is_own => self.unmention(edit.target, edit.thread),
             (Operation::DeleteMessage(delete), _) => match self.delete(delete.target, delete.thread) {
                 // A reply that was also sent to the conversation may be counted there.
                 advance if advance == Advance::Gap || delete.thread.is_none() => advance,
-                advance => Some(self.delete(delete.target, None)).filter(|it| *it != Advance::Unchanged).unwrap_or(advance),
+                advance => Some(self.delete(delete.target, None))
+                    .filter(|it| *it != Advance::Unchanged)
+                    .unwrap_or(advance),
             },
             _ => Advance::Unchanged,
         }
@@ -102,7 +108,9 @@ impl UnreadTracker {
     /// Applies a marker of the reader, for the conversation or for one of its threads.
     pub fn mark_read(&mut self, thread: Option<Index>, upto: Index) -> Advance {
         match thread {
-            _ if self.is_marked(thread) || self.may_be_late(|late| late.thread == thread) => return Advance::Gap,
+            _ if self.is_marked(thread) || self.may_be_late(|late| late.thread == thread) => {
+                return Advance::Gap;
+            }
             None if upto <= self.counts.upto => return Advance::Unchanged,
             Some(_) if self.replies() >= Unread::MAX_COUNT => return Advance::Gap,
             None => self.counts.upto = upto,
@@ -117,7 +125,9 @@ impl UnreadTracker {
             return Advance::Gap;
         }
         self.counts.newest.retain(|message| message.thread != thread || message.index > upto);
-        let left = self.listed(thread).fold((0, 0), |(all, mentions), it| (all + 1, mentions + u64::from(it.mention)));
+        let left = self
+            .listed(thread)
+            .fold((0, 0), |(all, mentions), it| (all + 1, mentions + u64::from(it.mention)));
         if thread.is_some() && left == self.count(thread) {
             return Advance::Unchanged;
         }
@@ -149,7 +159,12 @@ impl UnreadTracker {
     fn unmention(&mut self, target: Index, thread: Option<Index>) -> Advance {
         let (unread, mentions) = self.count(thread);
         let may_be_unlisted = self.may_be_unlisted(target, thread);
-        match self.counts.newest.iter_mut().find(|message| (message.index, message.thread) == (target, thread)) {
+        match self
+            .counts
+            .newest
+            .iter_mut()
+            .find(|message| (message.index, message.thread) == (target, thread))
+        {
             Some(message) if !message.mention => Advance::Unchanged,
             Some(_) if mentions >= Unread::MAX_COUNT => Advance::Gap,
             Some(message) => {
@@ -163,7 +178,12 @@ impl UnreadTracker {
 
     fn delete(&mut self, target: Index, thread: Option<Index>) -> Advance {
         let (unread, mentions) = self.count(thread);
-        match self.counts.newest.iter().position(|message| (message.index, message.thread) == (target, thread)) {
+        match self
+            .counts
+            .newest
+            .iter()
+            .position(|message| (message.index, message.thread) == (target, thread))
+        {
             Some(_) if unread >= Unread::MAX_COUNT => Advance::Gap,
             Some(position) => {
                 let mention = u64::from(self.counts.newest.remove(position).mention);
@@ -222,7 +242,13 @@ impl UnreadTracker {
         let threads = &mut self.counts.threads;
         let before = threads.extract_if(.., |it| it.thread == root).next().unwrap_or_default();
         if unread > 0 {
-            let counts = UnreadThread { thread: root, unread, mentions, first: first.unwrap_or(before.first), ..before };
+            let counts = UnreadThread {
+                thread: root,
+                unread,
+                mentions,
+                first: first.unwrap_or(before.first),
+                ..before
+            };
             threads.insert(threads.partition_point(|it| it.thread < root), counts);
         }
         Advance::Changed
