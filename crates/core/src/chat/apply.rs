@@ -1,13 +1,13 @@
-use super::bots::OPERATOR;
-use super::dedup_table::RecordedOutcome;
+use super::accounts::bots::OPERATOR;
+use super::accounts::sessions::SessionKey;
+use super::channels::tips::ConversationId;
 use super::digest;
-use super::fingerprint::{ContentHash, RequestKey};
 use super::operation::{ApplyContext, Field, Operation, Requester};
 use super::outcome::{Outcome, Refusal};
 use super::record::{Delivery, Timeline, ViewUpdate};
-use super::sessions::SessionKey;
+use super::requests::dedup_table::RecordedOutcome;
+use super::requests::fingerprint::{ContentHash, RequestKey};
 use super::state::ChatState;
-use super::tips::ConversationId;
 use super::views::Change;
 use crate::log::{Entry, ErasableData, Index, Name, NameKind, NameRef, Payload};
 

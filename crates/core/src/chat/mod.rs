@@ -18,99 +18,69 @@
 //! happen where a request enters (`papo_wire`, `papo_access`), the latter with [`ChatState::verify_session`].
 
 mod accounts;
+mod administration;
 mod apply;
-mod audit;
-mod authored;
-mod bots;
-mod deactivation;
-mod dedup_table;
-mod desired_members;
+mod attention;
+mod channels;
+mod cluster;
 pub(crate) mod digest;
-mod directory;
 mod erasable_text;
 mod files;
-mod fingerprint;
-mod fork;
-mod guests;
-mod identities;
-mod inheritance;
-mod invitation_links;
-mod invitations;
-mod live;
-mod memberships;
+mod logins;
+mod messages;
 mod name_resolver;
 mod names;
-mod notification;
 pub mod operation;
 mod outcome;
-mod partners;
-mod permissions;
-mod personal;
-mod preferences;
-mod profiles;
+mod programs;
 pub mod query;
-mod reactions;
-mod recent_people;
 mod record;
-mod reminders;
-mod request_ring;
+mod requests;
 mod restore;
 mod retention;
-mod revisions;
-mod rights;
-mod saved;
 mod schema;
 pub mod search;
-mod second_factor;
-mod sessions;
 mod snapshot;
 mod state;
-mod subscriptions;
-mod tips;
-mod tokens;
-mod topic;
-mod totp;
 pub mod views;
-mod withdrawal;
-mod working_hours;
 
 #[cfg(test)]
 mod tests;
 
-pub use accounts::{Password, PasswordHash, SESSION_LIFETIME};
+pub use accounts::credentials::{Password, PasswordHash, SESSION_LIFETIME};
+pub use accounts::sessions::{INVITATION_PREFIX, SessionClaims};
+pub use administration::audit::AuditAction;
 pub use apply::ApplyResult;
-pub use audit::AuditAction;
-pub use authored::BulkDeletion;
-pub use dedup_table::{IMPORTS_REMEMBERED, RecordedOutcome};
-pub use desired_members::DesiredMembers;
+pub use attention::live::{Live, Signal};
+pub use attention::notification::{
+    DueReminder, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep, Route,
+};
+pub use attention::preferences::NotifyLevel;
+pub use attention::subscriptions::Subscription;
+pub use channels::permissions::ChannelInfo;
+pub use channels::rights::Rights;
+pub use channels::tips::ConversationId;
+pub use channels::topic::{BadTopic, ConversationTopic};
+pub use cluster::desired_members::DesiredMembers;
+pub use cluster::fork::{Fork, ForkStep};
 pub use files::{
     AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
     FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,
 };
-pub use fingerprint::{ContentHash, RequestKey};
-pub use fork::{Fork, ForkStep};
-pub use invitations::{INVITATION_LIFETIME, Invitation, InvitationGrant};
-pub use live::{Live, Signal};
+pub use logins::invitations::{INVITATION_LIFETIME, Invitation, InvitationGrant};
+pub use logins::totp::Totp;
+pub use messages::authored::BulkDeletion;
+pub use messages::reactions::ReactionGroup;
 pub use name_resolver::NameResolver;
-pub use notification::{
-    DueReminder, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep, Route,
-};
 pub use operation::Operation;
 pub use outcome::{Outcome, Refusal};
 pub use papo_replica::HistoryDigest;
-pub use permissions::ChannelInfo;
-pub use preferences::NotifyLevel;
-pub use reactions::ReactionGroup;
+pub use programs::tokens::{HOOK_PREFIX, TOKEN_PREFIX, TokenDigest};
 pub use record::{ConversationName, Delivery, Record, Timeline, ViewUpdate};
-pub use request_ring::RequestBlock;
+pub use requests::dedup_table::{IMPORTS_REMEMBERED, RecordedOutcome};
+pub use requests::fingerprint::{ContentHash, RequestKey};
+pub use requests::request_ring::RequestBlock;
 pub use restore::{Provenance, Reservation, RestoreStep};
 pub use retention::{ExpiredEntry, Expiry, SweepRead, SweepReadDone, Sweeper, SweptAccount, SweptBlock};
-pub use rights::Rights;
-pub use sessions::{INVITATION_PREFIX, SessionClaims};
 pub use snapshot::SnapshotSource;
 pub use state::{CLUSTER_VERSION, ChatState};
-pub use subscriptions::Subscription;
-pub use tips::ConversationId;
-pub use tokens::{HOOK_PREFIX, TOKEN_PREFIX, TokenDigest};
-pub use topic::{BadTopic, ConversationTopic};
-pub use totp::Totp;

@@ -1,4 +1,4 @@
-use super::accounts::PasswordHash;
+use super::accounts::credentials::PasswordHash;
 use super::names::Names;
 use super::operation::{Field, Operation, UploadChunk};
 use super::state::ChatState;

@@ -1,9 +1,9 @@
 use serde::{Deserialize, Serialize};
 
+use super::channels::tips::ConversationId;
+use super::channels::topic::ConversationTopic;
 use super::files::{FileInfo, with_links};
 use super::operation::{ConversationRef, Operation};
-use super::tips::ConversationId;
-use super::topic::ConversationTopic;
 use super::views::Change;
 use crate::clock::{Lamport, WallTime};
 use crate::log::{ErasableData, Index};

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use super::erasable_text::ErasableText;
 use super::operation::Field;
-use super::request_ring::RequestBlock;
+use super::programs::tokens::Purpose;
+use super::requests::request_ring::RequestBlock;
 use super::state::ChatState;
-use super::tokens::Purpose;
 use crate::log::{Entry, Index, NameKind, NameRef, Text};
 
 /// Reads what a snapshot refers to.

@@ -7,6 +7,8 @@ mod emoji;
 mod info;
 mod limits;
 mod moving;
+pub(super) mod operations;
+pub(super) mod reads;
 mod upload;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -14,7 +14,7 @@ pub struct InvalidKey {
     pub english: &'static str,
 }
 
-pub(super) const fn require(
+pub(in crate::chat) const fn require(
     is_valid: bool,
     key: &'static str,
     portuguese: &'static str,
@@ -24,7 +24,10 @@ pub(super) const fn require(
 }
 
 /// Writes a time in the one form that every release reads alike.
-pub(super) fn normalize_time(key: &'static str, time: &mut Option<String>) -> Result<(), InvalidKey> {
+pub(in crate::chat) fn normalize_time(
+    key: &'static str,
+    time: &mut Option<String>,
+) -> Result<(), InvalidKey> {
     let Some(text) = time else { return Ok(()) };
     *time = timestamp::parse(text).map(timestamp::format);
     require(
@@ -36,7 +39,7 @@ pub(super) fn normalize_time(key: &'static str, time: &mut Option<String>) -> Re
 }
 
 /// Puts a text on one line, and returns the number of its characters; `None` if it is absent or erased.
-pub(super) fn normalize_line(text: &mut Option<Text>) -> Option<usize> {
+pub(in crate::chat) fn normalize_line(text: &mut Option<Text>) -> Option<usize> {
     let line = text.as_ref()?.as_str()?.split_whitespace().collect::<Vec<_>>().join(" ");
     *text = Some(line.as_str().into());
     Some(line.chars().count())

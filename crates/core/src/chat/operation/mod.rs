@@ -8,185 +8,107 @@
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
 //! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
 
-mod add_emoji;
-mod announcements;
-mod archive;
-mod arrange;
-mod attach;
-mod audit_note;
-mod avatar;
-mod bot;
-mod cancel_upload;
-mod channel;
-mod chunk;
-mod color;
-mod deactivate;
-mod default_channel;
-mod delete;
-mod delete_channel;
-mod delete_messages;
-mod detach;
-mod directory_entry;
-mod disable_second_factor;
-mod display_name;
-mod edit;
-mod email;
-mod enable_second_factor;
-mod extensions;
-mod follow;
-mod forget;
-mod group;
-mod guest;
-mod guest_ended;
-mod hook;
-mod import_mark;
-mod invalid;
-mod invitation_link;
-mod invite;
-mod join;
-mod leave;
-mod login;
-mod logout;
-mod mark;
-mod mark_all_read;
-mod mark_read;
-mod mark_unread;
-mod markers;
-mod message;
-mod messages_deleted;
-mod notify;
-mod password;
-mod pause;
-mod pin;
-mod profile;
-mod provision;
-mod publish;
-mod react;
-mod reactivate;
-mod remind;
-mod remove;
-mod remove_emoji;
-mod rename;
+pub(super) mod invalid;
 mod reply;
-mod require_second_factor;
-mod retention;
-mod revoke_invitation;
-mod revoke_token;
-mod role;
-mod save;
-mod section;
-mod set_status;
-mod sso_email;
-mod sso_login;
-mod subject;
-mod subscribe;
-mod target;
-mod token;
-mod transfer;
-mod unarchive;
-mod unsubscribe;
-mod upload;
-mod use_code;
-mod working_hours;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::accounts::PasswordHash;
-use super::invitations::InvitationGrant;
+use super::accounts::credentials::PasswordHash;
+use super::accounts::sessions::SessionClaims;
+use super::channels::tips::ConversationId;
+use super::logins::invitations::InvitationGrant;
 use super::outcome::Refusal;
+use super::programs::tokens::TokenDigest;
 use super::record::Record;
-use super::sessions::SessionClaims;
 use super::state::{CLUSTER_VERSION, ChatState};
-use super::tips::ConversationId;
-use super::tokens::TokenDigest;
 use super::views::Rows;
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Salt, Text};
 
 operations! {
-    "login" login::Login,
-    "password" password::SetPassword,
-    "logout" logout::Logout,
-    "channel" channel::CreateChannel,
-    "publish" publish::SendToChannel,
-    "message" message::SendMessage,
-    "join" join::Join,
-    "leave" leave::Leave,
-    "delete" delete::DeleteMessage,
-    "subject" subject::SetSubject,
-    "invite" invite::InviteToChannel,
-    "remove" remove::Ban,
-    "forget" forget::DeleteAccount,
-    "edit" edit::EditMessage,
-    "react" react::React,
-    "pin" pin::Pin,
-    "rename" rename::RenameChannel,
-    "archive" archive::ArchiveChannel,
-    "unarchive" unarchive::UnarchiveChannel,
-    "transfer" transfer::TransferChannel,
-    "delete_channel" delete_channel::DeleteChannel,
-    "group" group::CreateGroup,
-    "markers" markers::SaveMarkers,
-    "profile" profile::SetProfile,
-    "role" role::SetRole,
-    "default_channel" default_channel::SetDefaultChannel,
-    "invitation_link" invitation_link::CreateInvitationLink,
-    "revoke_invitation" revoke_invitation::RevokeInvitation,
-    "notify" notify::SetNotifyLevel,
-    "pause" pause::PauseNotifications,
-    "subscribe" subscribe::Subscribe,
-    "unsubscribe" unsubscribe::Unsubscribe,
-    "bot" bot::CreateBot,
-    "token" token::CreateToken,
-    "hook" hook::CreateHook,
-    "revoke_token" revoke_token::RevokeToken,
-    "sso_login" sso_login::SingleSignOn,
-    "upload" upload::StartUpload,
-    "chunk" chunk::UploadChunk,
-    "cancel_upload" cancel_upload::CancelUpload,
-    "avatar" avatar::SetAvatar,
-    "retention" retention::SetRetention,
-    "mark_unread" mark_unread::MarkUnread,
-    "mark_read" mark_read::MarkAsRead,
-    "mark_all_read" mark_all_read::MarkAllRead,
-    "follow" follow::Follow,
-    "section" section::SetSection,
-    "arrange" arrange::Arrange,
-    "set_status" set_status::SetStatus,
-    "working_hours" working_hours::SetWorkingHours,
-    "save" save::SaveMessage,
-    "remind" remind::Remind,
-    "guest" guest::SetGuest,
-    "guest_ended" guest_ended::EndGuest,
-    "deactivate" deactivate::Deactivate,
-    "reactivate" reactivate::Reactivate,
-    "delete_messages" delete_messages::DeleteMessages,
-    "messages_deleted" messages_deleted::MessagesDeleted,
-    "provision" provision::Provision,
-    "directory_entry" directory_entry::SetDirectoryEntry,
-    "email" email::SetEmail,
-    "display_name" display_name::SetDisplayName,
-    "sso_email" sso_email::SsoEmail,
-    "enable_second_factor" enable_second_factor::EnableSecondFactor,
-    "disable_second_factor" disable_second_factor::DisableSecondFactor,
-    "require_second_factor" require_second_factor::RequireSecondFactor,
-    "use_code" use_code::UseCode,
-    "audit_note" audit_note::AuditNote,
-    "announcements" announcements::SetAnnouncements,
-    "add_emoji" add_emoji::AddEmoji,
-    "remove_emoji" remove_emoji::RemoveEmoji,
-    "import_mark" import_mark::ImportMark,
-    "attach" attach::AttachFile,
-    "detach" detach::DetachFile,
+    "login" logins::login::Login,
+    "password" logins::password::SetPassword,
+    "logout" logins::logout::Logout,
+    "channel" channels::channel::CreateChannel,
+    "publish" messages::publish::SendToChannel,
+    "message" messages::message::SendMessage,
+    "join" channels::join::Join,
+    "leave" channels::leave::Leave,
+    "delete" messages::delete::DeleteMessage,
+    "subject" channels::subject::SetSubject,
+    "invite" channels::invite::InviteToChannel,
+    "remove" administration::remove::Ban,
+    "forget" administration::forget::DeleteAccount,
+    "edit" messages::edit::EditMessage,
+    "react" messages::react::React,
+    "pin" messages::pin::Pin,
+    "rename" channels::rename::RenameChannel,
+    "archive" channels::archive::ArchiveChannel,
+    "unarchive" channels::unarchive::UnarchiveChannel,
+    "transfer" channels::transfer::TransferChannel,
+    "delete_channel" administration::delete_channel::DeleteChannel,
+    "group" channels::group::CreateGroup,
+    "markers" attention::markers::SaveMarkers,
+    "profile" accounts::profile::SetProfile,
+    "role" administration::role::SetRole,
+    "default_channel" channels::default_channel::SetDefaultChannel,
+    "invitation_link" logins::invitation_link::CreateInvitationLink,
+    "revoke_invitation" logins::revoke_invitation::RevokeInvitation,
+    "notify" attention::notify::SetNotifyLevel,
+    "pause" attention::pause::PauseNotifications,
+    "subscribe" attention::subscribe::Subscribe,
+    "unsubscribe" attention::unsubscribe::Unsubscribe,
+    "bot" programs::bot::CreateBot,
+    "token" programs::token::CreateToken,
+    "hook" programs::hook::CreateHook,
+    "revoke_token" programs::revoke_token::RevokeToken,
+    "sso_login" logins::sso_login::SingleSignOn,
+    "upload" files::upload::StartUpload,
+    "chunk" files::chunk::UploadChunk,
+    "cancel_upload" files::cancel_upload::CancelUpload,
+    "avatar" files::avatar::SetAvatar,
+    "retention" retention::retention::SetRetention,
+    "mark_unread" attention::mark_unread::MarkUnread,
+    "mark_read" attention::mark_read::MarkAsRead,
+    "mark_all_read" attention::mark_all_read::MarkAllRead,
+    "follow" attention::follow::Follow,
+    "section" attention::section::SetSection,
+    "arrange" attention::arrange::Arrange,
+    "set_status" attention::set_status::SetStatus,
+    "working_hours" attention::working_hours::SetWorkingHours,
+    "save" attention::save::SaveMessage,
+    "remind" attention::remind::Remind,
+    "guest" administration::guest::SetGuest,
+    "guest_ended" administration::guest_ended::EndGuest,
+    "deactivate" administration::deactivate::Deactivate,
+    "reactivate" administration::reactivate::Reactivate,
+    "delete_messages" messages::delete_messages::DeleteMessages,
+    "messages_deleted" messages::messages_deleted::MessagesDeleted,
+    "provision" administration::provision::Provision,
+    "directory_entry" accounts::directory_entry::SetDirectoryEntry,
+    "email" accounts::email::SetEmail,
+    "display_name" accounts::display_name::SetDisplayName,
+    "sso_email" logins::sso_email::SsoEmail,
+    "enable_second_factor" logins::enable_second_factor::EnableSecondFactor,
+    "disable_second_factor" logins::disable_second_factor::DisableSecondFactor,
+    "require_second_factor" logins::require_second_factor::RequireSecondFactor,
+    "use_code" logins::use_code::UseCode,
+    "audit_note" administration::audit_note::AuditNote,
+    "announcements" channels::announcements::SetAnnouncements,
+    "add_emoji" files::add_emoji::AddEmoji,
+    "remove_emoji" files::remove_emoji::RemoveEmoji,
+    "import_mark" administration::import_mark::ImportMark,
+    "attach" messages::attach::AttachFile,
+    "detach" messages::detach::DetachFile,
 }
-pub use color::{Color, ColorChange};
-pub use extensions::{Extensions, Mentions, MentionsAll};
-pub use invalid::InvalidKey;
-pub use markers::Marker;
-pub use notify::LevelChoice;
-pub use reply::{OperationReply, Uncalled};
-pub use subscribe::SubscribeFields;
+pub use self::invalid::InvalidKey;
+pub use self::reply::{OperationReply, Uncalled};
+pub use super::attention::operations::markers::Marker;
+pub use super::attention::operations::notify::LevelChoice;
+pub use super::attention::operations::subscribe::SubscribeFields;
+pub use super::messages::operations::color::{Color, ColorChange};
+pub use super::messages::operations::extensions::{Extensions, Mentions, MentionsAll};
 
 /// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
 const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [
@@ -513,8 +435,8 @@ pub struct Fields<'a>(&'a Operation);
 
 /// Defines the list: one enum, and what depends on an operation's name on the wire.
 macro_rules! operations {
-    ($($wire_name:literal $module:ident::$Operation:ident),* $(,)?) => {
-        $(pub use $module::$Operation;)*
+    ($($wire_name:literal $subject:ident::$module:ident::$Operation:ident),* $(,)?) => {
+        $(pub use super::$subject::operations::$module::$Operation;)*
 
         /// An operation of the chat.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

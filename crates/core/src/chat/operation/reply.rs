@@ -3,7 +3,7 @@ use std::borrow::Cow;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::personal::PersonStatus;
+use crate::chat::attention::personal::PersonStatus;
 use crate::chat::{ChatState, ConversationId, ConversationTopic, FileId};
 use crate::log::{Index, Name, NameRef};
 
@@ -132,7 +132,7 @@ impl Default for OperationReply {
 
 impl OperationReply {
     /// The reply to an author who gets a session. The caller adds the session.
-    pub(super) fn welcome(chat: &ChatState, author: &Name) -> Self {
+    pub(in crate::chat) fn welcome(chat: &ChatState, author: &Name) -> Self {
         let cluster = chat.cluster.map(|cluster| cluster.to_string());
         let inbox = chat.users.find(author).map(|user| Box::new(chat.topic(ConversationId::User(user))));
         // A guest starts in channels too, and must not learn whether there are default ones.
@@ -153,7 +153,7 @@ impl OperationReply {
 
     /// The reply to a join, leave or subject change. It describes the channel only if the author may still
     /// read it.
-    pub(super) fn channel(chat: &ChatState, channel: &NameRef, author: &Name) -> Self {
+    pub(in crate::chat) fn channel(chat: &ChatState, channel: &NameRef, author: &Name) -> Self {
         let (user, id) = (chat.users.find(author), channel.name().and_then(|name| chat.channels.find(name)));
         let Some(id) = id.filter(|id| chat.may_read(user, *id)) else {
             return Self::default();
@@ -168,7 +168,7 @@ impl OperationReply {
     }
 
     /// The reply to an author who sent a message.
-    pub(super) fn message_sent(message: &'static str) -> Self {
+    pub(in crate::chat) fn message_sent(message: &'static str) -> Self {
         Self { status: Cow::Borrowed("OK"), message: Some(Cow::Borrowed(message)), ..Self::default() }
     }
 }

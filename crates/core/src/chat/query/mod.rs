@@ -3,118 +3,84 @@
 //! A query is one type in one file of this folder. The file defines its keys, who may ask, its reply, and how that is
 //! found. The wire, the servidor, the client library and the gateway work with [`Query`], whatever is in the list.
 
-mod about;
-mod accounts;
-mod activity;
-mod audit;
-mod channels;
-mod custom_emoji;
-mod departure;
-mod directory;
-mod download;
-mod file;
-mod history;
-mod invitations;
-mod list;
-mod lookup;
-mod messages;
-mod own_messages;
 mod page;
-mod people;
-mod people_changes;
 mod plan;
-mod preferences;
-mod presence;
-mod push;
-mod read;
-mod retention_policy;
-mod save_markers;
-mod saved;
-mod search;
-mod second_factor;
-mod sidebar;
-mod storage;
-mod sync;
-mod threads;
-mod tokens;
-mod typing;
-mod unread;
-mod users;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-pub use self::accounts::{AccountInfo, AccountPage};
-pub use self::audit::{AuditEvent, AuditPage, AuditSource};
-pub use self::custom_emoji::{EmojiInfo, EmojiPage};
-pub use self::departure::{Handover, PassedChannel, PassedHook};
-pub use self::directory::{ChannelDirectory, ChannelEntry};
-pub use self::download::FilePart;
-pub use self::file::FileState;
-pub use self::invitations::{OpenInvitation, OpenInvitations};
-pub use self::list::{CallKind, ListPage, ListedMessage};
-pub use self::lookup::{LookedUp, LookupReply, RemovedMessage};
-pub use self::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
-pub use self::own_messages::{OwnMessage, OwnMessagePage};
 pub use self::page::{Limit, PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS, PageRange};
-pub use self::people::{PeoplePage, Person};
-pub use self::people_changes::ChangedPeople;
 pub use self::plan::{Asker, Finish, Plan, SearchRead, SyncTopics, TableRead};
-pub use self::preferences::{ChosenLevel, ChosenPreferences};
-pub use self::presence::Online;
-pub use self::push::PushInfo;
-pub use self::retention_policy::{ChannelAge, RetentionAges};
-pub use self::search::{SearchHit, SearchPage};
-pub use self::second_factor::SecondFactorState;
-pub use self::sidebar::{ArrangedConversation, Section, SidebarLayout};
-pub use self::storage::{AccountStorage, StorageInfo};
-pub use self::tokens::{TokenInfo, TokenList};
-pub use self::unread::{
+pub use super::accounts::reads::accounts::{AccountInfo, AccountPage};
+pub use super::accounts::reads::people::{PeoplePage, Person};
+pub use super::accounts::reads::people_changes::ChangedPeople;
+pub use super::accounts::reads::users::UserNames;
+pub use super::administration::audit::AuditAction;
+pub use super::administration::reads::audit::{AuditEvent, AuditPage, AuditSource};
+pub use super::administration::reads::departure::{Handover, PassedChannel, PassedHook};
+pub use super::attention::personal::PersonStatus;
+pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
+pub use super::attention::reads::preferences::{ChosenLevel, ChosenPreferences};
+pub use super::attention::reads::presence::Online;
+pub use super::attention::reads::push::PushInfo;
+pub use super::attention::reads::sidebar::{ArrangedConversation, Section, SidebarLayout};
+pub use super::attention::reads::unread::{
     Advance, LateMention, PackedTracker, UnreadConversation, UnreadCounts, UnreadMessage, UnreadThread,
     UnreadTracker,
 };
-pub use self::{channels::ChannelNames, users::UserNames};
-pub use super::audit::AuditAction;
-pub use super::personal::PersonStatus;
+pub use super::channels::reads::channels::ChannelNames;
+pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry};
+pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};
+pub use super::files::reads::download::FilePart;
+pub use super::files::reads::file::FileState;
+pub use super::files::reads::storage::{AccountStorage, StorageInfo};
+pub use super::logins::reads::invitations::{OpenInvitation, OpenInvitations};
+pub use super::logins::reads::second_factor::SecondFactorState;
+pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
+pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
+pub use super::messages::reads::own_messages::{OwnMessage, OwnMessagePage};
+pub use super::programs::reads::tokens::{TokenInfo, TokenList};
+pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
+pub use super::search::reads::search::{SearchHit, SearchPage};
 use super::{ChannelInfo, Refusal};
 use crate::log::{NameKind, NameRef};
 
 // The name on the wire, the cluster version from which on every servidor offers it, the query, and its reply.
 queries! {
-    "users" 1 users::Users => UserNames,
-    "channels" 1 channels::Channels => ChannelNames,
-    "about" 1 about::About => ChannelInfo,
-    "history" 1 history::History,
-    "sync" 1 sync::Sync,
-    "messages" 2 messages::Messages => MessagePage,
-    "search" 2 search::Search => SearchPage,
-    "directory" 2 directory::Directory => ChannelDirectory,
-    "unread" 2 unread::Unread => UnreadCounts,
-    "read" 2 read::MarkRead => Done,
-    "typing" 2 typing::Typing => Done,
-    "presence" 2 presence::Presence => Online,
-    "save_markers" 2 save_markers::SaveMarkersNow => Done,
-    "people" 2 people::People => PeoplePage,
-    "invitations" 2 invitations::Invitations => OpenInvitations,
-    "preferences" 2 preferences::Preferences => ChosenPreferences,
-    "push" 2 push::PushStatus => PushInfo,
-    "tokens" 2 tokens::Tokens => TokenList,
-    "file" 2 file::DescribeFile => FileState,
-    "download" 2 download::Download => FilePart,
-    "storage" 2 storage::Storage => StorageInfo,
-    "retention_policy" 2 retention_policy::RetentionPolicy => RetentionAges,
-    "lookup" 3 lookup::Lookup => LookupReply,
-    "activity" 3 activity::Activity => ListPage,
-    "threads" 3 threads::Threads => ListPage,
-    "sidebar" 3 sidebar::Sidebar => SidebarLayout,
-    "saved" 3 saved::SavedMessages => ListPage,
-    "departure" 3 departure::Departure => Handover,
-    "own_messages" 3 own_messages::OwnMessages => OwnMessagePage,
-    "accounts" 3 accounts::Accounts => AccountPage,
-    "second_factor" 3 second_factor::SecondFactor => SecondFactorState,
-    "audit" 3 audit::Audit => AuditPage,
-    "custom_emoji" 3 custom_emoji::CustomEmoji => EmojiPage,
-    "people_changes" 3 people_changes::PeopleChanges => ChangedPeople,
+    "users" 1 accounts::users::Users => UserNames,
+    "channels" 1 channels::channels::Channels => ChannelNames,
+    "about" 1 channels::about::About => ChannelInfo,
+    "history" 1 messages::history::History,
+    "sync" 1 messages::sync::Sync,
+    "messages" 2 messages::messages::Messages => MessagePage,
+    "search" 2 search::search::Search => SearchPage,
+    "directory" 2 channels::directory::Directory => ChannelDirectory,
+    "unread" 2 attention::unread::Unread => UnreadCounts,
+    "read" 2 attention::read::MarkRead => Done,
+    "typing" 2 attention::typing::Typing => Done,
+    "presence" 2 attention::presence::Presence => Online,
+    "save_markers" 2 attention::save_markers::SaveMarkersNow => Done,
+    "people" 2 accounts::people::People => PeoplePage,
+    "invitations" 2 logins::invitations::Invitations => OpenInvitations,
+    "preferences" 2 attention::preferences::Preferences => ChosenPreferences,
+    "push" 2 attention::push::PushStatus => PushInfo,
+    "tokens" 2 programs::tokens::Tokens => TokenList,
+    "file" 2 files::file::DescribeFile => FileState,
+    "download" 2 files::download::Download => FilePart,
+    "storage" 2 files::storage::Storage => StorageInfo,
+    "retention_policy" 2 retention::retention_policy::RetentionPolicy => RetentionAges,
+    "lookup" 3 messages::lookup::Lookup => LookupReply,
+    "activity" 3 attention::activity::Activity => ListPage,
+    "threads" 3 attention::threads::Threads => ListPage,
+    "sidebar" 3 attention::sidebar::Sidebar => SidebarLayout,
+    "saved" 3 attention::saved::SavedMessages => ListPage,
+    "departure" 3 administration::departure::Departure => Handover,
+    "own_messages" 3 messages::own_messages::OwnMessages => OwnMessagePage,
+    "accounts" 3 accounts::accounts::Accounts => AccountPage,
+    "second_factor" 3 logins::second_factor::SecondFactor => SecondFactorState,
+    "audit" 3 administration::audit::Audit => AuditPage,
+    "custom_emoji" 3 files::custom_emoji::CustomEmoji => EmojiPage,
+    "people_changes" 3 accounts::people_changes::PeopleChanges => ChangedPeople,
 }
 
 /// Handles one kind of query.
@@ -189,7 +155,7 @@ impl Query {
 }
 
 /// The names in the keys `channel` and `with`. If both are present, only the channel counts.
-fn conversation_names<'a>(
+pub(super) fn conversation_names<'a>(
     channel: &'a mut Option<NameRef>,
     with: &'a mut Option<NameRef>,
 ) -> Vec<(NameKind, &'a mut NameRef)> {
@@ -197,15 +163,15 @@ fn conversation_names<'a>(
     channel.or_else(|| with.as_mut().map(|name| (NameKind::User, name))).into_iter().collect()
 }
 
-fn require_conversation(channel: Option<&NameRef>, with: Option<&NameRef>) -> Result<(), BadKey> {
+pub(super) fn require_conversation(channel: Option<&NameRef>, with: Option<&NameRef>) -> Result<(), BadKey> {
     channel.or(with).map(drop).ok_or(BadKey::Missing("channel"))
 }
 
 /// Defines the list: the enums of queries and of replies, and what depends on their names on the wire. Queries without a
 /// reply of their own are answered with a page of records.
 macro_rules! queries {
-    ($($wire_name:literal $version:literal $module:ident::$Query:ident $(=> $Reply:ident)?),* $(,)?) => {
-        $(pub use $module::$Query;)*
+    ($($wire_name:literal $version:literal $subject:ident::$module:ident::$Query:ident $(=> $Reply:ident)?),* $(,)?) => {
+        $(pub use super::$subject::reads::$module::$Query;)*
 
         /// A query. It is encoded as its keys alone.
         #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::{PageRange, QueryReply};
-use crate::chat::bots::OPERATOR;
+use crate::chat::accounts::bots::OPERATOR;
 use crate::chat::search::SearchIndex;
 use crate::chat::views::Tables;
 use crate::chat::{
@@ -28,25 +28,25 @@ pub struct Asker<'a> {
 }
 
 impl Asker<'_> {
-    pub(super) fn user(&self) -> Result<Index, Refusal> {
+    pub(in crate::chat) fn user(&self) -> Result<Index, Refusal> {
         self.user.ok_or(Refusal::NotAuthenticated)
     }
 
     /// The asker of a query for [users and operators](super::Audience::AuthenticatedOrOperator), if they administer the chat.
-    pub(super) fn administrator(&self) -> Result<Index, Refusal> {
+    pub(in crate::chat) fn administrator(&self) -> Result<Index, Refusal> {
         Some(self.user.unwrap_or(OPERATOR)).filter(|user| self.chat.administers(*user)).ok_or(Refusal::Denied)
     }
 
-    pub(super) fn may_see(&self, other: Index) -> bool {
+    pub(in crate::chat) fn may_see(&self, other: Index) -> bool {
         self.user.is_none_or(|user| self.chat.may_see(user, other))
     }
 
-    pub(super) fn name(&self) -> Option<Name> {
+    pub(in crate::chat) fn name(&self) -> Option<Name> {
         self.user.map(|user| self.chat.users.name(user))
     }
 
     /// The channel or the private conversation, if the asker may read it.
-    pub(super) fn conversation(
+    pub(in crate::chat) fn conversation(
         &self,
         channel: Option<&NameRef>,
         with: Option<&NameRef>,
@@ -72,11 +72,11 @@ impl ChatState {
         }
     }
 
-    pub(super) fn present_name(&self, channel: Index) -> String {
+    pub(in crate::chat) fn present_name(&self, channel: Index) -> String {
         self.title(channel).unwrap_or_else(|| self.channels.display(channel)).to_owned()
     }
 
-    pub(super) fn conversation_title(&self, of: ConversationId) -> Option<String> {
+    pub(in crate::chat) fn conversation_title(&self, of: ConversationId) -> Option<String> {
         let ConversationId::Channel(channel) = of else { return None };
         self.title(channel).map(str::to_owned)
     }
@@ -147,7 +147,7 @@ pub struct Finish(Box<FinishFn>);
 
 impl Plan {
     /// Reads the views with `read`, and makes the reply from its result with `finish`.
-    pub(super) fn read<T: Send + 'static>(
+    pub(in crate::chat) fn read<T: Send + 'static>(
         read: impl FnOnce(&dyn Tables) -> T + Send + 'static,
         finish: impl FnOnce(T, &ChatState, FindMentions<'_>) -> Result<QueryReply, Refusal> + Send + 'static,
     ) -> Self {
@@ -158,7 +158,7 @@ impl Plan {
     }
 
     /// The same with the search index.
-    pub(super) fn search<T: Send + 'static>(
+    pub(in crate::chat) fn search<T: Send + 'static>(
         read: impl FnOnce(&dyn Tables, &dyn SearchIndex) -> T + Send + 'static,
         finish: impl FnOnce(T, &ChatState, FindMentions<'_>) -> Result<QueryReply, Refusal> + Send + 'static,
     ) -> Self {

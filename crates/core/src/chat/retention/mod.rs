@@ -7,6 +7,8 @@
 //! The private conversations of two deleted accounts expire in the same way, at any age: nobody could read or delete them.
 
 mod find;
+pub(super) mod operations;
+pub(super) mod reads;
 mod sweeper;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

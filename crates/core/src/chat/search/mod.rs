@@ -12,6 +12,7 @@ mod facet;
 mod forms;
 mod phrase;
 mod reactions;
+pub(super) mod reads;
 mod rewrites;
 pub(super) mod syntax;
 mod words;

@@ -101,7 +101,7 @@ fn only_administrators_delete_accounts_of_others() {
     assert_eq!(chat.apply("ana", None, of("bob")).outcome, denied);
     assert_eq!(chat.apply("ana", None, imported(of("ana"))).outcome, denied, "an import deletes no account");
     let ana = id_of(&chat, "ana").expect("she is there");
-    chat.state.accounts.set_role(ana, crate::chat::accounts::Role::AdminByOperator);
+    chat.state.accounts.set_role(ana, crate::chat::accounts::credentials::Role::AdminByOperator);
     assert_eq!(chat.apply("ana", None, of("bob")).outcome, DONE);
     assert_eq!(id_of(&chat, "bob"), None);
     assert_eq!(chat.apply("ana", None, of("bob")).outcome, Outcome::Refused(Refusal::NoSuchUser));

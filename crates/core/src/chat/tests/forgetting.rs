@@ -1,12 +1,11 @@
 //! How much memory remembered requests take, and that forgetting them frees it.
 
-use crate::chat::Outcome;
-use crate::chat::dedup_table::{DedupTable, IMPORTS_REMEMBERED, RecordedOutcome};
-use crate::chat::fingerprint::RequestKey;
-use crate::chat::request_ring::BLOCK;
-use crate::clock::WallTime;
-
 use super::support::HOUR;
+use crate::chat::Outcome;
+use crate::chat::requests::dedup_table::{DedupTable, IMPORTS_REMEMBERED, RecordedOutcome};
+use crate::chat::requests::fingerprint::RequestKey;
+use crate::chat::requests::request_ring::BLOCK;
+use crate::clock::WallTime;
 
 /// Keys that are spread like hashes.
 fn key(number: u64) -> RequestKey {

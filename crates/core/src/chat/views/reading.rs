@@ -7,7 +7,7 @@ use super::calls::{Call, Message};
 use super::update::Conversation;
 use super::{ALL, List, Order, Row, RowKind, Rows, RowsMut};
 use crate::chat::ConversationId;
-use crate::chat::live::Place;
+use crate::chat::attention::live::Place;
 use crate::chat::query::Unread;
 use crate::log::Index;
 

@@ -1,0 +1,267 @@
+//! Accounts: how users prove their names.
+//!
+//! A password works anywhere. A session begins with a login. A name without a password has only the session
+//! of its first login, and that session can set a password. Any other client needs an invitation for the
+//! name.
+//!
+//! Sessions are not stored. What can be checked without the log is in the session itself
+//! ([`super::sessions`]). This module records which sessions ended early.
+
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::sessions::SessionClaims;
+use crate::chat::operation::ApplyContext;
+use crate::chat::snapshot::Texts;
+use crate::clock::WallTime;
+use crate::log::{ErasableData, Index, Text};
+
+/// How long an unused session stays valid. Each login with it extends it.
+pub const SESSION_LIFETIME: Duration = Duration::from_secs(30 * 24 * 3600);
+
+/// A password hash. It is computed where a request enters, not in this crate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct PasswordHash(pub(crate) Text);
+
+impl PasswordHash {
+    /// Wraps the hash of a password.
+    pub fn new(hash: &str) -> Self {
+        Self(hash.into())
+    }
+
+    /// Stands for a password that was replaced later. No password matches it.
+    pub const ERASED: Self = Self(Text::Erased([0; 16]));
+
+    /// The hash; `None` if a later password has replaced it.
+    pub fn as_str(&self) -> Option<&str> {
+        self.0.as_str()
+    }
+
+    /// Whether it is in the form that the log holds.
+    pub fn is_salted(&self) -> bool {
+        !matches!(self.0, Text::Plain(_))
+    }
+}
+
+/// All hashes count as equal, because each attempt of the same request draws another salt.
+impl Hash for PasswordHash {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+/// A password that is in force.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Password {
+    /// The entry that set it.
+    pub set: Index,
+    /// The hash that it is checked against. It is erasable, so a snapshot lacks it.
+    #[serde(skip)]
+    pub hash: Arc<str>,
+}
+
+impl Password {
+    /// A dummy hash that matches no password, for constant-time checks.
+    pub fn unusable() -> Self {
+        let (salt, hash) = ("A".repeat(22), "A".repeat(43));
+        Self { set: 0, hash: format!("$argon2id$v=19$m=19456,t=2,p=1${salt}${hash}").into() }
+    }
+}
+
+/// Compares the entries only: a replica that learned the log later may lack the hash of a replaced password.
+impl PartialEq for Password {
+    fn eq(&self, other: &Self) -> bool {
+        self.set == other.set
+    }
+}
+
+impl Eq for Password {}
+
+/// How one user proves a name.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Account {
+    state: AccountState,
+    /// Sessions that began before this entry are over.
+    valid_from: Index,
+    /// Sessions that were ended one by one, each with the time at which it would have expired.
+    revoked_sessions: BTreeMap<u64, WallTime>,
+    role: Role,
+    /// The id and the `valid_from` of one earlier session that goes on.
+    spared: Option<(u64, Index)>,
+}
+
+/// What proves an account, or why nothing does.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) enum AccountState {
+    /// It has only the session of its first login. In mode `open`, anybody can speak under its name.
+    #[default]
+    Unprotected,
+    Password(Password),
+    /// Only a token or single sign-on proves it.
+    Passwordless,
+    /// An administrator has removed it from the chat. Only an invitation ends that.
+    Expelled,
+    /// Only its id is left.
+    Deleted,
+}
+
+/// What a user may do in the whole chat.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) enum Role {
+    #[default]
+    Member,
+    /// An administrator whom another one has appointed.
+    Admin,
+    /// An administrator whom an operator has appointed. No other can dismiss them, and so none can take over their account.
+    AdminByOperator,
+}
+
+/// The accounts of all users, by id.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Accounts(BTreeMap<Index, Account>);
+
+impl Accounts {
+    /// Reads the hashes that a snapshot lacks.
+    pub(in crate::chat) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        for account in self.0.values_mut() {
+            if let AccountState::Password(password) = &mut account.state {
+                password.hash = texts.password_hash(password.set)?;
+            }
+        }
+        Some(())
+    }
+
+    fn get(&self, user: Index) -> Option<&Account> {
+        self.0.get(&user).filter(|account| account.state != AccountState::Deleted)
+    }
+
+    /// `None` for a name that nobody has registered.
+    pub(in crate::chat) fn state(&self, user: Index) -> Option<&AccountState> {
+        Some(&self.0.get(&user)?.state)
+    }
+
+    /// Whether the user has an account with which to prove the name.
+    pub(in crate::chat) fn has(&self, user: Index) -> bool {
+        self.get(user).is_some()
+    }
+
+    /// Whether nobody can speak under the name without proving it.
+    pub(in crate::chat) fn is_protected(&self, user: Index) -> bool {
+        self.get(user).is_some_and(|account| account.state != AccountState::Unprotected)
+    }
+
+    /// The entry that last replaced the user's account, if there is one.
+    pub(in crate::chat) fn valid_from(&self, user: Index) -> Option<Index> {
+        Some(self.get(user)?.valid_from)
+    }
+
+    /// The user's password, if there is one.
+    pub(in crate::chat) fn password(&self, user: Index) -> Option<&Password> {
+        let AccountState::Password(password) = self.state(user)? else { return None };
+        Some(password)
+    }
+
+    /// The users whose accounts are in this state.
+    pub(in crate::chat) fn all_in(&self, state: &AccountState) -> impl Iterator<Item = Index> {
+        self.0.iter().filter(move |(_, account)| account.state == *state).map(|(user, _)| *user)
+    }
+
+    /// The data to erase once the user's password is no longer in force.
+    pub(in crate::chat) fn password_data_to_erase(&self, user: Index) -> Vec<ErasableData> {
+        self.password(user).map(|password| ErasableData::Text(password.set)).into_iter().collect()
+    }
+
+    /// Creates the author's account, or replaces its password. All earlier sessions end.
+    pub(in crate::chat) fn set_password(&mut self, context: ApplyContext, hash: Option<&PasswordHash>) {
+        let password = |hash: &PasswordHash| Password {
+            set: context.index,
+            hash: hash.as_str().unwrap_or_default().into(),
+        };
+        let state = hash.map(password).map_or(AccountState::Unprotected, AccountState::Password);
+        self.set_state(context.author, state, context.index);
+    }
+
+    /// Creates the account, or changes its state at the entry `index`. All earlier sessions end.
+    pub(in crate::chat) fn set_state(&mut self, user: Index, state: AccountState, index: Index) {
+        let role = if state == AccountState::Deleted { Role::Member } else { self.role(user) };
+        self.0.insert(user, Account { state, valid_from: index, role, ..Account::default() });
+    }
+
+    /// Makes the name one that nobody has registered.
+    pub(in crate::chat) fn remove(&mut self, user: Index) {
+        self.0.remove(&user);
+    }
+
+    /// Whether the user is an administrator.
+    pub(in crate::chat) fn is_admin(&self, user: Index) -> bool {
+        self.role(user) != Role::Member
+    }
+
+    pub(in crate::chat) fn role(&self, user: Index) -> Role {
+        self.0.get(&user).map_or(Role::Member, |account| account.role)
+    }
+
+    /// The administrators.
+    pub(in crate::chat) fn admins(&self) -> impl Iterator<Item = Index> {
+        self.0.iter().filter(|(_, account)| account.role != Role::Member).map(|(user, _)| *user)
+    }
+
+    pub(in crate::chat) fn has_admin(&self) -> bool {
+        self.admins().next().is_some()
+    }
+
+    /// Changes the role of a user who has an account.
+    pub(in crate::chat) fn set_role(&mut self, user: Index, role: Role) {
+        if let Some(account) = self.0.get_mut(&user) {
+            account.role = role;
+        }
+    }
+
+    /// Ends all sessions of the user.
+    pub(in crate::chat) fn end_all(&mut self, context: ApplyContext) {
+        if let Some(account) = self.0.get_mut(&context.author) {
+            account.valid_from = context.index;
+            account.revoked_sessions.clear();
+            account.spared = None;
+        }
+    }
+
+    /// Ends all sessions of the user but one.
+    pub(in crate::chat) fn end_others(&mut self, context: ApplyContext, session: u64) {
+        if let Some(account) = self.0.get_mut(&context.author) {
+            let before = std::mem::replace(&mut account.valid_from, context.index);
+            account.spared = account.spared.filter(|(id, _)| *id == session).or(Some((session, before)));
+        }
+    }
+
+    /// Ends one session of the user. `now` is log time.
+    pub(in crate::chat) fn end(&mut self, user: Index, session: u64, now: WallTime) {
+        let Some(account) = self.0.get_mut(&user) else { return };
+        account.revoked_sessions.retain(|_, until| *until > now);
+        // The session may have been extended a moment ago.
+        account.revoked_sessions.insert(session, now.plus(SESSION_LIFETIME));
+    }
+
+    /// Returns a session of the user that is valid from now on.
+    pub(in crate::chat) fn begin(&self, user: Index, now: WallTime, id: u64) -> Option<SessionClaims> {
+        let account = self.get(user)?;
+        // Without a password, a user whose session expires would lose the name.
+        let until = if self.is_protected(user) { now.plus(SESSION_LIFETIME) } else { WallTime::NEVER };
+        Some(SessionClaims { user, valid_from: account.valid_from, until, id })
+    }
+
+    /// Whether a correctly signed session is still valid.
+    pub(in crate::chat) fn is_valid(&self, session: &SessionClaims, now: WallTime) -> bool {
+        let account = self.get(session.user);
+        account.is_some_and(|account| {
+            let is_spared =
+                account.spared.is_some_and(|(id, from)| id == session.id && from <= session.valid_from);
+            (session.valid_from == account.valid_from || is_spared)
+                && now < session.until
+                && !account.revoked_sessions.contains_key(&session.id)
+        })
+    }
+}

@@ -1,0 +1,188 @@
+//! People as a company's directory knows them: their lasting ids, their addresses, and what SCIM has stored.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::SsoEmail;
+use crate::chat::snapshot::Texts;
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Operation, Refusal};
+use crate::clock::WallTime;
+use crate::log::{Entry, ErasableData, Index, NameRef, Text};
+
+/// The keys of the texts in a person's entry.
+pub(in crate::chat) const KEYS: [&str; 3] = ["user_name", "external_id", "attributes"];
+
+/// When a person was first listed. A restore changes their index, but not this.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(in crate::chat) struct PersonId {
+    micros: u64,
+    clock: u64,
+    /// Imported people may share both.
+    number: u32,
+}
+
+impl PersonId {
+    pub(in crate::chat) const fn created(self) -> WallTime {
+        WallTime::from_nanos(self.micros.cast_signed() * 1000)
+    }
+}
+
+impl fmt::Display for PersonId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:x}-{:x}-{:x}", self.micros, self.clock, self.number)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Directory {
+    /// Deleted accounts stay, so that no id is used twice.
+    people: BTreeMap<PersonId, Index>,
+    entries: BTreeMap<Index, [ErasableText; 3]>,
+    /// An erased address stays as an empty text, so that the next single sign-on does not bring it back.
+    emails: BTreeMap<Index, ErasableText>,
+    pub(in crate::chat) provisioned: BTreeSet<Index>,
+    /// The imported people who have come with a password. Their logins write nothing, so nobody knows whether there were any.
+    with_password: BTreeSet<Index>,
+    /// The deactivated people whom the directory has deleted.
+    pub(in crate::chat) unlisted: BTreeSet<Index>,
+    /// See [`ChatState::is_shielded`].
+    pub(in crate::chat) shielded: BTreeSet<Index>,
+}
+
+impl Directory {
+    /// Reads the texts that a snapshot lacks.
+    pub(in crate::chat) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        let entries = self.entries.values_mut().flat_map(|entry| entry.iter_mut().zip(KEYS));
+        let emails = self.emails.values_mut().map(|email| (email, "email"));
+        entries.chain(emails).try_for_each(|(text, key)| texts.fill(text, key))
+    }
+}
+
+pub(in crate::chat) fn is_same_user_name(one: &str, other: &str) -> bool {
+    caseless::default_caseless_match_str(one, other)
+}
+
+/// Only ASCII is folded: with Unicode's rules, the owner of a look-alike address could claim an account.
+pub(in crate::chat) fn is_same_address(one: &str, other: Option<&str>) -> bool {
+    other.is_some_and(|other| one.eq_ignore_ascii_case(other))
+}
+
+fn stored(index: Index, text: Option<&Text>) -> ErasableText {
+    ErasableText::new(index, text.unwrap_or(&"".into()))
+}
+
+fn shown(text: &ErasableText) -> Option<&str> {
+    Some(&*text.text).filter(|text| !text.is_empty())
+}
+
+impl ChatState {
+    /// The person whom the next entry lists for the first time, if it is accepted.
+    pub(in crate::chat) fn newcomer(&self, entry: &Entry) -> Option<Index> {
+        let user = match entry.payload.operation()? {
+            Operation::Login(_) | Operation::SingleSignOn(_) => &entry.author,
+            Operation::Provision(provision) => &provision.name,
+            _ => return None,
+        };
+        Some(user.id(entry.index)).filter(|user| !self.users.is_listed(*user))
+    }
+
+    pub(in crate::chat) fn add_to_directory(&mut self, user: Index, entry: &Entry) {
+        let (time, clock) = entry.first_written();
+        let id = |number| PersonId { micros: time.as_micros(), clock: clock.get(), number };
+        let last = self.directory.people.range(id(0)..=id(u32::MAX)).next_back();
+        self.directory.people.insert(id(last.map_or(0, |(last, _)| last.number + 1)), user);
+    }
+
+    pub(in crate::chat) fn remove_from_directory(&mut self, user: Index) {
+        let Directory { entries, emails, provisioned, with_password, unlisted, shielded, .. } =
+            &mut self.directory;
+        let texts = entries.remove(&user).map(|[first, ..]| first).into_iter().chain(emails.remove(&user));
+        self.erasures.extend(texts.map(|text| ErasableData::Text(text.set)));
+        for set in [provisioned, with_password, unlisted, shielded] {
+            set.remove(&user);
+        }
+    }
+
+    /// The oldest first.
+    pub(in crate::chat) fn directory_people(&self) -> impl Iterator<Item = (PersonId, Index)> {
+        let all = self.directory.people.iter().map(|(id, user)| (*id, *user));
+        let is_unlisted = |user: &Index| self.directory.unlisted.contains(user) && self.is_removed(*user);
+        all.filter(move |(_, user)| self.users.is_listed(*user) && !is_unlisted(user))
+    }
+
+    /// The texts of [`KEYS`].
+    pub(in crate::chat) fn directory_entry(&self, user: Index) -> [Option<&str>; 3] {
+        self.directory.entries.get(&user).map(|entry| entry.each_ref().map(shown)).unwrap_or_default()
+    }
+
+    pub(in crate::chat) fn set_directory_entry(
+        &mut self,
+        user: Index,
+        index: Index,
+        texts: [&Option<Text>; 3],
+    ) {
+        let replaced = self.directory.entries.insert(user, texts.map(|text| stored(index, text.as_ref())));
+        self.erasures.extend(replaced.map(|[first, ..]| ErasableData::Text(first.set)));
+    }
+
+    pub(in crate::chat) fn user_name(&self, user: Index) -> &str {
+        self.directory_entry(user)[0].unwrap_or_else(|| self.users.display(user))
+    }
+
+    /// Refuses to give an account the `userName` of another one.
+    pub(in crate::chat) fn require_free_user_name(
+        &self,
+        author: Index,
+        account: &NameRef,
+        wanted: Option<&Text>,
+    ) -> Result<(), Refusal> {
+        let Some(wanted) = wanted.and_then(Text::as_str).filter(|_| self.administers(author)) else {
+            return Ok(());
+        };
+        let account = account.name().and_then(|name| self.users.find(name));
+        let has_it = |user| is_same_user_name(wanted, self.user_name(user));
+        let is_taken = !account.is_some_and(has_it) && self.directory_people().any(|(_, user)| has_it(user));
+        if is_taken { Err(Refusal::UserNameTaken) } else { Ok(()) }
+    }
+
+    pub(in crate::chat) fn email(&self, user: Index) -> Option<&str> {
+        shown(self.directory.emails.get(&user)?)
+    }
+
+    pub(in crate::chat) fn set_email(&mut self, user: Index, index: Index, email: Option<&Text>) {
+        let replaced = self.directory.emails.insert(user, stored(index, email));
+        self.erasures.extend(replaced.map(|email| ErasableData::Text(email.set)));
+        self.note(Change::Account { user });
+    }
+
+    /// Whether the account was provisioned, and nobody has claimed it.
+    pub(in crate::chat) fn is_unused(&self, user: Index) -> bool {
+        self.directory.provisioned.contains(&user) && self.unclaimed.contains(&user)
+    }
+
+    /// The same, or imported without any way to log in.
+    pub(in crate::chat) fn is_claimable(&self, user: Index) -> bool {
+        self.unclaimed.contains(&user) && !self.directory.with_password.contains(&user)
+    }
+
+    /// Call it when an account may have got a password.
+    pub(in crate::chat) fn note_password(&mut self, user: Index) {
+        if self.unclaimed.contains(&user) && self.accounts.password(user).is_some() {
+            self.directory.with_password.insert(user);
+        }
+    }
+
+    /// The account that this changes, if any.
+    pub fn account_for(&self, told: &SsoEmail) -> Option<Index> {
+        let email = told.email.as_ref()?.as_str()?;
+        if let Some(user) = self.identities.get(&told.identity) {
+            return (!self.directory.emails.contains_key(user)).then_some(*user);
+        }
+        let fitting = self.unclaimed.iter().copied().filter(|user| is_same_address(email, self.email(*user)));
+        fitting.filter(|user| self.is_claimable(*user)).min_by_key(|user| self.is_removed(*user))
+    }
+}

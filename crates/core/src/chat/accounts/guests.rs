@@ -1,0 +1,192 @@
+//! Guests see only the channels that they were added to, and the people in them. All else seems not to exist.
+//!
+//! [`ChatState::may_read`] decides that for channels, and [`ChatState::may_see`] for people.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::logins::invitation_links::InvitationLink;
+use crate::chat::operation::{ApplyContext, EndGuest};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Operation, Refusal};
+use crate::clock::{WallTime, timestamp};
+use crate::log::Index;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Guest {
+    until: Option<WallTime>,
+    /// The people with whom they have exchanged private messages as a guest.
+    partners: BTreeSet<Index>,
+    /// The entries by which they may have lost a channel.
+    losses: BTreeSet<Index>,
+}
+
+impl Operation {
+    /// Whether a guest may request it. The others are refused before their keys are looked at, so the refusal tells nothing.
+    pub(in crate::chat) const fn is_for_guests(&self) -> bool {
+        match self {
+            Self::CreateToken(token) => token.bot.is_none(),
+            Self::Login(_)
+            | Self::SingleSignOn(_)
+            | Self::SsoEmail(_)
+            | Self::SetPassword(_)
+            | Self::Logout(_)
+            | Self::DeleteAccount(_)
+            | Self::RevokeToken(_)
+            | Self::EnableSecondFactor(_)
+            | Self::DisableSecondFactor(_)
+            | Self::UseCode(_)
+            | Self::SetEmail(_)
+            | Self::SetProfile(_)
+            | Self::SetAvatar(_)
+            | Self::SetStatus(_)
+            | Self::Join(_)
+            | Self::Leave(_)
+            | Self::SetSubject(_)
+            | Self::SendToChannel(_)
+            | Self::SendMessage(_)
+            | Self::EditMessage(_)
+            | Self::DeleteMessage(_)
+            | Self::DetachFile(_)
+            | Self::React(_)
+            | Self::Pin(_)
+            | Self::StartUpload(_)
+            | Self::UploadChunk(_)
+            | Self::CancelUpload(_)
+            | Self::SetNotifyLevel(_)
+            | Self::PauseNotifications(_)
+            | Self::SetWorkingHours(_)
+            | Self::Subscribe(_)
+            | Self::Unsubscribe(_)
+            | Self::MarkUnread(_)
+            | Self::MarkAsRead(_)
+            | Self::MarkAllRead(_)
+            | Self::Follow(_)
+            | Self::SaveMessage(_)
+            | Self::Remind(_)
+            | Self::SetSection(_)
+            | Self::Arrange(_) => true,
+            _ => false,
+        }
+    }
+}
+
+impl ChatState {
+    /// Whether that account is a guest's.
+    pub fn is_guest(&self, user: Index) -> bool {
+        self.guests.contains_key(&user)
+    }
+
+    /// Whether `user` may know that `other` exists.
+    pub fn may_see(&self, user: Index, other: Index) -> bool {
+        !self.is_guest(user) || user == other || self.channels_of(user).any(|id| self.is_member(other, id))
+    }
+
+    /// Whether `user` may read their private conversation with `other`, which outlasts the channel that they shared.
+    pub(in crate::chat) fn may_look_back(&self, user: Index, other: Index) -> bool {
+        self.guests
+            .get(&user)
+            .is_none_or(|guest| guest.partners.contains(&other) || self.may_see(user, other))
+    }
+
+    /// Refuses to address somebody if one of the two may not see the other.
+    pub(in crate::chat) fn require_reach(&self, user: Index, other: Index) -> Result<(), Refusal> {
+        match (self.may_see(user, other), self.may_see(other, user)) {
+            (false, _) => Err(Refusal::NoSuchRecipient),
+            (true, false) => Err(Refusal::GuestOutOfReach),
+            (true, true) => Ok(()),
+        }
+    }
+
+    pub(in crate::chat) fn note_partners(&mut self, one: Index, other: Index) {
+        for (user, partner) in [(one, other), (other, one)] {
+            self.guests.entry(user).and_modify(|guest| _ = guest.partners.insert(partner));
+        }
+    }
+
+    /// Call it when a user has lost a channel. A guest may then no longer read even a public one.
+    pub(in crate::chat) fn note_loss(&mut self, user: Index, index: Index) {
+        if let Some(guest) = self.guests.get_mut(&user) {
+            guest.losses.insert(index);
+            self.left_private_at.insert(user, index);
+            self.note(Change::Barred { user });
+        }
+    }
+
+    /// The entries after which a name that the user knew may mean another channel.
+    pub(in crate::chat) fn deletions_for(&self, user: Index) -> &BTreeSet<Index> {
+        self.guests.get(&user).map_or(&self.channel_deletions, |guest| &guest.losses)
+    }
+
+    /// The channels to which a link still leads. Its author cannot let anybody into a private one that they have left.
+    pub(in crate::chat) fn channels_of_link(&self, link: &InvitationLink) -> impl Iterator<Item = Index> {
+        let is_open = |id: &Index| self.channels.is_listed(*id) && self.may_read(Some(link.author), *id);
+        link.guest_of.iter().flatten().copied().filter(is_open)
+    }
+
+    /// Makes the author a guest in the channels of the link that they register with.
+    pub(in crate::chat) fn admit_guest(&mut self, context: ApplyContext, link: u64) {
+        let link = self.invitation_links.get(&link);
+        let channels: Vec<_> = link.into_iter().flat_map(|link| self.channels_of_link(link)).collect();
+        self.set_guest_until(context.author, link.and_then(|link| link.guest_until));
+        channels.into_iter().for_each(|channel| self.join(context.author, channel));
+    }
+
+    pub(in crate::chat) fn make_guest(&mut self, user: Index, until: Option<WallTime>, index: Index) {
+        self.guests
+            .entry(user)
+            .or_insert_with(|| Guest { losses: self.channel_deletions.clone(), ..Guest::default() });
+        self.set_guest_until(user, until);
+        self.note_loss(user, index);
+        // Their bots read more than they may.
+        self.revoke_tokens(|token| token.user != user && token.gives_access_to(user));
+        self.pass_on_all();
+        self.note(Change::Person { user });
+    }
+
+    pub(in crate::chat) fn make_member(&mut self, user: Index) {
+        if self.remove_guest(user).is_some() {
+            self.pass_on_all();
+            self.note(Change::Person { user });
+        }
+    }
+
+    pub(in crate::chat) fn remove_guest(&mut self, user: Index) -> Option<Guest> {
+        self.guest_ends.retain(|(_, guest)| *guest != user);
+        self.guests.remove(&user)
+    }
+
+    /// Reads an end date. One that has passed is more likely a slip than a wish to deactivate.
+    pub(in crate::chat) fn end_date(
+        &self,
+        context: ApplyContext,
+        until: Option<&str>,
+    ) -> Result<Option<WallTime>, Refusal> {
+        match until.and_then(timestamp::parse) {
+            Some(until) if until <= self.time && !context.is_restored => Err(Refusal::EndInThePast),
+            until => Ok(until),
+        }
+    }
+
+    pub(in crate::chat) fn guest_until(&self, user: Index) -> Option<WallTime> {
+        self.guests.get(&user)?.until
+    }
+
+    pub(in crate::chat) fn set_guest_until(&mut self, user: Index, until: Option<WallTime>) {
+        let guest = Guest { until, ..self.remove_guest(user).unwrap_or_default() };
+        self.guests.insert(user, guest);
+        self.guest_ends.extend(until.filter(|_| !self.is_removed(user)).map(|until| (until, user)));
+    }
+
+    pub(in crate::chat) fn has_guest_ended(&self, user: Index, now: WallTime) -> bool {
+        self.guest_until(user).is_some_and(|until| until <= now)
+    }
+
+    /// The writes that deactivate the guests whose date has come. They wait for a restore, which may bring a later date.
+    pub fn ended_guests(&self, now: WallTime) -> impl Iterator<Item = EndGuest> {
+        let due =
+            self.guest_ends.iter().take_while(move |(until, _)| *until <= now && !self.is_restoring(now));
+        due.map(|(_, user)| EndGuest { user: self.users.name(*user).into() })
+    }
+}

@@ -1,0 +1,9 @@
+pub(super) mod bots;
+pub(super) mod credentials;
+pub(super) mod directory;
+pub(super) mod guests;
+pub(super) mod operations;
+pub(super) mod profiles;
+pub(super) mod reads;
+pub(super) mod recent_people;
+pub(super) mod sessions;

@@ -1,0 +1,48 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester, SetProfile};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef, Text};
+
+/// Sets or removes somebody's display name, as they would with `profile`. The author is an administrator or an operator.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetDisplayName {
+    /// The account.
+    pub user: NameRef,
+    /// The name that others see.
+    pub display_name: Option<Text>,
+    /// Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub display_key: Option<Text>,
+}
+
+impl OperationHandler for SetDisplayName {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let texts = [("display_name", &mut self.display_name), ("display_key", &mut self.display_key)];
+        let texts = texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?)));
+        [Field::ExistingName(NameKind::User, "user", &mut self.user)].into_iter().chain(texts).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let author = chat.require_managed(context, &self.user)?;
+        let Self { display_name, display_key, .. } = self.clone();
+        SetProfile { display_name, display_key }.apply(chat, ApplyContext { author, ..context })
+    }
+}

@@ -1,0 +1,67 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef, Text};
+
+/// Sets or erases the e-mail address of an account. Everybody can erase their own. Only administrators and operators set one, because
+/// it decides who gets an account.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetEmail {
+    /// The account; the author's if absent.
+    pub user: Option<NameRef>,
+    /// The address. Without it, the present one is erased.
+    pub email: Option<Text>,
+}
+
+impl OperationHandler for SetEmail {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        check_address(&mut self.email)
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let user = self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user));
+        user.chain(self.email.iter_mut().map(|email| Field::Text("email", email))).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = self.user.as_ref().map_or(context.author, |user| user.id(context.index));
+        if user != context.author || user == OPERATOR || self.email.is_some() {
+            chat.require_managed_person(context, &NameRef::ById(user))?;
+        }
+        context
+            .require(context.author == OPERATOR || !(chat.is_shielded(user) && chat.is_claimable(user)))?;
+        chat.set_email(user, context.index, self.email.as_ref());
+        Ok(())
+    }
+}
+
+pub(in crate::chat) fn check_address(email: &mut Option<Text>) -> Result<(), InvalidKey> {
+    normalize_line(email);
+    email.take_if(|email| email.is_empty());
+    let is_valid = email.as_ref().and_then(Text::as_str).is_none_or(|email| {
+        let has_parts =
+            email.split_once('@').is_some_and(|(local, domain)| !local.is_empty() && !domain.is_empty());
+        has_parts && email.len() <= 254 && !email.contains([' ', '<', '>'])
+    });
+    require(is_valid, "email", "um endereço como nome@example.org", "an address such as name@example.org")
+}

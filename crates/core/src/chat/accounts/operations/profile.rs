@@ -1,0 +1,51 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameRef, Text};
+
+/// Sets or removes the author's display name. The previous one is erased.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct SetProfile {
+    /// The name that others see; `None` removes it. Several people may have the same.
+    pub display_name: Option<Text>,
+    /// Its [key](crate::log::Name::key), by which mentions find it. Set by the servidor; a client's value is ignored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub display_key: Option<Text>,
+}
+
+impl OperationHandler for SetProfile {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let texts = [("display_name", &mut self.display_name), ("display_key", &mut self.display_key)];
+        texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = context.author;
+        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        match &self.display_name {
+            Some(name) => {
+                chat.set_display_name(user, context.index, name, self.display_key.as_ref().unwrap_or(name))
+            }
+            None => chat.remove_display_name(user),
+        }
+        chat.note(Change::Person { user });
+        Ok(())
+    }
+}

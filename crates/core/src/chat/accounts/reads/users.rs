@@ -1,0 +1,28 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::Refusal;
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+
+/// Lists the users.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Users {}
+
+/// All users.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct UserNames {
+    /// Their names, in the order of their first login.
+    pub users: Vec<String>,
+}
+
+impl QueryHandler for Users {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Anybody
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let visible = asker.chat.users.listed().filter(|user| asker.may_see(*user));
+        let users = visible.map(|user| asker.chat.users.display(user).to_owned()).collect();
+        Ok(Plan::Reply(QueryReply::Users(Box::new(UserNames { users }))))
+    }
+}

@@ -1,0 +1,172 @@
+use std::borrow::Cow;
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::channels::tips::ConversationId;
+use crate::chat::logins::invitations::Invitation;
+use crate::clock::WallTime;
+use crate::log::{ClusterId, Index};
+
+/// The prefix of every invitation. Users and clients recognise one by it.
+pub const INVITATION_PREFIX: &str = "convite";
+
+/// The content of a session. Whether the session is still valid depends on the state of the chat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SessionClaims {
+    /// The user's id.
+    pub(in crate::chat) user: Index,
+    /// The entry that ended all earlier sessions of the user.
+    pub(in crate::chat) valid_from: Index,
+    /// When it expires.
+    pub(in crate::chat) until: WallTime,
+    /// Distinguishes the sessions of one user. It stays the same when the session is extended.
+    pub(in crate::chat) id: u64,
+}
+
+impl SessionClaims {
+    /// The user's id.
+    pub fn user(&self) -> Index {
+        self.user
+    }
+
+    /// Distinguishes the sessions of one user.
+    pub fn id(&self) -> u64 {
+        self.id
+    }
+}
+
+/// The key that signs sessions. All servidores of a cluster share it.
+///
+/// A session is `v1.<user>.<valid_from>.<until>.<id>.<keyed BLAKE3 of all before it, in hexadecimal>`. Any
+/// servidor can check it with the log alone, and creating one writes nothing.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct SessionKey(pub(in crate::chat) Vec<u8>, Vec<(Index, ClusterId)>);
+
+impl SessionKey {
+    pub(in crate::chat) fn new(key: &[u8]) -> Self {
+        Self(key.to_vec(), Vec::new())
+    }
+
+    /// Signs differently from now on, so that nothing from a rehearsal opens its original. Earlier signatures stay valid for
+    /// what began up to that entry: the session of an account that a restore has lost must not open the one that gets its index.
+    pub(in crate::chat) fn fork(&mut self, after: Index, history: ClusterId) {
+        self.1.push((after, history));
+    }
+
+    fn purpose_at(&self, purpose: &'static str, entry: Index) -> Cow<'static, str> {
+        let fork = self.1.iter().rfind(|(after, _)| *after < entry);
+        fork.map_or(purpose.into(), |(_, history)| format!("{purpose} {history}").into())
+    }
+
+    pub(in crate::chat) fn sign(&self, session: &SessionClaims) -> String {
+        let SessionClaims { user, valid_from, until, id } = session;
+        let signed_part = format!("v1.{user}.{valid_from}.{}.{id:x}", until.as_nanos());
+        let signature = self.mac(&self.purpose_at("session", Index::MAX), &signed_part);
+        format!("{signed_part}.{signature}")
+    }
+
+    /// The secret part of a private topic. It differs for each conversation, and for each entry that gave it
+    /// a new topic.
+    pub(in crate::chat) fn topic_secret(&self, of: ConversationId, topic_set_at: Index) -> String {
+        let (kind, id) = match of {
+            ConversationId::Channel(channel) => ("channel", channel),
+            ConversationId::User(user) => ("user", user),
+        };
+        let secret =
+            self.mac(&self.purpose_at("topic", topic_set_at), &format!("{kind}.{id}.{topic_set_at}"));
+        hex(&secret.as_bytes()[..16])
+    }
+
+    /// Signs an invitation. `version` is the entry that last replaced the account that it is for, 0 for none.
+    /// `issuer` is the administrator who made it. Earlier releases ignore that part.
+    pub(in crate::chat) fn sign_invitation(
+        &self,
+        invitation: &Invitation,
+        version: Index,
+        issuer: Option<Index>,
+    ) -> String {
+        let Invitation { id, until, is_admin, user } = invitation;
+        let role = if *is_admin { "admin" } else { "user" };
+        let user = hex(user.as_deref().unwrap_or_default().as_bytes());
+        let issuer = issuer.map(|issuer| format!(".{issuer}")).unwrap_or_default();
+        let signed_part =
+            format!("{INVITATION_PREFIX}.{id:x}.{}.{role}.{user}.{version}{issuer}", until.as_nanos());
+        let signature = self.mac(&self.purpose_at("invitation", Index::MAX), &signed_part);
+        format!("{signed_part}.{signature}")
+    }
+
+    /// Reads an invitation that was signed with this key, and the `version` and `issuer` with which it was signed.
+    pub(in crate::chat) fn read_invitation(
+        &self,
+        invitation: &str,
+    ) -> Option<(Invitation, Index, Option<Index>)> {
+        let (signed_part, signature) = invitation.trim().rsplit_once('.')?;
+        let mut parts = signed_part.split('.').skip(1);
+        let invitation = Invitation {
+            id: u64::from_str_radix(parts.next()?, 16).ok()?,
+            until: WallTime::from_nanos(parts.next()?.parse().ok()?),
+            is_admin: parts.next()? == "admin",
+            user: String::from_utf8(unhex(parts.next()?)?).ok().filter(|user| !user.is_empty()),
+        };
+        let (version, issuer) =
+            (parts.next()?.parse().ok()?, parts.next().and_then(|issuer| issuer.parse().ok()));
+        self.verify("invitation", issuer.unwrap_or(0).max(version), signed_part, signature)?;
+        Some((invitation, version, issuer))
+    }
+
+    /// Reads a session that was signed with this key. The time it takes does not depend on how much of the
+    /// signature is right.
+    pub(in crate::chat) fn read(&self, session: &str) -> Option<SessionClaims> {
+        let (signed_part, signature) = session.rsplit_once('.')?;
+        let mut parts = signed_part.split('.').skip(1);
+        let claims = SessionClaims {
+            user: parts.next()?.parse().ok()?,
+            valid_from: parts.next()?.parse().ok()?,
+            until: WallTime::from_nanos(parts.next()?.parse().ok()?),
+            id: u64::from_str_radix(parts.next()?, 16).ok()?,
+        };
+        self.verify("session", claims.valid_from, signed_part, signature)?;
+        Some(claims)
+    }
+
+    /// `purpose` prevents a signature of one kind from being accepted as another.
+    fn mac(&self, purpose: &str, signed_part: &str) -> blake3::Hash {
+        let key = blake3::derive_key(&format!("papo {purpose}"), &self.0);
+        blake3::keyed_hash(&key, signed_part.as_bytes())
+    }
+
+    /// `entry` is the last one that the signed part refers to.
+    fn verify(&self, purpose: &'static str, entry: Index, signed_part: &str, signature: &str) -> Option<()> {
+        let signature: [u8; 32] = unhex(signature)?.try_into().ok()?;
+        let ends = self.1.iter().map(|(after, _)| *after).filter(|after| entry <= *after).chain([Index::MAX]);
+        let is_signed_in = |end| {
+            self.mac(&self.purpose_at(purpose, end), signed_part) == blake3::Hash::from_bytes(signature)
+        };
+        ends.rev().any(is_signed_in).then_some(())
+    }
+}
+
+impl fmt::Debug for SessionKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("SessionKey(..)")
+    }
+}
+
+pub(in crate::chat) fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Accepts lowercase digits only, so that every signature has one spelling.
+pub(in crate::chat) fn unhex(text: &str) -> Option<Vec<u8>> {
+    let (pairs, []) = text.as_bytes().as_chunks::<2>() else { return None };
+    pairs.iter().map(|[high, low]| Some(nibble(*high)? << 4 | nibble(*low)?)).collect()
+}
+
+fn nibble(digit: u8) -> Option<u8> {
+    match digit {
+        b'0'..=b'9' => Some(digit - b'0'),
+        b'a'..=b'f' => Some(digit - b'a' + 10),
+        _ => None,
+    }
+}

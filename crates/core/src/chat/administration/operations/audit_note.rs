@@ -1,0 +1,42 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{AuditAction, ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Puts an act into the audit trail that writes nothing else: an invitation, or an export. A servidor writes this in its author's name.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct AuditNote {
+    /// What was done.
+    pub action: AuditAction,
+    /// To whom.
+    pub user: Option<NameRef>,
+}
+
+impl AuditNote {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "audit_note";
+}
+
+impl OperationHandler for AuditNote {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Servidor
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user)).collect()
+    }
+
+    fn apply(&self, _: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)
+    }
+}

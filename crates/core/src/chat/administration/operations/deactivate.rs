@@ -1,0 +1,46 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Ends all access of an account, until it is reactivated. The author is an administrator or an operator. Unlike `remove`, it also
+/// works on administrators, except the last one.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Deactivate {
+    /// The account.
+    pub user: NameRef,
+}
+
+impl OperationHandler for Deactivate {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_managed(context, &self.user)?;
+        if !context.is_restored && context.author != OPERATOR && chat.is_last_admin(user) {
+            return Err(Refusal::LastAdmin);
+        }
+        if chat.accounts.is_admin(user) {
+            chat.directory.shielded.extend(chat.is_shielded(user).then_some(user));
+            chat.set_admin(user, false);
+        }
+        chat.deactivate(user, context.index);
+        Ok(())
+    }
+}

@@ -1,0 +1,107 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::credentials::AccountState;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{ErasableData, Index, NameKind, NameRef};
+
+/// Deletes an account: the author's own, that of their bot, or another user's if the author is an administrator.
+///
+/// The name is erased, and free again. A later user of the name gets a new id and inherits nothing. Messages
+/// stay, under [a placeholder](crate::log::Name::DELETED_USER). The last administrator must appoint another one first.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct DeleteAccount {
+    /// The user whose account is deleted; the author if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user: Option<NameRef>,
+}
+
+impl DeleteAccount {
+    fn deleted_user(&self, context: ApplyContext) -> Index {
+        self.user.as_ref().map_or(context.author, |user| user.id(context.index))
+    }
+}
+
+impl OperationHandler for DeleteAccount {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.user.as_mut().map(|user| Field::ExistingName(NameKind::User, "user", user)).into_iter().collect()
+    }
+
+    fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
+        let user = self.deleted_user(context);
+        // The entry that made a bot, or provisioned a person, has its name in a field. One that adopted an older name may have made a channel.
+        let was_bot = chat.is_bot(user)
+            || chat.named_by_hooks.contains(&user)
+            || chat.directory.provisioned.contains(&user);
+        let of_bot = (was_bot && chat.channels.is_deleted(user)).then_some(ErasableData::ChannelName(user));
+        [ErasableData::Name(user)]
+            .into_iter()
+            .chain(of_bot)
+            .chain(chat.accounts.password_data_to_erase(user))
+            .collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = self.deleted_user(context);
+        if chat.is_guest(context.author) {
+            context.require(user == context.author)?;
+        }
+        // The account of a hook is not listed.
+        if !chat.is_bot(user) {
+            chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        }
+        let is_allowed = user == context.author
+            || chat.may_manage_bot(context.author, user)
+            || chat.accounts.is_admin(context.author) && !chat.is_safe_from_admins(user);
+        // An import must not delete accounts of this chat.
+        if !context.is_restored && (context.is_imported || !is_allowed) {
+            return Err(Refusal::Denied);
+        }
+        if !context.is_restored && chat.has_inheritance() && chat.is_last_admin(user) {
+            return Err(Refusal::LastAdmin);
+        }
+        // They are deleted in their author's name.
+        if !context.is_restored && chat.bulk_deletions.contains_key(&user) {
+            return Err(Refusal::StillDeleting);
+        }
+        chat.remove_guest(user);
+        chat.remove_second_factor(user);
+        chat.remove_from_directory(user);
+        for channel in chat.channels_of(user).collect::<Vec<_>>() {
+            chat.leave(user, channel, context.index);
+            chat.note(Change::Left { user, channel, by: None });
+        }
+        chat.remove_display_name(user);
+        chat.end_personal_files(user);
+        chat.end_subscriptions(user, None);
+        chat.revoke_invitation_links(|_, link| link.author == user);
+        chat.revoke_tokens(|token| token.gives_access_to(user));
+        chat.bots.remove(&user);
+        chat.named_by_hooks.remove(&user);
+        chat.unclaimed.remove(&user);
+        chat.identities.remove_user(user);
+        chat.preferences.remove(&user);
+        chat.erase_personal(user);
+        chat.left_private_at.remove(&user);
+        chat.retention.note_deleted_account(user);
+        chat.accounts.set_state(user, AccountState::Deleted, context.index);
+        chat.users.release_name(user);
+        chat.account_deleted_at = context.index;
+        chat.pass_on_all();
+        Ok(())
+    }
+}

@@ -1,0 +1,61 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::invalid::{InvalidKey, normalize_time};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Makes a member a guest in the channels that they have joined, changes a guest's end date, or makes a guest a member. The author is
+/// an administrator or an operator.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetGuest {
+    /// The account.
+    pub user: NameRef,
+    /// When the account is deactivated (RFC 3339); never if absent.
+    pub until: Option<String>,
+    /// Whether they become a member.
+    #[serde(default)]
+    pub remove: bool,
+}
+
+impl OperationHandler for SetGuest {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        normalize_time("until", &mut self.until)
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_managed_person(context, &self.user)?;
+        if self.remove {
+            chat.make_member(user);
+            return Ok(());
+        }
+        context.require(!chat.accounts.is_admin(user))?;
+        let until = chat.end_date(context, self.until.as_deref())?;
+        if !context.is_restored {
+            chat.require_protected(user)?;
+        }
+        // A backup may bring this for somebody who administers here.
+        if chat.accounts.is_admin(user) {
+            chat.set_admin(user, false);
+        }
+        chat.make_guest(user, until, context.index);
+        Ok(())
+    }
+}

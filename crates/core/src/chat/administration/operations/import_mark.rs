@@ -1,0 +1,55 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::invalid::require;
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Tells later imports what has become of something from another chat. It changes nothing, and only `papo import` writes it.
+///
+/// Without a name it says that the thing was imported. Backups keep that even after they have dropped a deleted channel.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct ImportMark {
+    /// A hash of its id in the other chat.
+    pub source: String,
+    /// The existing account that stands for it.
+    pub user: Option<NameRef>,
+    /// The existing channel that stands for it.
+    pub channel: Option<NameRef>,
+}
+
+impl ImportMark {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "import_mark";
+}
+
+impl OperationHandler for ImportMark {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Servidor
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        require(self.source.len() <= 64, "source", "até 64 bytes", "at most 64 bytes")
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let user = self.user.iter_mut().map(|it| Field::ExistingName(NameKind::User, "user", it));
+        user.chain(self.channel.iter_mut().map(|it| Field::ExistingName(NameKind::Channel, "channel", it)))
+            .collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        self.user.iter().try_for_each(|user| chat.users.require(user, Refusal::NoSuchUser))?;
+        self.channel.iter().try_for_each(|channel| chat.channels.require(channel, Refusal::NoSuchChannel))
+    }
+}

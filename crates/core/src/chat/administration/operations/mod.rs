@@ -1,0 +1,13 @@
+//! Each of these operations also has a line in [the list](crate::chat::operation).
+
+pub(in crate::chat) mod audit_note;
+pub(in crate::chat) mod deactivate;
+pub(in crate::chat) mod delete_channel;
+pub(in crate::chat) mod forget;
+pub(in crate::chat) mod guest;
+pub(in crate::chat) mod guest_ended;
+pub(in crate::chat) mod import_mark;
+pub(in crate::chat) mod provision;
+pub(in crate::chat) mod reactivate;
+pub(in crate::chat) mod remove;
+pub(in crate::chat) mod role;

@@ -1,0 +1,62 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::operations::directory_entry::{check_texts, text_fields};
+use crate::chat::operation::invalid::InvalidKey;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Index, NameKind, NameRef, Text};
+
+/// Creates an account for somebody who has not come yet. Their first single sign-on with its address claims it, or an invitation for
+/// its name. The author is an administrator or an operator.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Provision {
+    /// The name of the account.
+    pub name: NameRef,
+    /// The person's `userName` in the company's directory; the account's name if absent.
+    pub user_name: Option<Text>,
+    /// Their id there.
+    pub external_id: Option<Text>,
+    /// Whatever else the directory wants back, in up to 4 KiB.
+    pub attributes: Option<Text>,
+}
+
+impl OperationHandler for Provision {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        check_texts([&mut self.user_name, &mut self.external_id, &mut self.attributes])
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        [Field::NewName(NameKind::User, "name", &mut self.name)]
+            .into_iter()
+            .chain(text_fields([&mut self.user_name, &mut self.external_id, &mut self.attributes]))
+            .collect()
+    }
+
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        chat.require_free_user_name(author, &self.name, self.user_name.as_ref())
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.administers(context.author))?;
+        let user = chat.add_account(context, &self.name, false)?;
+        chat.users.list(user);
+        chat.unclaimed.insert(user);
+        chat.directory.provisioned.insert(user);
+        chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
+        chat.note_person(context.author);
+        Ok(())
+    }
+}

@@ -1,0 +1,44 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::credentials::AccountState;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Lets a deactivated account back in, with its memberships and its single sign-on. Its password, sessions, tokens and role stay
+/// ended. The author is an administrator or an operator.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Reactivate {
+    /// The account.
+    pub user: NameRef,
+}
+
+impl OperationHandler for Reactivate {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_managed(context, &self.user)?;
+        if chat.is_removed(user) {
+            chat.accounts.set_state(user, AccountState::Passwordless, context.index);
+            chat.welcome_back(user, context.time);
+            chat.note(Change::Person { user });
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,71 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Bans a user from a channel until they are invited again.
+///
+/// Without a channel, an administrator bans the user from the whole chat: sessions and password stop working.
+/// `reactivate` or an invitation for the name ends the ban.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Ban {
+    /// The banned user.
+    pub user: NameRef,
+    /// The channel, which the author moderates.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<NameRef>,
+}
+
+impl OperationHandler for Ban {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let user = Field::ExistingName(NameKind::User, "user", &mut self.user);
+        let channel =
+            self.channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
+        [user].into_iter().chain(channel).collect()
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        self.channel.as_ref().map(ConversationRef::Channel)
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = self.channel.as_ref();
+        let channel = channel.map(|channel| chat.require_moderator(context, channel)).transpose()?;
+        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        let user = self.user.id(context.index);
+        let Some(channel) = channel else {
+            let is_allowed = chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
+            if !is_allowed && !context.is_restored {
+                return Err(Refusal::Denied);
+            }
+            chat.deactivate(user, context.index);
+            return Ok(());
+        };
+        // Owners cannot be banned, but can leave.
+        let is_owner = chat.owner_of(channel) == Some(user);
+        if !context.is_restored && (user == context.author || is_owner) {
+            return Err(Refusal::Denied);
+        }
+        chat.channel_access.entry(channel).or_default().banned.insert(user);
+        if chat.is_member(user, channel) {
+            chat.note(Change::Left { user, channel, by: Some(context.author) });
+        }
+        chat.leave(user, channel, context.index);
+        Ok(())
+    }
+}

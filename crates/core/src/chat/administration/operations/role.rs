@@ -1,0 +1,77 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::credentials::Role;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Index, NameKind, NameRef};
+
+/// Appoints or dismisses an administrator. The author is one, or an operator. A dismissal also revokes that person's invitation links.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetRole {
+    /// The user, who may be the author.
+    pub user: NameRef,
+    /// Whether they are an administrator from now on.
+    pub admin: bool,
+}
+
+impl OperationHandler for SetRole {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let is_operator = context.author == OPERATOR;
+        context.require(is_operator || chat.accounts.is_admin(context.author))?;
+        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        let user = self.user.id(context.index);
+        let role = chat.accounts.role(user);
+        match (self.admin, role) {
+            _ if context.is_restored => {}
+            (true, _) if !chat.accounts.is_protected(user) => return Err(Refusal::NoPassword),
+            (true, _) if chat.is_removed(user) || chat.is_bot(user) || chat.is_guest(user) => {
+                return Err(Refusal::Denied);
+            }
+            // Even the last administrator: an operator can appoint another.
+            _ if is_operator => {}
+            (false, Role::AdminByOperator) if user != context.author => return Err(Refusal::Denied),
+            (false, _) if chat.is_last_admin(user) => return Err(Refusal::LastAdmin),
+            _ => {}
+        }
+        chat.set_admin(user, self.admin);
+        if is_operator {
+            chat.directory.shielded.remove(&user);
+        }
+        if is_operator && self.admin {
+            chat.accounts.set_role(user, Role::AdminByOperator);
+        }
+        Ok(())
+    }
+}
+
+impl ChatState {
+    pub(in crate::chat) fn set_admin(&mut self, user: Index, is_admin: bool) {
+        if !is_admin {
+            self.accounts.set_role(user, Role::Member);
+            self.revoke_invitation_links(|_, link| link.author == user);
+        } else if !self.accounts.is_admin(user) {
+            self.accounts.set_role(user, Role::Admin);
+        }
+        self.pass_on_all();
+        self.note(Change::Person { user });
+    }
+}

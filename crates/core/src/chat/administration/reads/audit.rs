@@ -1,0 +1,260 @@
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::administration::audit::{Act, AuditAction};
+use crate::chat::query::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply};
+use crate::chat::views::{ALL, List, Order, Tables};
+use crate::chat::{ChatState, Operation, Refusal};
+use crate::clock::{WallTime, timestamp};
+use crate::log::{Entry, Index, NameKind, NameRef, Payload};
+
+/// How many acts one read looks at. Other reads wait meanwhile.
+const LOOKS: usize = 2048;
+
+/// Reads the audit trail. For administrators and operators. All keys that are given must fit.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct Audit {
+    /// The `next` of the page before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub before: Option<Index>,
+    /// The most events to return.
+    pub limit: Limit,
+    /// Who acted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub actor: Option<NameRef>,
+    /// To whom it was done.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub person: Option<NameRef>,
+    /// In which channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<NameRef>,
+    /// What was done.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub action: Option<String>,
+    /// The earliest time (RFC 3339).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since: Option<String>,
+    /// The latest time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+}
+
+/// A page of the trail, which may be short or empty although more follows.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct AuditPage {
+    /// The newest first.
+    pub events: Vec<AuditEvent>,
+    /// Where the next page begins, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<Index>,
+}
+
+/// One act.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct AuditEvent {
+    /// Its entry.
+    pub index: Index,
+    /// When it happened.
+    pub timestamp: String,
+    /// What was done. Later releases may add words.
+    pub action: String,
+    /// Who did it, if a person did.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
+    /// What kind of actor did it.
+    pub source: AuditSource,
+    /// To whom.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user: Option<String>,
+    /// The present names of its channels; empty texts for deleted ones.
+    pub channels: Vec<String>,
+    /// The age limit that it set; 0 is off.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub days: Option<u32>,
+    /// The end date that it gave to guests.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+    /// The token, hook or invitation link.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub id: Option<u64>,
+    /// The servidor.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub server: Option<String>,
+    /// The cluster version.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub version: Option<u32>,
+}
+
+/// Who acts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum AuditSource {
+    /// An account.
+    #[default]
+    Person,
+    /// Somebody with an operator's key.
+    Operator,
+    /// The provider of single sign-on.
+    Provider,
+    /// The chat itself, when a date has come.
+    Chat,
+}
+
+impl QueryHandler for Audit {
+    fn audience(&self) -> Audience<'_> {
+        Audience::AuthenticatedOrOperator
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        let users = self.actor.iter_mut().chain(&mut self.person).map(|user| (NameKind::User, user));
+        users.chain(self.channel.iter_mut().map(|channel| (NameKind::Channel, channel))).collect()
+    }
+
+    fn check(&self) -> Result<(), BadKey> {
+        let is_time = |time: &Option<String>| time.as_deref().is_none_or(|it| timestamp::parse(it).is_some());
+        let is_action = self.action.as_deref().is_none_or(|it| it.parse::<AuditAction>().is_ok());
+        let keys = [("action", is_action), ("since", is_time(&self.since)), ("until", is_time(&self.until))];
+        keys.into_iter().find(|(_, is_valid)| !is_valid).map_or(Ok(()), |(key, _)| Err(BadKey::Range(key)))
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, reader) = (asker.chat, asker.administrator()?);
+        let user =
+            |name: &NameRef| name.name().and_then(|name| chat.users.find(name)).ok_or(Refusal::NoSuchUser);
+        let channel = |name: &NameRef| {
+            let id = name.name().and_then(|name| chat.channels.find(name));
+            id.filter(|id| chat.may_oversee(reader, *id)).ok_or(Refusal::NoSuchChannel)
+        };
+        let time = |time: &Option<String>, open| {
+            time.as_deref().and_then(timestamp::parse).unwrap_or(open).as_micros()
+        };
+        let filter = Filter {
+            reader,
+            is_readable: chat.channels.listed().map(|id| (id, chat.may_oversee(reader, id))).collect(),
+            actor: self.actor.as_ref().map(user).transpose()?,
+            person: self.person.as_ref().map(user).transpose()?,
+            channel: self.channel.as_ref().map(channel).transpose()?,
+            action: self.action.as_deref().and_then(|it| it.parse().ok()),
+            micros: time(&self.since, WallTime::UNIX_EPOCH)..=time(&self.until, WallTime::NEVER),
+        };
+        let (last, limit) =
+            (self.before.unwrap_or(Index::MAX).saturating_sub(1).min(*ALL.end()), self.limit.get());
+        Ok(Plan::read(
+            move |tables| filter.read(tables, last, limit),
+            |(found, next), chat, _| {
+                let events = found.iter().map(|found| describe(chat, found)).collect();
+                Ok(QueryReply::Audit(Box::new(AuditPage { events, next })))
+            },
+        ))
+    }
+}
+
+/// An [`Audit`] with ids.
+struct Filter {
+    reader: Index,
+    /// For each channel that exists.
+    is_readable: BTreeMap<Index, bool>,
+    actor: Option<Index>,
+    person: Option<Index>,
+    channel: Option<Index>,
+    action: Option<AuditAction>,
+    micros: RangeInclusive<u64>,
+}
+
+struct Found {
+    act: Act,
+    entry: Entry,
+    channels: Vec<Index>,
+}
+
+impl Filter {
+    fn read(&self, tables: &dyn Tables, last: Index, limit: usize) -> (Vec<Found>, Option<Index>) {
+        let rows = tables.take(List::Acts, 0..=last, Order::Descending, LOOKS);
+        let fitting = rows.iter().filter_map(|row| self.admit(tables, row.index, Act::read(tables, row)?));
+        let mut found: Vec<_> = fitting.take(limit + 1).collect();
+        let next = if found.len() > limit {
+            Some(found[limit - 1].entry.index)
+        } else {
+            rows.get(LOOKS - 1).map(|row| row.index)
+        };
+        found.truncate(limit);
+        (found, next)
+    }
+
+    fn admit(&self, tables: &dyn Tables, index: Index, act: Act) -> Option<Found> {
+        if self.action.is_some_and(|it| it != act.action) || self.person.is_some_and(|it| it != act.user) {
+            return None;
+        }
+        let entry = tables.entry(index)?;
+        let actor = actor_of(act, &entry).1;
+        // Nothing says any more who was in a deleted channel.
+        let knew = !act.is_private || self.reader == OPERATOR || actor == Some(self.reader);
+        let channels: Vec<_> = match entry.payload.operation() {
+            Some(Operation::CreateInvitationLink(link)) => {
+                let channels = link.guest_of.iter().flatten().map(|channel| channel.id(index));
+                channels.filter(|id| self.is_readable.get(id) == Some(&true)).collect()
+            }
+            _ if act.channel == 0 => Vec::new(),
+            _ => self.is_readable.get(&act.channel).copied().unwrap_or(knew).then(|| vec![act.channel])?,
+        };
+        let fits = self.actor.is_none_or(|it| Some(it) == actor)
+            && self.channel.is_none_or(|it| channels.contains(&it))
+            && self.micros.contains(&time_of(act, &entry).as_micros());
+        fits.then_some(Found { act, entry, channels })
+    }
+}
+
+fn time_of(act: Act, entry: &Entry) -> WallTime {
+    if act.action == AuditAction::Import { entry.time } else { entry.first_written().0 }
+}
+
+fn actor_of(act: Act, entry: &Entry) -> (AuditSource, Option<Index>) {
+    match (entry.payload.operation(), entry.author.id(entry.index)) {
+        _ if act.action == AuditAction::Import => (AuditSource::Operator, None),
+        // Only operators invite administrators.
+        (Some(Operation::Login(_)), _) if act.action == AuditAction::Appoint => (AuditSource::Operator, None),
+        (Some(Operation::SingleSignOn(_)), _) => (AuditSource::Provider, None),
+        (Some(Operation::EndGuest(_)), _) => (AuditSource::Chat, None),
+        (_, OPERATOR) => (AuditSource::Operator, None),
+        (_, author) => (AuditSource::Person, Some(author)),
+    }
+}
+
+fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -> AuditEvent {
+    let name = |user| chat.users.display(user).to_owned();
+    let channel =
+        |id: &Index| if chat.is_deleted_channel(*id) { String::new() } else { chat.present_name(*id) };
+    let (source, actor) = actor_of(act, entry);
+    let mut event = AuditEvent {
+        index: entry.index,
+        timestamp: timestamp::format(time_of(act, entry)),
+        action: act.action.as_str().to_owned(),
+        by: actor.map(name),
+        source,
+        user: (act.user != 0).then(|| name(act.user)),
+        channels: channels.iter().map(channel).collect(),
+        ..AuditEvent::default()
+    };
+    match (&entry.payload, entry.payload.operation()) {
+        (Payload::RaiseClusterVersion(version), _) => event.version = Some(*version),
+        (Payload::AddDesiredMember { name } | Payload::RemoveDesiredMember { name }, _) => {
+            event.server = Some(name.clone());
+        }
+        (_, Some(Operation::SetRetention(it))) => event.days = Some(it.days),
+        (_, Some(Operation::SetGuest(it))) if !it.remove => event.until.clone_from(&it.until),
+        (_, Some(Operation::CreateInvitationLink(it))) => {
+            (event.id, event.until) = (Some(it.id), it.guest_until.clone());
+        }
+        (_, Some(Operation::RevokeInvitation(it))) => event.id = Some(it.id),
+        (_, Some(Operation::CreateToken(it))) => event.id = Some(it.digest.id()),
+        (_, Some(Operation::CreateHook(it))) => event.id = Some(it.digest.id()),
+        (_, Some(Operation::RevokeToken(it))) => event.id = Some(it.id),
+        _ => {}
+    }
+    event
+}

@@ -1,0 +1,315 @@
+//! What a servidor knows outside the log: who is online, and read markers that are not logged yet.
+//!
+//! Brokers send the requests that use this to the coordinator, so it is in one place. A crash loses it. Presence returns
+//! with the next heartbeats, and markers fall back to the last ones in the log.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{Marker, SaveMarkers};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, ConversationId, ConversationTopic, Timeline, ViewUpdate};
+use crate::clock::{Instant, WallTime, timestamp};
+use crate::log::{Index, NameRef};
+
+/// How long a user is online after a `presence` request. Clients send one every 10 s, so one may be lost.
+const ONLINE: Duration = Duration::from_secs(25);
+
+/// The most names in one [`SaveMarkers`], so that it fits into a request when a backup is restored.
+const NAMES_PER_BATCH: usize = 100;
+
+/// Something that is published but not logged. It may be lost, or arrive twice.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(tag = "service", rename_all = "snake_case")]
+pub enum Signal {
+    /// The receiver has read something, perhaps on another device.
+    Read {
+        /// The channel, if it is in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The other person of a private conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// The root of the thread, if only that was read.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        thread: Option<Index>,
+        /// The last index that was read.
+        upto: Index,
+    },
+    /// Somebody is typing.
+    Typing {
+        /// Who.
+        user: String,
+        /// The channel; `None` in a private conversation with the receiver.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The root of the thread, if it is a reply.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        thread: Option<Index>,
+    },
+    /// Somebody has joined a channel without an invitation.
+    MemberJoined {
+        /// The channel.
+        channel: String,
+        /// Who.
+        user: String,
+        /// The index of the event in `messages`. Clients of earlier releases would take a key `index` for a tip.
+        at: Index,
+    },
+    /// Somebody has left a channel.
+    MemberLeft {
+        /// The channel.
+        channel: String,
+        /// Who.
+        user: String,
+        /// Who has removed them. Only their own devices get such a signal.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        by: Option<String>,
+    },
+    /// The display name, the role or the access of somebody has changed.
+    Person {
+        /// Who.
+        user: String,
+    },
+    /// The receiver has changed what they are notified of, perhaps on another device.
+    PreferencesChanged,
+    /// What is unread, followed or saved has changed for the receiver, other than by a message or a marker.
+    MarksChanged,
+    /// Retention is erasing the messages of a conversation that were written before a time.
+    Expired {
+        /// The channel, if it is in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The other person of a private conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// The time, in the form of a message's `timestamp`.
+        before: String,
+    },
+    /// A custom emoji was added or removed. Only users who have sent `presence` get it.
+    EmojiChanged {
+        /// The picture of the one that was removed.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        removed: Option<String>,
+    },
+}
+
+impl Signal {
+    /// The values of `service` that signals have.
+    pub const WIRE_NAMES: [&str; 9] = [
+        "read",
+        "typing",
+        "member_joined",
+        "member_left",
+        "person",
+        "preferences_changed",
+        "expired",
+        "marks_changed",
+        "emoji_changed",
+    ];
+}
+
+/// A conversation as its reader sees it, and one of its threads.
+pub(in crate::chat) type Place = (ConversationId, Option<Index>);
+
+/// The state outside the log.
+#[derive(Clone, Debug, Default)]
+pub struct Live {
+    /// The markers of each user that the log may lack.
+    markers: BTreeMap<Index, BTreeMap<Place, Index>>,
+    /// The markers that were handed out for logging, as they were then.
+    saving: Vec<(Index, Place, Index)>,
+    count: usize,
+    online_until: BTreeMap<Index, Instant>,
+    signals: Vec<(ConversationTopic, Signal)>,
+    notices: Vec<(ConversationTopic, Index)>,
+}
+
+impl Live {
+    /// Advances a marker.
+    pub(in crate::chat) fn mark(&mut self, user: Index, place: Place, upto: Index) {
+        let marker = self.markers.entry(user).or_default().entry(place).or_insert_with(|| {
+            self.count += 1;
+            upto
+        });
+        *marker = upto.max(*marker);
+    }
+
+    pub(in crate::chat) fn markers_of(&self, user: Index) -> BTreeMap<Place, Index> {
+        self.markers.get(&user).cloned().unwrap_or_default()
+    }
+
+    /// The number of markers that the log may lack.
+    pub const fn unsaved_markers(&self) -> usize {
+        self.count
+    }
+
+    /// Returns the operations that log all markers. They stay here until [`Live::saved`], so that no answer lacks them.
+    pub fn save(&mut self, chat: &ChatState) -> Vec<SaveMarkers> {
+        let of_user = |(user, markers): (&Index, &BTreeMap<Place, Index>)| {
+            markers.iter().map(|(place, upto)| (*user, *place, *upto)).collect::<Vec<_>>()
+        };
+        self.saving = self.markers.iter().flat_map(of_user).collect();
+        self.saving.sort_unstable_by_key(|&(user, place, upto)| (place, upto, user));
+        let user = |id| NameRef::from(chat.users.name(id));
+        let is_shared = |one: &(Index, Place, Index), other: &(Index, Place, Index)| {
+            matches!(one.1.0, ConversationId::Channel(_)) && (one.1, one.2) == (other.1, other.2)
+        };
+        let (mut batches, mut names) = (Vec::<SaveMarkers>::new(), NAMES_PER_BATCH);
+        for readers in self.saving.chunk_by(is_shared).flat_map(|readers| readers.chunks(NAMES_PER_BATCH - 1))
+        {
+            let (_, (conversation, thread), upto) = readers[0];
+            let (channel, with) = match conversation {
+                ConversationId::Channel(id) if chat.channels.is_listed(id) => {
+                    (Some(chat.channels.name(id).into()), None)
+                }
+                ConversationId::User(id) if chat.is_partner(id) => (None, Some(chat.partner_ref(id))),
+                _ => continue,
+            };
+            let users = readers.iter().map(|reader| reader.0).filter(|id| chat.users.is_listed(*id));
+            let marker = Marker { channel, with, thread, upto, users: users.map(user).collect() };
+            names += 1 + marker.users.len();
+            match batches.last_mut() {
+                Some(batch) if names <= NAMES_PER_BATCH => batch.markers.push(marker),
+                _ => {
+                    names = 1 + marker.users.len();
+                    batches.push(SaveMarkers { markers: vec![marker] });
+                }
+            }
+        }
+        batches
+    }
+
+    /// Forgets the markers of the last [`Live::save`], which are applied now, unless they have advanced since.
+    pub fn saved(&mut self) {
+        for (user, place, upto) in std::mem::take(&mut self.saving) {
+            if let Some(markers) =
+                self.markers.get_mut(&user).filter(|markers| markers.get(&place) == Some(&upto))
+            {
+                markers.remove(&place);
+                self.count -= 1;
+            }
+        }
+        self.markers.retain(|_, markers| !markers.is_empty());
+    }
+
+    pub(in crate::chat) fn heartbeat(&mut self, user: Index, now: Instant) {
+        self.online_until.insert(user, now + ONLINE);
+    }
+
+    /// Whether the user has a client open.
+    pub fn is_online(&self, user: Index, now: Instant) -> bool {
+        self.online_until.get(&user).is_some_and(|until| *until > now)
+    }
+
+    /// Publishes a signal in a channel, or to the devices of a user. An inbox whose topic everybody can guess gets none.
+    pub(in crate::chat) fn signal(&mut self, chat: &ChatState, to: ConversationId, signal: Signal) {
+        if matches!(to, ConversationId::Channel(_)) || chat.private_topics.is_private(to) {
+            self.signals.push((chat.topic(to), signal));
+        }
+    }
+
+    /// Signals the changes of an applied entry that have no record in a conversation. The coordinator calls this.
+    pub fn announce(&mut self, chat: &ChatState, update: &ViewUpdate) {
+        let names =
+            |user, channel| (chat.users.display(user).to_owned(), chat.channels.display(channel).to_owned());
+        for change in update.changes.iter().filter(|_| chat.cluster_version >= 2) {
+            match *change {
+                Change::Arrived { user, channel: id } if chat.channels.is_listed(id) => {
+                    let (user, channel) = names(user, id);
+                    self.signal(
+                        chat,
+                        ConversationId::Channel(id),
+                        Signal::MemberJoined { channel, user, at: update.index },
+                    );
+                }
+                // The name is erased, so clients must ask who is left.
+                Change::Left { user, channel, .. } if chat.users.is_deleted(user) => {
+                    let (user, _) = names(user, channel);
+                    self.signal(chat, ConversationId::Channel(channel), Signal::Person { user });
+                }
+                Change::Left { user, channel, by } if chat.channels.is_listed(channel) => {
+                    // The channel has a record of a removal, which the user can no longer read if it is private.
+                    let members = by.is_none().then_some(ConversationId::Channel(channel));
+                    for to in members.into_iter().chain([ConversationId::User(user)]) {
+                        let ((user, channel), by) =
+                            (names(user, channel), by.map(|by| chat.users.display(by).to_owned()));
+                        self.signal(chat, to, Signal::MemberLeft { channel, user, by });
+                    }
+                }
+                Change::Person { user } => {
+                    for to in chat
+                        .channels_of(user)
+                        .map(ConversationId::Channel)
+                        .chain([ConversationId::User(user)])
+                    {
+                        self.signal(chat, to, Signal::Person { user: chat.users.display(user).to_owned() });
+                    }
+                }
+                Change::Inherited { user, channel } if chat.channels.is_listed(channel) => {
+                    let (heir, (user, _)) = (ConversationId::User(user), names(user, channel));
+                    for to in [ConversationId::Channel(channel), heir] {
+                        self.signal(chat, to, Signal::Person { user: user.clone() });
+                    }
+                }
+                Change::Account { user } => {
+                    self.signal(
+                        chat,
+                        ConversationId::User(user),
+                        Signal::Person { user: chat.users.display(user).to_owned() },
+                    );
+                }
+                Change::Barred { user } => {
+                    self.notices
+                        .extend(chat.notice_topics(user, update.index).map(|topic| (topic, update.index)));
+                }
+                Change::Preferences { user } => {
+                    self.signal(chat, ConversationId::User(user), Signal::PreferencesChanged);
+                }
+                Change::Marked { user, .. } | Change::AllRead { user } | Change::Saved { user } => {
+                    self.signal(chat, ConversationId::User(user), Signal::MarksChanged);
+                }
+                Change::Emoji { removed } => {
+                    let signal = Signal::EmojiChanged { removed: removed.map(|file| file.to_string()) };
+                    let users = self.online_until.keys().copied().filter(|user| chat.users.is_listed(*user));
+                    for user in users.collect::<Vec<_>>() {
+                        self.signal(chat, ConversationId::User(user), signal.clone());
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Signals to the readers of a conversation that its messages from before this time have expired.
+    pub fn announce_expiry(&mut self, chat: &ChatState, timeline: Timeline, before: WallTime) {
+        let (one, other) = match timeline {
+            Timeline::Channel(channel) if chat.channels.is_listed(channel) => {
+                (ConversationId::Channel(channel), None)
+            }
+            Timeline::Pair(one, other) => {
+                (ConversationId::User(one), (one != other).then_some(ConversationId::User(other)))
+            }
+            _ => return,
+        };
+        for to in [one].into_iter().chain(other) {
+            let (ConversationId::Channel(reader) | ConversationId::User(reader)) = to;
+            let (channel, with) = chat.conversation_keys(timeline.seen_by(reader));
+            self.signal(chat, to, Signal::Expired { channel, with, before: timestamp::format(before) });
+        }
+    }
+
+    /// Returns the tips that cannot wait for their turn: until it gets one, a gateway passes on public channels to somebody
+    /// who has lost them.
+    pub fn take_notices(&mut self) -> Vec<(ConversationTopic, Index)> {
+        std::mem::take(&mut self.notices)
+    }
+
+    /// Returns the signals to publish, each with its topic.
+    pub fn take_signals(&mut self) -> Vec<(ConversationTopic, Signal)> {
+        std::mem::take(&mut self.signals)
+    }
+}

@@ -1,0 +1,10 @@
+pub(super) mod live;
+pub(super) mod notification;
+pub(super) mod operations;
+pub(super) mod personal;
+pub(super) mod preferences;
+pub(super) mod reads;
+pub(super) mod reminders;
+pub(super) mod saved;
+pub(super) mod subscriptions;
+pub(super) mod working_hours;

@@ -1,0 +1,80 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, ConversationId, Refusal};
+use crate::log::{Index, NameKind, NameRef};
+
+/// Records how far people have read. A servidor collects their `read` requests, and writes this from time to time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SaveMarkers {
+    /// The markers.
+    pub markers: Vec<Marker>,
+}
+
+/// A place up to which some users have read. Most readers of a channel stop at the same message, so they share one.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Marker {
+    /// The channel, if it is in one.
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation, which has only one reader.
+    pub with: Option<NameRef>,
+    /// The root of the thread, if only that was read.
+    pub thread: Option<Index>,
+    /// The last index that was read.
+    pub upto: Index,
+    /// The readers.
+    pub users: Vec<NameRef>,
+}
+
+impl Marker {
+    /// The conversation, in an entry of the log.
+    pub(crate) fn conversation(&self) -> Option<ConversationId> {
+        let id = |name: &Option<NameRef>| name.as_ref().map(|name| name.id(0)).filter(|id| *id != 0);
+        id(&self.channel).map(ConversationId::Channel).or_else(|| id(&self.with).map(ConversationId::User))
+    }
+}
+
+impl SaveMarkers {
+    /// The name on the wire, which only backups use.
+    pub const WIRE_NAME: &str = "markers";
+}
+
+impl OperationHandler for SaveMarkers {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Servidor
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let mut fields = Vec::new();
+        for Marker { channel, with, users, .. } in &mut self.markers {
+            fields
+                .extend(channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name)));
+            let people = with.iter_mut().chain(users);
+            fields.extend(people.map(|name| Field::ExistingName(NameKind::User, "users", name)));
+        }
+        fields
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        let markers = self.markers.iter_mut();
+        markers.flat_map(|marker| [&mut marker.upto].into_iter().chain(&mut marker.thread)).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        for marker in &self.markers {
+            let Some(conversation) = marker.conversation() else { continue };
+            let (thread, upto) = (marker.thread.map(|root| root.min(context.index)), marker.upto);
+            let users = marker.users.iter().map(|user| user.id(0));
+            for user in users.filter(|user| *user != 0 && upto < context.index) {
+                chat.note(Change::Read { user, conversation, thread, upto });
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,37 @@
+use std::time::Duration;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::clock::WallTime;
+
+/// Pauses or resumes all notifications of the author. What arrives meanwhile is not notified later.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct PauseNotifications {
+    /// For how long: until they are resumed if absent. 0 resumes them.
+    pub seconds: Option<u32>,
+}
+
+impl OperationHandler for PauseNotifications {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.preferences.entry(context.author).or_default().paused_until = match self.seconds {
+            None => Some(WallTime::NEVER),
+            Some(0) => None,
+            Some(seconds) => Some(context.time.plus(Duration::from_secs(seconds.into()))),
+        };
+        chat.note(Change::Preferences { user: context.author });
+        Ok(())
+    }
+}

@@ -1,0 +1,42 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Index, NameKind, NameRef};
+
+/// Records that the author's reminder of a message is due. The coordinator writes this in their name.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Remind {
+    /// The index of the message.
+    pub target: Index,
+    /// Its channel, if it is in one, so that a backup drops both together.
+    pub channel: Option<NameRef>,
+}
+
+impl Remind {
+    /// The name on the wire, which only backups use.
+    pub const WIRE_NAME: &str = "remind";
+}
+
+impl OperationHandler for Remind {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Servidor
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.channel.iter_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name)).collect()
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        vec![&mut self.target]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.remind(context, self.target)
+    }
+}

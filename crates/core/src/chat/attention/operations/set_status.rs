@@ -1,0 +1,66 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::invalid::{InvalidKey, normalize_line, normalize_time, require};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::clock::timestamp;
+use crate::log::{ErasableData, Text};
+
+const MAX_TEXT: usize = 100;
+
+/// Sets or removes the author's status, which everybody sees. The previous one is erased.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct SetStatus {
+    /// Up to 100 characters. Without them, the status is removed.
+    pub text: Option<Text>,
+    /// When it ends by itself (RFC 3339).
+    pub until: Option<String>,
+}
+
+impl OperationHandler for SetStatus {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        if !is_restored {
+            self.text =
+                self.text.as_ref().and_then(Text::as_str).map(|it| papo_markup::with_emoji(it).into());
+        }
+        let length = normalize_line(&mut self.text).unwrap_or(0);
+        self.text.take_if(|_| length == 0);
+        require(
+            length <= MAX_TEXT,
+            "text",
+            "um texto de até 100 caracteres",
+            "a text of up to 100 characters",
+        )?;
+        normalize_time("until", &mut self.until)
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.text.iter_mut().map(|text| Field::Text("text", text)).collect()
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let until = self.until.as_deref().and_then(timestamp::parse);
+        let status = self.text.as_ref().map(|text| (ErasableText::new(context.index, text), until));
+        let replaced =
+            std::mem::replace(&mut chat.personal.entry(context.author).or_default().status, status);
+        chat.erasures.extend(replaced.map(|(text, _)| ErasableData::Text(text.set)));
+        chat.note(Change::Person { user: context.author });
+        Ok(())
+    }
+}

@@ -1,0 +1,128 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::sessions::hex;
+use crate::chat::attention::subscriptions::StoredSubscription;
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal, SESSION_LIFETIME, SessionClaims};
+use crate::clock::WallTime;
+use crate::log::{Index, Text};
+
+/// Stores or renews a browser's [subscription](crate::chat::Subscription) to Web Push. Its endpoint has no other owner afterwards.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(transparent)]
+pub struct Subscribe(pub Box<SubscribeFields>);
+
+/// The fields of [`Subscribe`]. They are boxed, because every entry in memory is as large as the largest operation.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SubscribeFields {
+    /// The address at the browser's push service.
+    pub endpoint: Text,
+    /// The browser's public key, in base64url.
+    pub p256dh: Text,
+    /// The browser's authentication secret, in base64url.
+    pub auth: Text,
+    /// The language of the page.
+    pub language: Text,
+    /// The address of the page.
+    pub page: Text,
+    /// The private VAPID key, in hexadecimal. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub signing_key: Text,
+    /// Identifies the endpoint. Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub id: u64,
+    /// The session that it ends with. Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub session_id: u64,
+    /// The entry since which that session is valid. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub valid_from: Option<Index>,
+    /// When that session expires. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub session_until: Option<WallTime>,
+}
+
+impl Subscribe {
+    /// The most subscriptions of an account. The oldest makes room.
+    pub const MAX_PER_USER: usize = 20;
+}
+
+impl OperationHandler for Subscribe {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![
+            Field::Text("endpoint", &mut self.0.endpoint),
+            Field::Text("p256dh", &mut self.0.p256dh),
+            Field::Text("auth", &mut self.0.auth),
+            Field::Text("language", &mut self.0.language),
+            Field::Text("page", &mut self.0.page),
+            Field::Text("signing_key", &mut self.0.signing_key),
+        ]
+    }
+
+    fn use_session(&mut self, session: &SessionClaims) {
+        (self.0.session_id, self.0.valid_from) = (session.id, Some(session.valid_from));
+        self.0.session_until = Some(session.until);
+    }
+
+    fn use_state(&mut self, chat: &ChatState) {
+        self.0.signing_key = hex(&chat.push_signing_key().unwrap_or_default()).into();
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let (user, session_id) = (context.author, self.0.session_id);
+        if context.is_restored {
+            // It had ended when the backup was made. A text that was erased in this log has its hash.
+            if self.0.endpoint == Text::Erased([0; 16]) {
+                return Ok(());
+            }
+        } else {
+            // Without a password nobody can log out, so nothing would end it.
+            chat.require_protected(user)?;
+            // The session may have ended after it was checked.
+            let session =
+                |valid_from| SessionClaims { user, valid_from, until: WallTime::NEVER, id: session_id };
+            let has_ended =
+                self.0.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time));
+            if has_ended || context.is_imported {
+                return Err(Refusal::NotAuthenticated);
+            }
+        }
+        let texts = [
+            &self.0.endpoint,
+            &self.0.p256dh,
+            &self.0.auth,
+            &self.0.language,
+            &self.0.page,
+            &self.0.signing_key,
+        ];
+        let texts = texts.map(|text| ErasableText::new(context.index, text));
+        let (since, latest) = (context.time, context.time.plus(SESSION_LIFETIME));
+        // Other sessions are extended by use.
+        let until = self
+            .0
+            .session_until
+            .filter(|_| chat.is_without_password(user))
+            .map_or(latest, |until| until.min(latest));
+        chat.add_subscription(self.0.id, StoredSubscription { user, session_id, since, until, texts });
+        for id in chat.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
+            chat.end_subscription(id);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,50 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::Text;
+
+/// Ends one of the author's subscriptions to Web Push, and erases it. It may have ended already.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct Unsubscribe {
+    /// Identifies the endpoint. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub id: u64,
+    /// The endpoint, in a request. The log does not get it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub endpoint: Option<Text>,
+}
+
+impl Unsubscribe {
+    /// The operation as the log holds it.
+    pub const fn by_id(id: u64) -> Self {
+        Self { id, endpoint: None }
+    }
+}
+
+impl OperationHandler for Unsubscribe {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.endpoint.as_mut().map(|endpoint| Field::Text("endpoint", endpoint)).into_iter().collect()
+    }
+
+    fn use_state(&mut self, _: &ChatState) {
+        self.endpoint = None;
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        if chat.subscriptions.by_id.get(&self.id).is_some_and(|stored| stored.user == context.author) {
+            chat.end_subscription(self.id);
+        }
+        Ok(())
+    }
+}

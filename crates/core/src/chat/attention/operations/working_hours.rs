@@ -1,0 +1,89 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::attention::working_hours::{Schedule, time_of_day, time_zone};
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::invalid::{InvalidKey, require};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{ErasableData, Text};
+
+/// Sets the hours in which the author is notified. Without keys, they are notified at any time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct SetWorkingHours {
+    /// A name of the IANA database, such as `America/Sao_Paulo`.
+    pub time_zone: Option<Text>,
+    /// The days on which they begin, from 1 for Monday to 7 for Sunday.
+    pub days: Vec<u16>,
+    /// When they begin, such as `09:00`.
+    pub start: String,
+    /// When they end. Unless that is later than `start`, it is on the next day.
+    pub end: String,
+}
+
+impl OperationHandler for SetWorkingHours {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        if *self == Self::default() {
+            return Ok(());
+        }
+        // A backup lacks a zone that was replaced, and may have one that this release does not know.
+        let is_known =
+            is_restored || self.time_zone.as_ref().and_then(Text::as_str).and_then(time_zone).is_some();
+        require(
+            is_known,
+            "time_zone",
+            "um fuso como America/Sao_Paulo",
+            "a time zone such as America/Sao_Paulo",
+        )?;
+        self.days.sort_unstable();
+        self.days.dedup();
+        let are_days = !self.days.is_empty() && self.days.iter().all(|day| (1..=7).contains(day));
+        require(
+            are_days,
+            "days",
+            "uma lista de dias, de 1 (segunda) a 7",
+            "a list of days, from 1 (Monday) to 7",
+        )?;
+        [("start", &self.start), ("end", &self.end)].into_iter().try_for_each(|(key, time)| {
+            require(
+                time_of_day(time).is_some(),
+                key,
+                "uma hora de 00:00 a 23:59",
+                "a time from 00:00 to 23:59",
+            )
+        })
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.time_zone.iter_mut().map(|zone| Field::Text("time_zone", zone)).collect()
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let Self { time_zone, days, start, end } = self.clone();
+        let schedule = time_zone.map(|zone| Schedule {
+            time_zone: ErasableText::new(context.index, &zone),
+            days,
+            start,
+            end,
+        });
+        let replaced =
+            std::mem::replace(&mut chat.personal.entry(context.author).or_default().working_hours, schedule);
+        chat.erasures.extend(replaced.map(|schedule| ErasableData::Text(schedule.time_zone.set)));
+        chat.note(Change::Preferences { user: context.author });
+        Ok(())
+    }
+}

@@ -1,0 +1,86 @@
+//! What each person keeps for themselves. All of it has a limit, and goes with the account.
+
+use std::collections::BTreeMap;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::working_hours::Schedule;
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::state::ChatState;
+use crate::chat::views::Change;
+use crate::chat::{ConversationId, Refusal};
+use crate::clock::{WallTime, timestamp};
+use crate::log::{ErasableData, Index};
+
+/// The things of one user.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Personal {
+    /// The ids and names of the sidebar's sections, from the top.
+    pub(in crate::chat) sections: Vec<(Index, ErasableText)>,
+    pub(in crate::chat) arranged: BTreeMap<ConversationId, Placement>,
+    /// With its end.
+    pub(in crate::chat) status: Option<(ErasableText, Option<WallTime>)>,
+    pub(in crate::chat) working_hours: Option<Schedule>,
+    pub(in crate::chat) saved: BTreeMap<Index, ConversationId>,
+}
+
+/// The place of a conversation in a sidebar.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Placement {
+    pub(in crate::chat) favourite: bool,
+    pub(in crate::chat) section: Option<Index>,
+    /// The entry that closed it.
+    pub(in crate::chat) closed: Option<Index>,
+}
+
+/// What a person says about being away.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct PersonStatus {
+    /// Their words.
+    pub text: String,
+    /// When it ends, if it does so by itself.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+}
+
+impl Placement {
+    pub(in crate::chat) fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+impl Personal {
+    pub(in crate::chat) fn position_of_section(&self, section: Index) -> Result<usize, Refusal> {
+        self.sections.iter().position(|(id, _)| *id == section).ok_or(Refusal::NoSuchSection)
+    }
+
+    /// Each with the key that holds it in its entry.
+    pub(in crate::chat) fn texts_mut(&mut self) -> impl Iterator<Item = (&mut ErasableText, &'static str)> {
+        let names = self.sections.iter_mut().map(|(_, name)| (name, "name"));
+        let zone = self.working_hours.iter_mut().map(|schedule| (&mut schedule.time_zone, "time_zone"));
+        names.chain(zone).chain(self.status.iter_mut().map(|(text, _)| (text, "text")))
+    }
+}
+
+impl ChatState {
+    pub(in crate::chat) fn personal(&self, user: Index) -> &Personal {
+        static NOTHING: std::sync::LazyLock<Personal> = std::sync::LazyLock::new(Personal::default);
+        self.personal.get(&user).unwrap_or(&NOTHING)
+    }
+
+    /// The user's status, unless it has ended.
+    pub(in crate::chat) fn status(&self, user: Index, now: WallTime) -> Option<PersonStatus> {
+        let (ErasableText { text, .. }, until) = self.personal(user).status.as_ref()?;
+        let is_shown = !text.is_empty() && until.is_none_or(|until| until > now) && !self.is_removed(user);
+        is_shown.then(|| PersonStatus { text: text.to_string(), until: until.map(timestamp::format) })
+    }
+
+    pub(in crate::chat) fn erase_personal(&mut self, user: Index) {
+        let mut own = self.personal.remove(&user).unwrap_or_default();
+        self.erasures.extend(own.texts_mut().map(|(text, _)| ErasableData::Text(text.set)));
+        own.saved.keys().for_each(|message| self.reminders.remove(user, *message));
+        self.watchers.retain(|(_, watcher)| *watcher != user);
+        self.note(Change::Forgotten { user });
+    }
+}

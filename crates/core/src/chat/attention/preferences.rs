@@ -1,0 +1,74 @@
+//! Of which messages each user wants to be notified.
+
+use std::collections::BTreeMap;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::channels::tips::ConversationId;
+use crate::chat::state::ChatState;
+use crate::clock::WallTime;
+use crate::log::Index;
+
+/// Of which messages of a conversation a user is notified.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum NotifyLevel {
+    /// Of every message.
+    All,
+    /// Of mentions, and of replies in the threads that they follow.
+    Mentions,
+    /// Of none.
+    None,
+}
+
+/// The choices of one user.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct NotifyPreferences {
+    pub(in crate::chat) levels: BTreeMap<ConversationId, NotifyLevel>,
+    pub(in crate::chat) paused_until: Option<WallTime>,
+}
+
+impl ChatState {
+    /// The level that the user has chosen for a conversation, or else its default.
+    pub fn notify_level(&self, user: Index, conversation: ConversationId) -> NotifyLevel {
+        let chosen = self.preferences.get(&user).and_then(|chosen| chosen.levels.get(&conversation));
+        chosen.copied().unwrap_or(match conversation {
+            ConversationId::Channel(channel) if !self.is_group(channel) => NotifyLevel::Mentions,
+            _ => NotifyLevel::All,
+        })
+    }
+
+    /// Whether it is a conversation of two people, or a group.
+    pub(in crate::chat) fn is_private_conversation(&self, conversation: ConversationId) -> bool {
+        !matches!(conversation, ConversationId::Channel(channel) if !self.is_group(channel))
+    }
+
+    /// Whether all replies in a conversation call the user, unless they stop following a thread.
+    pub(in crate::chat) fn follows_all_threads(&self, user: Index, conversation: ConversationId) -> bool {
+        self.cluster_version >= 3
+            && (self.is_private_conversation(conversation)
+                || self.notify_level(user, conversation) == NotifyLevel::All)
+    }
+
+    /// The users whom a message calls although it neither mentions them nor is in a thread in which they took part.
+    pub(in crate::chat) fn audience(&self, conversation: ConversationId, is_reply: bool) -> Vec<Index> {
+        match conversation {
+            // An upgrade must not make old replies unread.
+            _ if is_reply && self.cluster_version < 3 => Vec::new(),
+            ConversationId::User(recipient) => vec![recipient],
+            ConversationId::Channel(channel) if self.is_group(channel) => self.members(channel).collect(),
+            ConversationId::Channel(channel) if is_reply => {
+                let watchers =
+                    self.watchers.range((channel, 0)..=(channel, Index::MAX)).map(|(_, user)| *user);
+                watchers.filter(|user| self.is_member(*user, channel)).collect()
+            }
+            ConversationId::Channel(_) => Vec::new(),
+        }
+    }
+
+    /// Whether the user has paused all notifications.
+    pub fn is_paused(&self, user: Index, now: WallTime) -> bool {
+        self.preferences.get(&user).is_some_and(|chosen| chosen.paused_until > Some(now))
+    }
+}

@@ -1,0 +1,67 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::query::{Asker, Audience, BadKey, PAGE_ITEMS, Plan, QueryHandler, QueryReply};
+use crate::chat::views::List;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Index, NameKind, NameRef};
+
+/// Notes that the asker is online, and finds who else is, among those who share a channel or a private conversation with them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Presence {
+    /// The users to look for, at most 200; everybody if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub users: Option<Vec<NameRef>>,
+}
+
+/// Who is online.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Online {
+    /// Their names.
+    pub online: Vec<String>,
+}
+
+impl QueryHandler for Presence {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        self.users.iter_mut().flatten().map(|user| (NameKind::User, user)).collect()
+    }
+
+    fn check(&self) -> Result<(), BadKey> {
+        let is_too_long = self.users.as_ref().is_some_and(|users| users.len() > PAGE_ITEMS);
+        if is_too_long { Err(BadKey::Range("users")) } else { Ok(()) }
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, me) = (asker.chat, asker.user()?);
+        asker.live.heartbeat(me, asker.now);
+        let wanted: Vec<Index> = match &self.users {
+            Some(names) => names.iter().filter_map(|name| chat.users.find_listed(name.name()?)).collect(),
+            None => chat.users.listed().collect(),
+        };
+        let shares_channel = |user| chat.channels_of(me).any(|id| chat.is_member(user, id));
+        let online = wanted.into_iter().filter(|user| asker.live.is_online(*user, asker.now));
+        let (mut visible, others): (Vec<_>, Vec<_>) =
+            online.partition(|user| *user == me || shares_channel(*user));
+        if others.is_empty() || chat.is_guest(me) {
+            return Ok(Plan::Reply(reply(chat, &visible)));
+        }
+        Ok(Plan::read(
+            move |tables| {
+                visible.extend(
+                    others.into_iter().filter(|user| tables.get(List::Partners(me), *user).is_some()),
+                );
+                visible
+            },
+            |visible, chat, _| Ok(reply(chat, &visible)),
+        ))
+    }
+}
+
+fn reply(chat: &ChatState, users: &[Index]) -> QueryReply {
+    let online = users.iter().map(|user| chat.users.display(*user).to_owned()).collect();
+    QueryReply::Presence(Box::new(Online { online }))
+}

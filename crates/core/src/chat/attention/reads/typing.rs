@@ -1,0 +1,51 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::query::{
+    Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
+};
+use crate::chat::{ConversationId, Refusal, Signal};
+use crate::log::{Index, NameKind, NameRef};
+
+/// Lets a conversation know that the asker is typing.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Typing {
+    /// The channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation, if there is no channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<NameRef>,
+    /// The root of a thread, if it is a reply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub thread: Option<Index>,
+}
+
+impl QueryHandler for Typing {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        conversation_names(&mut self.channel, &mut self.with)
+    }
+
+    fn check(&self) -> Result<(), BadKey> {
+        require_conversation(self.channel.as_ref(), self.with.as_ref())
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, user) = (asker.chat, asker.user()?);
+        let conversation = asker.conversation(self.channel.as_ref(), self.with.as_ref())?;
+        match conversation {
+            ConversationId::Channel(id) if chat.is_banned(user, id) => return Err(Refusal::Banned),
+            ConversationId::Channel(id) if chat.is_archived(id) => return Err(Refusal::Archived),
+            ConversationId::User(other) => chat.require_reach(user, other)?,
+            ConversationId::Channel(_) => {}
+        }
+        let (user, (channel, _)) =
+            (chat.users.display(user).to_owned(), chat.conversation_keys(conversation));
+        asker.live.signal(chat, conversation, Signal::Typing { user, channel, thread: self.thread });
+        Ok(Plan::Reply(QueryReply::Typing(Box::default())))
+    }
+}

@@ -1,0 +1,56 @@
+//! The messages that people keep for later. A list holds only indices, so it keeps nothing from being erased.
+
+use std::collections::BTreeSet;
+
+use crate::chat::operation::ApplyContext;
+use crate::chat::{ChatState, ConversationId, Refusal};
+use crate::log::Index;
+
+const MAX_SAVED: usize = 1000;
+
+impl ChatState {
+    /// The conversation of a message that the user has saved, while they can read it.
+    pub(in crate::chat) fn saved_in(&self, user: Index, message: Index) -> Option<ConversationId> {
+        let conversation = *self.personal(user).saved.get(&message)?;
+        (!self.is_deleted_message(message) && self.may_open(user, conversation)).then_some(conversation)
+    }
+
+    pub(in crate::chat) fn save(
+        &mut self,
+        context: ApplyContext,
+        message: Index,
+        conversation: ConversationId,
+    ) -> Result<(), Refusal> {
+        let user = context.author;
+        if self.retention.has_just_expired(message) {
+            return Err(Refusal::NoSuchMessage);
+        }
+        let saved = &self.personal(user).saved;
+        if saved.len() >= MAX_SAVED && !saved.contains_key(&message) && !context.is_restored {
+            // The user can neither see nor remove what they have lost access to.
+            let hidden = saved.keys().copied().find(|message| self.saved_in(user, *message).is_none());
+            self.unsave(user, hidden.ok_or(Refusal::TooManySaved)?);
+        }
+        self.personal.entry(user).or_default().saved.insert(message, conversation);
+        Ok(())
+    }
+
+    pub(in crate::chat) fn unsave(&mut self, user: Index, message: Index) {
+        self.reminders.remove(user, message);
+        if let Some(own) = self.personal.get_mut(&user) {
+            own.saved.remove(&message);
+        }
+    }
+
+    /// Takes expired messages out of all lists, because the state keeps no other trace of them.
+    pub(in crate::chat) fn unsave_expired(&mut self, messages: &BTreeSet<Index>) {
+        let Some((first, last)) = messages.first().zip(messages.last()) else { return };
+        let near = self
+            .personal
+            .iter()
+            .flat_map(|(user, own)| own.saved.range(first..=last).map(|(message, _)| (*user, *message)));
+        for (user, message) in near.filter(|(_, message)| messages.contains(message)).collect::<Vec<_>>() {
+            self.unsave(user, message);
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! The browsers that get Web Push.
+//!
+//! A subscription belongs to a session, and is erased when that is ended. It holds the key that the browser expects pushes to be
+//! signed with. So it still works after a restore, which gives the chat a new key.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::sessions::unhex;
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::state::ChatState;
+use crate::clock::WallTime;
+use crate::log::{ErasableData, Index};
+
+/// Where and how pushes for one browser are sent.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Subscription {
+    /// See [`Subscription::id_of`].
+    pub id: u64,
+    /// The address at the browser's push service.
+    pub endpoint: String,
+    /// The browser's public key, in base64url.
+    pub p256dh: String,
+    /// The browser's authentication secret, in base64url.
+    pub auth: String,
+    /// The language of its page.
+    pub language: String,
+    /// The address of its page.
+    pub page: String,
+    /// The private VAPID key that it was made for: a scalar of P-256.
+    pub signing_key: [u8; 32],
+    /// When it ends, unless it is renewed.
+    pub until: WallTime,
+}
+
+impl Subscription {
+    /// Identifies an endpoint even when that is erased. Programs that read numbers as floats keep 52 bits exact.
+    pub fn id_of(endpoint: &str) -> u64 {
+        (u128::from_le_bytes(crate::hash::hash(endpoint.as_bytes())) >> 76) as u64
+    }
+}
+
+/// Without the endpoint and the keys, with which anybody could send pushes.
+impl fmt::Debug for Subscription {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Subscription").field("id", &self.id).finish_non_exhaustive()
+    }
+}
+
+/// A subscription in the state.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct StoredSubscription {
+    pub(in crate::chat) user: Index,
+    pub(in crate::chat) session_id: u64,
+    pub(in crate::chat) since: WallTime,
+    pub(in crate::chat) until: WallTime,
+    /// The endpoint, `p256dh`, `auth`, the language, the page and the signing key.
+    pub(in crate::chat) texts: [ErasableText; 6],
+}
+
+impl StoredSubscription {
+    const fn entry(&self) -> Index {
+        self.texts[0].set
+    }
+}
+
+/// All subscriptions.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Subscriptions {
+    pub(in crate::chat) by_id: BTreeMap<u64, StoredSubscription>,
+    /// The entries and ids of each user's subscriptions, oldest first. No set is empty.
+    by_user: BTreeMap<Index, BTreeSet<(Index, u64)>>,
+    by_end: BTreeSet<(WallTime, u64)>,
+}
+
+impl Subscriptions {
+    /// The ids of a user's subscriptions, oldest first.
+    pub(in crate::chat) fn ids_of(&self, user: Index) -> Vec<u64> {
+        self.by_user.get(&user).into_iter().flatten().map(|(_, id)| *id).collect()
+    }
+}
+
+impl ChatState {
+    /// The users who have a subscription.
+    pub fn subscribers(&self) -> impl Iterator<Item = Index> {
+        self.subscriptions.by_user.keys().copied()
+    }
+
+    pub(in crate::chat) fn is_subscriber(&self, user: Index) -> bool {
+        self.subscriptions.by_user.contains_key(&user)
+    }
+
+    /// The subscriptions of a user, oldest first, including expired ones.
+    pub fn subscriptions(&self, user: Index) -> impl Iterator<Item = Subscription> {
+        self.subscriptions.ids_of(user).into_iter().filter_map(|id| {
+            let stored = &self.subscriptions.by_id[&id];
+            let [endpoint, p256dh, auth, language, page, key] =
+                stored.texts.each_ref().map(|it| it.text.to_string());
+            let (signing_key, until) = (unhex(&key)?.try_into().ok()?, stored.until);
+            Some(Subscription { id, endpoint, p256dh, auth, language, page, signing_key, until })
+        })
+    }
+
+    /// The private VAPID key of new subscriptions; `None` before the cluster is founded.
+    pub fn push_signing_key(&self) -> Option<[u8; 32]> {
+        let mut key = blake3::derive_key("papo push", &self.session_key.as_ref()?.0);
+        // A scalar of P-256 is neither 0 nor as large as the order of the curve.
+        key[0] &= 0x7f;
+        key[31] |= 1;
+        Some(key)
+    }
+
+    /// Adds a subscription in place of any other with that endpoint. Erases those that have expired, which nothing else would.
+    pub(in crate::chat) fn add_subscription(&mut self, id: u64, subscription: StoredSubscription) {
+        self.end_subscription(id);
+        while let Some(&(_, expired)) =
+            self.subscriptions.by_end.first().filter(|(until, _)| *until <= subscription.since)
+        {
+            self.end_subscription(expired);
+        }
+        self.subscriptions.by_end.insert((subscription.until, id));
+        self.subscriptions.by_user.entry(subscription.user).or_default().insert((subscription.entry(), id));
+        self.subscriptions.by_id.insert(id, subscription);
+    }
+
+    pub(in crate::chat) fn end_subscription(&mut self, id: u64) {
+        let Some(ended) = self.subscriptions.by_id.remove(&id) else { return };
+        self.subscriptions.by_end.remove(&(ended.until, id));
+        let others = self.subscriptions.by_user.entry(ended.user).or_default();
+        others.remove(&(ended.entry(), id));
+        if others.is_empty() {
+            self.subscriptions.by_user.remove(&ended.user);
+        }
+        self.erasures.push(ErasableData::Text(ended.entry()));
+    }
+
+    /// Ends the subscriptions of one session of a user, or of all their sessions.
+    pub(in crate::chat) fn end_subscriptions(&mut self, user: Index, session: Option<u64>) {
+        for id in self.subscriptions.ids_of(user) {
+            if session.is_none_or(|session| self.subscriptions.by_id[&id].session_id == session) {
+                self.end_subscription(id);
+            }
+        }
+    }
+
+    pub(in crate::chat) fn end_other_subscriptions(&mut self, user: Index, session: u64) {
+        for id in self.subscriptions.ids_of(user) {
+            if self.subscriptions.by_id[&id].session_id != session {
+                self.end_subscription(id);
+            }
+        }
+    }
+}

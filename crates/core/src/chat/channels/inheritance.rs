@@ -1,0 +1,143 @@
+//! Who inherits when somebody leaves a channel, is expelled, or deletes their account.
+//!
+//! **It passes to the active people who could read it anyway**, but never to a guest.
+//!
+//! | what | passes to |
+//! |---|---|
+//! | a private channel | its [heir](ChatState::heir). Without an active person in it, administrators can delete it unread |
+//! | a public channel | the administrators, and while the chat has none, its heir |
+//! | a bot | the administrators. While the chat has none, it counts as gone too |
+//! | a message in a group or a private conversation | those who are still there: they can delete it |
+//!
+//! The private conversation of two deleted accounts has nobody left, and is [erased](crate::chat::retention).
+//!
+//! Only the owners of private channels are stored, because their heirs must not lose them to somebody whom they invite. The
+//! rest follows from the state.
+
+use super::tips::ConversationId;
+use crate::chat::accounts::bots::{Bot, OPERATOR};
+use crate::chat::accounts::credentials::AccountState;
+use crate::chat::state::ChatState;
+use crate::chat::views::Change;
+use crate::log::Index;
+
+impl ChatState {
+    /// Whether these rules are in force. Earlier entries are applied without them.
+    pub(in crate::chat) const fn has_inheritance(&self) -> bool {
+        self.cluster_version >= 3
+    }
+
+    fn is_active_person(&self, user: Index) -> bool {
+        self.users.is_listed(user) && !self.is_removed(user) && !self.is_bot(user)
+    }
+
+    /// Whether that account can own a channel.
+    pub(in crate::chat) fn may_own(&self, user: Index) -> bool {
+        self.is_active(user) && !self.is_guest(user)
+    }
+
+    /// Whether somebody can still act under that account.
+    pub(in crate::chat) fn is_active(&self, user: Index) -> bool {
+        let Some(&Bot::Program { owner }) = self.bots.get(&user) else { return self.is_active_person(user) };
+        !self.is_removed(user)
+            && (owner == OPERATOR
+                || self.is_active_person(owner) && !self.is_guest(owner)
+                || self.accounts.has_admin())
+    }
+
+    /// The active member whose name came first. Bots, and imported people who have never logged in, inherit only if nobody else can.
+    fn heir(&self, channel: Index) -> Option<Index> {
+        self.heir_after(0, channel)
+    }
+
+    /// The same once that user has gone.
+    fn heir_after(&self, user: Index, channel: Index) -> Option<Index> {
+        let able = || self.members(channel).filter(|member| *member != user && self.may_own(*member));
+        able()
+            .find(|member| !self.is_bot(*member) && !self.unclaimed.contains(member))
+            .or_else(|| able().next())
+    }
+
+    /// Who owns a channel now.
+    pub(in crate::chat) fn owner_of(&self, channel: Index) -> Option<Index> {
+        let access = self.channel_access.get(&channel).filter(|access| access.owner != 0)?;
+        let stored = Some(access.owner).filter(|owner| !self.users.is_deleted(*owner));
+        if !self.has_inheritance() {
+            return stored;
+        }
+        let stored = stored.filter(|owner| {
+            !self.is_removed(*owner) && !self.is_guest(*owner) && !access.banned.contains(owner)
+        });
+        if access.is_private || stored.is_some_and(|owner| self.is_active(owner)) || self.accounts.has_admin()
+        {
+            return stored;
+        }
+        self.heir(channel).or(stored)
+    }
+
+    /// Who would own it if that user were deactivated.
+    pub(in crate::chat) fn owner_after(&self, user: Index, channel: Index) -> Option<Index> {
+        match self.owner_of(channel)? {
+            owner if owner != user => Some(owner),
+            _ if self.may_read(None, channel) && self.accounts.admins().any(|admin| admin != user) => None,
+            _ => self.heir_after(user, channel),
+        }
+    }
+
+    /// Gives a private channel to its heir, if it has no active owner.
+    pub(in crate::chat) fn pass_on(&mut self, channel: Index) {
+        let access = self.channel_access.get(&channel).filter(|it| it.is_private && it.group.is_none());
+        if self.has_inheritance()
+            && access.is_some_and(|access| !self.may_own(access.owner))
+            && let Some(heir) = self.heir(channel)
+        {
+            self.channel_access.entry(channel).or_default().owner = heir;
+            self.note(Change::Inherited { user: heir, channel });
+        }
+    }
+
+    /// The same for all channels. Call it when an account has become active or has ceased to be.
+    pub(in crate::chat) fn pass_on_all(&mut self) {
+        for channel in self.channel_access.keys().copied().collect::<Vec<_>>() {
+            self.pass_on(channel);
+        }
+    }
+
+    /// Applies the rules to what was orphaned before they were in force.
+    pub(in crate::chat) fn begin_inheritance(&mut self) {
+        let expelled = self.accounts.all_in(&AccountState::Expelled);
+        self.binding_expulsions.extend(expelled.filter_map(|user| self.accounts.valid_from(user)));
+        for user in self.bots.keys().copied().collect::<Vec<_>>() {
+            self.free_name_of_hooks(user);
+        }
+        self.pass_on_all();
+    }
+
+    /// Whether a private channel would be left without an heir if this member left it.
+    pub(in crate::chat) fn is_last_member(&self, user: Index, channel: Index) -> bool {
+        self.has_inheritance()
+            && !self.may_read(None, channel)
+            && !self.is_group(channel)
+            && !self.is_guest(user)
+            && self.heir_after(user, channel).is_none()
+    }
+
+    /// Whether the user may delete a private channel or a group without being in it.
+    pub(in crate::chat) fn may_delete_abandoned(&self, user: Index, channel: Index) -> bool {
+        self.has_inheritance()
+            && self.accounts.is_admin(user)
+            && !self.may_read(None, channel)
+            && !self.members(channel).any(|member| {
+                self.is_active_person(member) && (self.is_group(channel) || !self.is_guest(member))
+            })
+    }
+
+    /// Whether all who read a conversation may delete the messages of authors who are not [active](ChatState::is_active).
+    pub(in crate::chat) fn inherits_messages(&self, conversation: ConversationId) -> bool {
+        self.has_inheritance()
+            && match conversation {
+                ConversationId::Channel(channel) => self.is_group(channel),
+                ConversationId::User(_) => true,
+            }
+    }
+}

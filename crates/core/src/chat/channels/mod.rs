@@ -1,0 +1,9 @@
+pub(super) mod inheritance;
+pub(super) mod memberships;
+pub(super) mod operations;
+pub(super) mod partners;
+pub(super) mod permissions;
+pub(super) mod reads;
+pub(super) mod rights;
+pub(super) mod tips;
+pub(super) mod topic;

@@ -1,0 +1,59 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::channels::permissions::ChannelAccess;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, ConversationId, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Creates a channel. It has no members yet, except the owner of a private one.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct CreateChannel {
+    /// The name of the new channel.
+    pub channel: NameRef,
+    /// Whether only members see it: the author, and users who are invited.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub private: bool,
+}
+
+impl OperationHandler for CreateChannel {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
+    fn requester(&self) -> Requester {
+        if self.private { Requester::Authenticated } else { Requester::Anybody }
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::NewName(NameKind::Channel, "channel", &mut self.channel)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        // Bots and first visitors create public channels before the restore begins. Their owner is the backup's.
+        if let NameRef::ById(channel) = self.channel
+            && context.is_restored
+            && !self.private
+            && chat.may_read(None, channel)
+        {
+            let owner = if context.is_authenticated { context.author } else { 0 };
+            chat.channel_access.entry(channel).or_default().owner = owner;
+            return Ok(());
+        }
+        // The coordinator knew whether the name was free when it appended this.
+        let NameRef::New(name) = &self.channel else { return Err(Refusal::ChannelExists) };
+        let channel = context.index;
+        chat.channels.introduce(channel, name);
+        chat.channels.list(channel);
+        if context.is_authenticated && context.author != 0 {
+            let owner = context.author;
+            let access = ChannelAccess { owner, is_private: self.private, ..ChannelAccess::default() };
+            chat.channel_access.insert(channel, access);
+        }
+        if self.private {
+            chat.add_member(context.author, channel);
+            chat.private_topics.change(ConversationId::Channel(channel), context.index);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,45 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Decides whether new accounts join a channel. People who are in the chat already stay where they are.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetDefaultChannel {
+    /// A public channel. The author is an administrator, or its owner in a chat that has none.
+    pub channel: NameRef,
+    /// Whether it stops being a default channel.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub remove: bool,
+}
+
+impl OperationHandler for SetDefaultChannel {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_participant(context, &self.channel)?;
+        let is_allowed = context.is_restored || chat.may_set_default(context.author, channel);
+        if !is_allowed || !chat.may_read(None, channel) {
+            return Err(Refusal::Denied);
+        }
+        if self.remove {
+            chat.default_channels.remove(&channel);
+        } else {
+            chat.require_writer(context, &self.channel)?;
+            chat.default_channels.insert(channel);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,47 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::clock::WallTime;
+use crate::log::{Name, NameKind, NameRef};
+
+/// Joins a channel: from then on the user's `sync` requests include it. Joining it twice is allowed.
+/// A private channel can be joined by invitation only.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Join {
+    /// Must exist and be visible to the author.
+    pub channel: NameRef,
+}
+
+impl OperationHandler for Join {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        let channel = chat.require_participant(context, &self.channel)?;
+        // Another chat's export does not say when somebody joined, so the channel has nothing to show.
+        if context.is_restored && context.time == WallTime::UNIX_EPOCH {
+            chat.add_member(context.author, channel);
+            chat.pass_on(channel);
+        } else {
+            chat.join(context.author, channel);
+        }
+        chat.private_topics.notify_devices(context.author, context.index);
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        OperationReply::channel(chat, &self.channel, author)
+    }
+}

@@ -1,0 +1,53 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Name, NameKind, NameRef};
+
+/// Leaves a channel. This is allowed even for a user who has not joined it. A user who leaves a private
+/// channel has to be invited again. Its last active member can only delete it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Leave {
+    /// Must exist and be visible to the author.
+    pub channel: NameRef,
+}
+
+impl OperationHandler for Leave {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        // A banned user may leave, too.
+        chat.channels.require(&self.channel, Refusal::NoSuchChannel)?;
+        let channel = self.channel.id(context.index);
+        // Its author may have become a guest since.
+        let was_public = context.is_restored && chat.may_read(None, channel);
+        if !was_public && !chat.may_read(Some(context.author), channel) {
+            return Err(Refusal::NoSuchChannel);
+        }
+        if !context.is_imported && chat.is_last_member(context.author, channel) {
+            return Err(Refusal::LastInChannel);
+        }
+        if chat.is_member(context.author, channel) {
+            chat.note(Change::Left { user: context.author, channel, by: None });
+        }
+        chat.leave(context.author, channel, context.index);
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        OperationReply::channel(chat, &self.channel, author)
+    }
+}

@@ -1,0 +1,90 @@
+use std::hash::{Hash, Hasher};
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::{
+    ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester,
+};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Name, NameKind, NameRef, Text};
+
+/// Gives a channel another name, its title.
+///
+/// Its first name stays in records and topics, because clients know by it what they have shown. Every name that it has had
+/// keeps leading to it, until the channel is deleted.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct RenameChannel {
+    /// The channel, which the author moderates.
+    pub channel: NameRef,
+    /// The new name, as people see it.
+    pub title: Text,
+    /// The same name, so that the coordinator decides whether it is free. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub name: Option<NameRef>,
+}
+
+/// Leaves out `name`, which means the channel itself once the first attempt of a request has taken effect.
+impl Hash for RenameChannel {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.channel, &self.title).hash(state);
+    }
+}
+
+impl RenameChannel {
+    /// The most names that a channel can have had. Its messages are published under each.
+    pub const MAX_NAMES: usize = 20;
+
+    /// The request, without what the servidor sets.
+    pub const fn new(channel: NameRef, title: Text) -> Self {
+        Self { channel, title, name: None }
+    }
+}
+
+impl OperationHandler for RenameChannel {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let channel = Field::ExistingName(NameKind::Channel, "channel", &mut self.channel);
+        let name = self.name.as_mut().map(|name| Field::NewName(NameKind::Channel, "name", name));
+        [channel, Field::Text("title", &mut self.title)].into_iter().chain(name).collect()
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        Some(ConversationRef::Channel(&self.channel))
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_moderator(context, &self.channel)?;
+        match &self.name {
+            Some(NameRef::New(name)) => {
+                let aliases = chat.channel_access.get(&channel).map_or(0, |access| access.aliases.len());
+                if 1 + aliases >= Self::MAX_NAMES {
+                    return Err(Refusal::TooManyNames);
+                }
+                chat.channels.introduce_alias(context.index, name, channel);
+                chat.channel_access.entry(channel).or_default().aliases.push(context.index);
+            }
+            Some(NameRef::ById(id)) if *id == channel => {}
+            _ => return Err(Refusal::ChannelExists),
+        }
+        chat.channel_access.entry(channel).or_default().title =
+            Some(ErasableText::new(context.index, &self.title));
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        OperationReply::channel(chat, &self.channel, author)
+    }
+}

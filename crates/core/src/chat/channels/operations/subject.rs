@@ -1,0 +1,59 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::{
+    ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester,
+};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{ErasableData, Name, NameKind, NameRef, Text};
+
+/// Sets or removes the subject of a channel. Users who join the channel see it.
+///
+/// The previous subject is erased.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetSubject {
+    /// Must exist and be visible to the author.
+    pub channel: NameRef,
+    /// The subject; `None` removes it.
+    pub subject: Option<Text>,
+}
+
+impl OperationHandler for SetSubject {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let subject = self.subject.as_mut().map(|subject| Field::Text("subject", subject));
+        let channel = Field::ExistingName(NameKind::Channel, "channel", &mut self.channel);
+        [channel].into_iter().chain(subject).collect()
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        Some(ConversationRef::Channel(&self.channel))
+    }
+
+    fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
+        let before = chat.subjects.get(&self.channel.id(context.index));
+        before.map(|subject| ErasableData::Text(subject.set)).into_iter().collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_writer(context, &self.channel)?;
+        chat.require_poster(context, channel)?;
+        match &self.subject {
+            Some(text) => chat.subjects.insert(channel, ErasableText::new(context.index, text)),
+            None => chat.subjects.remove(&channel),
+        };
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        OperationReply::channel(chat, &self.channel, author)
+    }
+}

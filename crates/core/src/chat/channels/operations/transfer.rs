@@ -1,0 +1,52 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Hands a channel over to another owner, who becomes a member.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct TransferChannel {
+    /// The channel, which the author moderates.
+    pub channel: NameRef,
+    /// The new owner, who is not expelled.
+    pub user: NameRef,
+}
+
+impl OperationHandler for TransferChannel {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![
+            Field::ExistingName(NameKind::Channel, "channel", &mut self.channel),
+            Field::ExistingName(NameKind::User, "user", &mut self.user),
+        ]
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        Some(ConversationRef::Channel(&self.channel))
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_moderator(context, &self.channel)?;
+        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        let user = self.user.id(context.index);
+        if !context.is_imported && chat.has_inheritance() && !chat.may_own(user) {
+            return Err(Refusal::Denied);
+        }
+        chat.channel_access.entry(channel).or_default().owner = user;
+        chat.admit(user, channel, context.index);
+        Ok(())
+    }
+}

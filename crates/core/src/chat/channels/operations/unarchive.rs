@@ -1,0 +1,37 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Lets people write in an archived channel again.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct UnarchiveChannel {
+    /// The channel, which the author moderates.
+    pub channel: NameRef,
+}
+
+impl OperationHandler for UnarchiveChannel {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        Some(ConversationRef::Channel(&self.channel))
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_moderator(context, &self.channel)?;
+        chat.channel_access.entry(channel).or_default().is_archived = false;
+        Ok(())
+    }
+}

@@ -1,0 +1,55 @@
+//! The other person of a private conversation, whose account may be deleted.
+//!
+//! The conversation outlives that account, but the name is erased. So clients call it by a [handle](Name::deleted_handle),
+//! and writes by the id.
+
+use crate::chat::accounts::credentials::AccountState;
+use crate::chat::operation::Operation;
+use crate::chat::record::Record;
+use crate::chat::state::ChatState;
+use crate::log::{Entry, Index, Name, NameRef};
+
+impl ChatState {
+    /// Whether that account is deleted, and the conversations with it can still be read.
+    pub(in crate::chat) fn is_deleted_partner(&self, user: Index) -> bool {
+        self.has_inheritance() && self.accounts.state(user) == Some(&AccountState::Deleted)
+    }
+
+    /// Whether a private conversation with that user can be read and changed.
+    pub(in crate::chat) fn is_partner(&self, user: Index) -> bool {
+        self.users.is_listed(user) || self.is_deleted_partner(user)
+    }
+
+    /// The partner with this name or handle.
+    pub(in crate::chat) fn find_partner(&self, name: &Name) -> Option<Index> {
+        let deleted = Name::id_in_handle(&name.display).filter(|user| self.is_deleted_partner(*user));
+        deleted.or_else(|| self.users.find_listed(name))
+    }
+
+    /// The name or the handle, as the key `with` has it.
+    pub(in crate::chat) fn partner_name(&self, user: Index) -> String {
+        if self.is_deleted_partner(user) {
+            Name::deleted_handle(user)
+        } else {
+            self.users.display(user).to_owned()
+        }
+    }
+
+    /// The partner, as a write names them.
+    pub(in crate::chat) fn partner_ref(&self, user: Index) -> NameRef {
+        if self.is_deleted_partner(user) { NameRef::ById(user) } else { self.users.name(user).into() }
+    }
+
+    /// The record of an entry that a write refers to, for [`authorize`](crate::chat::operation::OperationHandler::authorize).
+    /// Unlike [`ChatState::record`], it tells deleted accounts apart.
+    pub fn target(&self, entry: &Entry) -> Option<Record> {
+        let mut record =
+            Record { from: self.partner_name(entry.author.id(entry.index)), ..self.record(entry)? };
+        if let (Operation::SendMessage(shown), Operation::SendMessage(logged)) =
+            (&mut record.operation, entry.payload.operation()?)
+        {
+            shown.dst = self.partner_ref(logged.dst.id(entry.index));
+        }
+        Some(record)
+    }
+}

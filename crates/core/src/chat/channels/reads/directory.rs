@@ -1,0 +1,88 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::Refusal;
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+
+/// Describes all channels and groups that the asker may see.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Directory {}
+
+/// Channels and groups.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct ChannelDirectory {
+    /// In the order in which they were created.
+    pub channels: Vec<ChannelEntry>,
+    /// For administrators: the private channels and groups in which no active person is left. They can delete these, but
+    /// not read them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub abandoned: Vec<String>,
+}
+
+/// One channel of the directory.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct ChannelEntry {
+    /// Its first name, which records and topics have.
+    pub channel: String,
+    /// Its present name, if it was renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The beginning of its subject.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
+    /// Whether only members see it.
+    pub private: bool,
+    /// Whether it is read-only.
+    pub archived: bool,
+    /// Whether it is a private conversation of several people.
+    pub group: bool,
+    /// Whether the asker is a member.
+    pub joined: bool,
+    /// Whether new accounts join it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub default: bool,
+    /// Whether only some people may post in it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub announcements: bool,
+    /// The number of its members.
+    #[serde(default)]
+    pub members: u64,
+    /// The members, if it is a group.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub users: Vec<String>,
+}
+
+/// Whole subjects would let a hundred channels exceed the size of a reply.
+const SUBJECT_BYTES: usize = 200;
+
+impl QueryHandler for Directory {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, user) = (asker.chat, asker.user()?);
+        let entry = |id| {
+            let subject = chat.subjects.get(&id).map(|subject| &*subject.text);
+            let group = chat.channel_access.get(&id).and_then(|access| access.group.as_ref());
+            ChannelEntry {
+                channel: chat.channels.display(id).to_owned(),
+                title: chat.title(id).map(str::to_owned),
+                subject: subject.map(|text| text[..text.floor_char_boundary(SUBJECT_BYTES)].to_owned()),
+                private: !chat.may_read(None, id),
+                archived: chat.is_archived(id),
+                group: group.is_some(),
+                joined: chat.is_member(user, id),
+                default: chat.default_channels.contains(&id),
+                announcements: chat.posters(id).is_some(),
+                members: chat.memberships.count(id) as u64,
+                users: group.into_iter().flatten().map(|user| chat.users.display(*user).to_owned()).collect(),
+            }
+        };
+        let channels =
+            chat.channels.listed().filter(|id| chat.may_read(Some(user), *id)).map(entry).collect();
+        let abandoned = chat.channels.listed().filter(|id| chat.may_delete_abandoned(user, *id));
+        let abandoned = abandoned.map(|id| chat.present_name(id)).collect();
+        Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned }))))
+    }
+}

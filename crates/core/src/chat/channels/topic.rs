@@ -1,0 +1,227 @@
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::str::FromStr;
+
+use serde::{Deserialize, Serialize};
+
+use super::tips::ConversationId;
+use crate::chat::record::ConversationName;
+use crate::chat::state::ChatState;
+use crate::log::Index;
+
+/// The topic on which the messages of a conversation are published.
+///
+/// Written as `<channel>` or `user:<name>`. The topic of a private conversation cannot be guessed:
+/// `channel:<name>:<secret>` or `user:<name>:<secret>`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
+pub struct ConversationTopic {
+    /// The conversation.
+    pub of: ConversationName,
+    /// The part that only servidores can compute; `None` for a public topic.
+    pub secret: Option<String>,
+}
+
+/// The error for a text that is not the topic of a conversation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BadTopic;
+
+impl fmt::Display for BadTopic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("not the topic of a conversation")
+    }
+}
+
+const USER: &str = "user";
+const CHANNEL: &str = "channel";
+
+impl ConversationTopic {
+    /// The public topic of a conversation.
+    pub const fn public(of: ConversationName) -> Self {
+        Self { of, secret: None }
+    }
+}
+
+impl fmt::Display for ConversationTopic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (&self.of, &self.secret) {
+            (ConversationName::Channel(channel), None) => write!(f, "{channel}"),
+            (ConversationName::Channel(channel), Some(secret)) => write!(f, "{CHANNEL}:{channel}:{secret}"),
+            (ConversationName::User(user), None) => write!(f, "{USER}:{user}"),
+            (ConversationName::User(user), Some(secret)) => write!(f, "{USER}:{user}:{secret}"),
+        }
+    }
+}
+
+/// Names contain no colon, so the parts are unambiguous.
+impl FromStr for ConversationTopic {
+    type Err = BadTopic;
+
+    fn from_str(topic: &str) -> Result<Self, BadTopic> {
+        let parts: Vec<&str> = topic.split(':').collect();
+        let (of, secret) = match parts[..] {
+            [channel] => (ConversationName::Channel(channel.to_owned()), None),
+            [USER, user] => (ConversationName::User(user.to_owned()), None),
+            [USER, user, secret] => (ConversationName::User(user.to_owned()), Some(secret.to_owned())),
+            [CHANNEL, channel, secret] => {
+                (ConversationName::Channel(channel.to_owned()), Some(secret.to_owned()))
+            }
+            _ => return Err(BadTopic),
+        };
+        let is_complete = parts.iter().all(|part| !part.is_empty());
+        if is_complete { Ok(Self { of, secret }) } else { Err(BadTopic) }
+    }
+}
+
+impl From<ConversationTopic> for String {
+    fn from(topic: ConversationTopic) -> Self {
+        topic.to_string()
+    }
+}
+
+impl TryFrom<String> for ConversationTopic {
+    type Error = BadTopic;
+
+    fn try_from(topic: String) -> Result<Self, BadTopic> {
+        topic.parse()
+    }
+}
+
+/// How many [`SyncNotice`]s are remembered.
+const MAX_NOTICES: usize = 1024;
+
+/// The current topics of private conversations.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct PrivateTopics {
+    /// The entry that gave each private conversation its current topic.
+    topic_set_at: BTreeMap<ConversationId, Index>,
+    notices: BTreeSet<SyncNotice>,
+}
+
+/// Asks subscribers of a topic to send a `sync` request, which returns what they missed. It is published
+/// when the topic changes, or when the user's channels change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+struct SyncNotice {
+    /// The entry that caused it.
+    index: Index,
+    of: ConversationId,
+    /// The entry that set the topic on which the notice is published; `None` if that topic is public.
+    topic_set_at: Option<Index>,
+}
+
+impl PrivateTopics {
+    /// Whether the topic of the conversation is secret.
+    pub(in crate::chat) fn is_private(&self, of: ConversationId) -> bool {
+        self.topic_set_at.contains_key(&of)
+    }
+
+    /// Gives the conversation a new topic. Nothing more is published on the old one.
+    pub(in crate::chat) fn change(&mut self, of: ConversationId, index: Index) {
+        // A public topic needs no notice. The author gets the new topic in the reply, and other subscribers
+        // must not learn it.
+        if self.is_private(of) {
+            self.notify(of, index);
+        }
+        self.topic_set_at.insert(of, index);
+    }
+
+    pub(in crate::chat) fn make_public(&mut self, of: ConversationId) {
+        self.topic_set_at.remove(&of);
+    }
+
+    pub(in crate::chat) fn drop_notices(&mut self, of: ConversationId) {
+        self.notices.retain(|notice| notice.of != of);
+    }
+
+    /// Asks all devices of a user to send a `sync` request, because the user's channels changed.
+    pub(in crate::chat) fn notify_devices(&mut self, user: Index, index: Index) {
+        // On a public inbox, every client would see it.
+        if self.is_private(ConversationId::User(user)) {
+            self.notify(ConversationId::User(user), index);
+        }
+    }
+
+    /// Asks subscribers of the current topic to send a `sync` request, which returns what they missed up to
+    /// the entry `index`.
+    pub(in crate::chat) fn notify(&mut self, of: ConversationId, index: Index) {
+        let topic_set_at = self.topic_set_at.get(&of).copied();
+        self.notices.insert(SyncNotice { index, of, topic_set_at });
+        if self.notices.len() > MAX_NOTICES {
+            self.notices.pop_first();
+        }
+    }
+}
+
+impl ChatState {
+    /// Whether the chat has ever had a password or a private channel. Each gets a secret topic, which it keeps.
+    pub fn has_had_private_data(&self) -> bool {
+        !self.private_topics.topic_set_at.is_empty()
+    }
+
+    /// The current topic of that conversation.
+    pub fn topic(&self, of: ConversationId) -> ConversationTopic {
+        self.topic_set_at(of, self.private_topics.topic_set_at.get(&of).copied())
+    }
+
+    /// The topics of the later names of a public channel. Clients that take a channel's name for its topic subscribe to these.
+    pub(in crate::chat) fn alias_topics(&self, of: ConversationId) -> Vec<ConversationTopic> {
+        let ConversationId::Channel(channel) = of else { return Vec::new() };
+        let access = self.channel_access.get(&channel).filter(|access| !access.is_private);
+        let names =
+            access.into_iter().flat_map(|access| &access.aliases).map(|id| self.channels.display(*id));
+        names.map(|name| ConversationTopic::public(ConversationName::Channel(name.to_owned()))).collect()
+    }
+
+    /// The topic that the conversation got at the entry `index`; its public topic for `None`.
+    fn topic_set_at(&self, of: ConversationId, index: Option<Index>) -> ConversationTopic {
+        let name = match of {
+            ConversationId::Channel(channel) => {
+                ConversationName::Channel(self.channels.display(channel).to_owned())
+            }
+            ConversationId::User(user) => ConversationName::User(self.users.display(user).to_owned()),
+        };
+        let secret = index.zip(self.session_key.as_ref()).map(|(index, key)| key.topic_secret(of, index));
+        ConversationTopic { of: name, secret }
+    }
+
+    /// The topics on which the devices of a user must hear of the entry `index`.
+    pub(in crate::chat) fn notice_topics(
+        &self,
+        user: Index,
+        index: Index,
+    ) -> impl Iterator<Item = ConversationTopic> {
+        let of = ConversationId::User(user);
+        let notice = |topic_set_at| SyncNotice { index, of, topic_set_at };
+        let notices = self.private_topics.notices.range(notice(None)..=notice(Some(index)));
+        notices.map(move |notice| self.topic_set_at(of, notice.topic_set_at))
+    }
+
+    /// The topics of conversations with activity after `since`, each with the index of the last activity,
+    /// most recent first. At most 1024 of them. Runs in time proportional to the output.
+    ///
+    /// These are followed by the topics whose subscribers must send a `sync` request, each with the index of
+    /// the entry that is the reason.
+    pub fn recent_tips(&self, since: Index) -> impl Iterator<Item = (ConversationTopic, Index)> {
+        let tips = self.tips.recent(since).map(|(conversation, tip)| (self.topic(conversation), tip));
+        let notices = self.private_topics.notices.iter().rev().take_while(move |notice| notice.index > since);
+        tips.chain(notices.map(|notice| (self.topic_set_at(notice.of, notice.topic_set_at), notice.index)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn topics_survive_encoding_and_decoding() {
+        for topic in
+            ["geral", "user", "channel", "user:ana", "user:ana:12ab", "channel:geral:12ab", "channel:user:1"]
+        {
+            let read = topic.parse().map(|topic: ConversationTopic| topic.to_string());
+            assert_eq!(read, Ok(topic.to_owned()));
+        }
+        for topic in ["", ":", "user:", "user::1", "user:ana:", "channel:geral", "a:b", "user:a:b:c"] {
+            assert_eq!(topic.parse::<ConversationTopic>(), Err(BadTopic), "{topic}");
+        }
+    }
+}

@@ -1,0 +1,55 @@
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::outcome::Refusal;
+use crate::voters::{MAX_MEMBERS, ServerName, is_server_name};
+
+/// The names of the desired members. The coordinator changes the voters towards them, one change at a time.
+///
+/// They begin with the founders of the cluster. From then on there is always at least one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DesiredMembers {
+    pub(crate) names: BTreeSet<ServerName>,
+}
+
+impl DesiredMembers {
+    /// The names, in their order.
+    pub fn names(&self) -> impl ExactSizeIterator<Item = &str> {
+        self.names.iter().map(String::as_str)
+    }
+
+    /// Whether a servidor of that name is desired.
+    pub fn contains(&self, name: &str) -> bool {
+        self.names.contains(name)
+    }
+
+    /// Adds the founders of the cluster.
+    pub(in crate::chat) fn bootstrap(&mut self, names: impl Iterator<Item = ServerName>) {
+        self.names.extend(names);
+    }
+
+    /// Adds `name`. Adding it twice is allowed.
+    pub(in crate::chat) fn add(&mut self, name: &str) -> Result<(), Refusal> {
+        if self.contains(name) {
+            return Ok(());
+        }
+        if !is_server_name(name) {
+            return Err(Refusal::BadServerName);
+        }
+        if self.names.len() >= MAX_MEMBERS {
+            return Err(Refusal::TooManyMembers);
+        }
+        self.names.insert(name.to_owned());
+        Ok(())
+    }
+
+    /// Removes `name`, if it is there. The last one cannot be removed.
+    pub(in crate::chat) fn remove(&mut self, name: &str) -> Result<(), Refusal> {
+        if self.contains(name) && self.names.len() == 1 {
+            return Err(Refusal::LastMember);
+        }
+        self.names.remove(name);
+        Ok(())
+    }
+}

@@ -1,0 +1,83 @@
+//! A chat that was restored from an archive.
+//!
+//! It has the log of its original up to some entry, and goes on differently from there. The original may be alive, and its
+//! clients may have seen later entries. So whatever is derived from a later index, such as a session or a file's id, must
+//! differ between the two.
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::Operation;
+use crate::chat::{ChatState, FileId, HistoryDigest, Refusal};
+use crate::clock::WallTime;
+use crate::log::{ClusterId, Index};
+
+/// What follows the entries that came from the archive.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum ForkStep {
+    /// Begins a history of its own, as a rehearsal.
+    Begin {
+        /// Random.
+        history: ClusterId,
+        /// The time of the entry before.
+        until: WallTime,
+    },
+    /// Replaces a chunk in the bucket by this one, whose bytes are on the disks.
+    MoveToDisks(Box<Operation>),
+    /// Ends a file of which the archive lacks a part.
+    DropFile(FileId),
+    /// Ends the rehearsal, at an operator's request.
+    Promote,
+}
+
+/// Where the chat was restored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fork {
+    /// The last entry that came from the archive.
+    pub index: Index,
+    /// The digest at that entry.
+    pub digest: HistoryDigest,
+    /// The time of that entry.
+    pub until: WallTime,
+    history: ClusterId,
+    is_rehearsal: bool,
+}
+
+impl ChatState {
+    /// The last restore from an archive, if there was one.
+    pub fn fork(&self) -> Option<Fork> {
+        self.forks.last().copied()
+    }
+
+    /// Whether this is a restored copy whose original may still be in use. It must then disturb nobody.
+    pub fn is_rehearsal(&self) -> bool {
+        self.fork().is_some_and(|fork| fork.is_rehearsal)
+    }
+
+    /// Like the cluster's id, but a restored copy has another one than its original.
+    pub fn history(&self) -> Option<ClusterId> {
+        self.history_at(Index::MAX)
+    }
+
+    /// The history in which an entry was written.
+    pub(in crate::chat) fn history_at(&self, entry: Index) -> Option<ClusterId> {
+        self.forks.iter().rfind(|fork| fork.index < entry).map(|fork| fork.history).or(self.cluster)
+    }
+
+    pub(in crate::chat) fn apply_fork_step(&mut self, index: Index, step: &ForkStep) -> Result<(), Refusal> {
+        match step {
+            &ForkStep::Begin { history, until } => {
+                let (index, digest) = (self.last_applied, self.digest);
+                self.forks.push(Fork { index, digest, until, history, is_rehearsal: true });
+                self.session_key.iter_mut().for_each(|key| key.fork(index, history));
+                self.files.forget_storage();
+            }
+            ForkStep::MoveToDisks(operation) => {
+                let Operation::UploadChunk(chunk) = &**operation else { return Err(Refusal::Denied) };
+                self.move_to_disks(index, chunk)?;
+            }
+            ForkStep::DropFile(id) => self.drop_file(*id),
+            ForkStep::Promote => self.forks.iter_mut().for_each(|fork| fork.is_rehearsal = false),
+        }
+        Ok(())
+    }
+}

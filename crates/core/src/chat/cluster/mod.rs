@@ -1,0 +1,2 @@
+pub(super) mod desired_members;
+pub(super) mod fork;

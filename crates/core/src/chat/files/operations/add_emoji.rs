@@ -1,0 +1,78 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::invalid::{InvalidKey, require};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, FileId, Refusal};
+use crate::log::{Index, Text};
+
+/// Adds a custom emoji, which everybody can then use as `:name:`.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct AddEmoji {
+    /// Up to 100 bytes of lower-case letters, digits, `_`, `-`, `+` and `'`. No other emoji may have it.
+    pub name: Text,
+    /// An uploaded picture of at most 1 MiB and 2048 pixels a side.
+    pub file: FileId,
+}
+
+impl AddEmoji {
+    /// The largest picture, in bytes.
+    pub const MAX_BYTES: u64 = 1 << 20;
+    /// Its longest side. Every browser must unpack it, however small it is shown.
+    pub const MAX_PIXELS: u32 = 2048;
+    /// The most custom emoji in a chat. An import may bring more.
+    pub const MAX_EMOJI: usize = 50_000;
+}
+
+impl OperationHandler for AddEmoji {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        let name = self.name.as_str().unwrap_or_default();
+        // The name in a backup may be erased, or have become a standard one.
+        let was_valid = is_restored && name.len() <= papo_markup::EMOJI_NAME_BYTES;
+        require(
+            was_valid || papo_markup::is_emoji_name(name) || is_standard(name),
+            "name",
+            "um nome de até 100 bytes, com letras minúsculas, dígitos, _, -, + ou '",
+            "a name of up to 100 bytes, with lower-case letters, digits, _, -, + or '",
+        )
+    }
+
+    fn check_texts(&self, chat: &ChatState, _: Index) -> Result<(), Refusal> {
+        let name = self.name.as_str().unwrap_or_default();
+        let namesakes = chat.emoji_named(name);
+        // A retry finds its own emoji.
+        let is_free = namesakes.is_empty() || namesakes.contains(&self.file);
+        if is_free && !is_standard(name) { Ok(()) } else { Err(Refusal::EmojiExists) }
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::Text("name", &mut self.name)]
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        chat.add_emoji(context, self)?;
+        // An import would signal thousands to everybody.
+        if !context.is_restored {
+            chat.note(Change::Emoji { removed: None });
+        }
+        Ok(())
+    }
+}
+
+fn is_standard(name: &str) -> bool {
+    papo_markup::emoji(&format!(":{name}:")).is_some()
+}

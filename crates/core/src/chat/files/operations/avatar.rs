@@ -1,0 +1,36 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, FileId, Refusal};
+use crate::log::NameRef;
+
+/// Sets or removes the author's profile picture. The previous one is erased.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetAvatar {
+    /// An uploaded picture of at most 1 MiB. Without it, the picture is removed.
+    pub file: Option<FileId>,
+}
+
+impl OperationHandler for SetAvatar {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = context.author;
+        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        match chat.set_avatar(user, self.file) {
+            // A backup lacks the pictures that were replaced.
+            Err(_) if context.is_restored => {}
+            result => result?,
+        }
+        chat.note(Change::Person { user });
+        Ok(())
+    }
+}

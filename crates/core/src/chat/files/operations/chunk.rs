@@ -1,0 +1,93 @@
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, FileId, Media, Refusal};
+use crate::log::{Blob, Text};
+
+/// Adds the next bytes to an upload. Every chunk but the last has [`CHUNK_BYTES`](crate::chat::CHUNK_BYTES).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct UploadChunk {
+    /// The author's upload.
+    pub file: FileId,
+    /// How many bytes of it come before.
+    pub offset: u64,
+    /// Whether it ends a file whose size was not known.
+    #[serde(default)]
+    pub last: bool,
+    /// The bytes. An entry lacks them if they are erased, in the bucket, or not read from the disk.
+    pub data: Option<Blob>,
+    /// Their number. Set by the servidor, like all that follows; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub len: u32,
+    /// Whether the bytes are in the bucket.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub in_bucket: bool,
+    /// The [digest](Blob::digest) of the bytes, or the key that encrypts them in the bucket. It is erased with them.
+    #[serde(default = "unsealed")]
+    #[schemars(skip)]
+    pub seal: Text,
+    /// What the first chunk shows the file to be.
+    #[schemars(skip)]
+    pub media: Option<Media>,
+}
+
+fn unsealed() -> Text {
+    "".into()
+}
+
+impl UploadChunk {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "chunk";
+
+    /// The request, without what the servidor sets.
+    pub fn new(file: FileId, offset: u64, bytes: impl Into<Arc<[u8]>>, last: bool) -> Self {
+        let bytes = bytes.into();
+        let (len, data) = (u32::try_from(bytes.len()).unwrap_or(u32::MAX), Some(Blob(bytes)));
+        Self { file, offset, last, data, len, in_bucket: false, seal: unsealed(), media: None }
+    }
+
+    /// The digest of the bytes, if the disks of the servidores hold them.
+    pub fn digest(&self) -> Option<&str> {
+        self.seal.as_str().filter(|_| !self.in_bucket)
+    }
+
+    /// The key of the bytes, if the bucket holds them.
+    pub fn bucket_key(&self) -> Option<[u8; 32]> {
+        Some(blake3::Hash::from_hex(self.seal.as_str().filter(|_| self.in_bucket)?).ok()?.into())
+    }
+}
+
+/// Leaves out the bytes, which the servidor that compares a retry may not have read.
+impl Hash for UploadChunk {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.file, self.offset, self.last, self.len).hash(state);
+    }
+}
+
+impl OperationHandler for UploadChunk {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::Text("seal", &mut self.seal)]
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.add_chunk(context, self)
+    }
+}

@@ -1,0 +1,33 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, FileId, Refusal};
+
+/// Erases a custom emoji. The author has added it, or is an administrator. Messages and reactions keep its `:name:`.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct RemoveEmoji {
+    /// Its picture, as `custom_emoji` lists it.
+    pub file: FileId,
+}
+
+impl OperationHandler for RemoveEmoji {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        if !context.is_restored {
+            chat.emoji_maker(self.file).ok_or(Refusal::NoSuchEmoji)?;
+            context.require(chat.may_remove_emoji(context.author, self.file))?;
+            chat.note(Change::Emoji { removed: Some(self.file) });
+        }
+        chat.remove_emoji(self.file);
+        Ok(())
+    }
+}

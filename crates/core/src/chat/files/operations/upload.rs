@@ -1,0 +1,77 @@
+use std::hash::{Hash, Hasher};
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, FileId, FileLimits, Refusal};
+use crate::log::Text;
+
+/// Starts the upload of a file. Its bytes follow in chunks, and a message then takes it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct StartUpload {
+    /// The name of the file: 1 to 255 characters.
+    pub name: Text,
+    /// Its size in bytes, if that is known.
+    pub size: Option<u64>,
+    /// An uploaded picture that stands for it.
+    pub thumbnail: Option<FileId>,
+    /// The id that it had, if it is restored from a backup.
+    #[schemars(skip)]
+    pub id: Option<FileId>,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub in_bucket: bool,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default, skip_serializing_if = "is_unlimited")]
+    #[schemars(skip)]
+    pub limits: FileLimits,
+}
+
+fn is_unlimited(limits: &FileLimits) -> bool {
+    *limits == FileLimits::default()
+}
+
+impl StartUpload {
+    /// The request, without what the servidor sets.
+    pub fn new(name: &str, size: Option<u64>) -> Self {
+        Self {
+            name: name.into(),
+            size,
+            thumbnail: None,
+            id: None,
+            in_bucket: false,
+            limits: FileLimits::default(),
+        }
+    }
+}
+
+/// Leaves out the settings of the servidor: a retry may reach another.
+impl Hash for StartUpload {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.name, self.size, self.thumbnail, self.id).hash(state);
+    }
+}
+
+impl OperationHandler for StartUpload {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::Text("name", &mut self.name)]
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.start_upload(context, self)
+    }
+}

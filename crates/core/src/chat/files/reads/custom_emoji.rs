@@ -1,0 +1,73 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::{FileId, Refusal};
+use crate::log::Index;
+
+/// The most emoji in one reply.
+const PAGE: usize = 1000;
+
+/// Lists the custom emoji.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct CustomEmoji {
+    /// The `next` of the page before, or the `index` of the newest emoji that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after: Option<Index>,
+}
+
+/// A page of custom emoji.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct EmojiPage {
+    /// The oldest first. If two have one name, it means the older one.
+    pub emoji: Vec<EmojiInfo>,
+    /// Where the next page begins, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<Index>,
+    /// How many the chat has. A client that knows more has missed a removal.
+    pub total: usize,
+    /// Whether the asker may add one.
+    pub may_add: bool,
+}
+
+/// One custom emoji.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct EmojiInfo {
+    /// The entry that added it.
+    pub index: Index,
+    /// Its name, without colons.
+    pub name: String,
+    /// Its picture.
+    pub file: FileId,
+    /// Who has added it, if they have an account that the asker may see.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user: Option<String>,
+    /// Whether the asker may remove it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub may_remove: bool,
+}
+
+impl QueryHandler for CustomEmoji {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, user) = (asker.chat, asker.user()?);
+        let mut later = chat.emoji_after(self.after.unwrap_or(0)).map(|(index, name, file)| {
+            let maker = chat.emoji_maker(file).filter(|it| chat.users.is_listed(*it) && asker.may_see(*it));
+            EmojiInfo {
+                index,
+                name: name.to_owned(),
+                file,
+                user: maker.map(|maker| chat.users.display(maker).to_owned()),
+                may_remove: chat.may_remove_emoji(user, file),
+            }
+        });
+        let emoji: Vec<_> = later.by_ref().take(PAGE).collect();
+        let next = later.next().and(emoji.last()).map(|last| last.index);
+        let may_add = chat.cluster_version() >= 3 && !chat.is_guest(user);
+        let page = EmojiPage { emoji, next, total: chat.emoji_count(), may_add };
+        Ok(Plan::Reply(QueryReply::CustomEmoji(Box::new(page))))
+    }
+}

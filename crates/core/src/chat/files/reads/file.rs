@@ -1,0 +1,54 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::{FileId, FileInfo, Refusal};
+
+/// Describes a file, and how much of it has arrived.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct DescribeFile {
+    /// The file.
+    pub file: FileId,
+    /// Whether a backup asks, with what an export needs instead of a session.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schemars(skip)]
+    pub backup: bool,
+}
+
+/// A file and its upload.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct FileState {
+    /// The file.
+    #[serde(flatten)]
+    pub info: FileInfo,
+    /// How many bytes are stored. An interrupted upload goes on from there.
+    pub received: u64,
+    /// Whether that is all.
+    pub complete: bool,
+}
+
+impl DescribeFile {
+    /// Refuses an asker who may not read the file, as if it did not exist.
+    pub(in crate::chat) fn state(&self, asker: &Asker<'_>) -> Result<FileState, Refusal> {
+        let chat = asker.chat;
+        let may_read = self.backup || chat.may_read_file(asker.user()?, self.file);
+        let found = chat.file_info(self.file).zip(chat.file_progress(self.file)).filter(|_| may_read);
+        let (info, (received, complete)) = found.ok_or(Refusal::NoSuchFile)?;
+        Ok(FileState { info, received, complete })
+    }
+}
+
+impl DescribeFile {
+    /// Its name on the wire.
+    pub const WIRE_NAME: &str = "file";
+}
+
+impl QueryHandler for DescribeFile {
+    fn audience(&self) -> Audience<'_> {
+        if self.backup { Audience::Backups } else { Audience::Authenticated }
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        Ok(Plan::Reply(QueryReply::DescribeFile(Box::new(self.state(&asker)?))))
+    }
+}

@@ -1,0 +1,90 @@
+//! Invitations that several people can use.
+//!
+//! They are in the log, unlike [single ones](super::invitations), because administrators list and revoke them. Each is written as
+//! `convite.<id>.<secret>`. Both parts are random, so a link also works after a restore.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::invitations::InvitationGrant;
+use crate::chat::accounts::sessions::INVITATION_PREFIX;
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::state::ChatState;
+use crate::clock::WallTime;
+use crate::log::{ErasableData, Index};
+
+/// The links by their ids. Those that have ended stay, or a login on its way would take one for a single invitation.
+pub(in crate::chat) type InvitationLinks = BTreeMap<u64, InvitationLink>;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct InvitationLink {
+    pub(in crate::chat) secret: ErasableText,
+    pub(in crate::chat) author: Index,
+    pub(in crate::chat) created: WallTime,
+    pub(in crate::chat) until: WallTime,
+    /// How many people may use it; `None` for any number.
+    pub(in crate::chat) uses: Option<u32>,
+    pub(in crate::chat) used: u32,
+    pub(in crate::chat) is_revoked: bool,
+    /// The channels in which its users are guests, if they are.
+    pub(in crate::chat) guest_of: Option<Vec<Index>>,
+    pub(in crate::chat) guest_until: Option<WallTime>,
+}
+
+impl InvitationLink {
+    pub(in crate::chat) fn is_open(&self, now: WallTime) -> bool {
+        !self.is_revoked && now < self.until && self.uses.is_none_or(|uses| self.used < uses)
+    }
+
+    /// What its users are given.
+    pub(in crate::chat) fn invitation(&self, id: u64) -> String {
+        format!("{INVITATION_PREFIX}.{id:x}.{}", self.secret.text)
+    }
+}
+
+impl ChatState {
+    /// The invitation of the link that the entry `index` created, unless it is revoked.
+    pub fn invitation_link_at(&self, index: Index) -> Option<String> {
+        let (id, link) = self.invitation_links.iter().find(|(_, link)| link.secret.set == index)?;
+        (!link.is_revoked).then(|| link.invitation(*id))
+    }
+
+    /// Returns what a link allows, if it is open. The time it takes does not depend on how much of the secret is right.
+    pub fn invitation_link_grant(&self, invitation: &str, now: WallTime) -> Option<InvitationGrant> {
+        let id = u64::from_str_radix(invitation.split('.').nth(1)?, 16).ok()?;
+        let link = self.invitation_links.get(&id).filter(|link| !link.secret.text.is_empty())?;
+        let is_right =
+            blake3::hash(invitation.trim().as_bytes()) == blake3::hash(link.invitation(id).as_bytes());
+        let grant = InvitationGrant {
+            id,
+            until: link.until,
+            is_admin: false,
+            is_named: false,
+            is_guest: link.guest_of.is_some(),
+        };
+        (is_right && link.is_open(now)).then_some(grant)
+    }
+
+    /// Counts a use of an invitation of either kind. Returns false if it cannot be used. A restored use was allowed.
+    pub(in crate::chat) fn use_invitation(&mut self, grant: InvitationGrant, is_restored: bool) -> bool {
+        let Some(link) = self.invitation_links.get_mut(&grant.id) else {
+            return is_restored || self.invitations.take(grant, self.time);
+        };
+        let is_allowed = is_restored || link.is_open(self.time);
+        link.used = link.used.saturating_add(is_allowed.into());
+        is_allowed
+    }
+
+    /// Revokes the links that `is_meant` selects, and erases their secrets.
+    pub(in crate::chat) fn revoke_invitation_links(
+        &mut self,
+        is_meant: impl Fn(u64, &InvitationLink) -> bool,
+    ) {
+        for (_, link) in self.invitation_links.iter_mut().filter(|(id, link)| is_meant(**id, link)) {
+            if !std::mem::replace(&mut link.is_revoked, true) {
+                self.erasures.push(ErasableData::Text(link.secret.set));
+            }
+        }
+    }
+}

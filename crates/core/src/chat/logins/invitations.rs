@@ -1,0 +1,117 @@
+//! Invitations, each of which lets one user register once.
+//!
+//! An invitation is signed like a session, so creating one writes nothing. The login that uses it carries its
+//! [`InvitationGrant`] into the log, where a second use is refused.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::state::ChatState;
+use crate::clock::WallTime;
+use crate::log::{Index, Name};
+
+/// How long an invitation is valid.
+pub const INVITATION_LIFETIME: Duration = Duration::from_secs(7 * 24 * 3600);
+
+/// The content of an invitation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Invitation {
+    /// Distinguishes it from all others.
+    pub id: u64,
+    /// When it expires.
+    pub until: WallTime,
+    /// Makes its user an administrator.
+    pub is_admin: bool,
+    /// The key of the only name that it is valid for. If the name has an account, the invitation replaces its
+    /// password.
+    pub user: Option<String>,
+}
+
+/// What an invitation allows. The login that uses the invitation carries this into the log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct InvitationGrant {
+    pub(in crate::chat) id: u64,
+    pub(in crate::chat) until: WallTime,
+    pub(in crate::chat) is_admin: bool,
+    /// Whether the invitation is for one name only.
+    pub(in crate::chat) is_named: bool,
+    /// Its link says so too, but a guest must stay one even if a restore lacks the link.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(in crate::chat) is_guest: bool,
+}
+
+impl InvitationGrant {
+    /// Makes a guest who is in no channel. A restore uses it for an account whose login it leaves out.
+    pub const GUEST: Self =
+        Self { id: 0, until: WallTime::NEVER, is_admin: false, is_named: false, is_guest: true };
+
+    /// Whether it makes its user an administrator.
+    pub const fn is_admin(&self) -> bool {
+        self.is_admin
+    }
+
+    /// The id of its link, if that is for guests.
+    pub const fn guest_link(&self) -> Option<u64> {
+        if self.is_guest { Some(self.id) } else { None }
+    }
+
+    /// Whether the invitation is for one name only.
+    pub fn is_named(&self) -> bool {
+        self.is_named
+    }
+}
+
+/// Invitations that were used and have not expired.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct UsedInvitations(BTreeMap<u64, WallTime>);
+
+impl UsedInvitations {
+    /// Uses an invitation. Returns false if it was used before or has expired. `now` is log time.
+    pub(in crate::chat) fn take(&mut self, grant: InvitationGrant, now: WallTime) -> bool {
+        self.0.retain(|_, until| *until > now);
+        grant.until > now && self.0.insert(grant.id, grant.until).is_none()
+    }
+}
+
+impl ChatState {
+    /// Signs an invitation; `None` before the cluster is founded.
+    pub fn sign_invitation(&self, invitation: &Invitation) -> Option<String> {
+        self.sign_invitation_by(None, invitation)
+    }
+
+    /// Signs the invitation of an administrator, or of an operator for `None`. It ends with that person's role.
+    pub fn sign_invitation_by(&self, issuer: Option<Index>, invitation: &Invitation) -> Option<String> {
+        let version = self.account_version(invitation.user.as_deref().unwrap_or_default());
+        Some(self.session_key.as_ref()?.sign_invitation(invitation, version, issuer))
+    }
+
+    /// The entry that last replaced the account of the name with that key; 0 for no account. So a new owner, a new password and an
+    /// expulsion end all earlier invitations for the name.
+    fn account_version(&self, key: &str) -> Index {
+        let name = Name { display: key.to_owned(), key: key.to_owned() };
+        self.users.find(&name).and_then(|user| self.accounts.valid_from(user)).unwrap_or(0)
+    }
+
+    /// Returns what the invitation allows that user, if it is valid for the name and unused.
+    pub fn invitation_grant(&self, invitation: &str, user: &Name, now: WallTime) -> Option<InvitationGrant> {
+        let (Invitation { id, until, is_admin, user: named }, version, issuer) =
+            self.session_key.as_ref()?.read_invitation(invitation)?;
+        let is_for = |named: &String| *named == user.key && version == self.account_version(named);
+        let is_for_user = named.as_ref().is_none_or(is_for);
+        let is_unused = until > now && !self.invitations.0.contains_key(&id);
+        // Roles may have changed since it was made.
+        let other_admin =
+            self.users.find(user).filter(|user| named.is_some() && self.is_safe_from_admins(*user));
+        let is_allowed = issuer
+            .is_none_or(|issuer| self.accounts.is_admin(issuer) && other_admin.is_none_or(|it| it == issuer));
+        (is_for_user && is_unused && is_allowed).then_some(InvitationGrant {
+            id,
+            until,
+            is_admin,
+            is_named: named.is_some(),
+            is_guest: false,
+        })
+    }
+}

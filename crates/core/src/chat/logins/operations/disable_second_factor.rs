@@ -1,0 +1,41 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Turns off the author's second factor, and erases its secret. The request also has a `code`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct DisableSecondFactor {
+    /// The account, if an operator resets it.
+    pub user: Option<NameRef>,
+}
+
+impl OperationHandler for DisableSecondFactor {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user)).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = self.user.as_ref().map_or(context.author, |user| user.id(context.index));
+        context.require(context.author == user || context.author == OPERATOR)?;
+        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        chat.remove_second_factor(user);
+        chat.bar_without_second_factor(user, context.index);
+        Ok(())
+    }
+}

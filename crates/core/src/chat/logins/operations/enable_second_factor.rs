@@ -1,0 +1,81 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::invalid::{InvalidKey, require};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal, SessionClaims, Totp};
+use crate::log::{Name, Text};
+
+/// Turns on the author's second factor. The request also has their `password`, and a `code` made from the secret. Their other
+/// sessions end, and the reply has the recovery codes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct EnableSecondFactor {
+    /// The secret that `second_factor` has proposed.
+    pub secret: Option<Text>,
+    /// The time step of the code. Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub step: u64,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub session_id: u64,
+}
+
+impl OperationHandler for EnableSecondFactor {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        require(
+            is_restored || self.totp().is_some(),
+            "secret",
+            "um segredo de 16 a 64 bytes em Base32",
+            "a secret of 16 to 64 bytes in Base32",
+        )
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.secret.iter_mut().map(|secret| Field::Text("secret", secret)).collect()
+    }
+
+    fn use_session(&mut self, session: &SessionClaims) {
+        self.session_id = session.id();
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = context.author;
+        context.require(chat.accounts.password(user).is_some() && !chat.has_second_factor(user))?;
+        // A backup lacks a secret that was turned off later.
+        let secret = ErasableText::new(context.index, self.secret.as_ref().unwrap_or(&"".into()));
+        chat.add_second_factor(user, secret, self.step);
+        chat.accounts.end_others(context, self.session_id);
+        chat.end_other_subscriptions(user, self.session_id);
+        chat.replace_topics_of(user, context.index);
+        chat.note(Change::Barred { user });
+        Ok(())
+    }
+
+    fn answer(&self, _: &ChatState, _: &Name) -> OperationReply {
+        let recovery_codes = self.totp().map(|totp| totp.recovery_codes().collect()).unwrap_or_default();
+        OperationReply { recovery_codes, ..OperationReply::default() }
+    }
+}
+
+impl EnableSecondFactor {
+    /// Its secret, if that is valid.
+    pub fn totp(&self) -> Option<Totp> {
+        Totp::parse(self.secret.as_ref()?.as_str()?)
+    }
+}

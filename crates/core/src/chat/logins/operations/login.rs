@@ -1,0 +1,107 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::credentials::Role;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, InvitationGrant, PasswordHash, Refusal};
+use crate::log::{ErasableData, Name};
+
+/// Registers the author's name at the first login.
+///
+/// A later login with a session or the password writes nothing, and gets the same reply. A login with an
+/// invitation for the name replaces its password.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Login {
+    /// The hash of the name's password, if it gets one. Set by the servidor; a client's value is ignored.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub hash: Option<PasswordHash>,
+    /// What the author's invitation allows. Set by the servidor; a client's value is ignored.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub grant: Option<InvitationGrant>,
+}
+
+impl OperationHandler for Login {
+    fn since_version(&self) -> u32 {
+        if self.grant.is_some_and(|grant| grant.is_guest) { 3 } else { 1 }
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Named
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::Hash(&mut self.hash), Field::InvitationGrant(&mut self.grant)]
+    }
+
+    fn gives_a_session(&self) -> bool {
+        true
+    }
+
+    fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
+        if context.is_restored && self.hash.is_none() {
+            return Vec::new();
+        }
+        chat.accounts.password_data_to_erase(context.author)
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let replaces = self.grant.is_some_and(|grant| grant.is_named);
+        // A name that was only imported can still be registered, if no password was imported with it.
+        // A guest would get what it wrote in other channels.
+        let needs_new_name = context.is_imported || self.grant.is_some_and(|grant| grant.is_guest);
+        let is_taken =
+            chat.accounts.has(context.author) || needs_new_name && chat.users.is_listed(context.author);
+        if is_taken && (!replaces || chat.is_bot(context.author)) && !context.is_restored {
+            return Err(Refusal::UserExists);
+        }
+        if self.grant.is_some_and(|grant| !chat.use_invitation(grant, context.is_restored)) {
+            return Err(Refusal::InvitationUsed);
+        }
+        let was_removed = chat.is_removed(context.author);
+        chat.take_name_of_hooks(context.author);
+        if !context.is_imported || self.hash.is_some() {
+            chat.accounts.set_password(context, self.hash.as_ref());
+        }
+        if self.grant.is_some_and(|grant| grant.is_admin) {
+            chat.make_member(context.author);
+            chat.accounts.set_role(context.author, Role::AdminByOperator);
+        }
+        if self.hash.is_some() {
+            chat.replace_topics_of(context.author, context.index);
+            chat.end_subscriptions(context.author, None);
+        }
+        if replaces {
+            // Whoever had stolen a session may have connected an identity of their own.
+            chat.identities.remove_user(context.author);
+        }
+        if let Some(link) = self.grant.and_then(|grant| grant.guest_link()) {
+            chat.admit_guest(context, link);
+        }
+        // Records of another system count as authenticated, also in a backup. A first login here never is.
+        let is_foreign = context.is_imported && context.is_authenticated;
+        let is_listed = chat.users.is_listed(context.author);
+        if is_listed {
+            chat.note(Change::Person { user: context.author });
+        } else if is_foreign {
+            chat.unclaimed.insert(context.author);
+        }
+        if !is_listed || !is_foreign && chat.unclaimed.remove(&context.author) {
+            chat.join_default_channels(context.author);
+        }
+        chat.users.list(context.author);
+        chat.note_password(context.author);
+        if was_removed {
+            chat.welcome_back(context.author, context.time);
+        } else if self.grant.is_some_and(|grant| grant.is_admin) {
+            chat.pass_on_all();
+        }
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        OperationReply::welcome(chat, author)
+    }
+}

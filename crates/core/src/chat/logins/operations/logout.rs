@@ -1,0 +1,57 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal, SessionClaims};
+use crate::log::{Index, NameRef};
+
+/// Ends the session or the token of the request, or all sessions of its author.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct Logout {
+    /// Whether all sessions end.
+    pub all: bool,
+    /// The session to end if `all` is false. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub session_id: u64,
+}
+
+impl Logout {
+    fn end_what_belongs_to_sessions(&self, chat: &mut ChatState, user: Index) {
+        let ended = (!self.all).then_some(self.session_id);
+        chat.end_subscriptions(user, ended);
+        chat.revoke_tokens(|token| token.user == user && Some(token.digest.id()) == ended);
+    }
+}
+
+impl OperationHandler for Logout {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn use_session(&mut self, session: &SessionClaims) {
+        self.session_id = session.id();
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        // A restore brings no sessions, but an earlier one may have brought their subscriptions, or the token.
+        if context.is_restored {
+            self.end_what_belongs_to_sessions(chat, context.author);
+            return Ok(());
+        }
+        chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        chat.require_protected(context.author)?;
+        if self.all {
+            chat.accounts.end_all(context);
+        } else {
+            chat.accounts.end(context.author, self.session_id, chat.time);
+        }
+        chat.replace_topics_of(context.author, context.index);
+        self.end_what_belongs_to_sessions(chat, context.author);
+        Ok(())
+    }
+}

@@ -1,0 +1,13 @@
+//! Each of these operations also has a line in [the list](crate::chat::operation).
+
+pub(in crate::chat) mod disable_second_factor;
+pub(in crate::chat) mod enable_second_factor;
+pub(in crate::chat) mod invitation_link;
+pub(in crate::chat) mod login;
+pub(in crate::chat) mod logout;
+pub(in crate::chat) mod password;
+pub(in crate::chat) mod require_second_factor;
+pub(in crate::chat) mod revoke_invitation;
+pub(in crate::chat) mod sso_email;
+pub(in crate::chat) mod sso_login;
+pub(in crate::chat) mod use_code;

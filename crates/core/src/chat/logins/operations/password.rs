@@ -1,0 +1,61 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::{ChatState, PasswordHash, Refusal};
+use crate::log::{ErasableData, Name, NameRef};
+
+/// Sets or replaces the password of the author's name. All earlier sessions end, and the reply includes a new
+/// one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetPassword {
+    /// The hash of the password. Set by the servidor; a client's value is ignored.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub hash: Option<PasswordHash>,
+}
+
+impl OperationHandler for SetPassword {
+    fn since_version(&self) -> u32 {
+        1
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::Hash(&mut self.hash)]
+    }
+
+    fn gives_a_session(&self) -> bool {
+        true
+    }
+
+    fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
+        chat.accounts.password_data_to_erase(context.author)
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        // An import must not take over accounts that exist here.
+        if context.is_imported && !context.is_restored && chat.accounts.has(context.author) {
+            return Err(Refusal::UserExists);
+        }
+        // The session may have ended after it was checked.
+        let is_disabled = chat.is_removed(context.author);
+        // A password would let somebody in whom the provider of single sign-on no longer does.
+        if !context.is_restored && (is_disabled || chat.is_without_password(context.author)) {
+            return Err(Refusal::Denied);
+        }
+        chat.accounts.set_password(context, Some(self.hash.as_ref().ok_or(Refusal::Denied)?));
+        chat.note_password(context.author);
+        chat.replace_topics_of(context.author, context.index);
+        chat.end_subscriptions(context.author, None);
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        OperationReply::welcome(chat, author)
+    }
+}

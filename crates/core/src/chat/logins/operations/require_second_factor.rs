@@ -1,0 +1,35 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+
+/// Lets people with a password do nothing until they have a second factor. The author is an administrator or an operator.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct RequireSecondFactor {
+    /// Whether it is optional again.
+    #[serde(default)]
+    pub remove: bool,
+}
+
+impl OperationHandler for RequireSecondFactor {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.administers(context.author))?;
+        if !self.remove && !context.is_restored && chat.has_password_only(context.author) {
+            return Err(Refusal::SecondFactorRequired);
+        }
+        chat.second_factors.is_required = !self.remove;
+        for user in chat.users.listed().collect::<Vec<_>>() {
+            chat.bar_without_second_factor(user, context.index);
+        }
+        Ok(())
+    }
+}

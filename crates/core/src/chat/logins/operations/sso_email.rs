@@ -1,0 +1,67 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::credentials::AccountState;
+use crate::chat::operation::invalid::InvalidKey;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::Text;
+
+/// Tells the verified address of an identity of single sign-on. A new identity claims the unused account with that address, and a
+/// known one gives the address to its account. The servidor chooses that account as the author.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SsoEmail {
+    /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
+    pub identity: String,
+    /// The address.
+    pub email: Option<Text>,
+}
+
+impl SsoEmail {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "sso_email";
+}
+
+impl OperationHandler for SsoEmail {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Gateway
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        crate::chat::accounts::operations::email::check_address(&mut self.email)
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = context.author;
+        let known = chat.identities.get(&self.identity).copied();
+        context.require(
+            !chat.is_removed(user) && known.map_or_else(|| chat.is_claimable(user), |it| it == user),
+        )?;
+        if known.is_none() {
+            chat.identities.insert(self.identity.clone(), user);
+            chat.unclaimed.remove(&user);
+            if !chat.accounts.is_protected(user) {
+                chat.replace_topics_of(user, context.index);
+            }
+            // This ends the invitations for its name.
+            if !chat.is_removed(user) && chat.accounts.password(user).is_none() {
+                chat.accounts.set_state(user, AccountState::Passwordless, context.index);
+            }
+            chat.join_default_channels(user);
+        }
+        chat.set_email(user, context.index, self.email.as_ref());
+        Ok(())
+    }
+}

@@ -1,0 +1,120 @@
+use std::hash::{Hash, Hasher};
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::credentials::{AccountState, Role};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Name, Text};
+
+/// Logs in somebody whom a provider of single sign-on has identified to a gateway.
+///
+/// A known identity enters its account. A new one replaces that of the author's account if the request has a session, and otherwise
+/// registers the author's name. It never enters an account only because the names are equal.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct SingleSignOn {
+    /// Whether the person is an administrator; `None` if the provider does not decide that.
+    pub admin: Option<bool>,
+    /// How long the session lasts, if the account has no password.
+    pub session_seconds: u32,
+    /// The hash of issuer and subject. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub identity: String,
+    /// The provider. The log does not get it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub issuer: Option<Text>,
+    /// The person's id at the provider. The log does not get it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub subject: Option<Text>,
+}
+
+/// Leaves out what the log does not get.
+impl Hash for SingleSignOn {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.identity, self.admin).hash(state);
+    }
+}
+
+impl SingleSignOn {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "sso_login";
+
+    /// The request, without what the servidor sets.
+    pub fn new(issuer: &str, subject: &str, admin: Option<bool>, session_seconds: u32) -> Self {
+        let (issuer, subject) = (Some(issuer.into()), Some(subject.into()));
+        Self { admin, session_seconds, identity: String::new(), issuer, subject }
+    }
+
+    /// The value of [`SingleSignOn::identity`].
+    pub fn identity_of(issuer: &str, subject: &str) -> String {
+        let key = blake3::derive_key("papo identity", issuer.as_bytes());
+        blake3::keyed_hash(&key, subject.as_bytes()).to_hex().to_string()
+    }
+}
+
+impl OperationHandler for SingleSignOn {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Gateway
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let texts = [("issuer", &mut self.issuer), ("subject", &mut self.subject)];
+        texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()
+    }
+
+    fn gives_a_session(&self) -> bool {
+        true
+    }
+
+    fn use_state(&mut self, _: &ChatState) {
+        (self.issuer, self.subject) = (None, None);
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = context.author;
+        let is_taken = match chat.identities.get(&self.identity) {
+            Some(known) => *known != user,
+            None => !context.is_authenticated && (chat.accounts.has(user) || chat.users.is_listed(user)),
+        };
+        if is_taken && !context.is_restored {
+            return Err(Refusal::UserExists);
+        }
+        context.require(user != 0 && !chat.is_removed(user))?;
+        chat.take_name_of_hooks(user);
+        context.require(!chat.is_bot(user))?;
+        if chat.identities.get(&self.identity).is_none() {
+            chat.identities.remove_user(user);
+        }
+        chat.identities.insert(self.identity.clone(), user);
+        if !chat.accounts.is_protected(user) {
+            chat.accounts.set_state(user, AccountState::Passwordless, context.index);
+            chat.replace_topics_of(user, context.index);
+        }
+        match (self.admin, chat.accounts.role(user)) {
+            (Some(true), Role::Member) if !chat.is_removed(user) && !chat.is_guest(user) => {
+                chat.set_admin(user, true)
+            }
+            (Some(false), Role::Admin) => chat.set_admin(user, false),
+            _ => {}
+        }
+        // A restore leaves out the claim if this chat has a later address.
+        if chat.is_unused(user) && chat.unclaimed.remove(&user) {
+            chat.join_default_channels(user);
+        }
+        if !chat.users.is_listed(user) {
+            chat.join_default_channels(user);
+            chat.users.list(user);
+        }
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        OperationReply::welcome(chat, author)
+    }
+}

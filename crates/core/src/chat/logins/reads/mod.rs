@@ -1,0 +1,4 @@
+//! Each of these reads also has a line in [the list](crate::chat::query).
+
+pub(in crate::chat) mod invitations;
+pub(in crate::chat) mod second_factor;

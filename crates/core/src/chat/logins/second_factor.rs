@@ -1,0 +1,139 @@
+//! Who has a second factor, and which of its codes are used.
+//!
+//! A servidor compares a code with the secret, because applying must not depend on what can be erased. It logs the result before
+//! it tells anybody. So the log lets each code pass once, and counts the guesses at all servidores together.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::totp::{RECOVERY_CODES, Totp};
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::{ApplyContext, UseCode};
+use crate::chat::snapshot::Texts;
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::clock::WallTime;
+use crate::log::{ErasableData, Index};
+
+/// After this many wrong codes in a row comes a pause, which each further one doubles.
+const FREE_GUESSES: u32 = 5;
+const FIRST_PAUSE: Duration = Duration::from_mins(1);
+const LONGEST_PAUSE: Duration = Duration::from_hours(1);
+/// For how long the request that has used a recovery code may be repeated. The log would remember its id for a day.
+const RETRY_TIME: Duration = Duration::from_mins(1);
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct SecondFactors {
+    by_user: BTreeMap<Index, Factor>,
+    pub(in crate::chat) is_required: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Factor {
+    secret: ErasableText,
+    last_step: u64,
+    /// When each recovery code was used.
+    recovered: BTreeMap<u8, WallTime>,
+    wrong: u32,
+    paused_until: WallTime,
+}
+
+impl SecondFactors {
+    /// Reads the secrets that a snapshot lacks.
+    pub(in crate::chat) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        self.by_user.values_mut().try_for_each(|factor| texts.fill(&mut factor.secret, "secret"))
+    }
+}
+
+impl ChatState {
+    /// Whether the user has turned on a second factor.
+    pub fn has_second_factor(&self, user: Index) -> bool {
+        self.second_factors.by_user.contains_key(&user)
+    }
+
+    pub(in crate::chat) fn has_password_only(&self, user: Index) -> bool {
+        self.accounts.password(user).is_some() && !self.has_second_factor(user)
+    }
+
+    /// Whether the user's sessions can do nothing else until they turn one on.
+    pub fn needs_second_factor(&self, user: Index) -> bool {
+        self.second_factors.is_required && self.has_password_only(user)
+    }
+
+    /// Ends the streams of such a user.
+    pub(in crate::chat) fn bar_without_second_factor(&mut self, user: Index, index: Index) {
+        if self.needs_second_factor(user) {
+            self.replace_topics_of(user, index);
+            self.note(Change::Barred { user });
+        }
+    }
+
+    pub(in crate::chat) fn recovery_codes_left(&self, user: Index) -> u32 {
+        self.second_factors
+            .by_user
+            .get(&user)
+            .map_or(0, |factor| u32::from(RECOVERY_CODES).saturating_sub(factor.recovered.len() as u32))
+    }
+
+    pub(in crate::chat) fn add_second_factor(&mut self, user: Index, secret: ErasableText, last_step: u64) {
+        self.remove_second_factor(user);
+        let factor = Factor {
+            secret,
+            last_step,
+            recovered: BTreeMap::new(),
+            wrong: 0,
+            paused_until: WallTime::UNIX_EPOCH,
+        };
+        self.second_factors.by_user.insert(user, factor);
+    }
+
+    pub(in crate::chat) fn remove_second_factor(&mut self, user: Index) {
+        let removed = self.second_factors.by_user.remove(&user);
+        self.erasures.extend(removed.map(|factor| ErasableData::Text(factor.secret.set)));
+    }
+
+    /// For how long the user's codes are still refused, because too many were wrong.
+    pub fn code_pause(&self, user: Index, now: WallTime) -> Option<Duration> {
+        let left = self.second_factors.by_user.get(&user)?.paused_until.nanos_after(now);
+        u64::try_from(left).ok().map(Duration::from_nanos)
+    }
+
+    /// Returns what to log about a code that the user has typed.
+    ///
+    /// # Errors
+    /// During a pause, so that guessing cannot fill the log, and for a recovery code that was used long ago.
+    pub fn check_code(&self, user: Index, typed: &str, now: WallTime) -> Result<UseCode, Refusal> {
+        let factor = self.second_factors.by_user.get(&user).ok_or(Refusal::WrongCode)?;
+        if now < factor.paused_until {
+            return Err(Refusal::TooManyCodes);
+        }
+        let code = Totp::parse(&factor.secret.text).map(|totp| totp.check(typed, now)).unwrap_or_default();
+        let used = code.recovery.and_then(|number| factor.recovered.get(&number));
+        if used.is_some_and(|time| time.plus(RETRY_TIME) < now) { Err(Refusal::CodeUsed) } else { Ok(code) }
+    }
+
+    pub(in crate::chat) fn use_code(&mut self, context: ApplyContext, code: &UseCode) -> Result<(), Refusal> {
+        let factor = self.second_factors.by_user.get_mut(&context.author).ok_or(Refusal::WrongCode)?;
+        match (code.step, code.recovery) {
+            _ if context.time < factor.paused_until && !context.is_restored => {
+                return Err(Refusal::TooManyCodes);
+            }
+            (Some(step), _) if step > factor.last_step => (factor.last_step, factor.wrong) = (step, 0),
+            (None, Some(number)) if !factor.recovered.contains_key(&number) => {
+                factor.recovered.insert(number, context.time);
+                factor.wrong = 0;
+            }
+            (None, None) => {
+                factor.wrong = factor.wrong.saturating_add(1);
+                if let Some(beyond) = factor.wrong.checked_sub(FREE_GUESSES) {
+                    factor.paused_until =
+                        context.time.plus(LONGEST_PAUSE.min(FIRST_PAUSE * 2_u32.saturating_pow(beyond)));
+                }
+            }
+            _ => return Err(Refusal::CodeUsed),
+        }
+        Ok(())
+    }
+}

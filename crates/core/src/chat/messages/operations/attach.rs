@@ -1,0 +1,48 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::target;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, FileId, Refusal};
+use crate::log::{Index, NameRef};
+
+/// Gives an imported message a file whose bytes were missing at first. Only `papo import` writes it, in the name of the message's
+/// author. Like an upload it is not exported, because a backup takes a file with its message.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct AttachFile {
+    /// The index of the message.
+    pub target: Index,
+    /// A complete upload of the author.
+    pub file: FileId,
+    /// The channel of the message, if it is in one.
+    pub channel: Option<NameRef>,
+    /// Its recipient otherwise.
+    pub dst: Option<NameRef>,
+}
+
+impl AttachFile {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "attach";
+}
+
+impl OperationHandler for AttachFile {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Servidor
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        target::fields(&mut self.channel, &mut self.dst)
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(false)?;
+        let conversation = target::conversation(self.channel.as_ref(), self.dst.as_ref());
+        target::require_changeable(chat, context, self.target, conversation)?;
+        let conversation = conversation.ok_or(Refusal::NoSuchMessage)?.id(context.index);
+        chat.attach_later(context.author, self.file, self.target, conversation)
+    }
+}

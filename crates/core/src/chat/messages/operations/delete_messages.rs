@@ -1,0 +1,48 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Deletes all messages that somebody has written so far, in every conversation. They go one by one, after the reply. The author is an
+/// administrator or an operator.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct DeleteMessages {
+    /// Their author, who is no administrator.
+    pub user: NameRef,
+}
+
+impl OperationHandler for DeleteMessages {
+    fn since_version(&self) -> u32 {
+        3
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.administers(context.author))?;
+        // A backup has each deletion.
+        if context.is_restored {
+            return Ok(());
+        }
+        // Hooks and clients of the old system write under names that are not listed.
+        let user = Some(self.user.id(context.index))
+            .filter(|user| chat.users.has(*user))
+            .ok_or(Refusal::NoSuchUser)?;
+        context.require(context.author == OPERATOR || !chat.is_safe_from_admins(user))?;
+        chat.bulk_deletions.insert(user, context.index);
+        Ok(())
+    }
+}

@@ -1,0 +1,146 @@
+use schemars::JsonSchema;
+use serde::ser::SerializeStruct;
+use serde::{Deserialize, Serialize, Serializer};
+
+use super::target;
+use crate::chat::operation::{
+    ApplyContext, ColorChange, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester,
+};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{ErasableData, Index, Name, NameRef, Text};
+
+/// Replaces the text of the author's own message. The earlier text is erased from every disk.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Deserialize, JsonSchema)]
+pub struct EditMessage {
+    /// The index of the message.
+    pub target: Index,
+    /// The new text. It may be empty if the message has files, which stay.
+    pub message: Text,
+    /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub dst: Option<NameRef>,
+    /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub thread: Option<Index>,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub mentions: Mentions,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub mentions_all: MentionsAll,
+    /// A new colour for the bar beside it, as in `publish`. An empty text removes the bar. Without this key it stays as it is.
+    #[serde(default)]
+    #[schemars(with = "Option<String>")]
+    pub color: ColorChange,
+}
+
+impl Serialize for EditMessage {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let has_color = self.color != ColorChange::Keep;
+        // The log stores fields by position, so a colour needs the field before it.
+        let has_all = !self.mentions_all.is_unset() || has_color && !serializer.is_human_readable();
+        let mut fields =
+            serializer.serialize_struct("EditMessage", 6 + usize::from(has_all) + usize::from(has_color))?;
+        fields.serialize_field("target", &self.target)?;
+        fields.serialize_field("message", &self.message)?;
+        fields.serialize_field("channel", &self.channel)?;
+        fields.serialize_field("dst", &self.dst)?;
+        fields.serialize_field("thread", &self.thread)?;
+        fields.serialize_field("mentions", &self.mentions)?;
+        if has_all {
+            fields.serialize_field("mentions_all", &self.mentions_all)?;
+        }
+        if let ColorChange::To(color) = self.color {
+            fields.serialize_field("color", &color.map(|color| color.to_string()).unwrap_or_default())?;
+        }
+        fields.end()
+    }
+}
+
+impl EditMessage {
+    /// The request, without what the servidor sets.
+    pub fn new(target: Index, message: Text) -> Self {
+        let (mentions, mentions_all, color) = Default::default();
+        Self { target, message, channel: None, dst: None, thread: None, mentions, mentions_all, color }
+    }
+}
+
+impl OperationHandler for EditMessage {
+    fn since_version(&self) -> u32 {
+        if self.color == ColorChange::Keep { 2 } else { 3 }
+    }
+
+    fn use_state(&mut self, chat: &ChatState) {
+        // Earlier releases ignored the key, so it must not make an edit fail during an upgrade.
+        if chat.cluster_version < self.since_version() {
+            self.color = ColorChange::Keep;
+        }
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let mut fields = target::fields(&mut self.channel, &mut self.dst);
+        fields.push(Field::Text("message", &mut self.message));
+        fields.extend(self.mentions.fields_mut());
+        fields
+    }
+
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions, &mut MentionsAll)> {
+        Some((&self.message, &mut self.mentions, &mut self.mentions_all))
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        target::conversation(self.channel.as_ref(), self.dst.as_ref())
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        Some(self.target)
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        [&mut self.target].into_iter().chain(&mut self.thread).collect()
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        (self.channel, self.dst) = target::locate(chat, author, entry)?;
+        self.thread = entry.thread();
+        if !target::is_author(chat, author, entry) {
+            return Err(Refusal::Denied);
+        }
+        let is_empty = self.message.is_empty() && entry.files().next().is_none();
+        if is_empty && !chat.is_deleted_message(entry.index) { Err(Refusal::EmptyMessage) } else { Ok(()) }
+    }
+
+    fn erases(&self, chat: &ChatState, _: ApplyContext) -> Vec<ErasableData> {
+        vec![ErasableData::Text(chat.revision(self.target).unwrap_or(self.target))]
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        target::require_changeable(chat, context, self.target, self.conversation())?;
+        if !context.is_restored && chat.retention.has_just_expired(self.target) {
+            return Err(Refusal::NoSuchMessage);
+        }
+        chat.revisions.insert(self.target, Some(context.index));
+        let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
+        // An upgrade must not make old edits unread.
+        let called_at = if chat.cluster_version >= 3 { context.index } else { message };
+        chat.note(Change::Edited { message, author: context.author, thread, mentions, called_at });
+        if let ColorChange::To(color) = self.color {
+            chat.note(Change::Recolored { message, color });
+        }
+        Ok(())
+    }
+}

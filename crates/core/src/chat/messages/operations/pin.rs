@@ -1,0 +1,71 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::target;
+use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameRef};
+
+/// Pins a message to its conversation, or unpins it. Everybody who may write there can do both.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Pin {
+    /// The index of the message.
+    pub target: Index,
+    /// Whether the message is unpinned.
+    #[serde(default)]
+    pub remove: bool,
+    /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub dst: Option<NameRef>,
+}
+
+impl Pin {
+    /// The request, without what the servidor sets.
+    pub const fn new(target: Index, remove: bool) -> Self {
+        Self { target, remove, channel: None, dst: None }
+    }
+}
+
+impl OperationHandler for Pin {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        target::fields(&mut self.channel, &mut self.dst)
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        target::conversation(self.channel.as_ref(), self.dst.as_ref())
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        Some(self.target)
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        vec![&mut self.target]
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        (self.channel, self.dst) = target::locate(chat, author, entry)?;
+        Ok(())
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        target::require_changeable(chat, context, self.target, self.conversation())?;
+        self.channel
+            .iter()
+            .try_for_each(|channel| chat.require_poster(context, channel.id(context.index)))?;
+        chat.note(Change::Pinned { message: self.target, remove: self.remove });
+        Ok(())
+    }
+}

@@ -1,0 +1,78 @@
+use schemars::JsonSchema;
+
+use super::extensions::message_encoding;
+use crate::chat::operation::{
+    ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler,
+    OperationReply, Requester,
+};
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef, Text};
+
+/// Sends a message to a channel.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, JsonSchema)]
+pub struct SendToChannel {
+    /// Must exist and be visible to the author.
+    pub channel: NameRef,
+    /// The text. With `files` it may be left out.
+    #[schemars(with = "Option<Text>")]
+    pub message: Text,
+    /// The optional keys.
+    #[schemars(flatten)]
+    pub extensions: Extensions,
+}
+
+message_encoding!(SendToChannel, channel);
+
+impl OperationHandler for SendToChannel {
+    fn since_version(&self) -> u32 {
+        self.extensions.since_version()
+    }
+
+    fn requester(&self) -> Requester {
+        self.extensions.requester()
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let fields = [
+            Field::ExistingName(NameKind::Channel, "channel", &mut self.channel),
+            Field::Text("message", &mut self.message),
+        ];
+        fields.into_iter().chain(self.extensions.mentions.fields_mut()).collect()
+    }
+
+    fn text(&self) -> Option<&Text> {
+        Some(&self.message)
+    }
+
+    fn mentions_mut(&mut self) -> Option<(&Text, &mut Mentions, &mut MentionsAll)> {
+        Some((&self.message, &mut self.extensions.mentions, &mut self.extensions.mentions_all))
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        Some(ConversationRef::Channel(&self.channel))
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        self.extensions.reply_to
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        self.extensions.reply_to.iter_mut().collect()
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        self.extensions.authorize(chat, author, ConversationRef::Channel(&self.channel), entry)
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_writer(context, &self.channel)?;
+        if self.extensions.reply_to.is_none() || self.extensions.also_to_channel {
+            chat.require_poster(context, channel)?;
+        }
+        self.extensions.apply(chat, context, ConversationRef::Channel(&self.channel))
+    }
+
+    fn answer(&self, _: &ChatState, _: &Name) -> OperationReply {
+        OperationReply::message_sent("Mensagem publicada.")
+    }
+}

@@ -1,0 +1,88 @@
+//! What the operations on an earlier message have in common. Each names the message's conversation, by `channel` or `dst`.
+
+use crate::chat::operation::{ApplyContext, ConversationRef, Field};
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef};
+
+/// Returns the channel of a message, or the other person of its private conversation.
+///
+/// A message that the user may not read is answered as if it did not exist.
+pub(in crate::chat) fn locate(
+    chat: &ChatState,
+    user: &Name,
+    message: &Record,
+) -> Result<(Option<NameRef>, Option<NameRef>), Refusal> {
+    let conversation = message.operation.text().and(message.operation.handler().conversation());
+    let me = chat.user(user);
+    let found = match conversation {
+        Some(ConversationRef::Channel(channel)) => {
+            // A deleted channel has a placeholder without a key.
+            let name = channel.name().filter(|name| !name.key.is_empty());
+            let id = name.and_then(|name| chat.id_of(NameKind::Channel, name));
+            let may_read = id.is_some_and(|id| chat.may_read(chat.id_of(NameKind::User, user), id));
+            may_read.then(|| (Some(channel.clone()), None))
+        }
+        Some(ConversationRef::User(dst)) if me == Some(&message.from) => Some((None, Some(dst.clone()))),
+        Some(ConversationRef::User(dst)) if me == Some(dst.display()) => {
+            let deleted = Name::id_in_handle(&message.from).map(NameRef::ById);
+            Some((None, Some(deleted.unwrap_or_else(|| message.from.as_str().into()))))
+        }
+        _ => None,
+    };
+    found.ok_or(Refusal::NoSuchMessage)
+}
+
+/// Whether the user wrote the message. A person who registers the name of a former hook did not write its messages.
+pub(in crate::chat) fn is_author(chat: &ChatState, user: &Name, message: &Record) -> bool {
+    let is_of_bot = message.operation.extensions().is_some_and(|extensions| extensions.bot);
+    chat.user(user) == Some(&message.from)
+        && (!is_of_bot || chat.users.find(user).is_some_and(|user| chat.is_bot(user)))
+}
+
+pub(in crate::chat) fn fields<'a>(
+    channel: &'a mut Option<NameRef>,
+    dst: &'a mut Option<NameRef>,
+) -> Vec<Field<'a>> {
+    let channel = channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
+    let dst = dst.as_mut().map(|name| Field::ExistingName(NameKind::User, "dst", name));
+    channel.into_iter().chain(dst).collect()
+}
+
+pub(in crate::chat) fn conversation<'a>(
+    channel: Option<&'a NameRef>,
+    dst: Option<&'a NameRef>,
+) -> Option<ConversationRef<'a>> {
+    channel.map(ConversationRef::Channel).or_else(|| dst.map(ConversationRef::User))
+}
+
+/// Checks that the conversation still exists. Erasing needs no right to write in it.
+pub(in crate::chat) fn require_conversation(
+    chat: &ChatState,
+    channel: Option<&NameRef>,
+    dst: Option<&NameRef>,
+) -> Result<(), Refusal> {
+    channel.into_iter().try_for_each(|channel| chat.channels.require(channel, Refusal::NoSuchMessage))?;
+    // In mode `open`, the sender of a private message need not have registered.
+    let is_there = |user| chat.is_partner(user) || chat.has_inheritance() && chat.users.has(user);
+    if dst.is_none_or(|dst| is_there(dst.id(0))) { Ok(()) } else { Err(Refusal::NoSuchMessage) }
+}
+
+pub(in crate::chat) fn require_present(chat: &ChatState, message: Index) -> Result<(), Refusal> {
+    if chat.is_deleted_message(message) { Err(Refusal::NoSuchMessage) } else { Ok(()) }
+}
+
+/// Checks that the message is not deleted, and that the author may write in its conversation.
+pub(in crate::chat) fn require_changeable(
+    chat: &ChatState,
+    context: ApplyContext,
+    message: Index,
+    conversation: Option<ConversationRef<'_>>,
+) -> Result<(), Refusal> {
+    require_present(chat, message)?;
+    match conversation.ok_or(Refusal::NoSuchMessage)? {
+        ConversationRef::Channel(channel) => chat.require_writer(context, channel).map(drop),
+        ConversationRef::User(user) if !chat.is_partner(user.id(0)) => Err(Refusal::NoSuchRecipient),
+        ConversationRef::User(_) if context.is_imported => Ok(()),
+        ConversationRef::User(user) => chat.require_reach(context.author, user.id(0)),
+    }
+}

@@ -1,0 +1,44 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::query::{Asker, Audience, Limit, PageRange, Plan, QueryHandler, conversation_names};
+use crate::chat::{Refusal, Timeline};
+use crate::log::{Index, NameKind, NameRef};
+
+/// Reads a page of the records of a conversation. Without one, it reads all private records by and to the asker.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct History {
+    /// The channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation, if there is no channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<NameRef>,
+    /// Only records after this index.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after: Option<Index>,
+    /// Only records before this index.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub before: Option<Index>,
+    /// The most records to return.
+    #[serde(default)]
+    pub limit: Limit,
+}
+
+impl QueryHandler for History {
+    fn audience(&self) -> Audience<'_> {
+        self.channel.as_ref().map_or(Audience::Authenticated, Audience::ReadersOf)
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        conversation_names(&mut self.channel, &mut self.with)
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let timeline = match (self.channel.as_ref(), self.with.as_ref()) {
+            (None, None) => Timeline::Inbox(asker.user()?),
+            (channel, with) => Timeline::between(asker.user.unwrap_or(0), asker.conversation(channel, with)?),
+        };
+        Ok(Plan::Page { timeline, page: PageRange::new(self.after, self.before), limit: self.limit.get() })
+    }
+}

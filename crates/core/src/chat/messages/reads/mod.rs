@@ -1,0 +1,7 @@
+//! Each of these reads also has a line in [the list](crate::chat::query).
+
+pub(in crate::chat) mod history;
+pub(in crate::chat) mod lookup;
+pub(in crate::chat) mod messages;
+pub(in crate::chat) mod own_messages;
+pub(in crate::chat) mod sync;

@@ -1,0 +1,40 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::Bot;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Creates an account for a program, which its author owns. It has no password: give it a token.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct CreateBot {
+    /// The name of the account.
+    pub name: NameRef,
+}
+
+impl OperationHandler for CreateBot {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::NewName(NameKind::User, "name", &mut self.name)]
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.may_create_bot(context.author))?;
+        let bot = chat.add_bot(context, &self.name, Bot::Program { owner: context.author })?;
+        chat.users.list(bot);
+        chat.note_person(context.author);
+        Ok(())
+    }
+}

@@ -1,0 +1,75 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::Bot;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::programs::tokens::{MAX_TOKENS, Purpose, Token};
+use crate::chat::{ChatState, HOOK_PREFIX, Refusal, TokenDigest};
+use crate::log::{NameKind, NameRef};
+
+/// Creates a hook: a token with which other programs post to one channel, at `/hooks/TOKEN`. Only the reply has it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct CreateHook {
+    /// The channel, which the author moderates.
+    pub channel: NameRef,
+    /// The name that its messages appear under. Other hooks may have it, but no person or bot.
+    pub name: NameRef,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub digest: TokenDigest,
+}
+
+impl CreateHook {
+    /// The request, without what the servidor sets.
+    pub fn new(channel: NameRef, name: NameRef) -> Self {
+        Self { channel, name, digest: TokenDigest::default() }
+    }
+}
+
+impl OperationHandler for CreateHook {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![
+            Field::ExistingName(NameKind::Channel, "channel", &mut self.channel),
+            Field::NewName(NameKind::User, "name", &mut self.name),
+        ]
+    }
+
+    fn token_mut(&mut self) -> Option<(&'static str, &mut TokenDigest)> {
+        Some((HOOK_PREFIX, &mut self.digest))
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_writer(context, &self.channel)?;
+        let is_new = chat.tokens.is_new(&self.digest);
+        context.require(is_new && chat.may_manage_hooks(context.author, channel))?;
+        let purpose = Purpose::Hook(channel);
+        if !context.is_restored && chat.tokens.count(|token| token.purpose == purpose) >= MAX_TOKENS {
+            return Err(Refusal::TooManyTokens);
+        }
+        let user = chat.add_bot(context, &self.name, Bot::Hook)?;
+        let (entry, created) = (context.index, context.time);
+        chat.tokens.add(Token {
+            entry,
+            user,
+            author: context.author,
+            purpose,
+            digest: self.digest.clone(),
+            created,
+        });
+        chat.note_person(context.author);
+        Ok(())
+    }
+}

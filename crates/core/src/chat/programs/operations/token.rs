@@ -1,0 +1,82 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::programs::tokens::{MAX_TOKENS, Purpose, Token};
+use crate::chat::{ChatState, Refusal, TOKEN_PREFIX, TokenDigest};
+use crate::log::{NameKind, NameRef, Text};
+
+/// Creates a token for the author or for a bot. It proves the account like a session, until it is revoked. Only the reply has it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct CreateToken {
+    /// A label that says what it is for.
+    pub name: Text,
+    /// The bot, which the author manages.
+    pub bot: Option<NameRef>,
+    /// Set by the servidor; a client's value is ignored.
+    #[serde(default)]
+    #[schemars(skip)]
+    pub digest: TokenDigest,
+}
+
+impl CreateToken {
+    /// The request, without what the servidor sets.
+    pub fn new(name: Text, bot: Option<NameRef>) -> Self {
+        Self { name, bot, digest: TokenDigest::default() }
+    }
+}
+
+impl OperationHandler for CreateToken {
+    fn since_version(&self) -> u32 {
+        2
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let bot = self.bot.as_mut().map(|bot| Field::ExistingName(NameKind::User, "bot", bot));
+        [Field::Text("name", &mut self.name)].into_iter().chain(bot).collect()
+    }
+
+    fn token_mut(&mut self) -> Option<(&'static str, &mut TokenDigest)> {
+        Some((TOKEN_PREFIX, &mut self.digest))
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        // It had ended when the backup was made. A text that was erased in this log has its hash.
+        if context.is_restored && self.name == Text::Erased([0; 16]) {
+            return Ok(());
+        }
+        let user = self.bot.as_ref().map_or(context.author, |bot| bot.id(context.index));
+        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        let is_new = chat.tokens.is_new(&self.digest);
+        let is_allowed = self.bot.is_none() || chat.may_manage_bot(context.author, user);
+        context.require(is_new && is_allowed && !chat.is_removed(user))?;
+        if !context.is_restored {
+            // Everybody may speak for a name without a password.
+            chat.require_protected(user)?;
+            if chat.tokens.count(|token| token.user == user) >= MAX_TOKENS {
+                return Err(Refusal::TooManyTokens);
+            }
+        }
+        let (entry, purpose) =
+            (context.index, Purpose::Account(ErasableText::new(context.index, &self.name)));
+        chat.tokens.add(Token {
+            entry,
+            user,
+            author: context.author,
+            purpose,
+            digest: self.digest.clone(),
+            created: context.time,
+        });
+        chat.note_person(context.author);
+        Ok(())
+    }
+}

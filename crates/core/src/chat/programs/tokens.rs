@@ -1,0 +1,166 @@
+//! Tokens, with which programs prove who they are, and the tokens of hooks, which only post to one channel.
+//!
+//! The log holds only the hash of a token. A token is random enough that its hash needs no salt.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash, Hasher};
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::sessions::{SessionClaims, hex};
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::state::ChatState;
+use crate::chat::views::Change;
+use crate::clock::WallTime;
+use crate::log::{ErasableData, Index, Name};
+
+/// The beginning of every token of an account. Users, clients and secret scanners recognise one by it.
+pub const TOKEN_PREFIX: &str = "papo_";
+/// The beginning of every token of a hook.
+pub const HOOK_PREFIX: &str = "hook_";
+
+/// The most tokens of an account, and the most hooks of a channel.
+pub(in crate::chat) const MAX_TOKENS: usize = 50;
+
+/// The hash of a token, in hexadecimal.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct TokenDigest(String);
+
+/// Hashes nothing: a retry with another session is the same request, although it draws another token.
+impl Hash for TokenDigest {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl TokenDigest {
+    /// Hashes a token.
+    pub fn of(token: &str) -> Self {
+        Self(blake3::hash(token.as_bytes()).to_hex().to_string())
+    }
+
+    /// The id of its token: 52 bits, which programs that read numbers as floats keep exact.
+    pub fn id(&self) -> u64 {
+        self.0.get(..13).and_then(|digits| u64::from_str_radix(digits, 16).ok()).unwrap_or(0)
+    }
+}
+
+/// What a token is for.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) enum Purpose {
+    /// It proves its account. The text is its label.
+    Account(ErasableText),
+    /// It posts to this channel.
+    Hook(Index),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Token {
+    pub(in crate::chat) entry: Index,
+    pub(in crate::chat) user: Index,
+    /// Who made it, and so has seen it.
+    pub(in crate::chat) author: Index,
+    pub(in crate::chat) purpose: Purpose,
+    pub(in crate::chat) digest: TokenDigest,
+    pub(in crate::chat) created: WallTime,
+}
+
+impl Token {
+    /// Whether it lets that user read. A hook only posts, and alerts must not end with the person who set them up.
+    pub(in crate::chat) fn gives_access_to(&self, user: Index) -> bool {
+        self.user == user || self.author == user && matches!(self.purpose, Purpose::Account(_))
+    }
+}
+
+/// The valid tokens, and the ids of the others.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Tokens {
+    pub(in crate::chat) by_id: BTreeMap<u64, Token>,
+    /// The channel, the account and the id of each hook.
+    hooks: BTreeSet<(Index, Index, u64)>,
+    /// A request that is repeated after days would derive the same token again.
+    revoked: BTreeSet<u64>,
+}
+
+impl Tokens {
+    pub(in crate::chat) fn add(&mut self, token: Token) {
+        let id = token.digest.id();
+        if let Purpose::Hook(channel) = token.purpose {
+            self.hooks.insert((channel, token.user, id));
+        }
+        self.by_id.insert(id, token);
+    }
+
+    pub(in crate::chat) fn is_new(&self, digest: &TokenDigest) -> bool {
+        !self.by_id.contains_key(&digest.id()) && !self.revoked.contains(&digest.id())
+    }
+
+    pub(in crate::chat) fn count(&self, is_meant: impl Fn(&Token) -> bool) -> usize {
+        self.by_id.values().filter(|token| is_meant(token)).count()
+    }
+
+    /// Whether any hook posts under this account.
+    pub(in crate::chat) fn is_used_by(&self, user: Index) -> bool {
+        self.hooks.iter().any(|(_, of, _)| *of == user)
+    }
+
+    /// Whether a hook of this account posts to the channel.
+    pub(in crate::chat) fn has_hook(&self, channel: Index, user: Index) -> bool {
+        self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().is_some()
+    }
+
+    /// Comparing hashes reveals nothing about a token, however long it takes.
+    fn find(&self, token: &str) -> Option<(u64, &Token)> {
+        let digest = TokenDigest::of(token);
+        self.by_id.get(&digest.id()).filter(|known| known.digest == digest).map(|known| (digest.id(), known))
+    }
+}
+
+impl ChatState {
+    /// Makes a token that every servidor makes again for the same request, so that a retry is answered with it. `secret` is
+    /// something that only the requester has, and no disk.
+    pub fn derive_token(&self, prefix: &str, secret: &[u8], request_id: &[u8]) -> Option<String> {
+        let key = blake3::derive_key("papo token", &self.session_key.as_ref()?.0);
+        let mut hasher = blake3::Hasher::new_keyed(&key);
+        let token = hasher.update(blake3::hash(secret).as_bytes()).update(request_id).finalize();
+        Some(format!("{prefix}{}", hex(&token.as_bytes()[..20])))
+    }
+
+    /// The id of a valid token of either kind.
+    pub fn token_id(&self, token: &str) -> Option<u64> {
+        self.tokens.find(token).map(|(id, _)| id)
+    }
+
+    /// The session that a token of an account stands for.
+    pub(in crate::chat) fn verify_token(&self, token: &str) -> Option<SessionClaims> {
+        let (id, &Token { user, ref purpose, .. }) = self.tokens.find(token)?;
+        let is_valid = matches!(purpose, Purpose::Account(_)) && !self.is_removed(user);
+        let valid_from = self.accounts.valid_from(user).filter(|_| is_valid)?;
+        Some(SessionClaims { user, valid_from, until: WallTime::NEVER, id })
+    }
+
+    /// The account that a hook posts as, and its channel.
+    pub fn verify_hook(&self, token: &str) -> Option<(Index, Name)> {
+        let (_, token) = self.tokens.find(token)?;
+        let Purpose::Hook(channel) = token.purpose else { return None };
+        Some((token.user, self.channels.name(channel)))
+    }
+
+    /// Ends the tokens that `is_meant` selects, and erases their labels.
+    pub(in crate::chat) fn revoke_tokens(&mut self, is_meant: impl Fn(&Token) -> bool) {
+        let ended: Vec<_> = self.tokens.by_id.extract_if(.., |_, token| is_meant(token)).collect();
+        for (id, token) in ended {
+            self.tokens.revoked.insert(id);
+            match token.purpose {
+                Purpose::Account(label) => {
+                    self.erasures.push(ErasableData::Text(label.set));
+                    self.replace_topics_of(token.user, self.last_applied + 1);
+                    self.note(Change::Account { user: token.user });
+                }
+                Purpose::Hook(channel) => {
+                    self.tokens.hooks.remove(&(channel, token.user, id));
+                    self.free_name_of_hooks(token.user);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+mod filters;
+mod find;
+mod names;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use self::find::Found;
+use crate::chat::messages::reads::messages::show;
+use crate::chat::query::{
+    Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply,
+};
+use crate::chat::search::syntax::{Calendar, parse};
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::Index;
+
+const DEFAULT_HITS: usize = 20;
+const MAX_HITS: usize = 50;
+const DAY_MINUTES: i32 = 24 * 60;
+
+/// Finds messages in the conversations that the asker may read, newest first.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Search {
+    /// Words in any form, "exact phrases", `-word`, `OR`, and filters such as `from:`, `in:`, `on:` and `has:`. Every text is valid.
+    pub query: String,
+    /// Only messages before this index: the `next` of the page before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub before: Option<Index>,
+    /// The most messages to return: 20 by default, at most 50.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u64>,
+    /// The time zone of the query's dates, in minutes east of UTC.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub utc_offset: Option<i32>,
+}
+
+/// A page of what a search has found.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct SearchPage {
+    /// Newest first.
+    pub messages: Vec<SearchHit>,
+    /// Whether there may be older ones. A search that takes long is answered with a short or empty page, and can go on.
+    pub more: bool,
+    /// The `before` of the next page, if there is `more`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<Index>,
+    /// The percentage of the history that is indexed, while searches are slow for that reason.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub indexing: Option<u8>,
+    /// The filters that were not understood, as typed, such as names that the asker cannot see. Then nothing is found.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unknown: Vec<String>,
+    /// The `unknown` filters that name no date.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub bad_dates: Vec<String>,
+    /// The `unknown` filters that Papo does not have, such as `is:unread`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unsupported: Vec<String>,
+}
+
+/// A message that was found.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct SearchHit {
+    /// The message as it is now.
+    #[serde(flatten)]
+    pub message: PresentMessage,
+    /// The first name of its channel.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// The channel's present name, if it was renamed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The other person of its private conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    /// The distinct pieces of its text and of its files' names that matched, as they are written there.
+    #[serde(default)]
+    pub highlights: Vec<String>,
+}
+
+impl QueryHandler for Search {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn check(&self) -> Result<(), BadKey> {
+        let is_valid = self.utc_offset.is_none_or(|minutes| (-DAY_MINUTES..=DAY_MINUTES).contains(&minutes));
+        if is_valid { Ok(()) } else { Err(BadKey::Range("utc_offset")) }
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let user = asker.user()?;
+        let calendar = Calendar { now: asker.time, utc_offset: self.utc_offset.unwrap_or(0) };
+        let (criteria, nothing) = filters::resolve(asker.chat, user, calendar, &parse(&self.query));
+        let Some(mut criteria) = criteria else {
+            return Ok(Plan::Reply(QueryReply::Search(Box::new(nothing))));
+        };
+        let limit = self.limit.map_or(DEFAULT_HITS, |limit| limit.clamp(1, MAX_HITS as u64) as usize);
+        let before = self.before;
+        Ok(Plan::search(
+            move |tables, index| {
+                criteria.read_pins(tables);
+                find::page(tables, index, &criteria, before, limit)
+            },
+            move |found, chat, find_mentions| {
+                let page = page(chat, user, found, find_mentions);
+                let is_empty = page.messages.is_empty() && !page.more;
+                Ok(QueryReply::Search(Box::new(if is_empty {
+                    SearchPage { indexing: page.indexing, ..nothing }
+                } else {
+                    page
+                })))
+            },
+        ))
+    }
+}
+
+fn page(chat: &ChatState, user: Index, found: Found, find_mentions: &dyn Fn(&mut Record)) -> SearchPage {
+    let Found { hits, mut next, indexing } = found;
+    let (mut messages, mut bytes) = (Vec::<SearchHit>::new(), 0);
+    for hit in hits {
+        // The sender of a private message may never have registered, and the message may have been deleted meanwhile.
+        let conversation = hit.timeline.seen_by(user);
+        let is_shown = chat.may_open(user, conversation) && !chat.is_deleted_message(hit.stored.entry.index);
+        let message = is_shown.then(|| show::message(chat, &hit.stored, find_mentions)).flatten();
+        let Some(message) = message.filter(|message| message.message.is_some()) else { continue };
+        let ((channel, with), title) =
+            (chat.conversation_keys(conversation), chat.conversation_title(conversation));
+        let texts = hit.highlights.iter().chain(&channel).chain(&title).chain(&with);
+        bytes += show::size(&message) + texts.map(|text| text.len() + 3).sum::<usize>();
+        if let Some(last) = messages.last().filter(|_| bytes > PAGE_BYTES) {
+            next = Some(last.message.index);
+            break;
+        }
+        messages.push(SearchHit { message, channel, title, with, highlights: hit.highlights });
+    }
+    SearchPage { messages, more: next.is_some(), next, indexing, ..SearchPage::default() }
+}
