@@ -54,6 +54,10 @@ class ChangedStories(unittest.TestCase):
         self.assertEqual(stories_for("docker-compose.yml"), ["compose"])
         self.assertEqual(stories_for("crates/store/src/meta.rs"), ["upgrade"])
 
+    def test_an_operation_concerns_the_upgrade_and_a_read_does_not(self):
+        self.assertIn("upgrade", stories_for("crates/core/src/chat/messages/operations/pin.rs"))
+        self.assertNotIn("upgrade", stories_for("crates/core/src/chat/messages/reads/lookup.rs"))
+
     def test_the_story_of_a_changed_feature_comes_before_the_others(self):
         stories = stories_for("crates/gateway/page/elements/forward.js")
         self.assertEqual(stories[0], "testing/web/stories/forwarding.mjs")

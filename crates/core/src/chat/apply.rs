@@ -1,7 +1,4 @@
-use super::accounts::bots::OPERATOR;
-use super::accounts::sessions::SessionKey;
-use super::channels::tips::ConversationId;
-use super::digest;
+use super::accounts::roles::OPERATOR;
 use super::operation::{ApplyContext, Field, Operation, Requester};
 use super::outcome::{Outcome, Refusal};
 use super::record::{Delivery, Timeline, ViewUpdate};
@@ -9,7 +6,8 @@ use super::requests::dedup_table::RecordedOutcome;
 use super::requests::fingerprint::{ContentHash, RequestKey};
 use super::state::ChatState;
 use super::views::Change;
-use crate::log::{Entry, ErasableData, Index, Name, NameKind, NameRef, Payload};
+use super::{ConversationId, digest};
+use crate::log::{Entry, ErasableData, Index, NameKind, NameRef, Payload};
 
 /// The result of applying one entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,17 +48,18 @@ impl ChatState {
     /// # Panics
     /// If it is not the next one, or needs a newer cluster version than [this build](super::CLUSTER_VERSION) supports.
     pub fn apply(&mut self, entry: &Entry) -> ApplyResult {
-        assert_eq!(entry.index, self.last_applied + 1, "entries are applied one after the other");
+        assert_eq!(entry.index, self.applied.index + 1, "entries are applied one after the other");
         self.dedup_table.advance(entry.index, entry.time);
-        self.time = entry.time;
+        self.applied.time = entry.time;
         if let NameRef::New(name) = &entry.author {
-            self.users.introduce(entry.index, name);
+            self.introduce_user(entry.index, name);
         }
         self.retention.note(entry);
         let result = self.apply_unless_duplicate(entry);
-        self.last_applied = entry.index;
-        self.lamport = entry.lamport;
-        self.digest = digest::extend(self.digest, entry, result.outcome, result.retry_of.is_some());
+        self.applied.index = entry.index;
+        self.applied.lamport = entry.lamport;
+        self.applied.digest =
+            digest::extend(self.applied.digest, entry, result.outcome, result.retry_of.is_some());
         result
     }
 
@@ -68,7 +67,7 @@ impl ChatState {
         let author = entry.author.id(entry.index);
         let key = entry.request_id.as_ref().map(|id| RequestKey::of_user(author, id));
         let unproven = entry.request_id.as_ref().filter(|_| !entry.is_authenticated);
-        let waiting_key = unproven.map(|id| RequestKey::of(self.users.key(author), id)).or(key);
+        let waiting_key = unproven.map(|id| RequestKey::of(self.user_names().key(author), id)).or(key);
         let result = ApplyResult {
             index: entry.index,
             outcome: Outcome::Done,
@@ -117,7 +116,7 @@ impl ChatState {
         };
         if let Some(key) = key {
             let recorded = RecordedOutcome { index: entry.index, outcome: result.outcome };
-            if self.cluster_version >= 2 && entry.payload.is_imported() {
+            if self.cluster_version() >= 2 && entry.payload.is_imported() {
                 self.dedup_table.remember_import(key, recorded);
             } else {
                 self.dedup_table.remember(key, recorded);
@@ -161,25 +160,20 @@ impl ChatState {
         if names_may_differ { hash.with_any_names() } else { hash }
     }
 
-    fn has_aliases(&self, channel: &Name) -> bool {
-        let access = self.channels.find(channel).and_then(|channel| self.channel_access.get(&channel));
-        access.is_some_and(|access| !access.aliases.is_empty())
-    }
-
     fn carry_out(&mut self, entry: &Entry, context: ApplyContext) -> Result<(), Refusal> {
         match &entry.payload {
             Payload::Bootstrap(bootstrap) => self.bootstrap(bootstrap),
             Payload::RaiseClusterVersion(version) => self.raise_cluster_version(*version),
-            Payload::AddDesiredMember { name } => self.desired_members.add(name)?,
-            Payload::RemoveDesiredMember { name } => self.desired_members.remove(name)?,
+            Payload::AddDesiredMember { name } => self.cluster.add_desired_member(name)?,
+            Payload::RemoveDesiredMember { name } => self.cluster.remove_desired_member(name)?,
             Payload::SessionKey(key) => {
-                self.session_key = Some(SessionKey::new(key));
+                self.set_session_key(key);
                 for user in self.subscribers().collect::<Vec<_>>() {
                     self.end_subscriptions(user, None);
                 }
             }
             Payload::Chat(operation) | Payload::Imported { operation, .. } => {
-                let is_deleted = self.users.is_deleted(context.author);
+                let is_deleted = self.user_names().is_deleted(context.author);
                 if is_deleted || !context.is_authenticated && self.needs_proof(operation, context.author) {
                     return Err(Refusal::NotAuthenticated);
                 }
@@ -196,12 +190,7 @@ impl ChatState {
             }
             Payload::Restore(step) => self.restore(step, context)?,
             Payload::Purge { channel, entries } => {
-                if !self.purging.contains(channel) {
-                    return Err(Refusal::NoSuchChannel);
-                }
-                if entries.is_empty() {
-                    self.purging.remove(channel);
-                }
+                self.advance_purge(*channel, entries.is_empty())?;
                 self.erasures.extend(entries.iter().copied().map(ErasableData::Text));
                 entries.iter().for_each(|entry| self.end_files_of(*entry));
                 self.note(Change::Purged { channel: *channel, entries: entries.clone() });
@@ -210,7 +199,7 @@ impl ChatState {
             Payload::Expire(expiry) => self.expire(expiry)?,
             Payload::Fork(step) => self.apply_fork_step(entry.index, step)?,
             Payload::ReplaceVoters(voters) => {
-                self.desired_members.names = voters.iter().map(|voter| voter.id.name.clone()).collect();
+                self.cluster.replace_desired_members(voters.iter().map(|voter| voter.id.name.clone()));
             }
             // The voters belong to the log, not to this state.
             Payload::Noop | Payload::AddVoter(_) | Payload::RemoveVoter { .. } => {}
@@ -261,18 +250,18 @@ impl ChatState {
         // Nobody listens for a deleted account, and everybody might be able to guess its topic.
         let conversation = match conversation {
             ConversationId::User(other) if !self.is_deleted_partner(other) => conversation,
-            ConversationId::User(_) if self.private_topics.is_private(own) => own,
+            ConversationId::User(_) if self.has_private_topic(own) => own,
             ConversationId::User(_) => return ApplyResult { view_update, ..result },
             ConversationId::Channel(_) => conversation,
         };
-        let previous = self.tips.advance(conversation, index);
+        let previous = self.advance_tip(conversation, index);
         if context.is_imported {
             return ApplyResult { view_update, ..result };
         }
         // A private message is copied to the author's own inbox, if the topic of that is secret.
         let is_sent = matches!(conversation, ConversationId::User(_)) && conversation != own;
-        let copy = Some(own).filter(|own| is_sent && self.private_topics.is_private(*own));
-        let copy = copy.map(|inbox| (self.topic(inbox), self.tips.advance(inbox, index)));
+        let copy = Some(own).filter(|own| is_sent && self.has_private_topic(*own));
+        let copy = copy.map(|inbox| (self.topic(inbox), self.advance_tip(inbox, index)));
         let topic = self.topic(conversation);
         let aliases = if is_message { self.alias_topics(conversation) } else { Vec::new() };
         let delivery =

@@ -14,6 +14,25 @@
 //! here: [`ApplyResult`] contains each once, and the store reads them again from the log.
 //! [`views`] derives their present state, and [`query`] lists the reads.
 //!
+//! The rules are ordered by subject. Each folder has that subject's state, whose fields are private to it, and its `operations` and
+//! `reads`. A subject changes only itself and, through their functions, the subjects before it in this list. Its `mod.rs` names the
+//! few questions that it asks of later ones.
+//!
+//! | folder | is about |
+//! |---|---|
+//! | `accounts` | who exists: names, roles, profiles, the directory |
+//! | `channels` | channels and groups, members, guests, permissions, topics |
+//! | `programs` | bots, hooks and tokens |
+//! | `files` | uploads, profile pictures, custom emoji |
+//! | `messages` | sending, editing, deleting, reactions, pins, history |
+//! | `attention` | what is unread or saved, the sidebar, presence, notifications |
+//! | `search` | finding messages |
+//! | `retention` | erasing old messages |
+//! | `logins` | passwords, single sign-on, second factors, invitations |
+//! | `administration` | deactivating, deleting accounts and channels, the audit trail |
+//!
+//! Everything else here is machinery that all subjects share.
+//!
 //! Out of scope: checking that names, ids and texts are well-formed, and that an author may use a name. Both
 //! happen where a request enters (`papo_wire`, `papo_access`), the latter with [`ChatState::verify_session`].
 
@@ -48,7 +67,7 @@ pub mod views;
 mod tests;
 
 pub use accounts::credentials::{Password, PasswordHash, SESSION_LIFETIME};
-pub use accounts::sessions::{INVITATION_PREFIX, SessionClaims};
+pub use accounts::sessions::{INVITATION_PREFIX, Invitation, SessionClaims};
 pub use administration::audit::AuditAction;
 pub use apply::ApplyResult;
 pub use attention::live::{Live, Signal};
@@ -59,7 +78,6 @@ pub use attention::preferences::NotifyLevel;
 pub use attention::subscriptions::Subscription;
 pub use channels::permissions::ChannelInfo;
 pub use channels::rights::Rights;
-pub use channels::tips::ConversationId;
 pub use channels::topic::{BadTopic, ConversationTopic};
 pub use cluster::desired_members::DesiredMembers;
 pub use cluster::fork::{Fork, ForkStep};
@@ -67,7 +85,7 @@ pub use files::{
     AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
     FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,
 };
-pub use logins::invitations::{INVITATION_LIFETIME, Invitation, InvitationGrant};
+pub use logins::invitations::{INVITATION_LIFETIME, InvitationGrant};
 pub use logins::totp::Totp;
 pub use messages::authored::BulkDeletion;
 pub use messages::reactions::ReactionGroup;
@@ -76,7 +94,7 @@ pub use operation::Operation;
 pub use outcome::{Outcome, Refusal};
 pub use papo_replica::HistoryDigest;
 pub use programs::tokens::{HOOK_PREFIX, TOKEN_PREFIX, TokenDigest};
-pub use record::{ConversationName, Delivery, Record, Timeline, ViewUpdate};
+pub use record::{ConversationId, ConversationName, Delivery, Record, Timeline, ViewUpdate};
 pub use requests::dedup_table::{IMPORTS_REMEMBERED, RecordedOutcome};
 pub use requests::fingerprint::{ContentHash, RequestKey};
 pub use requests::request_ring::RequestBlock;

@@ -1,6 +1,5 @@
 use serde::{Deserialize, Serialize};
 
-use super::channels::tips::ConversationId;
 use super::channels::topic::ConversationTopic;
 use super::files::{FileInfo, with_links};
 use super::operation::{ConversationRef, Operation};
@@ -89,6 +88,15 @@ impl Record {
             conversation => conversation,
         })
     }
+}
+
+/// A conversation, by the id of its channel or user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum ConversationId {
+    /// A channel.
+    Channel(Index),
+    /// The private messages to one user.
+    User(Index),
 }
 
 /// A conversation, by the name of its channel or user.

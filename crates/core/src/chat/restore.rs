@@ -73,7 +73,7 @@ impl ChatState {
     pub fn exported(&self, entry: &Entry) -> Option<(Record, Provenance)> {
         let entry = &mut entry.clone();
         let index = entry.index;
-        let is_gone = |channel: &NameRef| self.channels.is_deleted(channel.id(index));
+        let is_gone = |channel: &NameRef| self.channel_names().is_deleted(channel.id(index));
         match entry.payload.operation_mut()? {
             Operation::DeleteChannel(_) => {}
             operation if operation.is_upload() => return None,
@@ -138,32 +138,27 @@ impl ChatState {
         let ids = [context.author].into_iter().chain(names.map(|(_, name)| name.id(entry.index))).collect();
         let ApplyContext { is_authenticated: authenticated, is_restored: restored, is_tracked, .. } = context;
         let tracked = is_tracked && record.operation.text().is_some();
-        let binding = self.binding_expulsions.contains(&index);
+        let binding = self.is_binding_expulsion(index);
         Some((record, Provenance { ids, authenticated, restored, tracked, binding }))
-    }
-
-    /// Whether a restore brought this message without its text, because it is deleted.
-    pub fn was_restored_without_text(&self, message: Index) -> bool {
-        self.textless.get(message).is_some()
     }
 
     pub(super) fn restore(&mut self, step: &RestoreStep, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         match step {
-            _ if self.users.is_deleted(user) => Err(Refusal::NoSuchUser),
+            _ if self.user_names().is_deleted(user) => Err(Refusal::NoSuchUser),
             RestoreStep::Record { operation, .. } => {
                 operation.handler().apply(self, context)?;
-                self.reminders.restored_at = Some(self.time);
+                self.note_restore_step();
                 // A text that was erased in this log has its hash, so every replica decides alike.
                 let has_expired = operation.extensions().is_some_and(|extensions| extensions.expired);
                 if operation.text() == Some(&Text::Erased([0; 16])) && !has_expired {
-                    self.textless.insert(context.index, None);
+                    self.note_restored_without_text(context.index);
                 }
                 Ok(())
             }
             // A name that is only reserved is not listed yet.
             RestoreStep::Reserve(Reservation::Locked)
-                if self.accounts.has(user) && self.users.is_listed(user) =>
+                if self.accounts.has(user) && self.user_names().is_listed(user) =>
             {
                 Err(Refusal::UserExists)
             }
@@ -184,7 +179,7 @@ impl ChatState {
             is_authenticated: entry.is_authenticated,
             is_imported: false,
             is_restored: false,
-            is_tracked: self.tracked_since.is_some_and(|since| entry.index > since),
+            is_tracked: self.cluster.is_tracked(entry.index),
         };
         match entry.payload {
             Payload::Restore(RestoreStep::Record { is_authenticated, is_tracked, .. }) => {

@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use super::erasable_text::ErasableText;
 use super::operation::Field;
-use super::programs::tokens::Purpose;
 use super::requests::request_ring::RequestBlock;
 use super::state::ChatState;
 use crate::log::{Entry, Index, NameKind, NameRef, Text};
@@ -81,34 +80,11 @@ impl ChatState {
     pub(crate) fn load(&mut self, source: &dyn SnapshotSource) -> Option<()> {
         self.dedup_table.load(&|name| source.block(name))?;
         let texts = &mut Texts { source, last: None };
-        self.users.load(NameKind::User, texts)?;
-        self.channels.load(NameKind::Channel, texts)?;
         self.accounts.load(texts)?;
-        self.profiles.load(texts)?;
-        self.directory.load(texts)?;
-        self.second_factors.load(texts)?;
+        self.channels.load(texts)?;
+        self.programs.load(texts)?;
         self.files.load(texts)?;
-        for subject in self.subjects.values_mut() {
-            texts.fill(subject, "subject")?;
-        }
-        for title in self.channel_access.values_mut().filter_map(|access| access.title.as_mut()) {
-            texts.fill(title, "title")?;
-        }
-        for (text, key) in self.personal.values_mut().flat_map(|own| own.texts_mut()) {
-            texts.fill(text, key)?;
-        }
-        for link in self.invitation_links.values_mut() {
-            texts.fill(&mut link.secret, "secret")?;
-        }
-        for token in self.tokens.by_id.values_mut() {
-            if let Purpose::Account(label) = &mut token.purpose {
-                texts.fill(label, "name")?;
-            }
-        }
-        for subscription in self.subscriptions.by_id.values_mut() {
-            let keys = ["endpoint", "p256dh", "auth", "language", "page", "signing_key"];
-            subscription.texts.iter_mut().zip(keys).try_for_each(|(text, key)| texts.fill(text, key))?;
-        }
-        Some(())
+        self.attention.load(texts)?;
+        self.logins.load(texts)
     }
 }

@@ -59,7 +59,7 @@ impl StateMachine for Chat {
             last_applied: self.state.last_applied(),
             digest: self.state.digest(),
             cluster_version: self.state.cluster_version(),
-            desired_members: &self.state.desired_members().names,
+            desired_members: self.state.desired_members().as_set(),
         }
     }
 

@@ -174,6 +174,23 @@ fn a_snapshot_needs_its_own_log_its_blocks_and_views_that_have_its_entries() {
     );
 }
 
+#[test]
+fn a_snapshot_of_an_earlier_or_a_later_release_is_not_called_damaged_and_the_log_is_replayed() {
+    let log = sample_log();
+    let snapshot = snapshot_of(&log);
+    for version in [snapshot.state[0] - 1, snapshot.state[0] + 1] {
+        let mut state = snapshot.state.clone();
+        let (content, checksum) = state.split_last_chunk_mut::<16>().expect("it ends with a checksum");
+        content[0] = version;
+        checksum.copy_from_slice(&blake3::hash(content).as_bytes()[..16]);
+
+        let mut recovery = recovery();
+        let restored = recovery.restore(&state, Index::MAX, &Disk(&log, &snapshot));
+        assert_eq!(restored, Err(UnusableSnapshot::OtherVersion));
+        assert_eq!(replay(recovery, &log).snapshot().expect("something is applied").state, snapshot.state);
+    }
+}
+
 /// A snapshot of another layout might decode, and mean something else.
 #[test]
 fn the_layout_changes_only_with_the_version() {
@@ -185,7 +202,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (6, "7003a2d3bee2ba72"),
+        (7, "8b07596e69e489b2"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

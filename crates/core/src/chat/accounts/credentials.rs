@@ -1,4 +1,4 @@
-//! Accounts: how users prove their names.
+//! How users prove their names.
 //!
 //! A password works anywhere. A session begins with a login. A name without a password has only the session
 //! of its first login, and that session can set a password. Any other client needs an invitation for the
@@ -14,11 +14,13 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::Accounts;
 use super::sessions::SessionClaims;
 use crate::chat::operation::ApplyContext;
 use crate::chat::snapshot::Texts;
+use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
-use crate::log::{ErasableData, Index, Text};
+use crate::log::{ErasableData, Index, Name, Text};
 
 /// How long an unused session stays valid. Each login with it extends it.
 pub const SESSION_LIFETIME: Duration = Duration::from_secs(30 * 24 * 3600);
@@ -82,7 +84,7 @@ impl Eq for Password {}
 
 /// How one user proves a name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-struct Account {
+pub(super) struct Account {
     state: AccountState,
     /// Sessions that began before this entry are over.
     valid_from: Index,
@@ -119,14 +121,10 @@ pub(in crate::chat) enum Role {
     AdminByOperator,
 }
 
-/// The accounts of all users, by id.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Accounts(BTreeMap<Index, Account>);
-
 impl Accounts {
     /// Reads the hashes that a snapshot lacks.
-    pub(in crate::chat) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
-        for account in self.0.values_mut() {
+    pub(super) fn load_passwords(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        for account in self.by_user.values_mut() {
             if let AccountState::Password(password) = &mut account.state {
                 password.hash = texts.password_hash(password.set)?;
             }
@@ -135,12 +133,12 @@ impl Accounts {
     }
 
     fn get(&self, user: Index) -> Option<&Account> {
-        self.0.get(&user).filter(|account| account.state != AccountState::Deleted)
+        self.by_user.get(&user).filter(|account| account.state != AccountState::Deleted)
     }
 
     /// `None` for a name that nobody has registered.
     pub(in crate::chat) fn state(&self, user: Index) -> Option<&AccountState> {
-        Some(&self.0.get(&user)?.state)
+        Some(&self.by_user.get(&user)?.state)
     }
 
     /// Whether the user has an account with which to prove the name.
@@ -166,7 +164,7 @@ impl Accounts {
 
     /// The users whose accounts are in this state.
     pub(in crate::chat) fn all_in(&self, state: &AccountState) -> impl Iterator<Item = Index> {
-        self.0.iter().filter(move |(_, account)| account.state == *state).map(|(user, _)| *user)
+        self.by_user.iter().filter(move |(_, account)| account.state == *state).map(|(user, _)| *user)
     }
 
     /// The data to erase once the user's password is no longer in force.
@@ -187,12 +185,12 @@ impl Accounts {
     /// Creates the account, or changes its state at the entry `index`. All earlier sessions end.
     pub(in crate::chat) fn set_state(&mut self, user: Index, state: AccountState, index: Index) {
         let role = if state == AccountState::Deleted { Role::Member } else { self.role(user) };
-        self.0.insert(user, Account { state, valid_from: index, role, ..Account::default() });
+        self.by_user.insert(user, Account { state, valid_from: index, role, ..Account::default() });
     }
 
     /// Makes the name one that nobody has registered.
     pub(in crate::chat) fn remove(&mut self, user: Index) {
-        self.0.remove(&user);
+        self.by_user.remove(&user);
     }
 
     /// Whether the user is an administrator.
@@ -201,12 +199,12 @@ impl Accounts {
     }
 
     pub(in crate::chat) fn role(&self, user: Index) -> Role {
-        self.0.get(&user).map_or(Role::Member, |account| account.role)
+        self.by_user.get(&user).map_or(Role::Member, |account| account.role)
     }
 
     /// The administrators.
     pub(in crate::chat) fn admins(&self) -> impl Iterator<Item = Index> {
-        self.0.iter().filter(|(_, account)| account.role != Role::Member).map(|(user, _)| *user)
+        self.by_user.iter().filter(|(_, account)| account.role != Role::Member).map(|(user, _)| *user)
     }
 
     pub(in crate::chat) fn has_admin(&self) -> bool {
@@ -215,14 +213,14 @@ impl Accounts {
 
     /// Changes the role of a user who has an account.
     pub(in crate::chat) fn set_role(&mut self, user: Index, role: Role) {
-        if let Some(account) = self.0.get_mut(&user) {
+        if let Some(account) = self.by_user.get_mut(&user) {
             account.role = role;
         }
     }
 
     /// Ends all sessions of the user.
     pub(in crate::chat) fn end_all(&mut self, context: ApplyContext) {
-        if let Some(account) = self.0.get_mut(&context.author) {
+        if let Some(account) = self.by_user.get_mut(&context.author) {
             account.valid_from = context.index;
             account.revoked_sessions.clear();
             account.spared = None;
@@ -231,7 +229,7 @@ impl Accounts {
 
     /// Ends all sessions of the user but one.
     pub(in crate::chat) fn end_others(&mut self, context: ApplyContext, session: u64) {
-        if let Some(account) = self.0.get_mut(&context.author) {
+        if let Some(account) = self.by_user.get_mut(&context.author) {
             let before = std::mem::replace(&mut account.valid_from, context.index);
             account.spared = account.spared.filter(|(id, _)| *id == session).or(Some((session, before)));
         }
@@ -239,7 +237,7 @@ impl Accounts {
 
     /// Ends one session of the user. `now` is log time.
     pub(in crate::chat) fn end(&mut self, user: Index, session: u64, now: WallTime) {
-        let Some(account) = self.0.get_mut(&user) else { return };
+        let Some(account) = self.by_user.get_mut(&user) else { return };
         account.revoked_sessions.retain(|_, until| *until > now);
         // The session may have been extended a moment ago.
         account.revoked_sessions.insert(session, now.plus(SESSION_LIFETIME));
@@ -263,5 +261,43 @@ impl Accounts {
                 && now < session.until
                 && !account.revoked_sessions.contains_key(&session.id)
         })
+    }
+}
+
+impl ChatState {
+    /// The password of that user, if the name has one.
+    pub fn password(&self, user: &Name) -> Option<&Password> {
+        self.accounts.password(self.accounts.names.find(user)?)
+    }
+
+    /// Whether nobody can speak under that name without proving it.
+    pub fn is_protected(&self, user: &Name) -> bool {
+        self.accounts.names.find(user).is_some_and(|user| self.accounts.is_protected(user))
+    }
+
+    /// Whether the user has an account with which to prove the name.
+    pub fn has_account(&self, user: &Name) -> bool {
+        self.accounts.names.find(user).is_some_and(|user| self.accounts.has(user))
+    }
+
+    /// Whether only a token or single sign-on proves that account.
+    pub fn is_without_password(&self, user: Index) -> bool {
+        self.accounts.state(user) == Some(&AccountState::Passwordless)
+    }
+
+    /// Whether an administrator has removed the user from the chat.
+    pub fn is_removed(&self, user: Index) -> bool {
+        self.accounts.state(user) == Some(&AccountState::Expelled)
+    }
+
+    /// Refuses a user under whose name anybody can speak.
+    pub(in crate::chat) fn require_protected(&self, user: Index) -> Result<(), Refusal> {
+        if self.accounts.is_protected(user) { Ok(()) } else { Err(Refusal::NoPassword) }
+    }
+
+    /// Ends the password and all sessions of an account, until it is reactivated.
+    pub(in crate::chat) fn expel(&mut self, user: Index, index: Index) {
+        self.erasures.extend(self.accounts.password_data_to_erase(user));
+        self.accounts.set_state(user, AccountState::Expelled, index);
     }
 }

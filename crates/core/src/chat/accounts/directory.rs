@@ -6,7 +6,6 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::erasable_text::ErasableText;
-use crate::chat::operation::SsoEmail;
 use crate::chat::snapshot::Texts;
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Operation, Refusal};
@@ -14,11 +13,11 @@ use crate::clock::WallTime;
 use crate::log::{Entry, ErasableData, Index, NameRef, Text};
 
 /// The keys of the texts in a person's entry.
-pub(in crate::chat) const KEYS: [&str; 3] = ["user_name", "external_id", "attributes"];
+pub(super) const KEYS: [&str; 3] = ["user_name", "external_id", "attributes"];
 
 /// When a person was first listed. A restore changes their index, but not this.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(in crate::chat) struct PersonId {
+pub(super) struct PersonId {
     micros: u64,
     clock: u64,
     /// Imported people may share both.
@@ -26,7 +25,7 @@ pub(in crate::chat) struct PersonId {
 }
 
 impl PersonId {
-    pub(in crate::chat) const fn created(self) -> WallTime {
+    pub(super) const fn created(self) -> WallTime {
         WallTime::from_nanos(self.micros.cast_signed() * 1000)
     }
 }
@@ -38,36 +37,36 @@ impl fmt::Display for PersonId {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Directory {
+pub(super) struct Directory {
     /// Deleted accounts stay, so that no id is used twice.
     people: BTreeMap<PersonId, Index>,
     entries: BTreeMap<Index, [ErasableText; 3]>,
     /// An erased address stays as an empty text, so that the next single sign-on does not bring it back.
     emails: BTreeMap<Index, ErasableText>,
-    pub(in crate::chat) provisioned: BTreeSet<Index>,
+    pub(super) provisioned: BTreeSet<Index>,
     /// The imported people who have come with a password. Their logins write nothing, so nobody knows whether there were any.
     with_password: BTreeSet<Index>,
     /// The deactivated people whom the directory has deleted.
-    pub(in crate::chat) unlisted: BTreeSet<Index>,
+    pub(super) unlisted: BTreeSet<Index>,
     /// See [`ChatState::is_shielded`].
-    pub(in crate::chat) shielded: BTreeSet<Index>,
+    pub(super) shielded: BTreeSet<Index>,
 }
 
 impl Directory {
     /// Reads the texts that a snapshot lacks.
-    pub(in crate::chat) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+    pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
         let entries = self.entries.values_mut().flat_map(|entry| entry.iter_mut().zip(KEYS));
         let emails = self.emails.values_mut().map(|email| (email, "email"));
         entries.chain(emails).try_for_each(|(text, key)| texts.fill(text, key))
     }
 }
 
-pub(in crate::chat) fn is_same_user_name(one: &str, other: &str) -> bool {
+pub(super) fn is_same_user_name(one: &str, other: &str) -> bool {
     caseless::default_caseless_match_str(one, other)
 }
 
 /// Only ASCII is folded: with Unicode's rules, the owner of a look-alike address could claim an account.
-pub(in crate::chat) fn is_same_address(one: &str, other: Option<&str>) -> bool {
+pub(super) fn is_same_address(one: &str, other: Option<&str>) -> bool {
     other.is_some_and(|other| one.eq_ignore_ascii_case(other))
 }
 
@@ -87,19 +86,19 @@ impl ChatState {
             Operation::Provision(provision) => &provision.name,
             _ => return None,
         };
-        Some(user.id(entry.index)).filter(|user| !self.users.is_listed(*user))
+        Some(user.id(entry.index)).filter(|user| !self.accounts.names.is_listed(*user))
     }
 
     pub(in crate::chat) fn add_to_directory(&mut self, user: Index, entry: &Entry) {
         let (time, clock) = entry.first_written();
         let id = |number| PersonId { micros: time.as_micros(), clock: clock.get(), number };
-        let last = self.directory.people.range(id(0)..=id(u32::MAX)).next_back();
-        self.directory.people.insert(id(last.map_or(0, |(last, _)| last.number + 1)), user);
+        let last = self.accounts.directory.people.range(id(0)..=id(u32::MAX)).next_back();
+        self.accounts.directory.people.insert(id(last.map_or(0, |(last, _)| last.number + 1)), user);
     }
 
-    pub(in crate::chat) fn remove_from_directory(&mut self, user: Index) {
+    pub(super) fn remove_from_directory(&mut self, user: Index) {
         let Directory { entries, emails, provisioned, with_password, unlisted, shielded, .. } =
-            &mut self.directory;
+            &mut self.accounts.directory;
         let texts = entries.remove(&user).map(|[first, ..]| first).into_iter().chain(emails.remove(&user));
         self.erasures.extend(texts.map(|text| ErasableData::Text(text.set)));
         for set in [provisioned, with_password, unlisted, shielded] {
@@ -108,15 +107,21 @@ impl ChatState {
     }
 
     /// The oldest first.
-    pub(in crate::chat) fn directory_people(&self) -> impl Iterator<Item = (PersonId, Index)> {
-        let all = self.directory.people.iter().map(|(id, user)| (*id, *user));
-        let is_unlisted = |user: &Index| self.directory.unlisted.contains(user) && self.is_removed(*user);
-        all.filter(move |(_, user)| self.users.is_listed(*user) && !is_unlisted(user))
+    pub(super) fn directory_people(&self) -> impl Iterator<Item = (PersonId, Index)> {
+        let all = self.accounts.directory.people.iter().map(|(id, user)| (*id, *user));
+        let is_unlisted =
+            |user: &Index| self.accounts.directory.unlisted.contains(user) && self.is_removed(*user);
+        all.filter(move |(_, user)| self.accounts.names.is_listed(*user) && !is_unlisted(user))
     }
 
     /// The texts of [`KEYS`].
-    pub(in crate::chat) fn directory_entry(&self, user: Index) -> [Option<&str>; 3] {
-        self.directory.entries.get(&user).map(|entry| entry.each_ref().map(shown)).unwrap_or_default()
+    pub(super) fn directory_entry(&self, user: Index) -> [Option<&str>; 3] {
+        self.accounts
+            .directory
+            .entries
+            .get(&user)
+            .map(|entry| entry.each_ref().map(shown))
+            .unwrap_or_default()
     }
 
     pub(in crate::chat) fn set_directory_entry(
@@ -125,12 +130,13 @@ impl ChatState {
         index: Index,
         texts: [&Option<Text>; 3],
     ) {
-        let replaced = self.directory.entries.insert(user, texts.map(|text| stored(index, text.as_ref())));
+        let replaced =
+            self.accounts.directory.entries.insert(user, texts.map(|text| stored(index, text.as_ref())));
         self.erasures.extend(replaced.map(|[first, ..]| ErasableData::Text(first.set)));
     }
 
-    pub(in crate::chat) fn user_name(&self, user: Index) -> &str {
-        self.directory_entry(user)[0].unwrap_or_else(|| self.users.display(user))
+    pub(super) fn user_name(&self, user: Index) -> &str {
+        self.directory_entry(user)[0].unwrap_or_else(|| self.accounts.names.display(user))
     }
 
     /// Refuses to give an account the `userName` of another one.
@@ -143,46 +149,72 @@ impl ChatState {
         let Some(wanted) = wanted.and_then(Text::as_str).filter(|_| self.administers(author)) else {
             return Ok(());
         };
-        let account = account.name().and_then(|name| self.users.find(name));
+        let account = account.name().and_then(|name| self.accounts.names.find(name));
         let has_it = |user| is_same_user_name(wanted, self.user_name(user));
         let is_taken = !account.is_some_and(has_it) && self.directory_people().any(|(_, user)| has_it(user));
         if is_taken { Err(Refusal::UserNameTaken) } else { Ok(()) }
     }
 
-    pub(in crate::chat) fn email(&self, user: Index) -> Option<&str> {
-        shown(self.directory.emails.get(&user)?)
+    pub(super) fn email(&self, user: Index) -> Option<&str> {
+        shown(self.accounts.directory.emails.get(&user)?)
     }
 
     pub(in crate::chat) fn set_email(&mut self, user: Index, index: Index, email: Option<&Text>) {
-        let replaced = self.directory.emails.insert(user, stored(index, email));
+        let replaced = self.accounts.directory.emails.insert(user, stored(index, email));
         self.erasures.extend(replaced.map(|email| ErasableData::Text(email.set)));
         self.note(Change::Account { user });
     }
 
     /// Whether the account was provisioned, and nobody has claimed it.
     pub(in crate::chat) fn is_unused(&self, user: Index) -> bool {
-        self.directory.provisioned.contains(&user) && self.unclaimed.contains(&user)
+        self.accounts.directory.provisioned.contains(&user) && self.accounts.unclaimed.contains(&user)
     }
 
     /// The same, or imported without any way to log in.
     pub(in crate::chat) fn is_claimable(&self, user: Index) -> bool {
-        self.unclaimed.contains(&user) && !self.directory.with_password.contains(&user)
+        self.accounts.unclaimed.contains(&user) && !self.accounts.directory.with_password.contains(&user)
     }
 
     /// Call it when an account may have got a password.
     pub(in crate::chat) fn note_password(&mut self, user: Index) {
-        if self.unclaimed.contains(&user) && self.accounts.password(user).is_some() {
-            self.directory.with_password.insert(user);
+        if self.accounts.unclaimed.contains(&user) && self.accounts.password(user).is_some() {
+            self.accounts.directory.with_password.insert(user);
         }
     }
 
-    /// The account that this changes, if any.
-    pub fn account_for(&self, told: &SsoEmail) -> Option<Index> {
-        let email = told.email.as_ref()?.as_str()?;
-        if let Some(user) = self.identities.get(&told.identity) {
-            return (!self.directory.emails.contains_key(user)).then_some(*user);
-        }
-        let fitting = self.unclaimed.iter().copied().filter(|user| is_same_address(email, self.email(*user)));
+    /// Whether the user has an address, or has erased one.
+    pub(in crate::chat) fn has_had_email(&self, user: Index) -> bool {
+        self.accounts.directory.emails.contains_key(&user)
+    }
+
+    /// The account that the owner of this address can claim. An active one comes first.
+    pub(in crate::chat) fn claimable_by_email(&self, email: &str) -> Option<Index> {
+        let fitting =
+            self.accounts.unclaimed.iter().copied().filter(|user| is_same_address(email, self.email(*user)));
         fitting.filter(|user| self.is_claimable(*user)).min_by_key(|user| self.is_removed(*user))
+    }
+
+    /// Whether the user was imported or provisioned, and has not logged in here yet.
+    pub(in crate::chat) fn is_unclaimed(&self, user: Index) -> bool {
+        self.accounts.unclaimed.contains(&user)
+    }
+
+    pub(in crate::chat) fn note_imported_user(&mut self, user: Index) {
+        self.accounts.unclaimed.insert(user);
+    }
+
+    pub(in crate::chat) fn note_provisioned_user(&mut self, user: Index) {
+        self.accounts.unclaimed.insert(user);
+        self.accounts.directory.provisioned.insert(user);
+    }
+
+    /// Notes that the user has logged in. Returns whether the account was unclaimed.
+    pub(in crate::chat) fn claim(&mut self, user: Index) -> bool {
+        self.accounts.unclaimed.remove(&user)
+    }
+
+    /// Lists a person again whom the directory has deleted.
+    pub(in crate::chat) fn return_to_directory(&mut self, user: Index) {
+        self.accounts.directory.unlisted.remove(&user);
     }
 }

@@ -1,9 +1,142 @@
+//! Who exists: people and bots.
+//!
+//! **Keeps** their names, passwords, roles, display names and entries in a company's directory, and the key that signs sessions.
+//!
+//! **Uses** no other subject, except to show a person. The read `people` asks `channels`, `files`, `attention` and `logins`, and
+//! [`ChatState::label`] asks `channels` whom a guest may see.
+
 pub(super) mod bots;
 pub(super) mod credentials;
-pub(super) mod directory;
-pub(super) mod guests;
+mod directory;
 pub(super) mod operations;
-pub(super) mod profiles;
+mod profiles;
 pub(super) mod reads;
-pub(super) mod recent_people;
+mod recent_people;
+pub(super) mod roles;
 pub(super) mod sessions;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use self::bots::Bot;
+use self::credentials::{Account, AccountState};
+use self::directory::Directory;
+use self::profiles::Profiles;
+use self::recent_people::RecentPeople;
+use self::roles::OPERATOR;
+use self::sessions::SessionKey;
+use super::names::Names;
+use super::operation::ApplyContext;
+use super::snapshot::Texts;
+use super::views::Change;
+use super::{ChatState, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef, Text};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Accounts {
+    names: Names,
+    by_user: BTreeMap<Index, Account>,
+    session_key: Option<SessionKey>,
+    /// The last entry that deleted an account.
+    deleted_at: Index,
+    /// The users who were imported from another system or provisioned, and have not logged in here yet.
+    unclaimed: BTreeSet<Index>,
+    directory: Directory,
+    bots: BTreeMap<Index, Bot>,
+    /// The people who have registered the name of former hooks.
+    named_by_hooks: BTreeSet<Index>,
+    profiles: Profiles,
+    recent_people: RecentPeople,
+}
+
+impl Accounts {
+    /// Reads the texts that a snapshot lacks.
+    pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        self.names.load(NameKind::User, texts)?;
+        self.load_passwords(texts)?;
+        self.profiles.load(texts)?;
+        self.directory.load(texts)
+    }
+}
+
+impl ChatState {
+    /// The display names of all users, in the order of their first login.
+    pub fn users(&self) -> impl ExactSizeIterator<Item = &str> + DoubleEndedIterator {
+        self.accounts.names.iter()
+    }
+
+    /// The user's display name, found in any spelling; `None` if there is no such user.
+    pub fn user(&self, name: &Name) -> Option<&str> {
+        self.accounts.names.find_listed(name).map(|id| self.accounts.names.display(id))
+    }
+
+    /// Lets the devices of a user know that their tokens or bots have changed. An operator has none.
+    pub(super) fn note_person(&mut self, user: Index) {
+        if user != OPERATOR {
+            self.note(Change::Account { user });
+        }
+    }
+
+    /// Makes an account without a password for a bot or for another person, and returns its id. The caller replaces its topics.
+    pub(super) fn add_account(
+        &mut self,
+        context: ApplyContext,
+        name: &NameRef,
+        bot: Option<Bot>,
+    ) -> Result<Index, Refusal> {
+        let user = name.id(context.index);
+        match name {
+            NameRef::New(name) => self.accounts.names.introduce(user, name),
+            _ if user == 0 || self.accounts.names.is_deleted(user) => return Err(Refusal::UserExists),
+            // A restore has reserved the name.
+            _ if context.is_restored => {}
+            _ if self.accounts.has(user) || self.accounts.names.is_listed(user) => {
+                return Err(Refusal::UserExists);
+            }
+            // Nothing would tell its messages from those of the hooks that had the name.
+            _ if bot != Some(Bot::Hook) && self.is_hook(user) => return Err(Refusal::UserExists),
+            _ => {}
+        }
+        self.accounts.set_state(user, AccountState::Passwordless, context.index);
+        self.accounts.bots.extend(bot.map(|bot| (user, bot)));
+        Ok(user)
+    }
+
+    pub(super) fn user_names(&self) -> &Names {
+        &self.accounts.names
+    }
+
+    /// Gives a name its id. The user is not listed yet.
+    pub(super) fn introduce_user(&mut self, user: Index, name: &Text) {
+        self.accounts.names.introduce(user, name);
+    }
+
+    pub(super) fn list_user(&mut self, user: Index) {
+        self.accounts.names.list(user);
+    }
+
+    /// Whether the name was first that of a bot, a hook or a provisioned person.
+    pub(super) fn was_named_by_another(&self, user: Index) -> bool {
+        self.is_bot(user)
+            || self.accounts.named_by_hooks.contains(&user)
+            || self.accounts.directory.provisioned.contains(&user)
+    }
+
+    /// The last entry that deleted an account; 0 for none.
+    pub(super) fn account_deleted_at(&self) -> Index {
+        self.accounts.deleted_at
+    }
+
+    /// Leaves only the id of an account, and frees its name.
+    pub(super) fn forget_user_in_accounts(&mut self, user: Index, index: Index) {
+        self.remove_from_directory(user);
+        self.remove_display_name(user);
+        self.accounts.bots.remove(&user);
+        self.accounts.named_by_hooks.remove(&user);
+        self.accounts.unclaimed.remove(&user);
+        self.accounts.set_state(user, AccountState::Deleted, index);
+        self.accounts.names.release_name(user);
+        self.accounts.deleted_at = index;
+    }
+}

@@ -14,7 +14,7 @@ use crate::log::{Entry, Index, NameKind, Payload};
 const KEPT: usize = 500;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct RecentPeople {
+pub(super) struct RecentPeople {
     /// Entries, each with a user whom it may have changed; the oldest first.
     changes: VecDeque<(Index, Index)>,
     /// No change after this entry is forgotten.
@@ -22,7 +22,7 @@ pub(in crate::chat) struct RecentPeople {
 }
 
 impl RecentPeople {
-    pub(in crate::chat) fn note(&mut self, entry: Index, user: Index) {
+    pub(super) fn note(&mut self, entry: Index, user: Index) {
         self.changes.push_back((entry, user));
         if self.changes.len() > KEPT
             && let Some((forgotten, _)) = self.changes.pop_front()
@@ -32,7 +32,7 @@ impl RecentPeople {
     }
 
     /// The users who may have changed after that entry; `None` if that is not known.
-    pub(in crate::chat) fn since(&self, since: Index) -> Option<BTreeSet<Index>> {
+    pub(super) fn since(&self, since: Index) -> Option<BTreeSet<Index>> {
         let later = self.changes.iter().rev().take_while(|(entry, _)| *entry > since);
         (since >= self.complete_after).then(|| later.map(|(_, user)| *user).collect())
     }
@@ -42,7 +42,8 @@ impl ChatState {
     /// Notes whom an accepted entry may have changed.
     pub(in crate::chat) fn note_changed_people(&mut self, entry: &Entry) {
         if matches!(entry.payload, Payload::Restore(_) | Payload::Fork(_)) {
-            self.recent_people = RecentPeople { changes: VecDeque::new(), complete_after: entry.index };
+            self.accounts.recent_people =
+                RecentPeople { changes: VecDeque::new(), complete_after: entry.index };
             return;
         }
         let mut users = self.changed_without_signal(entry);
@@ -51,7 +52,7 @@ impl ChatState {
             _ => None,
         }));
         for user in users {
-            self.recent_people.note(entry.index, user);
+            self.accounts.recent_people.note(entry.index, user);
         }
     }
 
@@ -75,11 +76,15 @@ impl ChatState {
                 named.chain([entry.author.id(entry.index)]).collect()
             }
             Some(Operation::DeleteAccount(_)) => {
-                let is_orphan =
-                    |bot: &Bot| matches!(bot, Bot::Program { owner } if self.users.is_deleted(*owner));
-                self.bots.iter().filter(|(_, bot)| is_orphan(bot)).map(|(user, _)| *user).collect()
+                let is_orphan = |bot: &Bot| matches!(bot, Bot::Program { owner } if self.accounts.names.is_deleted(*owner));
+                self.accounts.bots.iter().filter(|(_, bot)| is_orphan(bot)).map(|(user, _)| *user).collect()
             }
             _ => BTreeSet::new(),
         }
+    }
+
+    /// Notes that the entry that is being applied changes a person, without a signal to their channels.
+    pub(in crate::chat) fn note_changed_person(&mut self, user: Index) {
+        self.accounts.recent_people.note(self.last_applied() + 1, user);
     }
 }

@@ -3,8 +3,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::chat::channels::tips::ConversationId;
-use crate::chat::logins::invitations::Invitation;
+use crate::chat::{ChatState, ConversationId};
 use crate::clock::WallTime;
 use crate::log::{ClusterId, Index};
 
@@ -36,21 +35,35 @@ impl SessionClaims {
     }
 }
 
+/// The content of an invitation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Invitation {
+    /// Distinguishes it from all others.
+    pub id: u64,
+    /// When it expires.
+    pub until: WallTime,
+    /// Makes its user an administrator.
+    pub is_admin: bool,
+    /// The key of the only name that it is valid for. If the name has an account, the invitation replaces its
+    /// password.
+    pub user: Option<String>,
+}
+
 /// The key that signs sessions. All servidores of a cluster share it.
 ///
 /// A session is `v1.<user>.<valid_from>.<until>.<id>.<keyed BLAKE3 of all before it, in hexadecimal>`. Any
 /// servidor can check it with the log alone, and creating one writes nothing.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct SessionKey(pub(in crate::chat) Vec<u8>, Vec<(Index, ClusterId)>);
+pub(in crate::chat) struct SessionKey(Vec<u8>, Vec<(Index, ClusterId)>);
 
 impl SessionKey {
-    pub(in crate::chat) fn new(key: &[u8]) -> Self {
+    pub(super) fn new(key: &[u8]) -> Self {
         Self(key.to_vec(), Vec::new())
     }
 
     /// Signs differently from now on, so that nothing from a rehearsal opens its original. Earlier signatures stay valid for
     /// what began up to that entry: the session of an account that a restore has lost must not open the one that gets its index.
-    pub(in crate::chat) fn fork(&mut self, after: Index, history: ClusterId) {
+    pub(super) fn fork(&mut self, after: Index, history: ClusterId) {
         self.1.push((after, history));
     }
 
@@ -145,6 +158,11 @@ impl SessionKey {
         };
         ends.rev().any(is_signed_in).then_some(())
     }
+
+    /// The secret from which other keys are derived.
+    pub(in crate::chat) fn secret(&self) -> &[u8] {
+        &self.0
+    }
 }
 
 impl fmt::Debug for SessionKey {
@@ -168,5 +186,22 @@ fn nibble(digit: u8) -> Option<u8> {
         b'0'..=b'9' => Some(digit - b'0'),
         b'a'..=b'f' => Some(digit - b'a' + 10),
         _ => None,
+    }
+}
+
+impl ChatState {
+    /// `None` before the cluster is founded.
+    pub(in crate::chat) fn session_key(&self) -> Option<&SessionKey> {
+        self.accounts.session_key.as_ref()
+    }
+
+    /// Ends all sessions and invitations that the key before has signed.
+    pub(in crate::chat) fn set_session_key(&mut self, key: &[u8]) {
+        self.accounts.session_key = Some(SessionKey::new(key));
+    }
+
+    /// See [`SessionKey::fork`].
+    pub(in crate::chat) fn fork_session_key(&mut self, after: Index, history: ClusterId) {
+        self.accounts.session_key.iter_mut().for_each(|key| key.fork(after, history));
     }
 }

@@ -10,7 +10,6 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use crate::chat::accounts::credentials::Role;
 use crate::chat::operation::{ApplyContext, DeleteMessage, DetachFile, Field};
-use crate::chat::programs::tokens::Purpose;
 use crate::chat::views::{Change, List, Row, RowKind, Rows, RowsMut};
 use crate::chat::{ChatState, ForkStep, Operation, Timeline};
 use crate::log::{Entry, Index, NameKind, Payload};
@@ -102,11 +101,11 @@ impl AuditAction {
 /// What the trail keeps of an entry, because the entry alone would not tell it later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Act {
-    pub(in crate::chat) action: AuditAction,
+    pub(super) action: AuditAction,
     /// To whom it was done, and where; 0 for none.
-    pub(in crate::chat) user: Index,
-    pub(in crate::chat) channel: Index,
-    pub(in crate::chat) is_private: bool,
+    pub(super) user: Index,
+    pub(super) channel: Index,
+    pub(super) is_private: bool,
     /// The message that `user` has deleted or taken a file from, and its thread. Only the views know its author.
     deleted: Option<(Index, Option<Index>)>,
 }
@@ -130,7 +129,7 @@ impl Act {
         }
     }
 
-    pub(in crate::chat) fn read(rows: &dyn Rows, row: &Row) -> Option<Self> {
+    pub(super) fn read(rows: &dyn Rows, row: &Row) -> Option<Self> {
         let action = *AuditAction::ALL.get(usize::from(row.value as u8))?;
         let place = rows.get(List::ActChannels, row.index).unwrap_or(0);
         Some(Self {
@@ -161,7 +160,7 @@ impl ChatState {
     /// Puts an accepted entry into the trail, if it is an act or begins an import.
     pub(in crate::chat) fn audit(&mut self, entry: &Entry, mut act: Option<Act>) {
         if act.is_none() && entry.payload.is_imported() {
-            let last = self.imported_at.replace(entry.time);
+            let last = self.administration.imported_at.replace(entry.time);
             act = last
                 .is_none_or(|last| last.plus(IMPORT_PAUSE) < entry.time)
                 .then_some(Act::new(AuditAction::Import));
@@ -180,9 +179,9 @@ impl ChatState {
         }
         match operation {
             Operation::RevokeToken(revoke) => {
-                let token = self.tokens.by_id.get(&revoke.id)?;
-                act.user = token.user;
-                if let Purpose::Hook(channel) = token.purpose {
+                let token = self.token(revoke.id)?;
+                act.user = token.user();
+                if let Some(channel) = token.channel() {
                     (act.action, act.channel) = (AuditAction::RevokeHook, channel);
                 }
             }
@@ -226,8 +225,8 @@ impl ChatState {
         let author = context.author;
         Some(match operation {
             Operation::Login(login) => match login.grant? {
-                grant if grant.is_admin => Action::Appoint,
-                grant if !grant.is_named => return None,
+                grant if grant.is_admin() => Action::Appoint,
+                grant if !grant.is_named() => return None,
                 _ if self.is_removed(author) => Action::Reactivate,
                 _ => either(
                     self.accounts.has(author) && !self.is_unused(author),
@@ -240,7 +239,7 @@ impl ChatState {
                 (false, Role::Admin) => Action::Dismiss,
                 _ => return None,
             },
-            Operation::SsoEmail(it) if self.identities.get(&it.identity).is_none() => Action::Claim,
+            Operation::SsoEmail(it) if !self.is_known_identity(&it.identity) => Action::Claim,
             Operation::SetRole(it) => either(it.admin, Action::Appoint, Action::Dismiss),
             Operation::Ban(it) => either(it.channel.is_some(), Action::RemoveMember, Action::Deactivate),
             Operation::Deactivate(_) | Operation::EndGuest(_) => Action::Deactivate,

@@ -1,5 +1,27 @@
+//! The acts that reach into several subjects, and the audit trail: roles, guests, bans, deactivating, and deleting accounts and
+//! channels. A deletion calls one function of each subject, `forget_user_in_*` or `forget_channel_in_*`.
+//!
+//! **Keeps** when the last import was, and which expulsions may have decided who owns a channel.
+//!
+//! **Uses** all other subjects that keep something. None of them uses it.
+
 pub(super) mod audit;
-pub(super) mod deactivation;
+mod deactivation;
 pub(super) mod operations;
 pub(super) mod reads;
-pub(super) mod withdrawal;
+mod withdrawal;
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use crate::clock::WallTime;
+use crate::log::Index;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Administration {
+    /// When the last record was imported or restored.
+    imported_at: Option<WallTime>,
+    /// The expulsions that were in force while channels were inherited, and so may have decided who owns one.
+    binding_expulsions: BTreeSet<Index>,
+}

@@ -2,7 +2,6 @@
 
 use crate::chat::ChatState;
 use crate::chat::operation::Operation;
-use crate::chat::programs::tokens::Purpose;
 use crate::log::{Entry, NameRef, Payload};
 
 impl ChatState {
@@ -11,8 +10,8 @@ impl ChatState {
         if let Payload::SessionKey(_) = entry.payload {
             return Some("all sessions were ended by `papo logout`".to_owned());
         }
-        let user = |name: &NameRef| self.users.display(name.id(entry.index));
-        let channel = |name: &NameRef| self.channels.display(name.id(entry.index));
+        let user = |name: &NameRef| self.user_names().display(name.id(entry.index));
+        let channel = |name: &NameRef| self.channel_names().display(name.id(entry.index));
         let (author, author_id) = (|| user(&entry.author), entry.author.id(entry.index));
         Some(match entry.payload.operation()? {
             Operation::Ban(ban) => match &ban.channel {
@@ -35,15 +34,13 @@ impl ChatState {
             Operation::UseCode(it) if it.recovery.is_some() => {
                 format!("{} used up a recovery code", author())
             }
-            Operation::Leave(leave)
-                if self.channel_access.get(&leave.channel.id(entry.index))?.is_private =>
-            {
+            Operation::Leave(leave) if !self.may_read(None, leave.channel.id(entry.index)) => {
                 format!("{} left the private channel #{}", author(), channel(&leave.channel))
             }
             Operation::RevokeToken(revoke) => {
-                let token = self.tokens.by_id.get(&revoke.id)?;
-                let kind = if matches!(token.purpose, Purpose::Hook(_)) { "hook" } else { "token" };
-                format!("the {kind} {} of {} was revoked", revoke.id, self.users.display(token.user))
+                let token = self.token(revoke.id)?;
+                let kind = if token.channel().is_some() { "hook" } else { "token" };
+                format!("the {kind} {} of {} was revoked", revoke.id, self.user_names().display(token.user()))
             }
             Operation::RevokeInvitation(revoke) => format!("the invitation link {} was revoked", revoke.id),
             Operation::SetRole(role) if !role.admin => {

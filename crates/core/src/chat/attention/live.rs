@@ -130,7 +130,7 @@ pub struct Live {
 
 impl Live {
     /// Advances a marker.
-    pub(in crate::chat) fn mark(&mut self, user: Index, place: Place, upto: Index) {
+    pub(super) fn mark(&mut self, user: Index, place: Place, upto: Index) {
         let marker = self.markers.entry(user).or_default().entry(place).or_insert_with(|| {
             self.count += 1;
             upto
@@ -138,7 +138,7 @@ impl Live {
         *marker = upto.max(*marker);
     }
 
-    pub(in crate::chat) fn markers_of(&self, user: Index) -> BTreeMap<Place, Index> {
+    pub(super) fn markers_of(&self, user: Index) -> BTreeMap<Place, Index> {
         self.markers.get(&user).cloned().unwrap_or_default()
     }
 
@@ -154,7 +154,7 @@ impl Live {
         };
         self.saving = self.markers.iter().flat_map(of_user).collect();
         self.saving.sort_unstable_by_key(|&(user, place, upto)| (place, upto, user));
-        let user = |id| NameRef::from(chat.users.name(id));
+        let user = |id| NameRef::from(chat.user_names().name(id));
         let is_shared = |one: &(Index, Place, Index), other: &(Index, Place, Index)| {
             matches!(one.1.0, ConversationId::Channel(_)) && (one.1, one.2) == (other.1, other.2)
         };
@@ -163,13 +163,13 @@ impl Live {
         {
             let (_, (conversation, thread), upto) = readers[0];
             let (channel, with) = match conversation {
-                ConversationId::Channel(id) if chat.channels.is_listed(id) => {
-                    (Some(chat.channels.name(id).into()), None)
+                ConversationId::Channel(id) if chat.channel_names().is_listed(id) => {
+                    (Some(chat.channel_names().name(id).into()), None)
                 }
                 ConversationId::User(id) if chat.is_partner(id) => (None, Some(chat.partner_ref(id))),
                 _ => continue,
             };
-            let users = readers.iter().map(|reader| reader.0).filter(|id| chat.users.is_listed(*id));
+            let users = readers.iter().map(|reader| reader.0).filter(|id| chat.user_names().is_listed(*id));
             let marker = Marker { channel, with, thread, upto, users: users.map(user).collect() };
             names += 1 + marker.users.len();
             match batches.last_mut() {
@@ -196,7 +196,7 @@ impl Live {
         self.markers.retain(|_, markers| !markers.is_empty());
     }
 
-    pub(in crate::chat) fn heartbeat(&mut self, user: Index, now: Instant) {
+    pub(super) fn heartbeat(&mut self, user: Index, now: Instant) {
         self.online_until.insert(user, now + ONLINE);
     }
 
@@ -206,19 +206,20 @@ impl Live {
     }
 
     /// Publishes a signal in a channel, or to the devices of a user. An inbox whose topic everybody can guess gets none.
-    pub(in crate::chat) fn signal(&mut self, chat: &ChatState, to: ConversationId, signal: Signal) {
-        if matches!(to, ConversationId::Channel(_)) || chat.private_topics.is_private(to) {
+    pub(super) fn signal(&mut self, chat: &ChatState, to: ConversationId, signal: Signal) {
+        if matches!(to, ConversationId::Channel(_)) || chat.has_private_topic(to) {
             self.signals.push((chat.topic(to), signal));
         }
     }
 
     /// Signals the changes of an applied entry that have no record in a conversation. The coordinator calls this.
     pub fn announce(&mut self, chat: &ChatState, update: &ViewUpdate) {
-        let names =
-            |user, channel| (chat.users.display(user).to_owned(), chat.channels.display(channel).to_owned());
-        for change in update.changes.iter().filter(|_| chat.cluster_version >= 2) {
+        let names = |user, channel| {
+            (chat.user_names().display(user).to_owned(), chat.channel_names().display(channel).to_owned())
+        };
+        for change in update.changes.iter().filter(|_| chat.cluster_version() >= 2) {
             match *change {
-                Change::Arrived { user, channel: id } if chat.channels.is_listed(id) => {
+                Change::Arrived { user, channel: id } if chat.channel_names().is_listed(id) => {
                     let (user, channel) = names(user, id);
                     self.signal(
                         chat,
@@ -227,16 +228,16 @@ impl Live {
                     );
                 }
                 // The name is erased, so clients must ask who is left.
-                Change::Left { user, channel, .. } if chat.users.is_deleted(user) => {
+                Change::Left { user, channel, .. } if chat.user_names().is_deleted(user) => {
                     let (user, _) = names(user, channel);
                     self.signal(chat, ConversationId::Channel(channel), Signal::Person { user });
                 }
-                Change::Left { user, channel, by } if chat.channels.is_listed(channel) => {
+                Change::Left { user, channel, by } if chat.channel_names().is_listed(channel) => {
                     // The channel has a record of a removal, which the user can no longer read if it is private.
                     let members = by.is_none().then_some(ConversationId::Channel(channel));
                     for to in members.into_iter().chain([ConversationId::User(user)]) {
                         let ((user, channel), by) =
-                            (names(user, channel), by.map(|by| chat.users.display(by).to_owned()));
+                            (names(user, channel), by.map(|by| chat.user_names().display(by).to_owned()));
                         self.signal(chat, to, Signal::MemberLeft { channel, user, by });
                     }
                 }
@@ -246,10 +247,14 @@ impl Live {
                         .map(ConversationId::Channel)
                         .chain([ConversationId::User(user)])
                     {
-                        self.signal(chat, to, Signal::Person { user: chat.users.display(user).to_owned() });
+                        self.signal(
+                            chat,
+                            to,
+                            Signal::Person { user: chat.user_names().display(user).to_owned() },
+                        );
                     }
                 }
-                Change::Inherited { user, channel } if chat.channels.is_listed(channel) => {
+                Change::Inherited { user, channel } if chat.channel_names().is_listed(channel) => {
                     let (heir, (user, _)) = (ConversationId::User(user), names(user, channel));
                     for to in [ConversationId::Channel(channel), heir] {
                         self.signal(chat, to, Signal::Person { user: user.clone() });
@@ -259,7 +264,7 @@ impl Live {
                     self.signal(
                         chat,
                         ConversationId::User(user),
-                        Signal::Person { user: chat.users.display(user).to_owned() },
+                        Signal::Person { user: chat.user_names().display(user).to_owned() },
                     );
                 }
                 Change::Barred { user } => {
@@ -274,7 +279,8 @@ impl Live {
                 }
                 Change::Emoji { removed } => {
                     let signal = Signal::EmojiChanged { removed: removed.map(|file| file.to_string()) };
-                    let users = self.online_until.keys().copied().filter(|user| chat.users.is_listed(*user));
+                    let users =
+                        self.online_until.keys().copied().filter(|user| chat.user_names().is_listed(*user));
                     for user in users.collect::<Vec<_>>() {
                         self.signal(chat, ConversationId::User(user), signal.clone());
                     }
@@ -287,7 +293,7 @@ impl Live {
     /// Signals to the readers of a conversation that its messages from before this time have expired.
     pub fn announce_expiry(&mut self, chat: &ChatState, timeline: Timeline, before: WallTime) {
         let (one, other) = match timeline {
-            Timeline::Channel(channel) if chat.channels.is_listed(channel) => {
+            Timeline::Channel(channel) if chat.channel_names().is_listed(channel) => {
                 (ConversationId::Channel(channel), None)
             }
             Timeline::Pair(one, other) => {

@@ -1,10 +1,66 @@
+//! What each person has read, keeps for later, and is notified of.
+//!
+//! **Keeps** preferences, sidebars, statuses, working hours, saved messages, reminders and push subscriptions. Read markers are in the
+//! [views](super::views), and presence is [outside the log](live).
+//!
+//! **Uses** `accounts`, `channels`, `files` and `messages`. Against the order, a push asks `logins` whether its receiver lacks a required
+//! second factor.
+
 pub(super) mod live;
 pub(super) mod notification;
 pub(super) mod operations;
 pub(super) mod personal;
 pub(super) mod preferences;
 pub(super) mod reads;
-pub(super) mod reminders;
+mod reminders;
 pub(super) mod saved;
 pub(super) mod subscriptions;
 pub(super) mod working_hours;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use self::personal::Personal;
+use self::preferences::NotifyPreferences;
+use self::reminders::Reminders;
+use self::subscriptions::Subscriptions;
+use super::ChatState;
+use super::snapshot::Texts;
+use crate::log::Index;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Attention {
+    preferences: BTreeMap<Index, NotifyPreferences>,
+    /// The pairs of a channel and a user who wants to be notified of all its messages.
+    watchers: BTreeSet<(Index, Index)>,
+    personal: BTreeMap<Index, Personal>,
+    reminders: Reminders,
+    subscriptions: Subscriptions,
+}
+
+impl Attention {
+    /// Reads the texts that a snapshot lacks.
+    pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        for (text, key) in self.personal.values_mut().flat_map(|own| own.texts_mut()) {
+            texts.fill(text, key)?;
+        }
+        for subscription in self.subscriptions.by_id.values_mut() {
+            let keys = ["endpoint", "p256dh", "auth", "language", "page", "signing_key"];
+            subscription.texts.iter_mut().zip(keys).try_for_each(|(text, key)| texts.fill(text, key))?;
+        }
+        Some(())
+    }
+}
+
+impl ChatState {
+    pub(super) fn forget_user_in_attention(&mut self, user: Index) {
+        self.end_subscriptions(user, None);
+        self.attention.preferences.remove(&user);
+        self.erase_personal(user);
+    }
+
+    pub(super) fn forget_channel_in_attention(&mut self, channel: Index) {
+        self.attention.watchers.retain(|(watched, _)| *watched != channel);
+    }
+}

@@ -15,23 +15,23 @@ use crate::log::{ErasableData, Index};
 
 /// The things of one user.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Personal {
+pub(super) struct Personal {
     /// The ids and names of the sidebar's sections, from the top.
-    pub(in crate::chat) sections: Vec<(Index, ErasableText)>,
-    pub(in crate::chat) arranged: BTreeMap<ConversationId, Placement>,
+    pub(super) sections: Vec<(Index, ErasableText)>,
+    pub(super) arranged: BTreeMap<ConversationId, Placement>,
     /// With its end.
-    pub(in crate::chat) status: Option<(ErasableText, Option<WallTime>)>,
-    pub(in crate::chat) working_hours: Option<Schedule>,
-    pub(in crate::chat) saved: BTreeMap<Index, ConversationId>,
+    pub(super) status: Option<(ErasableText, Option<WallTime>)>,
+    pub(super) working_hours: Option<Schedule>,
+    pub(super) saved: BTreeMap<Index, ConversationId>,
 }
 
 /// The place of a conversation in a sidebar.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Placement {
-    pub(in crate::chat) favourite: bool,
-    pub(in crate::chat) section: Option<Index>,
+pub(super) struct Placement {
+    pub(super) favourite: bool,
+    pub(super) section: Option<Index>,
     /// The entry that closed it.
-    pub(in crate::chat) closed: Option<Index>,
+    pub(super) closed: Option<Index>,
 }
 
 /// What a person says about being away.
@@ -45,18 +45,18 @@ pub struct PersonStatus {
 }
 
 impl Placement {
-    pub(in crate::chat) fn is_default(&self) -> bool {
+    pub(super) fn is_default(&self) -> bool {
         *self == Self::default()
     }
 }
 
 impl Personal {
-    pub(in crate::chat) fn position_of_section(&self, section: Index) -> Result<usize, Refusal> {
+    pub(super) fn position_of_section(&self, section: Index) -> Result<usize, Refusal> {
         self.sections.iter().position(|(id, _)| *id == section).ok_or(Refusal::NoSuchSection)
     }
 
     /// Each with the key that holds it in its entry.
-    pub(in crate::chat) fn texts_mut(&mut self) -> impl Iterator<Item = (&mut ErasableText, &'static str)> {
+    pub(super) fn texts_mut(&mut self) -> impl Iterator<Item = (&mut ErasableText, &'static str)> {
         let names = self.sections.iter_mut().map(|(_, name)| (name, "name"));
         let zone = self.working_hours.iter_mut().map(|schedule| (&mut schedule.time_zone, "time_zone"));
         names.chain(zone).chain(self.status.iter_mut().map(|(text, _)| (text, "text")))
@@ -64,9 +64,9 @@ impl Personal {
 }
 
 impl ChatState {
-    pub(in crate::chat) fn personal(&self, user: Index) -> &Personal {
+    pub(super) fn personal(&self, user: Index) -> &Personal {
         static NOTHING: std::sync::LazyLock<Personal> = std::sync::LazyLock::new(Personal::default);
-        self.personal.get(&user).unwrap_or(&NOTHING)
+        self.attention.personal.get(&user).unwrap_or(&NOTHING)
     }
 
     /// The user's status, unless it has ended.
@@ -76,11 +76,11 @@ impl ChatState {
         is_shown.then(|| PersonStatus { text: text.to_string(), until: until.map(timestamp::format) })
     }
 
-    pub(in crate::chat) fn erase_personal(&mut self, user: Index) {
-        let mut own = self.personal.remove(&user).unwrap_or_default();
+    pub(super) fn erase_personal(&mut self, user: Index) {
+        let mut own = self.attention.personal.remove(&user).unwrap_or_default();
         self.erasures.extend(own.texts_mut().map(|(text, _)| ErasableData::Text(text.set)));
-        own.saved.keys().for_each(|message| self.reminders.remove(user, *message));
-        self.watchers.retain(|(_, watcher)| *watcher != user);
+        own.saved.keys().for_each(|message| self.attention.reminders.remove(user, *message));
+        self.attention.watchers.retain(|(_, watcher)| *watcher != user);
         self.note(Change::Forgotten { user });
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::channels::tips::ConversationId;
+use crate::chat::ConversationId;
 use crate::chat::state::ChatState;
 use crate::clock::WallTime;
 use crate::log::Index;
@@ -24,15 +24,16 @@ pub enum NotifyLevel {
 
 /// The choices of one user.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct NotifyPreferences {
-    pub(in crate::chat) levels: BTreeMap<ConversationId, NotifyLevel>,
-    pub(in crate::chat) paused_until: Option<WallTime>,
+pub(super) struct NotifyPreferences {
+    pub(super) levels: BTreeMap<ConversationId, NotifyLevel>,
+    pub(super) paused_until: Option<WallTime>,
 }
 
 impl ChatState {
     /// The level that the user has chosen for a conversation, or else its default.
     pub fn notify_level(&self, user: Index, conversation: ConversationId) -> NotifyLevel {
-        let chosen = self.preferences.get(&user).and_then(|chosen| chosen.levels.get(&conversation));
+        let chosen =
+            self.attention.preferences.get(&user).and_then(|chosen| chosen.levels.get(&conversation));
         chosen.copied().unwrap_or(match conversation {
             ConversationId::Channel(channel) if !self.is_group(channel) => NotifyLevel::Mentions,
             _ => NotifyLevel::All,
@@ -40,13 +41,13 @@ impl ChatState {
     }
 
     /// Whether it is a conversation of two people, or a group.
-    pub(in crate::chat) fn is_private_conversation(&self, conversation: ConversationId) -> bool {
+    pub(super) fn is_private_conversation(&self, conversation: ConversationId) -> bool {
         !matches!(conversation, ConversationId::Channel(channel) if !self.is_group(channel))
     }
 
     /// Whether all replies in a conversation call the user, unless they stop following a thread.
     pub(in crate::chat) fn follows_all_threads(&self, user: Index, conversation: ConversationId) -> bool {
-        self.cluster_version >= 3
+        self.cluster_version() >= 3
             && (self.is_private_conversation(conversation)
                 || self.notify_level(user, conversation) == NotifyLevel::All)
     }
@@ -55,12 +56,15 @@ impl ChatState {
     pub(in crate::chat) fn audience(&self, conversation: ConversationId, is_reply: bool) -> Vec<Index> {
         match conversation {
             // An upgrade must not make old replies unread.
-            _ if is_reply && self.cluster_version < 3 => Vec::new(),
+            _ if is_reply && self.cluster_version() < 3 => Vec::new(),
             ConversationId::User(recipient) => vec![recipient],
             ConversationId::Channel(channel) if self.is_group(channel) => self.members(channel).collect(),
             ConversationId::Channel(channel) if is_reply => {
-                let watchers =
-                    self.watchers.range((channel, 0)..=(channel, Index::MAX)).map(|(_, user)| *user);
+                let watchers = self
+                    .attention
+                    .watchers
+                    .range((channel, 0)..=(channel, Index::MAX))
+                    .map(|(_, user)| *user);
                 watchers.filter(|user| self.is_member(*user, channel)).collect()
             }
             ConversationId::Channel(_) => Vec::new(),
@@ -69,6 +73,6 @@ impl ChatState {
 
     /// Whether the user has paused all notifications.
     pub fn is_paused(&self, user: Index, now: WallTime) -> bool {
-        self.preferences.get(&user).is_some_and(|chosen| chosen.paused_until > Some(now))
+        self.attention.preferences.get(&user).is_some_and(|chosen| chosen.paused_until > Some(now))
     }
 }

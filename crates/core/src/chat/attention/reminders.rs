@@ -4,7 +4,6 @@
 //! whoever coordinates, and it still appears if the whole chat was down at its time.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
@@ -14,43 +13,38 @@ use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::clock::WallTime;
 use crate::log::{Index, NameRef};
 
-/// A restore counts as finished after this long without a step. Until then, it may still bring the end of a reminder.
-const RESTORE_PAUSE: Duration = Duration::from_secs(20);
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Reminder {
-    pub(in crate::chat) time: WallTime,
+pub(super) struct Reminder {
+    pub(super) time: WallTime,
     /// The entry by which it appeared, once it has.
-    pub(in crate::chat) appeared: Option<Index>,
-    pub(in crate::chat) is_unread: bool,
+    pub(super) appeared: Option<Index>,
+    pub(super) is_unread: bool,
     /// Whether a restore has brought it after its time.
     is_overdue: bool,
 }
 
 /// The reminders of all users.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Reminders {
+pub(super) struct Reminders {
     /// By user and message.
     all: BTreeMap<(Index, Index), Reminder>,
     /// Those that have not appeared.
     pending: BTreeSet<(WallTime, Index, Index)>,
-    /// The time of the last step of a restore.
-    pub(in crate::chat) restored_at: Option<WallTime>,
 }
 
 impl Reminders {
-    pub(in crate::chat) fn get(&self, user: Index, message: Index) -> Option<&Reminder> {
+    pub(super) fn get(&self, user: Index, message: Index) -> Option<&Reminder> {
         self.all.get(&(user, message))
     }
 
-    pub(in crate::chat) fn remove(&mut self, user: Index, message: Index) {
+    pub(super) fn remove(&mut self, user: Index, message: Index) {
         if let Some(reminder) = self.all.remove(&(user, message)) {
             self.pending.remove(&(reminder.time, user, message));
         }
     }
 
     /// Marks the user's reminder of one message as read, or all their reminders.
-    pub(in crate::chat) fn mark_read(&mut self, user: Index, message: Option<Index>) {
+    pub(super) fn mark_read(&mut self, user: Index, message: Option<Index>) {
         let range = (user, message.unwrap_or(0))..=(user, message.unwrap_or(Index::MAX));
         self.all.range_mut(range).for_each(|(_, reminder)| reminder.is_unread = false);
     }
@@ -58,20 +52,15 @@ impl Reminders {
 
 impl ChatState {
     /// Replaces the author's reminder of a saved message.
-    pub(in crate::chat) fn set_reminder(
-        &mut self,
-        context: ApplyContext,
-        message: Index,
-        time: Option<WallTime>,
-    ) {
-        let (user, reminders) = (context.author, &mut self.reminders);
+    pub(super) fn set_reminder(&mut self, context: ApplyContext, message: Index, time: Option<WallTime>) {
+        let (user, reminders) = (context.author, &mut self.attention.reminders);
         // Saving again with the same time must not remind twice.
         if reminders.get(user, message).map(|reminder| reminder.time) == time {
             return;
         }
         reminders.remove(user, message);
         if let Some(time) = time {
-            let is_overdue = context.is_restored && time <= self.time;
+            let is_overdue = context.is_restored && time <= self.applied.time;
             reminders
                 .all
                 .insert((user, message), Reminder { time, appeared: None, is_unread: false, is_overdue });
@@ -79,16 +68,15 @@ impl ChatState {
         }
     }
 
-    pub(in crate::chat) fn is_restoring(&self, now: WallTime) -> bool {
-        self.reminders.restored_at.is_some_and(|step| step.plus(RESTORE_PAUSE) > now)
-    }
-
     /// The writes by which the due reminders appear, each with its author. The coordinator submits them.
     pub fn due_reminders(&self, now: WallTime) -> impl Iterator<Item = (Index, Remind)> {
         let is_restoring = self.is_restoring(now);
-        let due = self.reminders.pending.iter().take_while(move |(time, ..)| *time <= now);
+        let due = self.attention.reminders.pending.iter().take_while(move |(time, ..)| *time <= now);
         due.filter_map(move |&(_, user, target)| {
-            self.reminders.get(user, target).filter(|reminder| !(reminder.is_overdue && is_restoring))?;
+            self.attention
+                .reminders
+                .get(user, target)
+                .filter(|reminder| !(reminder.is_overdue && is_restoring))?;
             let channel = match self.personal(user).saved.get(&target)? {
                 // By its id, because it may be deleted.
                 ConversationId::Channel(channel) => Some(NameRef::ById(*channel)),
@@ -99,8 +87,8 @@ impl ChatState {
     }
 
     /// Lets the author's reminder of a message appear, if it is due and has not.
-    pub(in crate::chat) fn remind(&mut self, context: ApplyContext, message: Index) -> Result<(), Refusal> {
-        let (user, Reminders { all, pending, .. }) = (context.author, &mut self.reminders);
+    pub(super) fn remind(&mut self, context: ApplyContext, message: Index) -> Result<(), Refusal> {
+        let (user, Reminders { all, pending, .. }) = (context.author, &mut self.attention.reminders);
         let is_due = |reminder: &&mut Reminder| reminder.appeared.is_none() && reminder.time <= context.time;
         let Some(reminder) = all.get_mut(&(user, message)).filter(is_due) else {
             return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchMessage) };
@@ -112,8 +100,8 @@ impl ChatState {
     }
 
     /// The user's reminders that have appeared, of the messages that they can read.
-    pub(in crate::chat) fn appeared_reminders(&self, user: Index) -> impl Iterator<Item = AppearedReminder> {
-        self.reminders.all.range((user, 0)..=(user, Index::MAX)).filter_map(
+    pub(super) fn appeared_reminders(&self, user: Index) -> impl Iterator<Item = AppearedReminder> {
+        self.attention.reminders.all.range((user, 0)..=(user, Index::MAX)).filter_map(
             move |(&(_, message), reminder)| {
                 let (at, conversation) = (reminder.appeared?, self.saved_in(user, message)?);
                 Some(AppearedReminder { at, message, conversation, is_unread: reminder.is_unread })
@@ -123,9 +111,9 @@ impl ChatState {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(in crate::chat) struct AppearedReminder {
-    pub(in crate::chat) at: Index,
-    pub(in crate::chat) message: Index,
-    pub(in crate::chat) conversation: ConversationId,
-    pub(in crate::chat) is_unread: bool,
+pub(super) struct AppearedReminder {
+    pub(super) at: Index,
+    pub(super) message: Index,
+    pub(super) conversation: ConversationId,
+    pub(super) is_unread: bool,
 }

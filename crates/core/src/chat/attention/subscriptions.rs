@@ -51,13 +51,13 @@ impl fmt::Debug for Subscription {
 
 /// A subscription in the state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct StoredSubscription {
-    pub(in crate::chat) user: Index,
-    pub(in crate::chat) session_id: u64,
-    pub(in crate::chat) since: WallTime,
-    pub(in crate::chat) until: WallTime,
+pub(super) struct StoredSubscription {
+    pub(super) user: Index,
+    pub(super) session_id: u64,
+    pub(super) since: WallTime,
+    pub(super) until: WallTime,
     /// The endpoint, `p256dh`, `auth`, the language, the page and the signing key.
-    pub(in crate::chat) texts: [ErasableText; 6],
+    pub(super) texts: [ErasableText; 6],
 }
 
 impl StoredSubscription {
@@ -68,8 +68,8 @@ impl StoredSubscription {
 
 /// All subscriptions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Subscriptions {
-    pub(in crate::chat) by_id: BTreeMap<u64, StoredSubscription>,
+pub(super) struct Subscriptions {
+    pub(super) by_id: BTreeMap<u64, StoredSubscription>,
     /// The entries and ids of each user's subscriptions, oldest first. No set is empty.
     by_user: BTreeMap<Index, BTreeSet<(Index, u64)>>,
     by_end: BTreeSet<(WallTime, u64)>,
@@ -77,7 +77,7 @@ pub(in crate::chat) struct Subscriptions {
 
 impl Subscriptions {
     /// The ids of a user's subscriptions, oldest first.
-    pub(in crate::chat) fn ids_of(&self, user: Index) -> Vec<u64> {
+    pub(super) fn ids_of(&self, user: Index) -> Vec<u64> {
         self.by_user.get(&user).into_iter().flatten().map(|(_, id)| *id).collect()
     }
 }
@@ -85,17 +85,17 @@ impl Subscriptions {
 impl ChatState {
     /// The users who have a subscription.
     pub fn subscribers(&self) -> impl Iterator<Item = Index> {
-        self.subscriptions.by_user.keys().copied()
+        self.attention.subscriptions.by_user.keys().copied()
     }
 
-    pub(in crate::chat) fn is_subscriber(&self, user: Index) -> bool {
-        self.subscriptions.by_user.contains_key(&user)
+    pub(super) fn is_subscriber(&self, user: Index) -> bool {
+        self.attention.subscriptions.by_user.contains_key(&user)
     }
 
     /// The subscriptions of a user, oldest first, including expired ones.
     pub fn subscriptions(&self, user: Index) -> impl Iterator<Item = Subscription> {
-        self.subscriptions.ids_of(user).into_iter().filter_map(|id| {
-            let stored = &self.subscriptions.by_id[&id];
+        self.attention.subscriptions.ids_of(user).into_iter().filter_map(|id| {
+            let stored = &self.attention.subscriptions.by_id[&id];
             let [endpoint, p256dh, auth, language, page, key] =
                 stored.texts.each_ref().map(|it| it.text.to_string());
             let (signing_key, until) = (unhex(&key)?.try_into().ok()?, stored.until);
@@ -105,7 +105,7 @@ impl ChatState {
 
     /// The private VAPID key of new subscriptions; `None` before the cluster is founded.
     pub fn push_signing_key(&self) -> Option<[u8; 32]> {
-        let mut key = blake3::derive_key("papo push", &self.session_key.as_ref()?.0);
+        let mut key = blake3::derive_key("papo push", self.session_key()?.secret());
         // A scalar of P-256 is neither 0 nor as large as the order of the curve.
         key[0] &= 0x7f;
         key[31] |= 1;
@@ -113,41 +113,46 @@ impl ChatState {
     }
 
     /// Adds a subscription in place of any other with that endpoint. Erases those that have expired, which nothing else would.
-    pub(in crate::chat) fn add_subscription(&mut self, id: u64, subscription: StoredSubscription) {
+    pub(super) fn add_subscription(&mut self, id: u64, subscription: StoredSubscription) {
         self.end_subscription(id);
         while let Some(&(_, expired)) =
-            self.subscriptions.by_end.first().filter(|(until, _)| *until <= subscription.since)
+            self.attention.subscriptions.by_end.first().filter(|(until, _)| *until <= subscription.since)
         {
             self.end_subscription(expired);
         }
-        self.subscriptions.by_end.insert((subscription.until, id));
-        self.subscriptions.by_user.entry(subscription.user).or_default().insert((subscription.entry(), id));
-        self.subscriptions.by_id.insert(id, subscription);
+        self.attention.subscriptions.by_end.insert((subscription.until, id));
+        self.attention
+            .subscriptions
+            .by_user
+            .entry(subscription.user)
+            .or_default()
+            .insert((subscription.entry(), id));
+        self.attention.subscriptions.by_id.insert(id, subscription);
     }
 
-    pub(in crate::chat) fn end_subscription(&mut self, id: u64) {
-        let Some(ended) = self.subscriptions.by_id.remove(&id) else { return };
-        self.subscriptions.by_end.remove(&(ended.until, id));
-        let others = self.subscriptions.by_user.entry(ended.user).or_default();
+    pub(super) fn end_subscription(&mut self, id: u64) {
+        let Some(ended) = self.attention.subscriptions.by_id.remove(&id) else { return };
+        self.attention.subscriptions.by_end.remove(&(ended.until, id));
+        let others = self.attention.subscriptions.by_user.entry(ended.user).or_default();
         others.remove(&(ended.entry(), id));
         if others.is_empty() {
-            self.subscriptions.by_user.remove(&ended.user);
+            self.attention.subscriptions.by_user.remove(&ended.user);
         }
         self.erasures.push(ErasableData::Text(ended.entry()));
     }
 
     /// Ends the subscriptions of one session of a user, or of all their sessions.
     pub(in crate::chat) fn end_subscriptions(&mut self, user: Index, session: Option<u64>) {
-        for id in self.subscriptions.ids_of(user) {
-            if session.is_none_or(|session| self.subscriptions.by_id[&id].session_id == session) {
+        for id in self.attention.subscriptions.ids_of(user) {
+            if session.is_none_or(|session| self.attention.subscriptions.by_id[&id].session_id == session) {
                 self.end_subscription(id);
             }
         }
     }
 
     pub(in crate::chat) fn end_other_subscriptions(&mut self, user: Index, session: u64) {
-        for id in self.subscriptions.ids_of(user) {
-            if self.subscriptions.by_id[&id].session_id != session {
+        for id in self.attention.subscriptions.ids_of(user) {
+            if self.attention.subscriptions.by_id[&id].session_id != session {
                 self.end_subscription(id);
             }
         }

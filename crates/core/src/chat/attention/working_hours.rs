@@ -14,18 +14,18 @@ use crate::log::Index;
 
 /// The keys of [`SetWorkingHours`](crate::chat::operation::SetWorkingHours).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Schedule {
-    pub(in crate::chat) time_zone: ErasableText,
-    pub(in crate::chat) days: Vec<u16>,
-    pub(in crate::chat) start: String,
-    pub(in crate::chat) end: String,
+pub(super) struct Schedule {
+    pub(super) time_zone: ErasableText,
+    pub(super) days: Vec<u16>,
+    pub(super) start: String,
+    pub(super) end: String,
 }
 
-pub(in crate::chat) fn time_zone(name: &str) -> Option<TimeZone> {
+pub(super) fn time_zone(name: &str) -> Option<TimeZone> {
     TimeZoneDatabase::bundled().get(name).ok().filter(|zone| !zone.is_unknown())
 }
 
-pub(in crate::chat) fn time_of_day(text: &str) -> Option<Time> {
+pub(super) fn time_of_day(text: &str) -> Option<Time> {
     Time::strptime("%H:%M", text).ok().filter(|_| text.len() <= "00:00".len())
 }
 
@@ -51,7 +51,7 @@ impl Schedule {
 
 impl ChatState {
     /// Whether the user is outside their working hours, and when those next begin or end.
-    pub(in crate::chat) fn off_hours(&self, user: Index, now: WallTime) -> (bool, Option<WallTime>) {
+    pub(super) fn off_hours(&self, user: Index, now: WallTime) -> (bool, Option<WallTime>) {
         match self.personal(user).working_hours.as_ref().and_then(|schedule| schedule.shift(now)) {
             Some((start, _)) if start > now => (true, Some(start)),
             shift => (false, shift.map(|(_, end)| end)),

@@ -14,31 +14,25 @@
 //! Only the owners of private channels are stored, because their heirs must not lose them to somebody whom they invite. The
 //! rest follows from the state.
 
-use super::tips::ConversationId;
-use crate::chat::accounts::bots::{Bot, OPERATOR};
-use crate::chat::accounts::credentials::AccountState;
+use crate::chat::ConversationId;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::state::ChatState;
 use crate::chat::views::Change;
 use crate::log::Index;
 
 impl ChatState {
-    /// Whether these rules are in force. Earlier entries are applied without them.
-    pub(in crate::chat) const fn has_inheritance(&self) -> bool {
-        self.cluster_version >= 3
-    }
-
     fn is_active_person(&self, user: Index) -> bool {
-        self.users.is_listed(user) && !self.is_removed(user) && !self.is_bot(user)
+        self.user_names().is_listed(user) && !self.is_removed(user) && !self.is_bot(user)
     }
 
     /// Whether that account can own a channel.
-    pub(in crate::chat) fn may_own(&self, user: Index) -> bool {
+    pub(super) fn may_own(&self, user: Index) -> bool {
         self.is_active(user) && !self.is_guest(user)
     }
 
     /// Whether somebody can still act under that account.
     pub(in crate::chat) fn is_active(&self, user: Index) -> bool {
-        let Some(&Bot::Program { owner }) = self.bots.get(&user) else { return self.is_active_person(user) };
+        let Some(owner) = self.owner_of_bot(user) else { return self.is_active_person(user) };
         !self.is_removed(user)
             && (owner == OPERATOR
                 || self.is_active_person(owner) && !self.is_guest(owner)
@@ -53,15 +47,13 @@ impl ChatState {
     /// The same once that user has gone.
     fn heir_after(&self, user: Index, channel: Index) -> Option<Index> {
         let able = || self.members(channel).filter(|member| *member != user && self.may_own(*member));
-        able()
-            .find(|member| !self.is_bot(*member) && !self.unclaimed.contains(member))
-            .or_else(|| able().next())
+        able().find(|member| !self.is_bot(*member) && !self.is_unclaimed(*member)).or_else(|| able().next())
     }
 
     /// Who owns a channel now.
     pub(in crate::chat) fn owner_of(&self, channel: Index) -> Option<Index> {
-        let access = self.channel_access.get(&channel).filter(|access| access.owner != 0)?;
-        let stored = Some(access.owner).filter(|owner| !self.users.is_deleted(*owner));
+        let access = self.channels.access.get(&channel).filter(|access| access.owner != 0)?;
+        let stored = Some(access.owner).filter(|owner| !self.user_names().is_deleted(*owner));
         if !self.has_inheritance() {
             return stored;
         }
@@ -85,36 +77,26 @@ impl ChatState {
     }
 
     /// Gives a private channel to its heir, if it has no active owner.
-    pub(in crate::chat) fn pass_on(&mut self, channel: Index) {
-        let access = self.channel_access.get(&channel).filter(|it| it.is_private && it.group.is_none());
+    pub(super) fn pass_on(&mut self, channel: Index) {
+        let access = self.channels.access.get(&channel).filter(|it| it.is_private && it.group.is_none());
         if self.has_inheritance()
             && access.is_some_and(|access| !self.may_own(access.owner))
             && let Some(heir) = self.heir(channel)
         {
-            self.channel_access.entry(channel).or_default().owner = heir;
+            self.channels.access.entry(channel).or_default().owner = heir;
             self.note(Change::Inherited { user: heir, channel });
         }
     }
 
     /// The same for all channels. Call it when an account has become active or has ceased to be.
     pub(in crate::chat) fn pass_on_all(&mut self) {
-        for channel in self.channel_access.keys().copied().collect::<Vec<_>>() {
+        for channel in self.channels.access.keys().copied().collect::<Vec<_>>() {
             self.pass_on(channel);
         }
     }
 
-    /// Applies the rules to what was orphaned before they were in force.
-    pub(in crate::chat) fn begin_inheritance(&mut self) {
-        let expelled = self.accounts.all_in(&AccountState::Expelled);
-        self.binding_expulsions.extend(expelled.filter_map(|user| self.accounts.valid_from(user)));
-        for user in self.bots.keys().copied().collect::<Vec<_>>() {
-            self.free_name_of_hooks(user);
-        }
-        self.pass_on_all();
-    }
-
     /// Whether a private channel would be left without an heir if this member left it.
-    pub(in crate::chat) fn is_last_member(&self, user: Index, channel: Index) -> bool {
+    pub(super) fn is_last_member(&self, user: Index, channel: Index) -> bool {
         self.has_inheritance()
             && !self.may_read(None, channel)
             && !self.is_group(channel)

@@ -17,13 +17,13 @@ impl ChatState {
 
     /// Whether a private conversation with that user can be read and changed.
     pub(in crate::chat) fn is_partner(&self, user: Index) -> bool {
-        self.users.is_listed(user) || self.is_deleted_partner(user)
+        self.user_names().is_listed(user) || self.is_deleted_partner(user)
     }
 
     /// The partner with this name or handle.
     pub(in crate::chat) fn find_partner(&self, name: &Name) -> Option<Index> {
         let deleted = Name::id_in_handle(&name.display).filter(|user| self.is_deleted_partner(*user));
-        deleted.or_else(|| self.users.find_listed(name))
+        deleted.or_else(|| self.user_names().find_listed(name))
     }
 
     /// The name or the handle, as the key `with` has it.
@@ -31,13 +31,13 @@ impl ChatState {
         if self.is_deleted_partner(user) {
             Name::deleted_handle(user)
         } else {
-            self.users.display(user).to_owned()
+            self.user_names().display(user).to_owned()
         }
     }
 
     /// The partner, as a write names them.
     pub(in crate::chat) fn partner_ref(&self, user: Index) -> NameRef {
-        if self.is_deleted_partner(user) { NameRef::ById(user) } else { self.users.name(user).into() }
+        if self.is_deleted_partner(user) { NameRef::ById(user) } else { self.user_names().name(user).into() }
     }
 
     /// The record of an entry that a write refers to, for [`authorize`](crate::chat::operation::OperationHandler::authorize).

@@ -8,13 +8,12 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::tips::ConversationId;
-use crate::chat::accounts::credentials::AccountState;
+use crate::chat::ConversationId;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::ApplyContext;
 use crate::chat::outcome::Refusal;
 use crate::chat::state::ChatState;
-use crate::chat::views::Change;
 use crate::log::{Index, Name, NameKind, NameRef};
 
 /// A description of a channel. All names are display names.
@@ -58,29 +57,29 @@ pub struct ChannelInfo {
 
 /// The owner and the restrictions of a channel.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct ChannelAccess {
+pub(super) struct ChannelAccess {
     /// The user who created it or was given it last; 0 for none. They may be gone: see [`ChatState::owner_of`].
-    pub(in crate::chat) owner: Index,
+    pub(super) owner: Index,
     /// Only members see it.
-    pub(in crate::chat) is_private: bool,
+    pub(super) is_private: bool,
     /// Users who may neither join nor send messages until they are invited again.
-    pub(in crate::chat) banned: BTreeSet<Index>,
+    pub(super) banned: BTreeSet<Index>,
     /// Nobody can write in it.
-    pub(in crate::chat) is_archived: bool,
+    pub(super) is_archived: bool,
     /// The members, if it is a group.
-    pub(in crate::chat) group: Option<BTreeSet<Index>>,
+    pub(super) group: Option<BTreeSet<Index>>,
     /// Who may post besides its moderators and hooks, if it is for announcements.
-    pub(in crate::chat) posters: Option<BTreeSet<Index>>,
+    pub(super) posters: Option<BTreeSet<Index>>,
     /// The name that it was last given.
-    pub(in crate::chat) title: Option<ErasableText>,
+    pub(super) title: Option<ErasableText>,
     /// The entries that introduced its later names.
-    pub(in crate::chat) aliases: Vec<Index>,
+    pub(super) aliases: Vec<Index>,
 }
 
 impl ChatState {
     /// Whether the user may read that channel. `None` is an anonymous client.
     pub fn may_read(&self, user: Option<Index>, channel: Index) -> bool {
-        let is_private = self.channel_access.get(&channel).is_some_and(|access| access.is_private);
+        let is_private = self.channels.access.get(&channel).is_some_and(|access| access.is_private);
         user.map_or(!is_private, |user| !is_private && !self.is_guest(user) || self.is_member(user, channel))
     }
 
@@ -92,17 +91,18 @@ impl ChatState {
     }
 
     /// Whether the user may make others members of that channel. Since version 2, every member of a public channel may.
-    pub(in crate::chat) fn may_invite(&self, user: Index, channel: Index) -> bool {
-        let is_open = self.cluster_version >= 2 && self.may_read(None, channel) && !self.is_archived(channel);
+    pub(super) fn may_invite(&self, user: Index, channel: Index) -> bool {
+        let is_open =
+            self.cluster_version() >= 2 && self.may_read(None, channel) && !self.is_archived(channel);
         self.may_moderate(user, channel) || is_open && self.is_member(user, channel) && !self.is_guest(user)
     }
 
-    pub(in crate::chat) fn posters(&self, channel: Index) -> Option<&BTreeSet<Index>> {
-        self.channel_access.get(&channel)?.posters.as_ref()
+    pub(super) fn posters(&self, channel: Index) -> Option<&BTreeSet<Index>> {
+        self.channels.access.get(&channel)?.posters.as_ref()
     }
 
     /// Whether somebody who may write in that channel may do more than react and reply.
-    pub(in crate::chat) fn may_post(&self, user: Index, channel: Index) -> bool {
+    pub(super) fn may_post(&self, user: Index, channel: Index) -> bool {
         self.posters(channel).is_none_or(|posters| {
             posters.contains(&user) || self.is_hook(user) || self.may_moderate(user, channel)
         })
@@ -123,98 +123,78 @@ impl ChatState {
     }
 
     /// Whether the user may decide if new accounts join that channel. Without an administrator, nobody else could.
-    pub(in crate::chat) fn may_set_default(&self, user: Index, channel: Index) -> bool {
+    pub(super) fn may_set_default(&self, user: Index, channel: Index) -> bool {
         self.may_read(None, channel)
             && self.may_moderate(user, channel)
             && (self.accounts.is_admin(user) || !self.accounts.has_admin())
     }
 
-    /// Whether the user has joined that channel.
-    pub fn is_member(&self, user: Index, channel: Index) -> bool {
-        self.memberships.contains(user, channel)
-    }
-
-    /// Whether an administrator has removed the user from the chat.
-    pub fn is_removed(&self, user: Index) -> bool {
-        self.accounts.state(user) == Some(&AccountState::Expelled)
-    }
-
     /// Whether the conversation still exists, and the user may read it.
     pub fn may_open(&self, user: Index, conversation: ConversationId) -> bool {
         match conversation {
-            ConversationId::Channel(id) => self.channels.is_listed(id) && self.may_read(Some(user), id),
+            ConversationId::Channel(id) => self.channels.names.is_listed(id) && self.may_read(Some(user), id),
             ConversationId::User(other) => self.is_partner(other) && self.may_look_back(user, other),
         }
     }
 
     /// The last entry that may have taken a conversation from this reader. `None` is an anonymous client.
     pub fn access_narrowed_at(&self, user: Option<Index>) -> Index {
-        let left = user.and_then(|user| self.left_private_at.get(&user));
-        left.max(self.channel_deletions.last()).copied().unwrap_or(0)
+        let left = user.and_then(|user| self.channels.left_private_at.get(&user));
+        left.max(self.channels.deletions.last()).copied().unwrap_or(0)
     }
 
     pub(in crate::chat) fn is_group(&self, channel: Index) -> bool {
-        self.channel_access.get(&channel).is_some_and(|access| access.group.is_some())
+        self.channels.access.get(&channel).is_some_and(|access| access.group.is_some())
     }
 
     pub(in crate::chat) fn is_archived(&self, channel: Index) -> bool {
-        self.channel_access.get(&channel).is_some_and(|access| access.is_archived)
+        self.channels.access.get(&channel).is_some_and(|access| access.is_archived)
     }
 
     pub(in crate::chat) fn is_banned(&self, user: Index, channel: Index) -> bool {
         // Without an owner, nobody might be left to manage the channel or to end the ban.
         let inherits =
             || self.has_inheritance() && self.accounts.is_admin(user) && self.owner_of(channel).is_none();
-        self.channel_access.get(&channel).is_some_and(|access| access.banned.contains(&user)) && !inherits()
+        self.channels.access.get(&channel).is_some_and(|access| access.banned.contains(&user)) && !inherits()
     }
 
     /// The present name of a channel, if it differs from its first one.
     pub(in crate::chat) fn title(&self, channel: Index) -> Option<&str> {
-        let title = &*self.channel_access.get(&channel)?.title.as_ref()?.text;
-        (!title.is_empty() && title != self.channels.display(channel)).then_some(title)
-    }
-
-    /// The members of a channel.
-    pub fn members(&self, channel: Index) -> impl Iterator<Item = Index> {
-        self.memberships.members_of(channel)
-    }
-
-    /// The channels that the user has joined, oldest first.
-    pub(in crate::chat) fn channels_of(&self, user: Index) -> impl Iterator<Item = Index> {
-        self.memberships.channels_of(user)
+        let title = &*self.channels.access.get(&channel)?.title.as_ref()?.text;
+        (!title.is_empty() && title != self.channels.names.display(channel)).then_some(title)
     }
 
     /// The present names of the channels that the user may see, without groups, in the order in which they were created.
     /// `None` is an anonymous client.
     pub fn visible_channels(&self, user: Option<&Name>) -> impl Iterator<Item = &str> {
         let user = user.and_then(|user| self.id_of(NameKind::User, user));
-        let visible = self.channels.listed().filter(move |channel| self.may_read(user, *channel));
+        let visible = self.channels.names.listed().filter(move |channel| self.may_read(user, *channel));
         let named = visible.filter(|channel| !self.is_group(*channel));
-        named.map(|channel| self.title(channel).unwrap_or_else(|| self.channels.display(channel)))
+        named.map(|channel| self.title(channel).unwrap_or_else(|| self.channels.names.display(channel)))
     }
 
     /// Describes a channel; `None` if it does not exist or the user may not see it.
     pub fn channel_info(&self, user: Option<&Name>, channel: &Name) -> Option<ChannelInfo> {
         let user = user.and_then(|user| self.id_of(NameKind::User, user));
-        let channel = self.channels.find(channel).filter(|channel| self.may_read(user, *channel))?;
-        let access = self.channel_access.get(&channel);
+        let channel = self.channels.names.find(channel).filter(|channel| self.may_read(user, *channel))?;
+        let access = self.channels.access.get(&channel);
         let name = |other| {
-            let is_shown = self.users.has(other) && user.is_none_or(|user| self.may_see(user, other));
-            is_shown.then(|| self.users.display(other).to_owned())
+            let is_shown = self.user_names().has(other) && user.is_none_or(|user| self.may_see(user, other));
+            is_shown.then(|| self.user_names().display(other).to_owned())
         };
         Some(ChannelInfo {
             announcements: self.posters(channel).is_some(),
             posters: self.posters(channel).into_iter().flatten().copied().filter_map(name).collect(),
-            channel: self.channels.display(channel).to_owned(),
+            channel: self.channels.names.display(channel).to_owned(),
             title: self.title(channel).map(str::to_owned),
             archived: self.is_archived(channel),
             group: self.is_group(channel),
-            default: self.default_channels.contains(&channel),
+            default: self.channels.defaults.contains(&channel),
             retention_days: self.retention_days(Some(channel)),
-            subject: self.subjects.get(&channel).map(|subject| subject.text.to_string()),
+            subject: self.channels.subjects.get(&channel).map(|subject| subject.text.to_string()),
             owner: self.owner_of(channel).and_then(name),
             private: access.is_some_and(|access| access.is_private),
-            users: self.members(channel).map(|member| self.users.display(member).to_owned()).collect(),
+            users: self.members(channel).map(|member| self.user_names().display(member).to_owned()).collect(),
         })
     }
 
@@ -225,17 +205,13 @@ impl ChatState {
         context: ApplyContext,
         channel: &NameRef,
     ) -> Result<Index, Refusal> {
-        self.channels.require(channel, Refusal::NoSuchChannel)?;
+        self.channels.names.require(channel, Refusal::NoSuchChannel)?;
         let channel = channel.id(context.index);
         if context.is_imported {
             return Ok(channel);
         }
         if self.is_hook(context.author) {
-            return self
-                .tokens
-                .has_hook(channel, context.author)
-                .then_some(channel)
-                .ok_or(Refusal::NoSuchChannel);
+            return self.has_hook(channel, context.author).then_some(channel).ok_or(Refusal::NoSuchChannel);
         }
         let user = Some(context.author).filter(|_| context.is_authenticated);
         if !self.may_read(user, channel) {
@@ -268,81 +244,8 @@ impl ChatState {
         }
     }
 
-    /// Refuses a user under whose name anybody can speak.
-    pub(in crate::chat) fn require_protected(&self, user: Index) -> Result<(), Refusal> {
-        if self.accounts.is_protected(user) { Ok(()) } else { Err(Refusal::NoPassword) }
-    }
-
-    /// Refuses an author who is no administrator.
-    pub(in crate::chat) fn require_admin(&self, context: ApplyContext) -> Result<(), Refusal> {
-        context.require(self.accounts.is_admin(context.author))
-    }
-
-    pub(in crate::chat) fn add_member(&mut self, user: Index, channel: Index) {
-        if self.memberships.insert(user, channel) {
-            self.note(Change::Joined { user, channel });
-        }
-    }
-
-    /// Makes a user a member without an invitation, which the channel shows.
-    pub(in crate::chat) fn join(&mut self, user: Index, channel: Index) {
-        if !self.is_member(user, channel) {
-            self.add_member(user, channel);
-            self.note(Change::Arrived { user, channel });
-        }
-    }
-
-    pub(in crate::chat) fn join_default_channels(&mut self, user: Index) {
-        if self.is_guest(user) {
-            return;
-        }
-        let open =
-            self.default_channels.iter().filter(|it| !self.is_archived(**it) && !self.is_banned(user, **it));
-        for channel in open.copied().collect::<Vec<_>>() {
-            self.join(user, channel);
-        }
-    }
-
-    /// Makes somebody else a member, ends their ban, and lets their devices know.
-    pub(in crate::chat) fn admit(&mut self, user: Index, channel: Index, index: Index) {
-        self.add_member(user, channel);
-        self.private_topics.notify(ConversationId::User(user), index);
-        if let Some(access) = self.channel_access.get_mut(&channel) {
-            access.banned.remove(&user);
-        }
-        self.pass_on(channel);
-    }
-
-    /// Ends the membership of a user. A private channel gets a new topic, and a new owner if its owner
-    /// leaves.
-    pub(in crate::chat) fn leave(&mut self, user: Index, channel: Index, index: Index) {
-        self.memberships.remove(user, channel);
-        let has_inheritance = self.has_inheritance();
-        self.private_topics.notify_devices(user, index);
-        self.note_loss(user, index);
-        let Some(access) = self.channel_access.get_mut(&channel).filter(|access| access.is_private) else {
-            return;
-        };
-        self.private_topics.change(ConversationId::Channel(channel), index);
-        if let Some(group) = &mut access.group {
-            group.remove(&user);
-        }
-        self.left_private_at.insert(user, index);
-        if access.owner == user {
-            // Before version 3, the first member inherited, active or not.
-            access.owner =
-                self.memberships.members_of(channel).next().filter(|_| !has_inheritance).unwrap_or(0);
-            self.pass_on(channel);
-        }
-    }
-
-    /// Replaces every topic that ended sessions of the user may know.
-    pub(in crate::chat) fn replace_topics_of(&mut self, user: Index, index: Index) {
-        self.private_topics.change(ConversationId::User(user), index);
-        for channel in self.memberships.channels_of(user).map(ConversationId::Channel) {
-            if self.private_topics.is_private(channel) {
-                self.private_topics.change(channel, index);
-            }
-        }
+    /// Whether such a one may know of that channel.
+    pub(in crate::chat) fn may_oversee(&self, user: Index, channel: Index) -> bool {
+        user == OPERATOR || self.may_read(Some(user), channel)
     }
 }

@@ -45,7 +45,7 @@ impl ChatState {
             };
             let allowed = rights
                 .iter()
-                .filter(|(name, is_allowed)| *is_allowed && since(*name) <= self.cluster_version);
+                .filter(|(name, is_allowed)| *is_allowed && since(*name) <= self.cluster_version());
             allowed.map(|(name, _)| (*name).to_owned()).collect()
         };
         let on_message = |may_edit, may_delete| {

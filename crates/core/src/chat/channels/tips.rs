@@ -2,23 +2,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use crate::chat::{ChatState, ConversationId};
 use crate::log::Index;
 
 /// How many recently active conversations are kept in the order of their activity.
 const RECENT: usize = 1024;
 
-/// A conversation, by the id of its channel or user.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum ConversationId {
-    /// A channel.
-    Channel(Index),
-    /// The private messages to one user.
-    User(Index),
-}
-
 /// The index of the last event in each conversation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Tips {
+pub(super) struct Tips {
     tips: BTreeMap<ConversationId, Index>,
     /// The [`RECENT`] most recently active conversations, by their last index.
     recent: BTreeSet<(Index, ConversationId)>,
@@ -26,7 +18,7 @@ pub(in crate::chat) struct Tips {
 
 impl Tips {
     /// Records the event at `index` in `conversation`, and returns the previous one there, 0 for none.
-    pub(in crate::chat) fn advance(&mut self, conversation: ConversationId, index: Index) -> Index {
+    pub(super) fn advance(&mut self, conversation: ConversationId, index: Index) -> Index {
         let previous = self.tips.insert(conversation, index).unwrap_or(0);
         self.recent.remove(&(previous, conversation));
         self.recent.insert((index, conversation));
@@ -36,21 +28,33 @@ impl Tips {
         previous
     }
 
-    pub(in crate::chat) fn remove(&mut self, conversation: ConversationId) {
+    pub(super) fn remove(&mut self, conversation: ConversationId) {
         if let Some(tip) = self.tips.remove(&conversation) {
             self.recent.remove(&(tip, conversation));
         }
     }
 
     /// The last event in `conversation`, 0 for none.
-    pub(in crate::chat) fn tip(&self, conversation: ConversationId) -> Index {
+    pub(super) fn tip(&self, conversation: ConversationId) -> Index {
         self.tips.get(&conversation).copied().unwrap_or(0)
     }
 
     /// Conversations with activity after `since`, each with its last event, most recent first; at most
     /// [`RECENT`].
-    pub(in crate::chat) fn recent(&self, since: Index) -> impl Iterator<Item = (ConversationId, Index)> {
+    pub(super) fn recent(&self, since: Index) -> impl Iterator<Item = (ConversationId, Index)> {
         let active = self.recent.iter().rev().take_while(move |(tip, _)| *tip > since);
         active.map(|(tip, conversation)| (*conversation, *tip))
+    }
+}
+
+impl ChatState {
+    /// The index of the last event in that conversation, 0 for none.
+    pub fn tip(&self, conversation: ConversationId) -> Index {
+        self.channels.tips.tip(conversation)
+    }
+
+    /// See [`Tips::advance`].
+    pub(in crate::chat) fn advance_tip(&mut self, conversation: ConversationId, index: Index) -> Index {
+        self.channels.tips.advance(conversation, index)
     }
 }

@@ -4,7 +4,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::tips::ConversationId;
+use crate::chat::ConversationId;
 use crate::chat::record::ConversationName;
 use crate::chat::state::ChatState;
 use crate::log::Index;
@@ -92,7 +92,7 @@ const MAX_NOTICES: usize = 1024;
 
 /// The current topics of private conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct PrivateTopics {
+pub(super) struct PrivateTopics {
     /// The entry that gave each private conversation its current topic.
     topic_set_at: BTreeMap<ConversationId, Index>,
     notices: BTreeSet<SyncNotice>,
@@ -111,12 +111,12 @@ struct SyncNotice {
 
 impl PrivateTopics {
     /// Whether the topic of the conversation is secret.
-    pub(in crate::chat) fn is_private(&self, of: ConversationId) -> bool {
+    pub(super) fn is_private(&self, of: ConversationId) -> bool {
         self.topic_set_at.contains_key(&of)
     }
 
     /// Gives the conversation a new topic. Nothing more is published on the old one.
-    pub(in crate::chat) fn change(&mut self, of: ConversationId, index: Index) {
+    pub(super) fn change(&mut self, of: ConversationId, index: Index) {
         // A public topic needs no notice. The author gets the new topic in the reply, and other subscribers
         // must not learn it.
         if self.is_private(of) {
@@ -125,16 +125,16 @@ impl PrivateTopics {
         self.topic_set_at.insert(of, index);
     }
 
-    pub(in crate::chat) fn make_public(&mut self, of: ConversationId) {
+    pub(super) fn make_public(&mut self, of: ConversationId) {
         self.topic_set_at.remove(&of);
     }
 
-    pub(in crate::chat) fn drop_notices(&mut self, of: ConversationId) {
+    pub(super) fn drop_notices(&mut self, of: ConversationId) {
         self.notices.retain(|notice| notice.of != of);
     }
 
     /// Asks all devices of a user to send a `sync` request, because the user's channels changed.
-    pub(in crate::chat) fn notify_devices(&mut self, user: Index, index: Index) {
+    pub(super) fn notify_devices(&mut self, user: Index, index: Index) {
         // On a public inbox, every client would see it.
         if self.is_private(ConversationId::User(user)) {
             self.notify(ConversationId::User(user), index);
@@ -143,7 +143,7 @@ impl PrivateTopics {
 
     /// Asks subscribers of the current topic to send a `sync` request, which returns what they missed up to
     /// the entry `index`.
-    pub(in crate::chat) fn notify(&mut self, of: ConversationId, index: Index) {
+    pub(super) fn notify(&mut self, of: ConversationId, index: Index) {
         let topic_set_at = self.topic_set_at.get(&of).copied();
         self.notices.insert(SyncNotice { index, of, topic_set_at });
         if self.notices.len() > MAX_NOTICES {
@@ -155,20 +155,20 @@ impl PrivateTopics {
 impl ChatState {
     /// Whether the chat has ever had a password or a private channel. Each gets a secret topic, which it keeps.
     pub fn has_had_private_data(&self) -> bool {
-        !self.private_topics.topic_set_at.is_empty()
+        !self.channels.private_topics.topic_set_at.is_empty()
     }
 
     /// The current topic of that conversation.
     pub fn topic(&self, of: ConversationId) -> ConversationTopic {
-        self.topic_set_at(of, self.private_topics.topic_set_at.get(&of).copied())
+        self.topic_set_at(of, self.channels.private_topics.topic_set_at.get(&of).copied())
     }
 
     /// The topics of the later names of a public channel. Clients that take a channel's name for its topic subscribe to these.
     pub(in crate::chat) fn alias_topics(&self, of: ConversationId) -> Vec<ConversationTopic> {
         let ConversationId::Channel(channel) = of else { return Vec::new() };
-        let access = self.channel_access.get(&channel).filter(|access| !access.is_private);
+        let access = self.channels.access.get(&channel).filter(|access| !access.is_private);
         let names =
-            access.into_iter().flat_map(|access| &access.aliases).map(|id| self.channels.display(*id));
+            access.into_iter().flat_map(|access| &access.aliases).map(|id| self.channels.names.display(*id));
         names.map(|name| ConversationTopic::public(ConversationName::Channel(name.to_owned()))).collect()
     }
 
@@ -176,11 +176,11 @@ impl ChatState {
     fn topic_set_at(&self, of: ConversationId, index: Option<Index>) -> ConversationTopic {
         let name = match of {
             ConversationId::Channel(channel) => {
-                ConversationName::Channel(self.channels.display(channel).to_owned())
+                ConversationName::Channel(self.channels.names.display(channel).to_owned())
             }
-            ConversationId::User(user) => ConversationName::User(self.users.display(user).to_owned()),
+            ConversationId::User(user) => ConversationName::User(self.user_names().display(user).to_owned()),
         };
-        let secret = index.zip(self.session_key.as_ref()).map(|(index, key)| key.topic_secret(of, index));
+        let secret = index.zip(self.session_key()).map(|(index, key)| key.topic_secret(of, index));
         ConversationTopic { of: name, secret }
     }
 
@@ -192,7 +192,7 @@ impl ChatState {
     ) -> impl Iterator<Item = ConversationTopic> {
         let of = ConversationId::User(user);
         let notice = |topic_set_at| SyncNotice { index, of, topic_set_at };
-        let notices = self.private_topics.notices.range(notice(None)..=notice(Some(index)));
+        let notices = self.channels.private_topics.notices.range(notice(None)..=notice(Some(index)));
         notices.map(move |notice| self.topic_set_at(of, notice.topic_set_at))
     }
 
@@ -202,9 +202,29 @@ impl ChatState {
     /// These are followed by the topics whose subscribers must send a `sync` request, each with the index of
     /// the entry that is the reason.
     pub fn recent_tips(&self, since: Index) -> impl Iterator<Item = (ConversationTopic, Index)> {
-        let tips = self.tips.recent(since).map(|(conversation, tip)| (self.topic(conversation), tip));
-        let notices = self.private_topics.notices.iter().rev().take_while(move |notice| notice.index > since);
+        let tips =
+            self.channels.tips.recent(since).map(|(conversation, tip)| (self.topic(conversation), tip));
+        let notices =
+            self.channels.private_topics.notices.iter().rev().take_while(move |notice| notice.index > since);
         tips.chain(notices.map(|notice| (self.topic_set_at(notice.of, notice.topic_set_at), notice.index)))
+    }
+
+    /// Replaces every topic that ended sessions of the user may know.
+    pub(in crate::chat) fn replace_topics_of(&mut self, user: Index, index: Index) {
+        self.channels.private_topics.change(ConversationId::User(user), index);
+        for channel in self.channels.memberships.channels_of(user).map(ConversationId::Channel) {
+            if self.channels.private_topics.is_private(channel) {
+                self.channels.private_topics.change(channel, index);
+            }
+        }
+    }
+
+    pub(in crate::chat) fn has_private_topic(&self, of: ConversationId) -> bool {
+        self.channels.private_topics.is_private(of)
+    }
+
+    pub(in crate::chat) fn make_inbox_public(&mut self, user: Index) {
+        self.channels.private_topics.make_public(ConversationId::User(user));
     }
 }
 

@@ -10,7 +10,7 @@ use crate::voters::{MAX_MEMBERS, ServerName, is_server_name};
 /// They begin with the founders of the cluster. From then on there is always at least one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DesiredMembers {
-    pub(crate) names: BTreeSet<ServerName>,
+    pub(super) names: BTreeSet<ServerName>,
 }
 
 impl DesiredMembers {
@@ -19,18 +19,22 @@ impl DesiredMembers {
         self.names.iter().map(String::as_str)
     }
 
+    pub(crate) fn as_set(&self) -> &BTreeSet<ServerName> {
+        &self.names
+    }
+
     /// Whether a servidor of that name is desired.
     pub fn contains(&self, name: &str) -> bool {
         self.names.contains(name)
     }
 
     /// Adds the founders of the cluster.
-    pub(in crate::chat) fn bootstrap(&mut self, names: impl Iterator<Item = ServerName>) {
+    pub(super) fn bootstrap(&mut self, names: impl Iterator<Item = ServerName>) {
         self.names.extend(names);
     }
 
     /// Adds `name`. Adding it twice is allowed.
-    pub(in crate::chat) fn add(&mut self, name: &str) -> Result<(), Refusal> {
+    pub(super) fn add(&mut self, name: &str) -> Result<(), Refusal> {
         if self.contains(name) {
             return Ok(());
         }
@@ -45,7 +49,7 @@ impl DesiredMembers {
     }
 
     /// Removes `name`, if it is there. The last one cannot be removed.
-    pub(in crate::chat) fn remove(&mut self, name: &str) -> Result<(), Refusal> {
+    pub(super) fn remove(&mut self, name: &str) -> Result<(), Refusal> {
         if self.contains(name) && self.names.len() == 1 {
             return Err(Refusal::LastMember);
         }

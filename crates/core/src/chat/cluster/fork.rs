@@ -45,7 +45,7 @@ pub struct Fork {
 impl ChatState {
     /// The last restore from an archive, if there was one.
     pub fn fork(&self) -> Option<Fork> {
-        self.forks.last().copied()
+        self.cluster.forks.last().copied()
     }
 
     /// Whether this is a restored copy whose original may still be in use. It must then disturb nobody.
@@ -60,15 +60,20 @@ impl ChatState {
 
     /// The history in which an entry was written.
     pub(in crate::chat) fn history_at(&self, entry: Index) -> Option<ClusterId> {
-        self.forks.iter().rfind(|fork| fork.index < entry).map(|fork| fork.history).or(self.cluster)
+        self.cluster
+            .forks
+            .iter()
+            .rfind(|fork| fork.index < entry)
+            .map(|fork| fork.history)
+            .or(self.cluster.id)
     }
 
     pub(in crate::chat) fn apply_fork_step(&mut self, index: Index, step: &ForkStep) -> Result<(), Refusal> {
         match step {
             &ForkStep::Begin { history, until } => {
-                let (index, digest) = (self.last_applied, self.digest);
-                self.forks.push(Fork { index, digest, until, history, is_rehearsal: true });
-                self.session_key.iter_mut().for_each(|key| key.fork(index, history));
+                let (index, digest) = (self.last_applied(), self.digest());
+                self.cluster.forks.push(Fork { index, digest, until, history, is_rehearsal: true });
+                self.fork_session_key(index, history);
                 self.files.forget_storage();
             }
             ForkStep::MoveToDisks(operation) => {
@@ -76,7 +81,7 @@ impl ChatState {
                 self.move_to_disks(index, chunk)?;
             }
             ForkStep::DropFile(id) => self.drop_file(*id),
-            ForkStep::Promote => self.forks.iter_mut().for_each(|fork| fork.is_rehearsal = false),
+            ForkStep::Promote => self.cluster.forks.iter_mut().for_each(|fork| fork.is_rehearsal = false),
         }
         Ok(())
     }

@@ -30,12 +30,12 @@ impl EmojiSet {
 
 impl ChatState {
     /// The entry, the name and the picture of each emoji that was added after an entry, oldest first.
-    pub(in crate::chat) fn emoji_after(&self, entry: Index) -> impl Iterator<Item = (Index, &str, FileId)> {
+    pub(super) fn emoji_after(&self, entry: Index) -> impl Iterator<Item = (Index, &str, FileId)> {
         let later = self.files.emoji.by_entry.range(entry.saturating_add(1)..);
         later.map(|(entry, (name, file))| (*entry, &*name.text, *file))
     }
 
-    pub(in crate::chat) fn emoji_count(&self) -> usize {
+    pub(super) fn emoji_count(&self) -> usize {
         self.files.emoji.by_entry.len()
     }
 
@@ -50,15 +50,11 @@ impl ChatState {
         file.map(|file| file.owner).or_else(|| self.files.emoji.lost.get(&id).copied())
     }
 
-    pub(in crate::chat) fn may_remove_emoji(&self, user: Index, id: FileId) -> bool {
+    pub(super) fn may_remove_emoji(&self, user: Index, id: FileId) -> bool {
         self.administers(user) || self.emoji_maker(id) == Some(user) && !self.is_guest(user)
     }
 
-    pub(in crate::chat) fn add_emoji(
-        &mut self,
-        context: ApplyContext,
-        emoji: &AddEmoji,
-    ) -> Result<(), Refusal> {
+    pub(super) fn add_emoji(&mut self, context: ApplyContext, emoji: &AddEmoji) -> Result<(), Refusal> {
         if !context.is_restored {
             self.check_emoji(context.author, emoji.file)?;
         } else if self.require_picture(context.author, emoji.file).is_err() {
@@ -84,7 +80,7 @@ impl ChatState {
     }
 
     /// Erases the name and the picture, if the file is an emoji.
-    pub(in crate::chat) fn remove_emoji(&mut self, id: FileId) {
+    pub(super) fn remove_emoji(&mut self, id: FileId) {
         self.files.emoji.lost.remove(&id);
         if let Some(Place::Emoji(entry)) = self.files.by_id.get(&id).map(|file| file.place) {
             self.files.emoji.by_entry.remove(&entry);

@@ -86,7 +86,7 @@ impl ChatState {
     }
 
     /// The same for everybody who has files.
-    pub(in crate::chat) fn file_bytes_by_user(&self) -> impl Iterator<Item = (Index, u64)> {
+    pub(super) fn file_bytes_by_user(&self) -> impl Iterator<Item = (Index, u64)> {
         self.files.used.iter().map(|(user, bytes)| (*user, *bytes)).filter(|(_, bytes)| *bytes > 0)
     }
 
@@ -97,7 +97,7 @@ impl ChatState {
 
     /// The total size of the files for which every member has room, as far as they have told.
     pub fn room(&self) -> u64 {
-        let rooms = self.files.rooms.iter().filter(|(name, _)| self.desired_members.contains(name));
+        let rooms = self.files.rooms.iter().filter(|(name, _)| self.desired_members().contains(name));
         rooms.map(|(_, bytes)| *bytes).min().unwrap_or(u64::MAX)
     }
 

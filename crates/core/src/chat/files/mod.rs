@@ -2,6 +2,10 @@
 //!
 //! An upload is one entry, followed by one for each chunk. So files are replicated, caught up and erased like messages. The
 //! file belongs to its uploader until a message takes it, and ends with that message.
+//!
+//! **Keeps** uploads, attachments, profile pictures, custom emoji, and what they take of the quotas.
+//!
+//! **Uses** `accounts` and `channels`.
 
 mod emoji;
 mod info;
@@ -301,7 +305,7 @@ impl ChatState {
     }
 
     /// Ends the profile picture and the unsent uploads of an account. The files of its messages stay with them.
-    pub(super) fn end_personal_files(&mut self, user: Index) {
+    pub(super) fn forget_user_in_files(&mut self, user: Index) {
         let unsent = self.files.unsent.keys().filter(|id| self.files.by_id[id].owner == user).copied();
         for id in unsent.chain(self.files.avatars.remove(&user)).collect::<Vec<_>>() {
             self.end_file(id);

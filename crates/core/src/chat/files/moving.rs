@@ -27,7 +27,7 @@ impl ChatState {
             Some((Place::Message(message, _), _)) => _ = by_message.remove(&(message, id)),
             Some((Place::Avatar, owner)) => {
                 avatars.remove(&owner);
-                self.recent_people.note(self.last_applied + 1, owner);
+                self.note_changed_person(owner);
             }
             Some((Place::ThumbnailOf(picture), _)) => {
                 _ = by_id.entry(picture).and_modify(|it| it.thumbnail = None);

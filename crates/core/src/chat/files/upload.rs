@@ -36,7 +36,7 @@ impl ChatState {
         if unsent.count() < MAX_UNSENT { Ok(()) } else { Err(Refusal::TooManyUploads) }
     }
 
-    pub(in crate::chat) fn start_upload(
+    pub(super) fn start_upload(
         &mut self,
         context: ApplyContext,
         upload: &StartUpload,
@@ -67,7 +67,7 @@ impl ChatState {
             has_size: upload.size.is_some(),
             is_complete: upload.size == Some(0),
             limits: upload.limits,
-            active_at: self.time,
+            active_at: self.applied.time,
         };
         self.files.by_id.insert(id, file);
         self.files.unsent.insert(id, unsent);
@@ -100,11 +100,7 @@ impl ChatState {
         Ok(is_last)
     }
 
-    pub(in crate::chat) fn add_chunk(
-        &mut self,
-        context: ApplyContext,
-        chunk: &UploadChunk,
-    ) -> Result<(), Refusal> {
+    pub(super) fn add_chunk(&mut self, context: ApplyContext, chunk: &UploadChunk) -> Result<(), Refusal> {
         let (file, unsent) = self.require_unsent(context.author, chunk.file)?;
         if chunk.offset != unsent.received {
             return Err(Refusal::WrongOffset);
@@ -113,7 +109,8 @@ impl ChatState {
         let growth = if unsent.has_size { 0 } else { len };
         let is_last = self.check_chunk(context.author, chunk, u64::MAX)?;
         let unsent = self.files.unsent.get_mut(&chunk.file).expect("it was checked");
-        (unsent.received, unsent.is_complete, unsent.active_at) = (chunk.offset + len, is_last, self.time);
+        (unsent.received, unsent.is_complete, unsent.active_at) =
+            (chunk.offset + len, is_last, self.applied.time);
         let file = self.files.by_id.get_mut(&chunk.file).expect("it was checked");
         file.size += growth;
         file.chunks.push(context.index);
@@ -125,7 +122,7 @@ impl ChatState {
         Ok(())
     }
 
-    pub(in crate::chat) fn cancel_upload(&mut self, user: Index, id: FileId) -> Result<(), Refusal> {
+    pub(super) fn cancel_upload(&mut self, user: Index, id: FileId) -> Result<(), Refusal> {
         self.require_unsent(user, id)?;
         self.end_file(id);
         Ok(())

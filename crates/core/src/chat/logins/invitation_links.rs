@@ -10,35 +10,36 @@ use serde::{Deserialize, Serialize};
 use super::invitations::InvitationGrant;
 use crate::chat::accounts::sessions::INVITATION_PREFIX;
 use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::ApplyContext;
 use crate::chat::state::ChatState;
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index};
 
 /// The links by their ids. Those that have ended stay, or a login on its way would take one for a single invitation.
-pub(in crate::chat) type InvitationLinks = BTreeMap<u64, InvitationLink>;
+pub(super) type InvitationLinks = BTreeMap<u64, InvitationLink>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct InvitationLink {
-    pub(in crate::chat) secret: ErasableText,
-    pub(in crate::chat) author: Index,
-    pub(in crate::chat) created: WallTime,
-    pub(in crate::chat) until: WallTime,
+pub(super) struct InvitationLink {
+    pub(super) secret: ErasableText,
+    pub(super) author: Index,
+    pub(super) created: WallTime,
+    pub(super) until: WallTime,
     /// How many people may use it; `None` for any number.
-    pub(in crate::chat) uses: Option<u32>,
-    pub(in crate::chat) used: u32,
-    pub(in crate::chat) is_revoked: bool,
+    pub(super) uses: Option<u32>,
+    pub(super) used: u32,
+    pub(super) is_revoked: bool,
     /// The channels in which its users are guests, if they are.
-    pub(in crate::chat) guest_of: Option<Vec<Index>>,
-    pub(in crate::chat) guest_until: Option<WallTime>,
+    pub(super) guest_of: Option<Vec<Index>>,
+    pub(super) guest_until: Option<WallTime>,
 }
 
 impl InvitationLink {
-    pub(in crate::chat) fn is_open(&self, now: WallTime) -> bool {
+    pub(super) fn is_open(&self, now: WallTime) -> bool {
         !self.is_revoked && now < self.until && self.uses.is_none_or(|uses| self.used < uses)
     }
 
     /// What its users are given.
-    pub(in crate::chat) fn invitation(&self, id: u64) -> String {
+    pub(super) fn invitation(&self, id: u64) -> String {
         format!("{INVITATION_PREFIX}.{id:x}.{}", self.secret.text)
     }
 }
@@ -46,14 +47,14 @@ impl InvitationLink {
 impl ChatState {
     /// The invitation of the link that the entry `index` created, unless it is revoked.
     pub fn invitation_link_at(&self, index: Index) -> Option<String> {
-        let (id, link) = self.invitation_links.iter().find(|(_, link)| link.secret.set == index)?;
+        let (id, link) = self.logins.invitation_links.iter().find(|(_, link)| link.secret.set == index)?;
         (!link.is_revoked).then(|| link.invitation(*id))
     }
 
     /// Returns what a link allows, if it is open. The time it takes does not depend on how much of the secret is right.
     pub fn invitation_link_grant(&self, invitation: &str, now: WallTime) -> Option<InvitationGrant> {
         let id = u64::from_str_radix(invitation.split('.').nth(1)?, 16).ok()?;
-        let link = self.invitation_links.get(&id).filter(|link| !link.secret.text.is_empty())?;
+        let link = self.logins.invitation_links.get(&id).filter(|link| !link.secret.text.is_empty())?;
         let is_right =
             blake3::hash(invitation.trim().as_bytes()) == blake3::hash(link.invitation(id).as_bytes());
         let grant = InvitationGrant {
@@ -67,24 +68,41 @@ impl ChatState {
     }
 
     /// Counts a use of an invitation of either kind. Returns false if it cannot be used. A restored use was allowed.
-    pub(in crate::chat) fn use_invitation(&mut self, grant: InvitationGrant, is_restored: bool) -> bool {
-        let Some(link) = self.invitation_links.get_mut(&grant.id) else {
-            return is_restored || self.invitations.take(grant, self.time);
+    pub(super) fn use_invitation(&mut self, grant: InvitationGrant, is_restored: bool) -> bool {
+        let Some(link) = self.logins.invitation_links.get_mut(&grant.id) else {
+            return is_restored || self.logins.invitations.take(grant, self.applied.time);
         };
-        let is_allowed = is_restored || link.is_open(self.time);
+        let is_allowed = is_restored || link.is_open(self.applied.time);
         link.used = link.used.saturating_add(is_allowed.into());
         is_allowed
     }
 
     /// Revokes the links that `is_meant` selects, and erases their secrets.
-    pub(in crate::chat) fn revoke_invitation_links(
-        &mut self,
-        is_meant: impl Fn(u64, &InvitationLink) -> bool,
-    ) {
-        for (_, link) in self.invitation_links.iter_mut().filter(|(id, link)| is_meant(**id, link)) {
+    pub(super) fn revoke_invitation_links(&mut self, is_meant: impl Fn(u64, &InvitationLink) -> bool) {
+        for (_, link) in self.logins.invitation_links.iter_mut().filter(|(id, link)| is_meant(**id, link)) {
             if !std::mem::replace(&mut link.is_revoked, true) {
                 self.erasures.push(ErasableData::Text(link.secret.set));
             }
         }
+    }
+
+    /// The channels to which a link still leads. Its author cannot let anybody into a private one that they have left.
+    pub(super) fn channels_of_link(&self, link: &InvitationLink) -> impl Iterator<Item = Index> {
+        let is_open =
+            |id: &Index| self.channel_names().is_listed(*id) && self.may_read(Some(link.author), *id);
+        link.guest_of.iter().flatten().copied().filter(is_open)
+    }
+
+    /// Makes the author a guest in the channels of the link that they register with.
+    pub(super) fn admit_guest(&mut self, context: ApplyContext, link: u64) {
+        let link = self.logins.invitation_links.get(&link);
+        let channels: Vec<_> = link.into_iter().flat_map(|link| self.channels_of_link(link)).collect();
+        self.set_guest_until(context.author, link.and_then(|link| link.guest_until));
+        channels.into_iter().for_each(|channel| self.join(context.author, channel));
+    }
+
+    /// How many links of that author are open.
+    pub(in crate::chat) fn open_links_of(&self, user: Index, now: WallTime) -> usize {
+        self.logins.invitation_links.values().filter(|link| link.author == user && link.is_open(now)).count()
     }
 }

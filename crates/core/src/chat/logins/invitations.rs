@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::chat::Invitation;
 use crate::chat::state::ChatState;
 use crate::clock::WallTime;
 use crate::log::{Index, Name};
@@ -15,31 +16,17 @@ use crate::log::{Index, Name};
 /// How long an invitation is valid.
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(7 * 24 * 3600);
 
-/// The content of an invitation.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Invitation {
-    /// Distinguishes it from all others.
-    pub id: u64,
-    /// When it expires.
-    pub until: WallTime,
-    /// Makes its user an administrator.
-    pub is_admin: bool,
-    /// The key of the only name that it is valid for. If the name has an account, the invitation replaces its
-    /// password.
-    pub user: Option<String>,
-}
-
 /// What an invitation allows. The login that uses the invitation carries this into the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct InvitationGrant {
-    pub(in crate::chat) id: u64,
-    pub(in crate::chat) until: WallTime,
-    pub(in crate::chat) is_admin: bool,
+    pub(super) id: u64,
+    pub(super) until: WallTime,
+    pub(super) is_admin: bool,
     /// Whether the invitation is for one name only.
-    pub(in crate::chat) is_named: bool,
+    pub(super) is_named: bool,
     /// Its link says so too, but a guest must stay one even if a restore lacks the link.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(in crate::chat) is_guest: bool,
+    pub(super) is_guest: bool,
 }
 
 impl InvitationGrant {
@@ -65,11 +52,11 @@ impl InvitationGrant {
 
 /// Invitations that were used and have not expired.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct UsedInvitations(BTreeMap<u64, WallTime>);
+pub(super) struct UsedInvitations(BTreeMap<u64, WallTime>);
 
 impl UsedInvitations {
     /// Uses an invitation. Returns false if it was used before or has expired. `now` is log time.
-    pub(in crate::chat) fn take(&mut self, grant: InvitationGrant, now: WallTime) -> bool {
+    pub(super) fn take(&mut self, grant: InvitationGrant, now: WallTime) -> bool {
         self.0.retain(|_, until| *until > now);
         grant.until > now && self.0.insert(grant.id, grant.until).is_none()
     }
@@ -84,26 +71,26 @@ impl ChatState {
     /// Signs the invitation of an administrator, or of an operator for `None`. It ends with that person's role.
     pub fn sign_invitation_by(&self, issuer: Option<Index>, invitation: &Invitation) -> Option<String> {
         let version = self.account_version(invitation.user.as_deref().unwrap_or_default());
-        Some(self.session_key.as_ref()?.sign_invitation(invitation, version, issuer))
+        Some(self.session_key()?.sign_invitation(invitation, version, issuer))
     }
 
     /// The entry that last replaced the account of the name with that key; 0 for no account. So a new owner, a new password and an
     /// expulsion end all earlier invitations for the name.
     fn account_version(&self, key: &str) -> Index {
         let name = Name { display: key.to_owned(), key: key.to_owned() };
-        self.users.find(&name).and_then(|user| self.accounts.valid_from(user)).unwrap_or(0)
+        self.user_names().find(&name).and_then(|user| self.accounts.valid_from(user)).unwrap_or(0)
     }
 
     /// Returns what the invitation allows that user, if it is valid for the name and unused.
     pub fn invitation_grant(&self, invitation: &str, user: &Name, now: WallTime) -> Option<InvitationGrant> {
         let (Invitation { id, until, is_admin, user: named }, version, issuer) =
-            self.session_key.as_ref()?.read_invitation(invitation)?;
+            self.session_key()?.read_invitation(invitation)?;
         let is_for = |named: &String| *named == user.key && version == self.account_version(named);
         let is_for_user = named.as_ref().is_none_or(is_for);
-        let is_unused = until > now && !self.invitations.0.contains_key(&id);
+        let is_unused = until > now && !self.logins.invitations.0.contains_key(&id);
         // Roles may have changed since it was made.
         let other_admin =
-            self.users.find(user).filter(|user| named.is_some() && self.is_safe_from_admins(*user));
+            self.user_names().find(user).filter(|user| named.is_some() && self.is_safe_from_admins(*user));
         let is_allowed = issuer
             .is_none_or(|issuer| self.accounts.is_admin(issuer) && other_admin.is_none_or(|it| it == issuer));
         (is_for_user && is_unused && is_allowed).then_some(InvitationGrant {

@@ -25,9 +25,9 @@ const LONGEST_PAUSE: Duration = Duration::from_hours(1);
 const RETRY_TIME: Duration = Duration::from_mins(1);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct SecondFactors {
+pub(super) struct SecondFactors {
     by_user: BTreeMap<Index, Factor>,
-    pub(in crate::chat) is_required: bool,
+    pub(super) is_required: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,7 +42,7 @@ struct Factor {
 
 impl SecondFactors {
     /// Reads the secrets that a snapshot lacks.
-    pub(in crate::chat) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+    pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
         self.by_user.values_mut().try_for_each(|factor| texts.fill(&mut factor.secret, "secret"))
     }
 }
@@ -50,34 +50,35 @@ impl SecondFactors {
 impl ChatState {
     /// Whether the user has turned on a second factor.
     pub fn has_second_factor(&self, user: Index) -> bool {
-        self.second_factors.by_user.contains_key(&user)
+        self.logins.second_factors.by_user.contains_key(&user)
     }
 
-    pub(in crate::chat) fn has_password_only(&self, user: Index) -> bool {
+    pub(super) fn has_password_only(&self, user: Index) -> bool {
         self.accounts.password(user).is_some() && !self.has_second_factor(user)
     }
 
     /// Whether the user's sessions can do nothing else until they turn one on.
     pub fn needs_second_factor(&self, user: Index) -> bool {
-        self.second_factors.is_required && self.has_password_only(user)
+        self.logins.second_factors.is_required && self.has_password_only(user)
     }
 
     /// Ends the streams of such a user.
-    pub(in crate::chat) fn bar_without_second_factor(&mut self, user: Index, index: Index) {
+    pub(super) fn bar_without_second_factor(&mut self, user: Index, index: Index) {
         if self.needs_second_factor(user) {
             self.replace_topics_of(user, index);
             self.note(Change::Barred { user });
         }
     }
 
-    pub(in crate::chat) fn recovery_codes_left(&self, user: Index) -> u32 {
-        self.second_factors
+    pub(super) fn recovery_codes_left(&self, user: Index) -> u32 {
+        self.logins
+            .second_factors
             .by_user
             .get(&user)
             .map_or(0, |factor| u32::from(RECOVERY_CODES).saturating_sub(factor.recovered.len() as u32))
     }
 
-    pub(in crate::chat) fn add_second_factor(&mut self, user: Index, secret: ErasableText, last_step: u64) {
+    pub(super) fn add_second_factor(&mut self, user: Index, secret: ErasableText, last_step: u64) {
         self.remove_second_factor(user);
         let factor = Factor {
             secret,
@@ -86,17 +87,17 @@ impl ChatState {
             wrong: 0,
             paused_until: WallTime::UNIX_EPOCH,
         };
-        self.second_factors.by_user.insert(user, factor);
+        self.logins.second_factors.by_user.insert(user, factor);
     }
 
     pub(in crate::chat) fn remove_second_factor(&mut self, user: Index) {
-        let removed = self.second_factors.by_user.remove(&user);
+        let removed = self.logins.second_factors.by_user.remove(&user);
         self.erasures.extend(removed.map(|factor| ErasableData::Text(factor.secret.set)));
     }
 
     /// For how long the user's codes are still refused, because too many were wrong.
     pub fn code_pause(&self, user: Index, now: WallTime) -> Option<Duration> {
-        let left = self.second_factors.by_user.get(&user)?.paused_until.nanos_after(now);
+        let left = self.logins.second_factors.by_user.get(&user)?.paused_until.nanos_after(now);
         u64::try_from(left).ok().map(Duration::from_nanos)
     }
 
@@ -105,7 +106,7 @@ impl ChatState {
     /// # Errors
     /// During a pause, so that guessing cannot fill the log, and for a recovery code that was used long ago.
     pub fn check_code(&self, user: Index, typed: &str, now: WallTime) -> Result<UseCode, Refusal> {
-        let factor = self.second_factors.by_user.get(&user).ok_or(Refusal::WrongCode)?;
+        let factor = self.logins.second_factors.by_user.get(&user).ok_or(Refusal::WrongCode)?;
         if now < factor.paused_until {
             return Err(Refusal::TooManyCodes);
         }
@@ -114,8 +115,8 @@ impl ChatState {
         if used.is_some_and(|time| time.plus(RETRY_TIME) < now) { Err(Refusal::CodeUsed) } else { Ok(code) }
     }
 
-    pub(in crate::chat) fn use_code(&mut self, context: ApplyContext, code: &UseCode) -> Result<(), Refusal> {
-        let factor = self.second_factors.by_user.get_mut(&context.author).ok_or(Refusal::WrongCode)?;
+    pub(super) fn use_code(&mut self, context: ApplyContext, code: &UseCode) -> Result<(), Refusal> {
+        let factor = self.logins.second_factors.by_user.get_mut(&context.author).ok_or(Refusal::WrongCode)?;
         match (code.step, code.recovery) {
             _ if context.time < factor.paused_until && !context.is_restored => {
                 return Err(Refusal::TooManyCodes);

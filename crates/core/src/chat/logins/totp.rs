@@ -7,32 +7,32 @@ use crate::chat::accounts::sessions::hex;
 use crate::chat::operation::UseCode;
 use crate::clock::WallTime;
 
-pub(in crate::chat) const RECOVERY_CODES: u8 = 10;
+pub(super) const RECOVERY_CODES: u8 = 10;
 
 /// TOTP (RFC 6238) as every app knows it: six digits for 30 seconds, with SHA-1. The steps before and after count too.
 pub struct Totp(totp_rs::Totp);
 
 impl Totp {
-    pub(in crate::chat) fn new(secret: &[u8]) -> Option<Self> {
+    pub(super) fn new(secret: &[u8]) -> Option<Self> {
         Builder::new().with_secret(secret).with_skew(1).build().ok().filter(|_| secret.len() <= 64).map(Self)
     }
 
     /// Reads a secret in Base32.
-    pub(in crate::chat) fn parse(secret: &str) -> Option<Self> {
+    pub(super) fn parse(secret: &str) -> Option<Self> {
         Self::new(Secret::try_from_base32(secret).ok()?.as_bytes())
     }
 
-    pub(in crate::chat) fn secret(&self) -> String {
+    pub(super) fn secret(&self) -> String {
         self.0.secret().to_base32()
     }
 
-    pub(in crate::chat) fn uri(&self, account: &str) -> String {
+    pub(super) fn uri(&self, account: &str) -> String {
         let account = utf8_percent_encode(account, NON_ALPHANUMERIC);
         format!("otpauth://totp/Papo:{account}?secret={}&issuer=Papo", self.secret())
     }
 
     /// They are derived, so that nothing else must be stored and erased. Whoever has the secret has no need of them.
-    pub(in crate::chat) fn recovery_codes(&self) -> impl Iterator<Item = String> + use<> {
+    pub(super) fn recovery_codes(&self) -> impl Iterator<Item = String> + use<> {
         let key = blake3::derive_key("papo recovery codes", self.0.secret().as_bytes());
         (0..RECOVERY_CODES).map(move |number| {
             let bytes = blake3::keyed_hash(&key, &[number]);

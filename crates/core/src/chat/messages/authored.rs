@@ -14,13 +14,13 @@ const BATCH: usize = 32;
 
 /// An account, without the hooks that had its name before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::chat) struct Author {
+pub(super) struct Author {
     user: Index,
     is_bot: bool,
 }
 
 /// Returns the next messages that are not deleted, and the `after` with which to go on.
-pub(in crate::chat) fn find(
+pub(super) fn find(
     tables: &dyn Tables,
     author: Author,
     after: Index,
@@ -79,14 +79,14 @@ fn deletion(message: &Entry) -> Option<DeleteMessage> {
 }
 
 impl ChatState {
-    pub(in crate::chat) fn author(&self, user: Index) -> Author {
+    pub(super) fn author(&self, user: Index) -> Author {
         Author { user, is_bot: self.is_bot(user) }
     }
 
     /// The deletion to go on with: the one that was begun, while it is unfinished.
     pub fn bulk_deletion(&self, begun: Option<BulkDeletion>) -> Option<BulkDeletion> {
-        let (&user, &upto) = self.bulk_deletions.first_key_value()?;
-        let begun = begun.filter(|it| self.bulk_deletions.get(&it.author.user) == Some(&it.upto));
+        let (&user, &upto) = self.messages.bulk_deletions.first_key_value()?;
+        let begun = begun.filter(|it| self.messages.bulk_deletions.get(&it.author.user) == Some(&it.upto));
         Some(begun.unwrap_or(BulkDeletion { author: self.author(user), after: 0, upto }))
     }
 }

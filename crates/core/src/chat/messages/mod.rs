@@ -1,5 +1,90 @@
+//! Messages: sending, editing, deleting, reacting, pinning, and reading them.
+//!
+//! **Keeps** which messages are edited, deleted or have just expired. Texts are in the log, and all else is in the [views](super::views).
+//!
+//! **Uses** `accounts`, `channels` and `files`. Against the order, it asks `attention` who follows all threads of a conversation, and for
+//! the status of a recipient.
+
 pub(super) mod authored;
 pub(super) mod operations;
 pub(super) mod reactions;
 pub(super) mod reads;
-pub(super) mod revisions;
+mod revisions;
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use serde::{Deserialize, Serialize};
+
+use self::revisions::Revisions;
+use super::{ChatState, Timeline};
+use crate::log::{ErasableData, Index};
+
+/// How many of the last expired entries the state remembers.
+const JUST_EXPIRED: usize = 1024;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Messages {
+    /// For each edited message, the entry that holds its text; `None` for a deleted message. The views know this too, but
+    /// only applying can decide what the second of two simultaneous edits erases.
+    revisions: Revisions,
+    /// The messages that a restore brought without their text.
+    textless: Revisions,
+    /// The conversations whose last message cannot be unread.
+    backfilling: BTreeSet<Timeline>,
+    /// The users whose messages are being deleted, each with the entry that asked for it.
+    bulk_deletions: BTreeMap<Index, Index>,
+    /// An edit may have been authorized just before its message expired.
+    just_expired: VecDeque<Index>,
+}
+
+impl Messages {
+    /// About how many bytes of memory edits and deletions take.
+    pub(super) fn memory(&self) -> u64 {
+        self.revisions.memory() + self.textless.memory()
+    }
+}
+
+impl ChatState {
+    /// The edit that holds the text of a message, if it was edited and is not deleted.
+    pub(super) fn revision(&self, message: Index) -> Option<Index> {
+        self.messages.revisions.get(message).flatten()
+    }
+
+    pub(super) fn is_deleted_message(&self, message: Index) -> bool {
+        self.messages.revisions.get(message) == Some(None)
+    }
+
+    /// Whether a restore brought this message without its text, because it is deleted.
+    pub fn was_restored_without_text(&self, message: Index) -> bool {
+        self.messages.textless.get(message).is_some()
+    }
+
+    pub(super) fn note_restored_without_text(&mut self, message: Index) {
+        self.messages.textless.insert(message, None);
+    }
+
+    /// Erases the text and the files of a message that has reached its age, or of an entry that changed one.
+    pub(super) fn expire_entry(&mut self, entry: Index) {
+        let edit = self.revision(entry);
+        self.erasures.extend([entry].into_iter().chain(edit).map(ErasableData::Text));
+        self.end_files_of(entry);
+        self.messages.revisions.remove(entry);
+        self.messages.textless.remove(entry);
+        if self.messages.just_expired.len() == JUST_EXPIRED {
+            self.messages.just_expired.pop_front();
+        }
+        self.messages.just_expired.push_back(entry);
+    }
+
+    pub(super) fn has_just_expired(&self, message: Index) -> bool {
+        self.messages.just_expired.contains(&message)
+    }
+
+    pub(super) fn is_deleting_messages_of(&self, user: Index) -> bool {
+        self.messages.bulk_deletions.contains_key(&user)
+    }
+
+    pub(super) fn forget_channel_in_messages(&mut self, channel: Index) {
+        self.messages.backfilling.remove(&Timeline::Channel(channel));
+    }
+}

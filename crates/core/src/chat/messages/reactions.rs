@@ -20,7 +20,7 @@ pub struct ReactionGroup {
     pub count: u64,
 }
 
-pub(in crate::chat) fn groups(rows: &[Row]) -> Vec<ReactionGroup> {
+pub(super) fn groups(rows: &[Row]) -> Vec<ReactionGroup> {
     let (mut groups, mut counted) = (Vec::new(), BTreeSet::new());
     for (emoji, user) in rows.iter().filter_map(|row| Some((row.emoji.as_deref()?, row.value))) {
         let at = place(&mut groups, emoji);

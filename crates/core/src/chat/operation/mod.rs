@@ -1,6 +1,6 @@
 //! **The one list of the operations of the chat**, and how each is handled.
 //!
-//! An operation is one type in one file of this folder. The file defines its fields, who may request it, what
+//! An operation is one type in one file of its subject's `operations`. The file defines its fields, who may request it, what
 //! applying it does, and the reply to its author. Everything else (the wire, the log, digests, exports, the
 //! client library, the simulator, the tests that check every promise) works with [`Operation`], whatever is
 //! in the list. `docs/architecture.md` shows how to add one.
@@ -14,9 +14,9 @@ mod reply;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use super::ConversationId;
 use super::accounts::credentials::PasswordHash;
 use super::accounts::sessions::SessionClaims;
-use super::channels::tips::ConversationId;
 use super::logins::invitations::InvitationGrant;
 use super::outcome::Refusal;
 use super::programs::tokens::TokenDigest;
@@ -351,6 +351,13 @@ pub struct ApplyContext {
     pub is_restored: bool,
     /// Whether it was written in a chat that had read markers. Older and imported messages count as read.
     pub is_tracked: bool,
+}
+
+impl ApplyContext {
+    /// Refuses what is not allowed, unless it was in a backup. An import from another system must grant no access.
+    pub(super) fn require(self, is_allowed: bool) -> Result<(), Refusal> {
+        if self.is_restored || is_allowed && !self.is_imported { Ok(()) } else { Err(Refusal::Denied) }
+    }
 }
 
 impl Operation {

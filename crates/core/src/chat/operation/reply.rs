@@ -133,13 +133,14 @@ impl Default for OperationReply {
 impl OperationReply {
     /// The reply to an author who gets a session. The caller adds the session.
     pub(in crate::chat) fn welcome(chat: &ChatState, author: &Name) -> Self {
-        let cluster = chat.cluster.map(|cluster| cluster.to_string());
-        let inbox = chat.users.find(author).map(|user| Box::new(chat.topic(ConversationId::User(user))));
+        let cluster = chat.cluster.id().map(|cluster| cluster.to_string());
+        let inbox =
+            chat.user_names().find(author).map(|user| Box::new(chat.topic(ConversationId::User(user))));
         // A guest starts in channels too, and must not learn whether there are default ones.
         let since =
-            chat.users.find(author).filter(|user| chat.is_guest(*user) || !chat.default_channels.is_empty());
+            chat.user_names().find(author).filter(|user| chat.is_guest(*user) || chat.has_default_channels());
         let admin = chat.is_admin(author);
-        let guest = chat.users.find(author).is_some_and(|user| chat.is_guest(user));
+        let guest = chat.user_names().find(author).is_some_and(|user| chat.is_guest(user));
         Self {
             guest,
             user: chat.user(author).map(str::to_owned),
@@ -154,14 +155,15 @@ impl OperationReply {
     /// The reply to a join, leave or subject change. It describes the channel only if the author may still
     /// read it.
     pub(in crate::chat) fn channel(chat: &ChatState, channel: &NameRef, author: &Name) -> Self {
-        let (user, id) = (chat.users.find(author), channel.name().and_then(|name| chat.channels.find(name)));
+        let (user, id) =
+            (chat.user_names().find(author), channel.name().and_then(|name| chat.channel_names().find(name)));
         let Some(id) = id.filter(|id| chat.may_read(user, *id)) else {
             return Self::default();
         };
         Self {
-            channel: Some(chat.channels.display(id).to_owned()),
+            channel: Some(chat.channel_names().display(id).to_owned()),
             title: chat.title(id).map(str::to_owned),
-            subject: chat.subjects.get(&id).map(|subject| subject.text.to_string()),
+            subject: chat.subject(id).map(str::to_owned),
             topic: Some(Box::new(chat.topic(ConversationId::Channel(id)))),
             ..Self::default()
         }

@@ -20,7 +20,7 @@ pub const TOKEN_PREFIX: &str = "papo_";
 pub const HOOK_PREFIX: &str = "hook_";
 
 /// The most tokens of an account, and the most hooks of a channel.
-pub(in crate::chat) const MAX_TOKENS: usize = 50;
+pub(super) const MAX_TOKENS: usize = 50;
 
 /// The hash of a token, in hexadecimal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,7 +46,7 @@ impl TokenDigest {
 
 /// What a token is for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) enum Purpose {
+pub(super) enum Purpose {
     /// It proves its account. The text is its label.
     Account(ErasableText),
     /// It posts to this channel.
@@ -55,13 +55,13 @@ pub(in crate::chat) enum Purpose {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::chat) struct Token {
-    pub(in crate::chat) entry: Index,
-    pub(in crate::chat) user: Index,
+    pub(super) entry: Index,
+    pub(super) user: Index,
     /// Who made it, and so has seen it.
-    pub(in crate::chat) author: Index,
-    pub(in crate::chat) purpose: Purpose,
-    pub(in crate::chat) digest: TokenDigest,
-    pub(in crate::chat) created: WallTime,
+    pub(super) author: Index,
+    pub(super) purpose: Purpose,
+    pub(super) digest: TokenDigest,
+    pub(super) created: WallTime,
 }
 
 impl Token {
@@ -69,12 +69,28 @@ impl Token {
     pub(in crate::chat) fn gives_access_to(&self, user: Index) -> bool {
         self.user == user || self.author == user && matches!(self.purpose, Purpose::Account(_))
     }
+
+    pub(in crate::chat) fn user(&self) -> Index {
+        self.user
+    }
+
+    pub(in crate::chat) fn author(&self) -> Index {
+        self.author
+    }
+
+    /// The channel to which it posts, if it is a hook's.
+    pub(in crate::chat) fn channel(&self) -> Option<Index> {
+        match self.purpose {
+            Purpose::Hook(channel) => Some(channel),
+            Purpose::Account(_) => None,
+        }
+    }
 }
 
 /// The valid tokens, and the ids of the others.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Tokens {
-    pub(in crate::chat) by_id: BTreeMap<u64, Token>,
+pub(super) struct Tokens {
+    pub(super) by_id: BTreeMap<u64, Token>,
     /// The channel, the account and the id of each hook.
     hooks: BTreeSet<(Index, Index, u64)>,
     /// A request that is repeated after days would derive the same token again.
@@ -82,7 +98,7 @@ pub(in crate::chat) struct Tokens {
 }
 
 impl Tokens {
-    pub(in crate::chat) fn add(&mut self, token: Token) {
+    pub(super) fn add(&mut self, token: Token) {
         let id = token.digest.id();
         if let Purpose::Hook(channel) = token.purpose {
             self.hooks.insert((channel, token.user, id));
@@ -90,21 +106,21 @@ impl Tokens {
         self.by_id.insert(id, token);
     }
 
-    pub(in crate::chat) fn is_new(&self, digest: &TokenDigest) -> bool {
+    pub(super) fn is_new(&self, digest: &TokenDigest) -> bool {
         !self.by_id.contains_key(&digest.id()) && !self.revoked.contains(&digest.id())
     }
 
-    pub(in crate::chat) fn count(&self, is_meant: impl Fn(&Token) -> bool) -> usize {
+    pub(super) fn count(&self, is_meant: impl Fn(&Token) -> bool) -> usize {
         self.by_id.values().filter(|token| is_meant(token)).count()
     }
 
     /// Whether any hook posts under this account.
-    pub(in crate::chat) fn is_used_by(&self, user: Index) -> bool {
+    pub(super) fn is_used_by(&self, user: Index) -> bool {
         self.hooks.iter().any(|(_, of, _)| *of == user)
     }
 
     /// Whether a hook of this account posts to the channel.
-    pub(in crate::chat) fn has_hook(&self, channel: Index, user: Index) -> bool {
+    pub(super) fn has_hook(&self, channel: Index, user: Index) -> bool {
         self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().is_some()
     }
 
@@ -119,7 +135,7 @@ impl ChatState {
     /// Makes a token that every servidor makes again for the same request, so that a retry is answered with it. `secret` is
     /// something that only the requester has, and no disk.
     pub fn derive_token(&self, prefix: &str, secret: &[u8], request_id: &[u8]) -> Option<String> {
-        let key = blake3::derive_key("papo token", &self.session_key.as_ref()?.0);
+        let key = blake3::derive_key("papo token", self.session_key()?.secret());
         let mut hasher = blake3::Hasher::new_keyed(&key);
         let token = hasher.update(blake3::hash(secret).as_bytes()).update(request_id).finalize();
         Some(format!("{prefix}{}", hex(&token.as_bytes()[..20])))
@@ -127,12 +143,12 @@ impl ChatState {
 
     /// The id of a valid token of either kind.
     pub fn token_id(&self, token: &str) -> Option<u64> {
-        self.tokens.find(token).map(|(id, _)| id)
+        self.programs.tokens.find(token).map(|(id, _)| id)
     }
 
     /// The session that a token of an account stands for.
     pub(in crate::chat) fn verify_token(&self, token: &str) -> Option<SessionClaims> {
-        let (id, &Token { user, ref purpose, .. }) = self.tokens.find(token)?;
+        let (id, &Token { user, ref purpose, .. }) = self.programs.tokens.find(token)?;
         let is_valid = matches!(purpose, Purpose::Account(_)) && !self.is_removed(user);
         let valid_from = self.accounts.valid_from(user).filter(|_| is_valid)?;
         Some(SessionClaims { user, valid_from, until: WallTime::NEVER, id })
@@ -140,27 +156,42 @@ impl ChatState {
 
     /// The account that a hook posts as, and its channel.
     pub fn verify_hook(&self, token: &str) -> Option<(Index, Name)> {
-        let (_, token) = self.tokens.find(token)?;
+        let (_, token) = self.programs.tokens.find(token)?;
         let Purpose::Hook(channel) = token.purpose else { return None };
-        Some((token.user, self.channels.name(channel)))
+        Some((token.user, self.channel_names().name(channel)))
     }
 
     /// Ends the tokens that `is_meant` selects, and erases their labels.
-    pub(in crate::chat) fn revoke_tokens(&mut self, is_meant: impl Fn(&Token) -> bool) {
-        let ended: Vec<_> = self.tokens.by_id.extract_if(.., |_, token| is_meant(token)).collect();
+    pub(super) fn revoke_tokens(&mut self, is_meant: impl Fn(&Token) -> bool) {
+        let ended: Vec<_> = self.programs.tokens.by_id.extract_if(.., |_, token| is_meant(token)).collect();
         for (id, token) in ended {
-            self.tokens.revoked.insert(id);
+            self.programs.tokens.revoked.insert(id);
             match token.purpose {
                 Purpose::Account(label) => {
                     self.erasures.push(ErasableData::Text(label.set));
-                    self.replace_topics_of(token.user, self.last_applied + 1);
+                    self.replace_topics_of(token.user, self.last_applied() + 1);
                     self.note(Change::Account { user: token.user });
                 }
                 Purpose::Hook(channel) => {
-                    self.tokens.hooks.remove(&(channel, token.user, id));
+                    self.programs.tokens.hooks.remove(&(channel, token.user, id));
                     self.free_name_of_hooks(token.user);
                 }
             }
         }
+    }
+
+    /// Ends every token with which that user could read.
+    pub(in crate::chat) fn revoke_tokens_of(&mut self, user: Index) {
+        self.revoke_tokens(|token| token.gives_access_to(user));
+    }
+
+    /// Ends the tokens that the user has made for bots.
+    pub(in crate::chat) fn revoke_bot_tokens_of(&mut self, user: Index) {
+        self.revoke_tokens(|token| token.user != user && token.gives_access_to(user));
+    }
+
+    /// Ends the token that stands for this session, if one does.
+    pub(in crate::chat) fn revoke_token_of_session(&mut self, user: Index, session: u64) {
+        self.revoke_tokens(|token| token.user == user && token.digest.id() == session);
     }
 }

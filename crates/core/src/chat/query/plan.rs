@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::{PageRange, QueryReply};
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::search::SearchIndex;
 use crate::chat::views::Tables;
 use crate::chat::{
@@ -42,7 +42,7 @@ impl Asker<'_> {
     }
 
     pub(in crate::chat) fn name(&self) -> Option<Name> {
-        self.user.map(|user| self.chat.users.name(user))
+        self.user.map(|user| self.chat.user_names().name(user))
     }
 
     /// The channel or the private conversation, if the asker may read it.
@@ -60,25 +60,6 @@ impl Asker<'_> {
         let other = with.and_then(|with| chat.find_partner(with.name()?));
         let other = other.filter(|other| self.user.is_none_or(|user| chat.may_look_back(user, *other)));
         other.map(ConversationId::User).ok_or(Refusal::NoSuchUser)
-    }
-}
-
-impl ChatState {
-    /// The values of the keys `channel` and `with` for a conversation.
-    pub(in crate::chat) fn conversation_keys(&self, of: ConversationId) -> (Option<String>, Option<String>) {
-        match of {
-            ConversationId::Channel(channel) => (Some(self.channels.display(channel).to_owned()), None),
-            ConversationId::User(user) => (None, Some(self.partner_name(user))),
-        }
-    }
-
-    pub(in crate::chat) fn present_name(&self, channel: Index) -> String {
-        self.title(channel).unwrap_or_else(|| self.channels.display(channel)).to_owned()
-    }
-
-    pub(in crate::chat) fn conversation_title(&self, of: ConversationId) -> Option<String> {
-        let ConversationId::Channel(channel) = of else { return None };
-        self.title(channel).map(str::to_owned)
     }
 }
 

@@ -5,28 +5,32 @@
 //! each block of the log, and nothing about a single expired message.
 //!
 //! The private conversations of two deleted accounts expire in the same way, at any age: nobody could read or delete them.
+//!
+//! **Keeps** the ages, and where in the log old messages may be.
+//!
+//! **Uses** `accounts`, `channels`, `files`, `messages` and `attention`.
 
 mod find;
 pub(super) mod operations;
 pub(super) mod reads;
 mod sweeper;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-pub use self::find::{SweepRead, SweepReadDone};
-pub use self::sweeper::Sweeper;
+use super::accounts::roles::OPERATOR;
 use super::operation::ApplyContext;
 use super::views::Change;
 use super::{ChatState, Refusal, Timeline};
 use crate::clock::WallTime;
-use crate::log::{Entry, ErasableData, Index, Payload};
+use crate::log::{Entry, Index, Payload};
+
+pub use self::find::{SweepRead, SweepReadDone};
+pub use self::sweeper::Sweeper;
 
 /// How many entries share one oldest time. Ten million entries take 10 KB, and a block is read in a moment.
 const BLOCK: Index = 16_384;
-/// How many of the last expired entries the state remembers.
-const JUST_EXPIRED: usize = 1024;
 const DAY_NANOS: i64 = 24 * 60 * 60 * 1_000_000_000;
 
 /// An entry of a conversation, and the root of its thread if it is a reply.
@@ -93,8 +97,6 @@ pub(super) struct Retention {
     last_imported: Index,
     /// When the oldest message was written that no backup has brought.
     oldest_own: Option<WallTime>,
-    /// An edit may have been authorized just before its message expired.
-    just_expired: VecDeque<Index>,
     /// The deleted accounts that may still have messages with other deleted ones.
     unswept_accounts: BTreeSet<Index>,
 }
@@ -149,22 +151,10 @@ impl Retention {
         self.settings.get(&channel).is_some_and(|setting| setting.entry == entry)
     }
 
-    pub(super) fn has_just_expired(&self, message: Index) -> bool {
-        self.just_expired.contains(&message)
-    }
-
     /// The channels that have an age of their own, each with its days.
     pub(super) fn channels(&self) -> impl Iterator<Item = (Index, u32)> {
         let on = self.settings.iter().filter(|(_, setting)| setting.days > 0);
         on.filter_map(|(channel, setting)| Some(((*channel)?, setting.days)))
-    }
-
-    pub(super) fn note_deleted_account(&mut self, user: Index) {
-        self.unswept_accounts.insert(user);
-    }
-
-    pub(super) fn remove_channel(&mut self, channel: Index) {
-        self.settings.remove(&Some(channel));
     }
 
     fn finish(&mut self, SweptBlock { first, oldest, as_of: (as_of, time) }: SweptBlock) {
@@ -191,8 +181,10 @@ impl ChatState {
         let (setting, retention) =
             (Setting { days, entry: context.index, time: context.time }, &mut self.retention);
         let is_outdated = retention.settings.get(&channel).is_some_and(|known| known.time > setting.time);
-        let erases_own =
-            retention.oldest_own.zip(setting.cutoff(self.time)).is_some_and(|(own, cutoff)| own < cutoff);
+        let erases_own = retention
+            .oldest_own
+            .zip(setting.cutoff(self.applied.time))
+            .is_some_and(|(own, cutoff)| own < cutoff);
         if !context.is_restored || !is_outdated && !erases_own {
             retention.settings.insert(channel, setting);
             retention.last_setting = context.index;
@@ -213,7 +205,9 @@ impl ChatState {
             return expiry.conversations.iter().all(|(timeline, _)| self.is_between_deleted(*timeline));
         }
         let setting = self.retention.settings.get(&expiry.channel).filter(|it| it.entry == expiry.setting);
-        setting.and_then(|setting| setting.cutoff(self.time)).is_some_and(|cutoff| cutoff >= expiry.before)
+        setting
+            .and_then(|setting| setting.cutoff(self.applied.time))
+            .is_some_and(|cutoff| cutoff >= expiry.before)
     }
 
     pub(super) fn expire(&mut self, expiry: &Expiry) -> Result<(), Refusal> {
@@ -224,15 +218,7 @@ impl ChatState {
             self.retention.unswept_accounts.remove(&user);
         }
         for entry in expiry.entries() {
-            let edit = self.revision(entry);
-            self.erasures.extend([entry].into_iter().chain(edit).map(ErasableData::Text));
-            self.end_files_of(entry);
-            self.revisions.remove(entry);
-            self.textless.remove(entry);
-            if self.retention.just_expired.len() == JUST_EXPIRED {
-                self.retention.just_expired.pop_front();
-            }
-            self.retention.just_expired.push_back(entry);
+            self.expire_entry(entry);
         }
         self.unsave_expired(&expiry.entries().collect());
         for (timeline, entries) in &expiry.conversations {
@@ -242,5 +228,19 @@ impl ChatState {
             self.retention.finish(block);
         }
         Ok(())
+    }
+
+    /// Has the user's conversations with other deleted accounts erased.
+    pub(super) fn forget_user_in_retention(&mut self, user: Index) {
+        self.retention.unswept_accounts.insert(user);
+    }
+
+    pub(super) fn forget_channel_in_retention(&mut self, channel: Index) {
+        self.retention.settings.remove(&Some(channel));
+    }
+
+    /// Whether the user may set the age of the whole chat.
+    pub(super) fn may_set_retention(&self, user: Index) -> bool {
+        user == OPERATOR || self.accounts.is_admin(user)
     }
 }

@@ -55,7 +55,7 @@ pub enum Condition {
 
 impl Condition {
     /// At least one of the items. A single one stands for itself.
-    pub(in crate::chat) fn any<T>(items: impl IntoIterator<Item = T>, each: impl Fn(T) -> Self) -> Self {
+    pub(super) fn any<T>(items: impl IntoIterator<Item = T>, each: impl Fn(T) -> Self) -> Self {
         let any: Vec<_> = items.into_iter().map(each).collect();
         <[Self; 1]>::try_from(any).map_or_else(Self::Any, |[only]| only)
     }
@@ -89,11 +89,7 @@ pub struct Scope {
 }
 
 impl Scope {
-    pub(in crate::chat) fn new(
-        reader: Index,
-        mut channels: Vec<Index>,
-        partners: Option<Vec<Index>>,
-    ) -> Self {
+    pub(super) fn new(reader: Index, mut channels: Vec<Index>, partners: Option<Vec<Index>>) -> Self {
         channels.sort_unstable();
         Self { reader, channels, partners }
     }
@@ -111,7 +107,7 @@ impl Scope {
 }
 
 impl Criteria {
-    pub(in crate::chat) fn read_pins(&mut self, rows: &dyn Rows) {
+    pub(super) fn read_pins(&mut self, rows: &dyn Rows) {
         if self.conditions.iter().any(Condition::needs_pins) {
             let Scope { reader, channels, .. } = &self.scope;
             let pairs =

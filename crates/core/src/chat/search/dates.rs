@@ -20,15 +20,15 @@ const WEEKDAYS: [&str; 2] = [
 
 /// Where and when the person is who searches.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::chat) struct Calendar {
-    pub(in crate::chat) now: WallTime,
+pub(super) struct Calendar {
+    pub(super) now: WallTime,
     /// Minutes east of UTC.
-    pub(in crate::chat) utc_offset: i32,
+    pub(super) utc_offset: i32,
 }
 
 impl Calendar {
     /// The time from the beginning of a day, month or year to its end; `None` if the text names none.
-    pub(in crate::chat) fn period(self, text: &str) -> Option<Range<WallTime>> {
+    pub(super) fn period(self, text: &str) -> Option<Range<WallTime>> {
         let offset = Offset::from_seconds(self.utc_offset.checked_mul(60)?).ok()?;
         let today = offset.to_datetime(Timestamp::from_nanosecond(self.now.as_nanos().into()).ok()?).date();
         let (first, length) = numeric(text).or_else(|| named(&folded(text), today))?;

@@ -15,7 +15,7 @@ pub struct Document {
     /// When it was first written.
     pub time: WallTime,
     /// With its present text.
-    pub(in crate::chat) entry: Entry,
+    pub(super) entry: Entry,
     /// The entries that hold the names of its files.
     uploads: Vec<Entry>,
 }

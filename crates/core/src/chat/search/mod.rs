@@ -4,6 +4,10 @@
 //! deleted and replaced words leave the results at once, and a search without any index gives the same results, slowly.
 //!
 //! This is the only part of the core that uses Unicode tables. No replicated state depends on it.
+//!
+//! **Keeps** nothing: the store has the index.
+//!
+//! **Uses** `accounts`, `channels`, `files`, `messages` and `attention`.
 
 mod criteria;
 mod dates;
@@ -14,7 +18,7 @@ mod phrase;
 mod reactions;
 pub(super) mod reads;
 mod rewrites;
-pub(super) mod syntax;
+mod syntax;
 mod words;
 
 pub use criteria::{Condition, Criteria, Scope};
@@ -22,9 +26,9 @@ pub use document::Document;
 pub use facet::Facet;
 pub use phrase::{Phrase, PhraseWord, highlighted_spans};
 pub use reactions::ever_reacted;
-pub(super) use reactions::note_reactions;
+pub(in crate::chat) use reactions::note_reactions;
 pub use rewrites::last_rewrite;
-pub(super) use rewrites::{edited_since, note_rewrites};
+pub(in crate::chat) use rewrites::{edited_since, note_rewrites};
 pub use words::{WORDS_VERSION, Word, Words};
 
 use crate::chat::views::Rows;

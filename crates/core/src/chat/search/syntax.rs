@@ -1,6 +1,6 @@
 //! Splits what a person typed into words and filters. Every text is a query.
 
-pub(in crate::chat) use super::dates::Calendar;
+pub(super) use super::dates::Calendar;
 use super::{Condition, Phrase, Words};
 
 /// Further words and filters are ignored, which bounds the work of one search.
@@ -11,14 +11,14 @@ pub(super) const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '＂
 
 /// A word, a phrase or a filter.
 #[derive(Clone, Debug)]
-pub(in crate::chat) struct Term<'a> {
+pub(super) struct Term<'a> {
     /// All of it.
-    pub(in crate::chat) typed: &'a str,
-    pub(in crate::chat) filter: Option<Filter<'a>>,
+    pub(super) typed: &'a str,
+    pub(super) filter: Option<Filter<'a>>,
     /// Whether it begins with a minus.
-    pub(in crate::chat) is_excluded: bool,
+    pub(super) is_excluded: bool,
     /// Whether it follows an `OR`.
-    pub(in crate::chat) is_alternative: bool,
+    pub(super) is_alternative: bool,
     is_quoted: bool,
     /// Its words, as far as there is room for them.
     phrase: Phrase,
@@ -26,17 +26,17 @@ pub(in crate::chat) struct Term<'a> {
 
 /// `key:value`, whose value is not looked up yet.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::chat) struct Filter<'a> {
-    pub(in crate::chat) key: Key,
+pub(super) struct Filter<'a> {
+    pub(super) key: Key,
     /// The `@` or `#` before the value.
-    pub(in crate::chat) sigil: Option<char>,
-    pub(in crate::chat) value: &'a str,
+    pub(super) sigil: Option<char>,
+    pub(super) value: &'a str,
     /// The key as typed, if the whole may be a piece of a message, such as `on:click` or `sent from: London`.
     label: Option<&'a str>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::chat) enum Key {
+pub(super) enum Key {
     From,
     In,
     With,
@@ -80,7 +80,7 @@ impl Key {
 }
 
 /// The terms of a query, in order. Each has a filter or words.
-pub(in crate::chat) fn parse(query: &str) -> Vec<Term<'_>> {
+pub(super) fn parse(query: &str) -> Vec<Term<'_>> {
     let (mut terms, mut rest) = (Vec::new(), query.trim());
     let (mut words, mut filters, mut is_alternative) = (0, 0, false);
     while !rest.is_empty() {
@@ -124,14 +124,14 @@ impl<'a> Term<'a> {
     }
 
     /// The plain words that come right `after` it. They may be the rest of its value, as in `from:Ana Souza`.
-    pub(in crate::chat) fn continuation(&self, after: &[Self]) -> Vec<&'a str> {
+    pub(super) fn continuation(&self, after: &[Self]) -> Vec<&'a str> {
         let is_plain =
             |it: &&Self| it.filter.is_none() && !(it.is_quoted || it.is_excluded || it.is_alternative);
         after.iter().take_while(is_plain).filter(|_| !self.is_quoted).map(|it| it.typed).collect()
     }
 
     /// What its words match, as one of `all` terms. The minus is not applied.
-    pub(in crate::chat) fn words(&self, all: &[Self]) -> Condition {
+    pub(super) fn words(&self, all: &[Self]) -> Condition {
         let exact = self.phrase.clone();
         if self.is_quoted {
             return Condition::Phrase(exact);
@@ -153,7 +153,7 @@ impl<'a> Term<'a> {
     }
 
     /// Finds a filter that was not understood in the messages that have it as text, with its colon.
-    pub(in crate::chat) fn as_text(&self) -> Option<Condition> {
+    pub(super) fn as_text(&self) -> Option<Condition> {
         let label = self.filter?.label.filter(|_| !self.phrase.words.is_empty() && !self.is_excluded)?;
         let label = Condition::Verbatim(format!("{}:", label.to_lowercase()));
         Some(Condition::All(vec![Condition::Phrase(self.phrase.clone()), label]))
@@ -186,7 +186,7 @@ impl<'a> Filter<'a> {
 }
 
 /// The folded words of a text, with a space between them.
-pub(in crate::chat) fn folded(text: &str) -> String {
+pub(super) fn folded(text: &str) -> String {
     Words::of(text).iter().map(|word| word.folded).collect::<Vec<_>>().join(" ")
 }
 

@@ -87,7 +87,7 @@ fn there_are_no_sessions_before_the_cluster_is_founded() {
 #[test]
 fn the_key_does_not_show_in_what_is_logged() {
     let Chat { state, .. } = chat_with(&[0xAB; 32]);
-    assert!(!format!("{state:?}{:?}", state.session_key).contains("171"));
+    assert!(!format!("{state:?}{:?}", state.session_key()).contains("171"));
 }
 
 #[test]

@@ -59,8 +59,8 @@ impl OperationHandler for SetDirectoryEntry {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_managed_person(context, &self.user)?;
         chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
-        chat.directory.unlisted.remove(&user);
-        chat.directory.unlisted.extend(self.unlisted.then_some(user));
+        chat.accounts.directory.unlisted.remove(&user);
+        chat.accounts.directory.unlisted.extend(self.unlisted.then_some(user));
         Ok(())
     }
 }

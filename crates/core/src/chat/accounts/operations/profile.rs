@@ -38,7 +38,7 @@ impl OperationHandler for SetProfile {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        chat.accounts.names.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         match &self.display_name {
             Some(name) => {
                 chat.set_display_name(user, context.index, name, self.display_key.as_ref().unwrap_or(name))

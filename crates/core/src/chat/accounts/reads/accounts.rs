@@ -99,7 +99,7 @@ impl Accounts {
     fn fits(&self, chat: &ChatState, id: PersonId, user: Index) -> bool {
         let [_, external_id, _] = chat.directory_entry(user);
         self.id.as_ref().is_none_or(|it| *it == id.to_string())
-            && self.account.as_ref().is_none_or(|it| it == chat.users.display(user))
+            && self.account.as_ref().is_none_or(|it| it == chat.accounts.names.display(user))
             && self.user_name.as_ref().is_none_or(|it| is_same_user_name(it, chat.user_name(user)))
             && self.external_id.as_deref().is_none_or(|it| Some(it) == external_id)
             && self.email.as_ref().is_none_or(|it| is_same_address(it, chat.email(user)))
@@ -110,7 +110,7 @@ fn describe(chat: &ChatState, id: PersonId, user: Index) -> AccountInfo {
     let [user_name, external_id, attributes] = chat.directory_entry(user).map(|it| it.map(str::to_owned));
     AccountInfo {
         id: id.to_string(),
-        user: chat.users.display(user).to_owned(),
+        user: chat.accounts.names.display(user).to_owned(),
         user_name: chat.user_name(user).to_owned(),
         is_managed: user_name.is_some(),
         external_id,

@@ -81,10 +81,10 @@ pub struct Person {
 }
 
 impl Person {
-    pub(in crate::chat) fn seen_by(asker: &Asker<'_>, user: Index) -> Self {
+    pub(super) fn seen_by(asker: &Asker<'_>, user: Index) -> Self {
         let (chat, knows_all) = (asker.chat, asker.user == Some(user) || asker.administrator().is_ok());
         Self {
-            user: chat.users.display(user).to_owned(),
+            user: chat.accounts.names.display(user).to_owned(),
             display_name: chat.display_name(user).map(str::to_owned),
             avatar: chat.avatar(user),
             status: chat.status(user, asker.time),
@@ -92,9 +92,11 @@ impl Person {
             by_operator: chat.is_shielded(user),
             removed: chat.is_removed(user),
             bot: chat.is_bot(user),
-            owner: match chat.bots.get(&user) {
-                Some(&Bot::Program { owner }) if chat.users.is_listed(owner) && asker.may_see(owner) => {
-                    Some(chat.users.display(owner).to_owned())
+            owner: match chat.accounts.bots.get(&user) {
+                Some(&Bot::Program { owner })
+                    if chat.accounts.names.is_listed(owner) && asker.may_see(owner) =>
+                {
+                    Some(chat.accounts.names.display(owner).to_owned())
                 }
                 _ => None,
             },
@@ -103,8 +105,8 @@ impl Person {
             guest_until: chat.guest_until(user).filter(|_| knows_all).map(timestamp::format),
             email: chat.email(user).filter(|_| knows_all).map(str::to_owned),
             second_factor: chat.has_second_factor(user) && knows_all,
-            sso: chat.identities.has_user(user),
-            sso_only: chat.identities.has_user(user) && chat.is_without_password(user),
+            sso: chat.has_identity(user),
+            sso_only: chat.has_identity(user) && chat.is_without_password(user),
         }
     }
 }
@@ -116,7 +118,8 @@ impl QueryHandler for People {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
-        let mut later = chat.users.listed_after(self.after.unwrap_or(0)).filter(|user| asker.may_see(*user));
+        let mut later =
+            chat.accounts.names.listed_after(self.after.unwrap_or(0)).filter(|user| asker.may_see(*user));
         let ids: Vec<_> = later.by_ref().take(PAGE).collect();
         let person = |user: &Index| Person::seen_by(&asker, *user);
         let (people, next) = (ids.iter().map(person).collect(), later.next().and(ids.last().copied()));

@@ -33,13 +33,14 @@ impl QueryHandler for PeopleChanges {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, me) = (asker.chat, asker.user()?);
-        let changed = chat.recent_people.since(self.since).filter(|_| self.since <= chat.last_applied());
+        let changed =
+            chat.accounts.recent_people.since(self.since).filter(|_| self.since <= chat.last_applied());
         // What the asker sees of everybody depends on their own role, and for a guest on memberships too.
         let reply = match changed.filter(|users| !users.contains(&me) && !chat.is_guest(me)) {
             Some(users) => {
-                let listed = users.into_iter().filter(|user| chat.users.is_listed(*user));
+                let listed = users.into_iter().filter(|user| chat.accounts.names.is_listed(*user));
                 let people = listed.map(|user| Person::seen_by(&asker, user)).collect();
-                ChangedPeople { people, deletions: chat.account_deleted_at > self.since, stale: false }
+                ChangedPeople { people, deletions: chat.accounts.deleted_at > self.since, stale: false }
             }
             None => ChangedPeople { stale: true, ..ChangedPeople::default() },
         };

@@ -21,8 +21,8 @@ impl QueryHandler for Users {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let visible = asker.chat.users.listed().filter(|user| asker.may_see(*user));
-        let users = visible.map(|user| asker.chat.users.display(user).to_owned()).collect();
+        let visible = asker.chat.accounts.names.listed().filter(|user| asker.may_see(*user));
+        let users = visible.map(|user| asker.chat.accounts.names.display(user).to_owned()).collect();
         Ok(Plan::Reply(QueryReply::Users(Box::new(UserNames { users }))))
     }
 }

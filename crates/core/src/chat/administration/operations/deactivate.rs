@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -37,7 +37,7 @@ impl OperationHandler for Deactivate {
             return Err(Refusal::LastAdmin);
         }
         if chat.accounts.is_admin(user) {
-            chat.directory.shielded.extend(chat.is_shielded(user).then_some(user));
+            chat.keep_shield(user);
             chat.set_admin(user, false);
         }
         chat.deactivate(user, context.index);

@@ -2,9 +2,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
-use crate::chat::programs::tokens::Purpose;
-use crate::chat::{ChatState, ConversationId, Refusal, Timeline};
-use crate::log::{ErasableData, Index, NameKind, NameRef};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{ErasableData, NameKind, NameRef};
 
 /// Deletes a channel. Its names are erased at once, and are free again. Its texts are erased in the steps that follow.
 // Those are entries with `Payload::Purge`, because only the views know where the texts are.
@@ -12,12 +11,6 @@ use crate::log::{ErasableData, Index, NameKind, NameRef};
 pub struct DeleteChannel {
     /// The channel, which the author moderates. Administrators also delete private ones in which no active person is left.
     pub channel: NameRef,
-}
-
-/// The entries that introduced the names of a channel.
-fn names_of(chat: &ChatState, channel: Index) -> Vec<Index> {
-    let aliases = chat.channel_access.get(&channel).map_or(&[][..], |access| &access.aliases);
-    [&[channel], aliases].concat()
 }
 
 impl OperationHandler for DeleteChannel {
@@ -34,7 +27,10 @@ impl OperationHandler for DeleteChannel {
     }
 
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
-        names_of(chat, self.channel.id(context.index)).into_iter().map(ErasableData::ChannelName).collect()
+        chat.names_of_channel(self.channel.id(context.index))
+            .into_iter()
+            .map(ErasableData::ChannelName)
+            .collect()
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -46,25 +42,11 @@ impl OperationHandler for DeleteChannel {
         if context.is_imported {
             return Err(Refusal::Denied);
         }
-        for user in chat.members(channel).collect::<Vec<_>>() {
-            chat.memberships.remove(user, channel);
-            chat.private_topics.notify(ConversationId::User(user), context.index);
-            chat.note_loss(user, context.index);
-        }
-        for name in names_of(chat, channel) {
-            chat.channels.release_name(name);
-        }
-        chat.channel_access.remove(&channel);
-        chat.watchers.retain(|(watched, _)| *watched != channel);
-        chat.subjects.remove(&channel);
-        chat.backfilling.remove(&Timeline::Channel(channel));
-        chat.default_channels.remove(&channel);
-        chat.retention.remove_channel(channel);
-        chat.revoke_tokens(|token| token.purpose == Purpose::Hook(channel));
-        chat.tips.remove(ConversationId::Channel(channel));
-        chat.private_topics.drop_notices(ConversationId::Channel(channel));
-        chat.channel_deletions.insert(context.index);
-        chat.purging.insert(channel);
+        chat.forget_channel_in_channels(channel, context.index);
+        chat.forget_channel_in_programs(channel);
+        chat.forget_channel_in_messages(channel);
+        chat.forget_channel_in_attention(channel);
+        chat.forget_channel_in_retention(channel);
         Ok(())
     }
 }

@@ -1,9 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::credentials::AccountState;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
-use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
 
@@ -44,10 +42,9 @@ impl OperationHandler for DeleteAccount {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         let user = self.deleted_user(context);
         // The entry that made a bot, or provisioned a person, has its name in a field. One that adopted an older name may have made a channel.
-        let was_bot = chat.is_bot(user)
-            || chat.named_by_hooks.contains(&user)
-            || chat.directory.provisioned.contains(&user);
-        let of_bot = (was_bot && chat.channels.is_deleted(user)).then_some(ErasableData::ChannelName(user));
+        let was_bot = chat.was_named_by_another(user);
+        let of_bot =
+            (was_bot && chat.channel_names().is_deleted(user)).then_some(ErasableData::ChannelName(user));
         [ErasableData::Name(user)]
             .into_iter()
             .chain(of_bot)
@@ -62,7 +59,7 @@ impl OperationHandler for DeleteAccount {
         }
         // The account of a hook is not listed.
         if !chat.is_bot(user) {
-            chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+            chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         }
         let is_allowed = user == context.author
             || chat.may_manage_bot(context.author, user)
@@ -75,32 +72,17 @@ impl OperationHandler for DeleteAccount {
             return Err(Refusal::LastAdmin);
         }
         // They are deleted in their author's name.
-        if !context.is_restored && chat.bulk_deletions.contains_key(&user) {
+        if !context.is_restored && chat.is_deleting_messages_of(user) {
             return Err(Refusal::StillDeleting);
         }
-        chat.remove_guest(user);
-        chat.remove_second_factor(user);
-        chat.remove_from_directory(user);
-        for channel in chat.channels_of(user).collect::<Vec<_>>() {
-            chat.leave(user, channel, context.index);
-            chat.note(Change::Left { user, channel, by: None });
-        }
-        chat.remove_display_name(user);
-        chat.end_personal_files(user);
-        chat.end_subscriptions(user, None);
-        chat.revoke_invitation_links(|_, link| link.author == user);
-        chat.revoke_tokens(|token| token.gives_access_to(user));
-        chat.bots.remove(&user);
-        chat.named_by_hooks.remove(&user);
-        chat.unclaimed.remove(&user);
-        chat.identities.remove_user(user);
-        chat.preferences.remove(&user);
-        chat.erase_personal(user);
-        chat.left_private_at.remove(&user);
-        chat.retention.note_deleted_account(user);
-        chat.accounts.set_state(user, AccountState::Deleted, context.index);
-        chat.users.release_name(user);
-        chat.account_deleted_at = context.index;
+        chat.forget_user_in_channels(user, context.index);
+        chat.forget_user_in_programs(user);
+        chat.forget_user_in_files(user);
+        chat.forget_user_in_attention(user);
+        chat.forget_user_in_retention(user);
+        chat.forget_user_in_logins(user);
+        // The account goes last, because the other subjects still ask what kind it is.
+        chat.forget_user_in_accounts(user, context.index);
         chat.pass_on_all();
         Ok(())
     }

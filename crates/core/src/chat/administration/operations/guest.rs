@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::invalid::{InvalidKey, normalize_time};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -56,6 +57,10 @@ impl OperationHandler for SetGuest {
             chat.set_admin(user, false);
         }
         chat.make_guest(user, until, context.index);
+        // Their bots read more than they may.
+        chat.revoke_bot_tokens_of(user);
+        chat.pass_on_all();
+        chat.note(Change::Person { user });
         Ok(())
     }
 }

@@ -35,10 +35,10 @@ impl OperationHandler for EndGuest {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         // The date may have been moved meanwhile.
-        context.require(chat.has_guest_ended(user, chat.time) && !chat.is_removed(user))?;
+        context.require(chat.has_guest_ended(user, chat.time()) && !chat.is_removed(user))?;
         chat.deactivate(user, context.index);
         Ok(())
     }

@@ -49,7 +49,9 @@ impl OperationHandler for ImportMark {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
-        self.user.iter().try_for_each(|user| chat.users.require(user, Refusal::NoSuchUser))?;
-        self.channel.iter().try_for_each(|channel| chat.channels.require(channel, Refusal::NoSuchChannel))
+        self.user.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
+        self.channel
+            .iter()
+            .try_for_each(|channel| chat.channel_names().require(channel, Refusal::NoSuchChannel))
     }
 }

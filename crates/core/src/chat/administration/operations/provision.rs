@@ -51,10 +51,10 @@ impl OperationHandler for Provision {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.administers(context.author))?;
-        let user = chat.add_account(context, &self.name, false)?;
-        chat.users.list(user);
-        chat.unclaimed.insert(user);
-        chat.directory.provisioned.insert(user);
+        let user = chat.add_account(context, &self.name, None)?;
+        chat.replace_topics_of(user, context.index);
+        chat.list_user(user);
+        chat.note_provisioned_user(user);
         chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
         chat.note_person(context.author);
         Ok(())

@@ -2,7 +2,6 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
-use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -46,7 +45,7 @@ impl OperationHandler for Ban {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = self.channel.as_ref();
         let channel = channel.map(|channel| chat.require_moderator(context, channel)).transpose()?;
-        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         let Some(channel) = channel else {
             let is_allowed = chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
@@ -61,11 +60,7 @@ impl OperationHandler for Ban {
         if !context.is_restored && (user == context.author || is_owner) {
             return Err(Refusal::Denied);
         }
-        chat.channel_access.entry(channel).or_default().banned.insert(user);
-        if chat.is_member(user, channel) {
-            chat.note(Change::Left { user, channel, by: Some(context.author) });
-        }
-        chat.leave(user, channel, context.index);
+        chat.ban(context, user, channel);
         Ok(())
     }
 }

@@ -1,12 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::OPERATOR;
 use crate::chat::accounts::credentials::Role;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
-use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
-use crate::log::{Index, NameKind, NameRef};
+use crate::log::{NameKind, NameRef};
 
 /// Appoints or dismisses an administrator. The author is one, or an operator. A dismissal also revokes that person's invitation links.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -37,7 +36,7 @@ impl OperationHandler for SetRole {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let is_operator = context.author == OPERATOR;
         context.require(is_operator || chat.accounts.is_admin(context.author))?;
-        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         let role = chat.accounts.role(user);
         match (self.admin, role) {
@@ -54,24 +53,11 @@ impl OperationHandler for SetRole {
         }
         chat.set_admin(user, self.admin);
         if is_operator {
-            chat.directory.shielded.remove(&user);
+            chat.remove_shield(user);
         }
         if is_operator && self.admin {
             chat.accounts.set_role(user, Role::AdminByOperator);
         }
         Ok(())
-    }
-}
-
-impl ChatState {
-    pub(in crate::chat) fn set_admin(&mut self, user: Index, is_admin: bool) {
-        if !is_admin {
-            self.accounts.set_role(user, Role::Member);
-            self.revoke_invitation_links(|_, link| link.author == user);
-        } else if !self.accounts.is_admin(user) {
-            self.accounts.set_role(user, Role::Admin);
-        }
-        self.pass_on_all();
-        self.note(Change::Person { user });
     }
 }

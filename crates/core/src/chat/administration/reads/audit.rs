@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::administration::audit::{Act, AuditAction};
 use crate::chat::query::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply};
 use crate::chat::views::{ALL, List, Order, Tables};
@@ -124,10 +124,11 @@ impl QueryHandler for Audit {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, reader) = (asker.chat, asker.administrator()?);
-        let user =
-            |name: &NameRef| name.name().and_then(|name| chat.users.find(name)).ok_or(Refusal::NoSuchUser);
+        let user = |name: &NameRef| {
+            name.name().and_then(|name| chat.user_names().find(name)).ok_or(Refusal::NoSuchUser)
+        };
         let channel = |name: &NameRef| {
-            let id = name.name().and_then(|name| chat.channels.find(name));
+            let id = name.name().and_then(|name| chat.channel_names().find(name));
             id.filter(|id| chat.may_oversee(reader, *id)).ok_or(Refusal::NoSuchChannel)
         };
         let time = |time: &Option<String>, open| {
@@ -135,7 +136,7 @@ impl QueryHandler for Audit {
         };
         let filter = Filter {
             reader,
-            is_readable: chat.channels.listed().map(|id| (id, chat.may_oversee(reader, id))).collect(),
+            is_readable: chat.channel_names().listed().map(|id| (id, chat.may_oversee(reader, id))).collect(),
             actor: self.actor.as_ref().map(user).transpose()?,
             person: self.person.as_ref().map(user).transpose()?,
             channel: self.channel.as_ref().map(channel).transpose()?,
@@ -226,7 +227,7 @@ fn actor_of(act: Act, entry: &Entry) -> (AuditSource, Option<Index>) {
 }
 
 fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -> AuditEvent {
-    let name = |user| chat.users.display(user).to_owned();
+    let name = |user| chat.user_names().display(user).to_owned();
     let channel =
         |id: &Index| if chat.is_deleted_channel(*id) { String::new() } else { chat.present_name(*id) };
     let (source, actor) = actor_of(act, entry);

@@ -2,8 +2,6 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
-use crate::chat::accounts::bots::Bot;
-use crate::chat::programs::tokens::Purpose;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::log::{Index, NameKind, NameRef};
 
@@ -68,13 +66,16 @@ impl QueryHandler for Departure {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, reader) = (asker.chat, asker.administrator()?);
-        let user =
-            self.person.name().and_then(|name| chat.users.find_listed(name)).ok_or(Refusal::NoSuchUser)?;
-        let name = |user: Index| chat.users.display(user).to_owned();
+        let user = self
+            .person
+            .name()
+            .and_then(|name| chat.user_names().find_listed(name))
+            .ok_or(Refusal::NoSuchUser)?;
+        let name = |user: Index| chat.user_names().display(user).to_owned();
         let owns = |channel| chat.owner_of(channel) == Some(user);
         let next_owner = |channel| chat.owner_after(user, channel).map(name);
         let mut handover = Handover::default();
-        for id in chat.channels.listed().filter(|id| owns(*id)) {
+        for id in chat.channel_names().listed().filter(|id| owns(*id)) {
             if chat.may_oversee(reader, id) {
                 let to = next_owner(id);
                 let abandoned = to.is_none() && !chat.may_read(None, id);
@@ -83,27 +84,24 @@ impl QueryHandler for Departure {
                 handover.hidden_channels += 1;
             }
         }
-        for token in chat.tokens.by_id.values() {
-            match token.purpose {
-                Purpose::Hook(id) if (token.author == user || owns(id)) && chat.may_oversee(reader, id) => {
+        for token in chat.tokens() {
+            match token.channel() {
+                Some(id) if (token.author() == user || owns(id)) && chat.may_oversee(reader, id) => {
                     handover.hooks.push(PassedHook {
-                        name: name(token.user),
+                        name: name(token.user()),
                         channel: chat.present_name(id),
                         to: next_owner(id),
                     });
                 }
-                _ if token.user == user => handover.tokens += 1,
-                _ if token.gives_access_to(user) => handover.bot_tokens.push(name(token.user)),
+                _ if token.user() == user => handover.tokens += 1,
+                _ if token.gives_access_to(user) => handover.bot_tokens.push(name(token.user())),
                 _ => {}
             }
         }
         handover.bot_tokens.sort();
         handover.bot_tokens.dedup();
-        let bots = chat.bots.iter().filter(|(_, bot)| **bot == Bot::Program { owner: user });
-        handover.bots = bots.map(|(bot, _)| name(*bot)).collect();
-        let links =
-            chat.invitation_links.values().filter(|link| link.author == user && link.is_open(asker.time));
-        handover.invitation_links = links.count() as u64;
+        handover.bots = chat.bots().filter(|bot| chat.owner_of_bot(*bot) == Some(user)).map(name).collect();
+        handover.invitation_links = chat.open_links_of(user, asker.time) as u64;
         Ok(Plan::Reply(QueryReply::Departure(Box::new(handover))))
     }
 }

@@ -57,8 +57,9 @@ pub(super) fn candidates(
             }
             let concerns = |it: &Message| {
                 let is_called = [EVERYBODY, user].iter().any(|user| it.called.binary_search(user).is_ok());
-                let is_marked =
-                    it.thread.is_none() || chat.cluster_version < 3 || it.marked.binary_search(&user).is_ok();
+                let is_marked = it.thread.is_none()
+                    || chat.cluster_version() < 3
+                    || it.marked.binary_search(&user).is_ok();
                 it.author != user
                     && (is_called || level == NotifyLevel::All && it.at == it.index && is_marked)
             };
@@ -89,7 +90,7 @@ fn audience(chat: &ChatState, timeline: Timeline, messages: &[&Message]) -> BTre
             chat.members(channel).collect()
         }
         Timeline::Channel(channel) => {
-            let watchers = chat.watchers.range((channel, 0)..=(channel, Index::MAX));
+            let watchers = chat.attention.watchers.range((channel, 0)..=(channel, Index::MAX));
             watchers.map(|(_, user)| *user).chain(called()).collect()
         }
         Timeline::Inbox(_) => BTreeSet::new(),
@@ -125,7 +126,8 @@ pub(super) fn reminder(
     entry: &Entry,
     now: WallTime,
 ) -> Option<Notification> {
-    chat.reminders
+    chat.attention
+        .reminders
         .get(user, message)
         .filter(|it| it.is_unread && !chat.is_paused(user, now) && !chat.is_removed(user))?;
     let (conversation, record, author) =
@@ -158,8 +160,8 @@ fn notification(
     let route = match conversation {
         ConversationId::User(other) => Route::Private(chat.partner_name(other)),
         ConversationId::Channel(channel) => {
-            let name = chat.channels.display(channel);
-            let place = match chat.channel_access.get(&channel).and_then(|access| access.group.as_ref()) {
+            let name = chat.channel_names().display(channel);
+            let place = match chat.group(channel) {
                 Some(group) => {
                     let others = group.iter().filter(|member| **member != user);
                     others.map(|member| chat.label(user, *member)).collect::<Vec<_>>().join(", ")
@@ -172,7 +174,7 @@ fn notification(
     };
     let files = chat.file_names(index).join(", ");
     let text = if files.is_empty() { text } else { format!("{text} 📎 {files}").trim_start().into() };
-    let receiver = chat.users.display(user).to_owned();
+    let receiver = chat.user_names().display(user).to_owned();
     Some(Notification { user, receiver, subscriptions, route, thread, index: at, title, text })
 }
 

@@ -89,7 +89,7 @@ impl OperationHandler for Arrange {
             // The user can neither see nor remove what they have lost access to.
             removed = own.arranged.keys().copied().find(|of| !chat.may_open(user, *of));
         }
-        let arranged = &mut chat.personal.entry(user).or_default().arranged;
+        let arranged = &mut chat.attention.personal.entry(user).or_default().arranged;
         arranged.remove(&removed.ok_or(Refusal::TooManyArranged)?);
         arranged.extend((!placement.is_default()).then_some((conversation, placement)));
         chat.note(Change::Preferences { user });

@@ -68,17 +68,17 @@ macro_rules! mark_operation {
         }
     };
 }
-pub(in crate::chat) use mark_operation;
+pub(super) use mark_operation;
 
 /// The message that is marked.
-pub(in crate::chat) struct Marked<'a> {
+pub(super) struct Marked<'a> {
     message: Index,
     thread: Option<Index>,
     conversation: Option<ConversationRef<'a>>,
 }
 
 impl<'a> Marked<'a> {
-    pub(in crate::chat) fn new(
+    pub(super) fn new(
         message: Index,
         thread: Option<Index>,
         channel: Option<&'a NameRef>,
@@ -88,7 +88,7 @@ impl<'a> Marked<'a> {
     }
 
     /// Its conversation, if the author may read that.
-    pub(in crate::chat) fn require_readable(
+    pub(super) fn require_readable(
         &self,
         chat: &ChatState,
         context: ApplyContext,
@@ -100,7 +100,7 @@ impl<'a> Marked<'a> {
         conversation.filter(|of| are_earlier && may_read(of)).ok_or(Refusal::NoSuchMessage)
     }
 
-    pub(in crate::chat) fn mark(
+    pub(super) fn mark(
         &self,
         chat: &mut ChatState,
         context: ApplyContext,

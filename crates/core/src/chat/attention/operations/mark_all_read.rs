@@ -19,7 +19,7 @@ impl OperationHandler for MarkAllRead {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.reminders.mark_read(context.author, None);
+        chat.attention.reminders.mark_read(context.author, None);
         chat.note(Change::AllRead { user: context.author });
         Ok(())
     }

@@ -13,7 +13,7 @@ mark_operation! {
     impl {
         fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
             self.marked().mark(chat, context, if self.earlier { Mark::ReadWithEarlier } else { Mark::Read })?;
-            chat.reminders.mark_read(context.author, Some(self.target));
+            chat.attention.reminders.mark_read(context.author, Some(self.target));
             Ok(())
         }
     }

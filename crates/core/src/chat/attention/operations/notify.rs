@@ -54,7 +54,7 @@ impl OperationHandler for SetNotifyLevel {
         let conversation = match (&self.channel, &self.with) {
             (Some(channel), _) => ConversationId::Channel(chat.require_participant(context, channel)?),
             (None, Some(with)) => {
-                chat.users.require(with, Refusal::NoSuchUser)?;
+                chat.user_names().require(with, Refusal::NoSuchUser)?;
                 if !context.is_restored && !chat.may_look_back(context.author, with.id(context.index)) {
                     return Err(Refusal::NoSuchUser);
                 }
@@ -62,7 +62,7 @@ impl OperationHandler for SetNotifyLevel {
             }
             (None, None) => return Err(Refusal::NoSuchChannel),
         };
-        let levels = &mut chat.preferences.entry(context.author).or_default().levels;
+        let levels = &mut chat.attention.preferences.entry(context.author).or_default().levels;
         match self.level {
             LevelChoice::All => levels.insert(conversation, NotifyLevel::All),
             LevelChoice::Mentions => levels.insert(conversation, NotifyLevel::Mentions),
@@ -70,8 +70,10 @@ impl OperationHandler for SetNotifyLevel {
             LevelChoice::Default => levels.remove(&conversation),
         };
         if let ConversationId::Channel(channel) = conversation {
-            chat.watchers.remove(&(channel, context.author));
-            chat.watchers.extend((self.level == LevelChoice::All).then_some((channel, context.author)));
+            chat.attention.watchers.remove(&(channel, context.author));
+            chat.attention
+                .watchers
+                .extend((self.level == LevelChoice::All).then_some((channel, context.author)));
         }
         chat.note(Change::Preferences { user: context.author });
         Ok(())

@@ -26,7 +26,7 @@ impl OperationHandler for PauseNotifications {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.preferences.entry(context.author).or_default().paused_until = match self.seconds {
+        chat.attention.preferences.entry(context.author).or_default().paused_until = match self.seconds {
             None => Some(WallTime::NEVER),
             Some(0) => None,
             Some(seconds) => Some(context.time.plus(Duration::from_secs(seconds.into()))),

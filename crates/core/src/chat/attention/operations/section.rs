@@ -61,7 +61,7 @@ impl OperationHandler for SetSection {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let own = chat.personal.entry(context.author).or_default();
+        let own = chat.attention.personal.entry(context.author).or_default();
         let name = ErasableText::new(context.index, self.name.as_ref().unwrap_or(&"".into()));
         let at = match self.section {
             Some(id) => own.position_of_section(id)?,

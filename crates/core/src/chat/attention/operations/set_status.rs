@@ -58,7 +58,7 @@ impl OperationHandler for SetStatus {
         let until = self.until.as_deref().and_then(timestamp::parse);
         let status = self.text.as_ref().map(|text| (ErasableText::new(context.index, text), until));
         let replaced =
-            std::mem::replace(&mut chat.personal.entry(context.author).or_default().status, status);
+            std::mem::replace(&mut chat.attention.personal.entry(context.author).or_default().status, status);
         chat.erasures.extend(replaced.map(|(text, _)| ErasableData::Text(text.set)));
         chat.note(Change::Person { user: context.author });
         Ok(())

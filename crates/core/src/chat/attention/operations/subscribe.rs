@@ -98,7 +98,7 @@ impl OperationHandler for Subscribe {
             let session =
                 |valid_from| SessionClaims { user, valid_from, until: WallTime::NEVER, id: session_id };
             let has_ended =
-                self.0.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time));
+                self.0.valid_from.is_some_and(|from| !chat.accounts.is_valid(&session(from), chat.time()));
             if has_ended || context.is_imported {
                 return Err(Refusal::NotAuthenticated);
             }
@@ -120,7 +120,7 @@ impl OperationHandler for Subscribe {
             .filter(|_| chat.is_without_password(user))
             .map_or(latest, |until| until.min(latest));
         chat.add_subscription(self.0.id, StoredSubscription { user, session_id, since, until, texts });
-        for id in chat.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
+        for id in chat.attention.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {
             chat.end_subscription(id);
         }
         Ok(())

@@ -42,7 +42,13 @@ impl OperationHandler for Unsubscribe {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        if chat.subscriptions.by_id.get(&self.id).is_some_and(|stored| stored.user == context.author) {
+        if chat
+            .attention
+            .subscriptions
+            .by_id
+            .get(&self.id)
+            .is_some_and(|stored| stored.user == context.author)
+        {
             chat.end_subscription(self.id);
         }
         Ok(())

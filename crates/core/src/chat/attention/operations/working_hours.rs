@@ -80,8 +80,10 @@ impl OperationHandler for SetWorkingHours {
             start,
             end,
         });
-        let replaced =
-            std::mem::replace(&mut chat.personal.entry(context.author).or_default().working_hours, schedule);
+        let replaced = std::mem::replace(
+            &mut chat.attention.personal.entry(context.author).or_default().working_hours,
+            schedule,
+        );
         chat.erasures.extend(replaced.map(|schedule| ErasableData::Text(schedule.time_zone.set)));
         chat.note(Change::Preferences { user: context.author });
         Ok(())

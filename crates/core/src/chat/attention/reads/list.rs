@@ -69,17 +69,17 @@ pub enum CallKind {
 }
 
 /// A [`ListedMessage`] with ids instead of names.
-pub(in crate::chat) struct Item {
-    pub(in crate::chat) stored: Stored,
-    pub(in crate::chat) conversation: ConversationId,
-    pub(in crate::chat) at: Index,
-    pub(in crate::chat) call: Option<CallKind>,
-    pub(in crate::chat) unread: bool,
+pub(super) struct Item {
+    pub(super) stored: Stored,
+    pub(super) conversation: ConversationId,
+    pub(super) at: Index,
+    pub(super) call: Option<CallKind>,
+    pub(super) unread: bool,
 }
 
 impl ListPage {
     /// Shows as many items as fit. One more than `limit` tells that the list goes on.
-    pub(in crate::chat) fn of(
+    pub(super) fn of(
         chat: &ChatState,
         user: Index,
         items: &[Item],
@@ -96,7 +96,7 @@ impl ListPage {
             }
             let ((channel, with), title) =
                 (chat.conversation_keys(conversation), chat.conversation_title(conversation));
-            let reminder = chat.reminders.get(user, stored.entry.index);
+            let reminder = chat.attention.reminders.get(user, stored.entry.index);
             let remind_at = reminder.map(|reminder| timestamp::format(reminder.time));
             let call = reminder.and_then(|reminder| reminder.appeared).map(|_| CallKind::Reminder).or(call);
             let unread = unread || reminder.is_some_and(|reminder| reminder.is_unread);
@@ -116,11 +116,11 @@ impl ListPage {
 }
 
 /// Whether somebody who has joined these channels, which are sorted, is in a conversation.
-pub(in crate::chat) fn is_in(channels: &[Index], conversation: ConversationId) -> bool {
+pub(super) fn is_in(channels: &[Index], conversation: ConversationId) -> bool {
     !matches!(conversation, ConversationId::Channel(channel) if channels.binary_search(&channel).is_err())
 }
 
 /// Whether a saved message has expired. Expiry takes it out of the list, but a backup brings it back.
-pub(in crate::chat) fn has_expired(rows: &dyn Rows, user: Index, of: ConversationId, message: Index) -> bool {
+pub(super) fn has_expired(rows: &dyn Rows, user: Index, of: ConversationId, message: Index) -> bool {
     rows.get(List::Expired(Timeline::between(user, of)), message).is_some()
 }

@@ -52,7 +52,7 @@ impl QueryHandler for Preferences {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
-        let chosen = chat.preferences.get(&user);
+        let chosen = chat.attention.preferences.get(&user);
         let levels = chosen.into_iter().flat_map(|chosen| &chosen.levels);
         let conversations = levels.filter(|(of, _)| chat.may_open(user, **of)).map(|(&of, &level)| {
             let (channel, with) = chat.conversation_keys(of);

@@ -39,8 +39,10 @@ impl QueryHandler for Presence {
         let (chat, me) = (asker.chat, asker.user()?);
         asker.live.heartbeat(me, asker.now);
         let wanted: Vec<Index> = match &self.users {
-            Some(names) => names.iter().filter_map(|name| chat.users.find_listed(name.name()?)).collect(),
-            None => chat.users.listed().collect(),
+            Some(names) => {
+                names.iter().filter_map(|name| chat.user_names().find_listed(name.name()?)).collect()
+            }
+            None => chat.user_names().listed().collect(),
         };
         let shares_channel = |user| chat.channels_of(me).any(|id| chat.is_member(user, id));
         let online = wanted.into_iter().filter(|user| asker.live.is_online(*user, asker.now));
@@ -62,6 +64,6 @@ impl QueryHandler for Presence {
 }
 
 fn reply(chat: &ChatState, users: &[Index]) -> QueryReply {
-    let online = users.iter().map(|user| chat.users.display(*user).to_owned()).collect();
+    let online = users.iter().map(|user| chat.user_names().display(*user).to_owned()).collect();
     QueryReply::Presence(Box::new(Online { online }))
 }

@@ -33,7 +33,7 @@ impl QueryHandler for PushStatus {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let (user, stored) = (asker.user()?, &asker.chat.subscriptions.by_id);
+        let (user, stored) = (asker.user()?, &asker.chat.attention.subscriptions.by_id);
         let stored = self.endpoint.as_deref().and_then(|endpoint| stored.get(&Subscription::id_of(endpoint)));
         let subscribed =
             stored.is_some_and(|it| it.user == user && asker.time < it.since.plus(RENEWAL).min(it.until));

@@ -44,7 +44,7 @@ impl QueryHandler for Typing {
             ConversationId::Channel(_) => {}
         }
         let (user, (channel, _)) =
-            (chat.users.display(user).to_owned(), chat.conversation_keys(conversation));
+            (chat.user_names().display(user).to_owned(), chat.conversation_keys(conversation));
         asker.live.signal(chat, conversation, Signal::Typing { user, channel, thread: self.thread });
         Ok(Plan::Reply(QueryReply::Typing(Box::default())))
     }

@@ -48,10 +48,10 @@ impl OperationHandler for SetAnnouncements {
         context.require(true)?;
         let channel = chat.require_moderator(context, &self.channel)?;
         if !context.is_restored {
-            self.users.iter().try_for_each(|user| chat.users.require(user, Refusal::NoSuchUser))?;
+            self.users.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
         }
         let posters = self.users.iter().map(|user| user.id(context.index));
-        chat.channel_access.entry(channel).or_default().posters = (!self.remove).then(|| posters.collect());
+        chat.channels.access.entry(channel).or_default().posters = (!self.remove).then(|| posters.collect());
         Ok(())
     }
 }

@@ -31,7 +31,7 @@ impl OperationHandler for ArchiveChannel {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_moderator(context, &self.channel)?;
-        chat.channel_access.entry(channel).or_default().is_archived = true;
+        chat.channels.access.entry(channel).or_default().is_archived = true;
         Ok(())
     }
 }

@@ -37,22 +37,22 @@ impl OperationHandler for CreateChannel {
             && chat.may_read(None, channel)
         {
             let owner = if context.is_authenticated { context.author } else { 0 };
-            chat.channel_access.entry(channel).or_default().owner = owner;
+            chat.channels.access.entry(channel).or_default().owner = owner;
             return Ok(());
         }
         // The coordinator knew whether the name was free when it appended this.
         let NameRef::New(name) = &self.channel else { return Err(Refusal::ChannelExists) };
         let channel = context.index;
-        chat.channels.introduce(channel, name);
-        chat.channels.list(channel);
+        chat.channels.names.introduce(channel, name);
+        chat.channels.names.list(channel);
         if context.is_authenticated && context.author != 0 {
             let owner = context.author;
             let access = ChannelAccess { owner, is_private: self.private, ..ChannelAccess::default() };
-            chat.channel_access.insert(channel, access);
+            chat.channels.access.insert(channel, access);
         }
         if self.private {
             chat.add_member(context.author, channel);
-            chat.private_topics.change(ConversationId::Channel(channel), context.index);
+            chat.channels.private_topics.change(ConversationId::Channel(channel), context.index);
         }
         Ok(())
     }

@@ -35,10 +35,10 @@ impl OperationHandler for SetDefaultChannel {
             return Err(Refusal::Denied);
         }
         if self.remove {
-            chat.default_channels.remove(&channel);
+            chat.channels.defaults.remove(&channel);
         } else {
             chat.require_writer(context, &self.channel)?;
-            chat.default_channels.insert(channel);
+            chat.channels.defaults.insert(channel);
         }
         Ok(())
     }

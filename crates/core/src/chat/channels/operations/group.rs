@@ -42,7 +42,7 @@ impl CreateGroup {
 /// The oldest group of exactly these people.
 fn group_of(chat: &ChatState, people: &BTreeSet<Index>) -> Option<Index> {
     let is_theirs = |channel: &Index| {
-        chat.channel_access.get(channel).is_some_and(|access| access.group.as_ref() == Some(people))
+        chat.channels.access.get(channel).is_some_and(|access| access.group.as_ref() == Some(people))
     };
     chat.channels_of(*people.first()?).find(is_theirs)
 }
@@ -68,7 +68,7 @@ impl OperationHandler for CreateGroup {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        self.users.iter().try_for_each(|user| chat.users.require(user, Refusal::NoSuchUser))?;
+        self.users.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
         let people: BTreeSet<Index> =
             self.users.iter().map(|user| user.id(0)).chain([context.author]).collect();
         if !Self::SIZE.contains(&people.len()) {
@@ -86,21 +86,21 @@ impl OperationHandler for CreateGroup {
         }
         let Some(NameRef::New(name)) = &self.channel else { return Err(Refusal::ChannelExists) };
         let channel = context.index;
-        chat.channels.introduce(channel, name);
-        chat.channels.list(channel);
-        chat.private_topics.change(ConversationId::Channel(channel), channel);
+        chat.channels.names.introduce(channel, name);
+        chat.channels.names.list(channel);
+        chat.channels.private_topics.change(ConversationId::Channel(channel), channel);
         for user in &people {
             chat.admit(*user, channel, context.index);
         }
         let access = ChannelAccess { is_private: true, group: Some(people), ..ChannelAccess::default() };
-        chat.channel_access.insert(channel, access);
+        chat.channels.access.insert(channel, access);
         Ok(())
     }
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         let names = self.users.iter().filter_map(NameRef::name).chain([author]);
         let people = names.filter_map(|name| chat.id_of(NameKind::User, name)).collect();
-        let reply = |group| OperationReply::channel(chat, &chat.channels.name(group).into(), author);
+        let reply = |group| OperationReply::channel(chat, &chat.channels.names.name(group).into(), author);
         group_of(chat, &people).map(reply).unwrap_or_default()
     }
 }

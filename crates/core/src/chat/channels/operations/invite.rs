@@ -44,7 +44,7 @@ impl OperationHandler for InviteToChannel {
         if chat.is_banned(user, channel) || chat.is_guest(user) || !chat.may_invite(context.author, channel) {
             chat.require_moderator(context, &self.channel)?;
         }
-        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
         chat.admit(user, channel, context.index);
         Ok(())
     }

@@ -28,7 +28,7 @@ impl OperationHandler for Join {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         let channel = chat.require_participant(context, &self.channel)?;
         // Another chat's export does not say when somebody joined, so the channel has nothing to show.
         if context.is_restored && context.time == WallTime::UNIX_EPOCH {
@@ -37,7 +37,7 @@ impl OperationHandler for Join {
         } else {
             chat.join(context.author, channel);
         }
-        chat.private_topics.notify_devices(context.author, context.index);
+        chat.channels.private_topics.notify_devices(context.author, context.index);
         Ok(())
     }
 

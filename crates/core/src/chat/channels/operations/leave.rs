@@ -28,9 +28,9 @@ impl OperationHandler for Leave {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         // A banned user may leave, too.
-        chat.channels.require(&self.channel, Refusal::NoSuchChannel)?;
+        chat.channels.names.require(&self.channel, Refusal::NoSuchChannel)?;
         let channel = self.channel.id(context.index);
         // Its author may have become a guest since.
         let was_public = context.is_restored && chat.may_read(None, channel);

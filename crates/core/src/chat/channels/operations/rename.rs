@@ -69,17 +69,17 @@ impl OperationHandler for RenameChannel {
         let channel = chat.require_moderator(context, &self.channel)?;
         match &self.name {
             Some(NameRef::New(name)) => {
-                let aliases = chat.channel_access.get(&channel).map_or(0, |access| access.aliases.len());
+                let aliases = chat.channels.access.get(&channel).map_or(0, |access| access.aliases.len());
                 if 1 + aliases >= Self::MAX_NAMES {
                     return Err(Refusal::TooManyNames);
                 }
-                chat.channels.introduce_alias(context.index, name, channel);
-                chat.channel_access.entry(channel).or_default().aliases.push(context.index);
+                chat.channels.names.introduce_alias(context.index, name, channel);
+                chat.channels.access.entry(channel).or_default().aliases.push(context.index);
             }
             Some(NameRef::ById(id)) if *id == channel => {}
             _ => return Err(Refusal::ChannelExists),
         }
-        chat.channel_access.entry(channel).or_default().title =
+        chat.channels.access.entry(channel).or_default().title =
             Some(ErasableText::new(context.index, &self.title));
         Ok(())
     }

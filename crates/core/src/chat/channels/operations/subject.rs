@@ -39,7 +39,7 @@ impl OperationHandler for SetSubject {
     }
 
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
-        let before = chat.subjects.get(&self.channel.id(context.index));
+        let before = chat.channels.subjects.get(&self.channel.id(context.index));
         before.map(|subject| ErasableData::Text(subject.set)).into_iter().collect()
     }
 
@@ -47,8 +47,8 @@ impl OperationHandler for SetSubject {
         let channel = chat.require_writer(context, &self.channel)?;
         chat.require_poster(context, channel)?;
         match &self.subject {
-            Some(text) => chat.subjects.insert(channel, ErasableText::new(context.index, text)),
-            None => chat.subjects.remove(&channel),
+            Some(text) => chat.channels.subjects.insert(channel, ErasableText::new(context.index, text)),
+            None => chat.channels.subjects.remove(&channel),
         };
         Ok(())
     }

@@ -40,12 +40,12 @@ impl OperationHandler for TransferChannel {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_moderator(context, &self.channel)?;
-        chat.users.require(&self.user, Refusal::NoSuchUser)?;
+        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         if !context.is_imported && chat.has_inheritance() && !chat.may_own(user) {
             return Err(Refusal::Denied);
         }
-        chat.channel_access.entry(channel).or_default().owner = user;
+        chat.channels.access.entry(channel).or_default().owner = user;
         chat.admit(user, channel, context.index);
         Ok(())
     }

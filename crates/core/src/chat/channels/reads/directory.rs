@@ -63,25 +63,29 @@ impl QueryHandler for Directory {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let entry = |id| {
-            let subject = chat.subjects.get(&id).map(|subject| &*subject.text);
-            let group = chat.channel_access.get(&id).and_then(|access| access.group.as_ref());
+            let subject = chat.channels.subjects.get(&id).map(|subject| &*subject.text);
+            let group = chat.channels.access.get(&id).and_then(|access| access.group.as_ref());
             ChannelEntry {
-                channel: chat.channels.display(id).to_owned(),
+                channel: chat.channels.names.display(id).to_owned(),
                 title: chat.title(id).map(str::to_owned),
                 subject: subject.map(|text| text[..text.floor_char_boundary(SUBJECT_BYTES)].to_owned()),
                 private: !chat.may_read(None, id),
                 archived: chat.is_archived(id),
                 group: group.is_some(),
                 joined: chat.is_member(user, id),
-                default: chat.default_channels.contains(&id),
+                default: chat.channels.defaults.contains(&id),
                 announcements: chat.posters(id).is_some(),
-                members: chat.memberships.count(id) as u64,
-                users: group.into_iter().flatten().map(|user| chat.users.display(*user).to_owned()).collect(),
+                members: chat.channels.memberships.count(id) as u64,
+                users: group
+                    .into_iter()
+                    .flatten()
+                    .map(|user| chat.user_names().display(*user).to_owned())
+                    .collect(),
             }
         };
         let channels =
-            chat.channels.listed().filter(|id| chat.may_read(Some(user), *id)).map(entry).collect();
-        let abandoned = chat.channels.listed().filter(|id| chat.may_delete_abandoned(user, *id));
+            chat.channels.names.listed().filter(|id| chat.may_read(Some(user), *id)).map(entry).collect();
+        let abandoned = chat.channels.names.listed().filter(|id| chat.may_delete_abandoned(user, *id));
         let abandoned = abandoned.map(|id| chat.present_name(id)).collect();
         Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned }))))
     }

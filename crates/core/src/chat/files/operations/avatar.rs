@@ -24,7 +24,7 @@ impl OperationHandler for SetAvatar {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         match chat.set_avatar(user, self.file) {
             // A backup lacks the pictures that were replaced.
             Err(_) if context.is_restored => {}

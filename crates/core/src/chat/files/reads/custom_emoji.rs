@@ -55,12 +55,13 @@ impl QueryHandler for CustomEmoji {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let mut later = chat.emoji_after(self.after.unwrap_or(0)).map(|(index, name, file)| {
-            let maker = chat.emoji_maker(file).filter(|it| chat.users.is_listed(*it) && asker.may_see(*it));
+            let maker =
+                chat.emoji_maker(file).filter(|it| chat.user_names().is_listed(*it) && asker.may_see(*it));
             EmojiInfo {
                 index,
                 name: name.to_owned(),
                 file,
-                user: maker.map(|maker| chat.users.display(maker).to_owned()),
+                user: maker.map(|maker| chat.user_names().display(maker).to_owned()),
                 may_remove: chat.may_remove_emoji(user, file),
             }
         });

@@ -29,7 +29,7 @@ pub struct FileState {
 
 impl DescribeFile {
     /// Refuses an asker who may not read the file, as if it did not exist.
-    pub(in crate::chat) fn state(&self, asker: &Asker<'_>) -> Result<FileState, Refusal> {
+    pub(super) fn state(&self, asker: &Asker<'_>) -> Result<FileState, Refusal> {
         let chat = asker.chat;
         let may_read = self.backup || chat.may_read_file(asker.user()?, self.file);
         let found = chat.file_info(self.file).zip(chat.file_progress(self.file)).filter(|_| may_read);

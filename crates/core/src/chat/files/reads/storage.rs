@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::chat::{CHUNK_BYTES, MAX_FILES, Refusal};
 
@@ -60,7 +60,8 @@ impl QueryHandler for Storage {
         // Imported emoji belong to no account.
         largest.retain(|(user, _)| *user != OPERATOR);
         largest.sort_by_key(|(_, bytes)| std::cmp::Reverse(*bytes));
-        let account = |(user, bytes)| AccountStorage { user: chat.users.display(user).to_owned(), bytes };
+        let account =
+            |(user, bytes)| AccountStorage { user: chat.user_names().display(user).to_owned(), bytes };
         Ok(Plan::Reply(QueryReply::Storage(Box::new(StorageInfo {
             account_used,
             accounts: largest.into_iter().take(100).map(account).collect(),

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -33,7 +33,7 @@ impl OperationHandler for DisableSecondFactor {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = self.user.as_ref().map_or(context.author, |user| user.id(context.index));
         context.require(context.author == user || context.author == OPERATOR)?;
-        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         chat.remove_second_factor(user);
         chat.bar_without_second_factor(user, context.index);
         Ok(())

@@ -90,7 +90,7 @@ impl OperationHandler for CreateInvitationLink {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.require_admin(context)?;
-        let open = chat.invitation_links.values().filter(|link| link.is_open(chat.time));
+        let open = chat.logins.invitation_links.values().filter(|link| link.is_open(chat.time()));
         if !context.is_restored && open.count() >= Self::MAX_OPEN {
             return Err(Refusal::TooManyInvitations);
         }
@@ -120,7 +120,7 @@ impl OperationHandler for CreateInvitationLink {
             guest_of,
             guest_until,
         };
-        chat.invitation_links.entry(self.id).or_insert(link);
+        chat.logins.invitation_links.entry(self.id).or_insert(link);
         Ok(())
     }
 }

@@ -52,8 +52,8 @@ impl OperationHandler for Login {
         // A name that was only imported can still be registered, if no password was imported with it.
         // A guest would get what it wrote in other channels.
         let needs_new_name = context.is_imported || self.grant.is_some_and(|grant| grant.is_guest);
-        let is_taken =
-            chat.accounts.has(context.author) || needs_new_name && chat.users.is_listed(context.author);
+        let is_taken = chat.accounts.has(context.author)
+            || needs_new_name && chat.user_names().is_listed(context.author);
         if is_taken && (!replaces || chat.is_bot(context.author)) && !context.is_restored {
             return Err(Refusal::UserExists);
         }
@@ -75,23 +75,23 @@ impl OperationHandler for Login {
         }
         if replaces {
             // Whoever had stolen a session may have connected an identity of their own.
-            chat.identities.remove_user(context.author);
+            chat.logins.identities.remove_user(context.author);
         }
         if let Some(link) = self.grant.and_then(|grant| grant.guest_link()) {
             chat.admit_guest(context, link);
         }
         // Records of another system count as authenticated, also in a backup. A first login here never is.
         let is_foreign = context.is_imported && context.is_authenticated;
-        let is_listed = chat.users.is_listed(context.author);
+        let is_listed = chat.user_names().is_listed(context.author);
         if is_listed {
             chat.note(Change::Person { user: context.author });
         } else if is_foreign {
-            chat.unclaimed.insert(context.author);
+            chat.note_imported_user(context.author);
         }
-        if !is_listed || !is_foreign && chat.unclaimed.remove(&context.author) {
+        if !is_listed || !is_foreign && chat.claim(context.author) {
             chat.join_default_channels(context.author);
         }
-        chat.users.list(context.author);
+        chat.list_user(context.author);
         chat.note_password(context.author);
         if was_removed {
             chat.welcome_back(context.author, context.time);

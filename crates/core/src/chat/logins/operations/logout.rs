@@ -20,7 +20,9 @@ impl Logout {
     fn end_what_belongs_to_sessions(&self, chat: &mut ChatState, user: Index) {
         let ended = (!self.all).then_some(self.session_id);
         chat.end_subscriptions(user, ended);
-        chat.revoke_tokens(|token| token.user == user && Some(token.digest.id()) == ended);
+        if let Some(session) = ended {
+            chat.revoke_token_of_session(user, session);
+        }
     }
 }
 
@@ -43,12 +45,12 @@ impl OperationHandler for Logout {
             self.end_what_belongs_to_sessions(chat, context.author);
             return Ok(());
         }
-        chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         chat.require_protected(context.author)?;
         if self.all {
             chat.accounts.end_all(context);
         } else {
-            chat.accounts.end(context.author, self.session_id, chat.time);
+            chat.accounts.end(context.author, self.session_id, chat.time());
         }
         chat.replace_topics_of(context.author, context.index);
         self.end_what_belongs_to_sessions(chat, context.author);

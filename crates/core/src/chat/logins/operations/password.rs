@@ -37,7 +37,7 @@ impl OperationHandler for SetPassword {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.users.require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         // An import must not take over accounts that exist here.
         if context.is_imported && !context.is_restored && chat.accounts.has(context.author) {
             return Err(Refusal::UserExists);

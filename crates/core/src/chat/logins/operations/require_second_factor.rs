@@ -26,8 +26,8 @@ impl OperationHandler for RequireSecondFactor {
         if !self.remove && !context.is_restored && chat.has_password_only(context.author) {
             return Err(Refusal::SecondFactorRequired);
         }
-        chat.second_factors.is_required = !self.remove;
-        for user in chat.users.listed().collect::<Vec<_>>() {
+        chat.logins.second_factors.is_required = !self.remove;
+        for user in chat.user_names().listed().collect::<Vec<_>>() {
             chat.bar_without_second_factor(user, context.index);
         }
         Ok(())

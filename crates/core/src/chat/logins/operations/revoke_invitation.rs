@@ -22,7 +22,7 @@ impl OperationHandler for RevokeInvitation {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.require_admin(context)?;
-        if !chat.invitation_links.contains_key(&self.id) {
+        if !chat.logins.invitation_links.contains_key(&self.id) {
             return Err(Refusal::NoSuchInvitation);
         }
         chat.revoke_invitation_links(|id, _| id == self.id);

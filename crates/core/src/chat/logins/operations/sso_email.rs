@@ -45,13 +45,13 @@ impl OperationHandler for SsoEmail {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        let known = chat.identities.get(&self.identity).copied();
+        let known = chat.logins.identities.get(&self.identity).copied();
         context.require(
             !chat.is_removed(user) && known.map_or_else(|| chat.is_claimable(user), |it| it == user),
         )?;
         if known.is_none() {
-            chat.identities.insert(self.identity.clone(), user);
-            chat.unclaimed.remove(&user);
+            chat.logins.identities.insert(self.identity.clone(), user);
+            chat.claim(user);
             if !chat.accounts.is_protected(user) {
                 chat.replace_topics_of(user, context.index);
             }

@@ -78,9 +78,11 @@ impl OperationHandler for SingleSignOn {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        let is_taken = match chat.identities.get(&self.identity) {
+        let is_taken = match chat.logins.identities.get(&self.identity) {
             Some(known) => *known != user,
-            None => !context.is_authenticated && (chat.accounts.has(user) || chat.users.is_listed(user)),
+            None => {
+                !context.is_authenticated && (chat.accounts.has(user) || chat.user_names().is_listed(user))
+            }
         };
         if is_taken && !context.is_restored {
             return Err(Refusal::UserExists);
@@ -88,10 +90,10 @@ impl OperationHandler for SingleSignOn {
         context.require(user != 0 && !chat.is_removed(user))?;
         chat.take_name_of_hooks(user);
         context.require(!chat.is_bot(user))?;
-        if chat.identities.get(&self.identity).is_none() {
-            chat.identities.remove_user(user);
+        if chat.logins.identities.get(&self.identity).is_none() {
+            chat.logins.identities.remove_user(user);
         }
-        chat.identities.insert(self.identity.clone(), user);
+        chat.logins.identities.insert(self.identity.clone(), user);
         if !chat.accounts.is_protected(user) {
             chat.accounts.set_state(user, AccountState::Passwordless, context.index);
             chat.replace_topics_of(user, context.index);
@@ -104,12 +106,12 @@ impl OperationHandler for SingleSignOn {
             _ => {}
         }
         // A restore leaves out the claim if this chat has a later address.
-        if chat.is_unused(user) && chat.unclaimed.remove(&user) {
+        if chat.is_unused(user) && chat.claim(user) {
             chat.join_default_channels(user);
         }
-        if !chat.users.is_listed(user) {
+        if !chat.user_names().is_listed(user) {
             chat.join_default_channels(user);
-            chat.users.list(user);
+            chat.list_user(user);
         }
         Ok(())
     }

@@ -54,7 +54,7 @@ impl QueryHandler for Invitations {
             return Err(Refusal::Denied);
         }
         let mut open: Vec<_> =
-            chat.invitation_links.iter().filter(|(_, link)| link.is_open(asker.time)).collect();
+            chat.logins.invitation_links.iter().filter(|(_, link)| link.is_open(asker.time)).collect();
         // A link to a private channel would let any administrator in.
         open.retain(|(_, link)| {
             chat.channels_of_link(link).all(|channel| chat.may_read(asker.user, channel))
@@ -63,7 +63,7 @@ impl QueryHandler for Invitations {
         let invitations = open.into_iter().map(|(&id, link)| OpenInvitation {
             id,
             invitation: link.invitation(id),
-            by: chat.users.display(link.author).to_owned(),
+            by: chat.user_names().display(link.author).to_owned(),
             created: timestamp::format(link.created),
             expires: (link.until != WallTime::NEVER).then(|| timestamp::format(link.until)),
             uses: link.uses,

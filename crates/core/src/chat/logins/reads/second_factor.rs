@@ -37,7 +37,7 @@ impl QueryHandler for SecondFactor {
         let (chat, user) = (asker.chat, asker.user()?);
         Ok(Plan::Reply(QueryReply::SecondFactor(Box::new(SecondFactorState {
             enabled: chat.has_second_factor(user),
-            required: chat.second_factors.is_required,
+            required: chat.logins.second_factors.is_required,
             available: chat.accounts.password(user).is_some(),
             recovery_codes_left: chat.recovery_codes_left(user),
             secret: None,

@@ -81,7 +81,7 @@ impl<'de> Deserialize<'de> for ColorChange {
 }
 
 /// Reads a key that earlier releases ignored, so that programs may have used it for something else.
-pub(in crate::chat) fn if_valid<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+pub(super) fn if_valid<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {
     #[derive(Deserialize)]

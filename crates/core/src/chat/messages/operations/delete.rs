@@ -71,7 +71,7 @@ impl OperationHandler for DeleteMessage {
             let writer = id(NameKind::User, &entry.from.as_str().into());
             let place = channel.as_ref().map(|channel| id(NameKind::Channel, channel));
             let conversation = place.map_or(ConversationId::User(writer), ConversationId::Channel);
-            let moderates = |channel| chat.may_moderate(chat.users.find(author).unwrap_or(0), channel);
+            let moderates = |channel| chat.may_moderate(chat.user_names().find(author).unwrap_or(0), channel);
             let inherits = chat.inherits_messages(conversation) && !chat.is_active(writer);
             if !inherits && !place.is_some_and(moderates) {
                 return Err(if place.is_some() { Refusal::Denied } else { Refusal::NoSuchMessage });
@@ -91,7 +91,7 @@ impl OperationHandler for DeleteMessage {
             target::require_present(chat, self.target)?;
         }
         chat.end_files_of(self.target);
-        chat.revisions.insert(self.target, None);
+        chat.messages.revisions.insert(self.target, None);
         chat.note(Change::Deleted { message: self.target, thread: self.thread });
         Ok(())
     }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -39,10 +39,10 @@ impl OperationHandler for DeleteMessages {
         }
         // Hooks and clients of the old system write under names that are not listed.
         let user = Some(self.user.id(context.index))
-            .filter(|user| chat.users.has(*user))
+            .filter(|user| chat.user_names().has(*user))
             .ok_or(Refusal::NoSuchUser)?;
         context.require(context.author == OPERATOR || !chat.is_safe_from_admins(user))?;
-        chat.bulk_deletions.insert(user, context.index);
+        chat.messages.bulk_deletions.insert(user, context.index);
         Ok(())
     }
 }

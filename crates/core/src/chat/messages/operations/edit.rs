@@ -78,7 +78,7 @@ impl OperationHandler for EditMessage {
 
     fn use_state(&mut self, chat: &ChatState) {
         // Earlier releases ignored the key, so it must not make an edit fail during an upgrade.
-        if chat.cluster_version < self.since_version() {
+        if chat.cluster_version() < self.since_version() {
             self.color = ColorChange::Keep;
         }
     }
@@ -130,13 +130,13 @@ impl OperationHandler for EditMessage {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_changeable(chat, context, self.target, self.conversation())?;
-        if !context.is_restored && chat.retention.has_just_expired(self.target) {
+        if !context.is_restored && chat.has_just_expired(self.target) {
             return Err(Refusal::NoSuchMessage);
         }
-        chat.revisions.insert(self.target, Some(context.index));
+        chat.messages.revisions.insert(self.target, Some(context.index));
         let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
         // An upgrade must not make old edits unread.
-        let called_at = if chat.cluster_version >= 3 { context.index } else { message };
+        let called_at = if chat.cluster_version() >= 3 { context.index } else { message };
         chat.note(Change::Edited { message, author: context.author, thread, mentions, called_at });
         if let ColorChange::To(color) = self.color {
             chat.note(Change::Recolored { message, color });

@@ -31,12 +31,12 @@ impl Mentions {
         self.0.is_empty()
     }
 
-    pub(in crate::chat) fn fields_mut(&mut self) -> impl Iterator<Item = Field<'_>> {
+    pub(super) fn fields_mut(&mut self) -> impl Iterator<Item = Field<'_>> {
         self.0.iter_mut().map(|user| Field::ExistingName(NameKind::User, "mentions", user))
     }
 
     /// Whom the views notify.
-    pub(in crate::chat) fn ids(&self, all: MentionsAll) -> Vec<Index> {
+    pub(super) fn ids(&self, all: MentionsAll) -> Vec<Index> {
         self.0.iter().map(|user| user.id(0)).chain(all.0.then_some(EVERYBODY)).collect()
     }
 }
@@ -52,7 +52,7 @@ impl Hash for MentionsAll {
 }
 
 impl MentionsAll {
-    pub(in crate::chat) const fn is_unset(&self) -> bool {
+    pub(super) const fn is_unset(&self) -> bool {
         !self.0
     }
 }
@@ -121,7 +121,7 @@ impl Extensions {
         Self { reply_to: Some(to), ..Self::default() }
     }
 
-    pub(in crate::chat) fn len(&self) -> usize {
+    pub(super) fn len(&self) -> usize {
         let keys = [
             self.reply_to.is_some(),
             !self.mentions.is_empty(),
@@ -135,7 +135,7 @@ impl Extensions {
         keys.into_iter().map(usize::from).sum()
     }
 
-    pub(in crate::chat) fn since_version(&self) -> u32 {
+    pub(super) fn since_version(&self) -> u32 {
         if self.also_to_channel {
             3
         } else if self.len() == 0 {
@@ -145,7 +145,7 @@ impl Extensions {
         }
     }
 
-    pub(in crate::chat) fn requester(&self) -> Requester {
+    pub(super) fn requester(&self) -> Requester {
         if self.reply_to.is_some() || !self.files.is_empty() {
             Requester::Authenticated
         } else {
@@ -154,7 +154,7 @@ impl Extensions {
     }
 
     /// Checks that the message which is answered is in the same conversation, and replaces it by the root of its thread.
-    pub(in crate::chat) fn authorize(
+    pub(super) fn authorize(
         &mut self,
         chat: &ChatState,
         author: &Name,
@@ -176,7 +176,7 @@ impl Extensions {
         Ok(())
     }
 
-    pub(in crate::chat) fn apply(
+    pub(super) fn apply(
         &self,
         chat: &mut ChatState,
         context: ApplyContext,
@@ -198,8 +198,8 @@ impl Extensions {
         let timeline = Timeline::between(author, conversation.id(context.index));
         let is_in_timeline = self.reply_to.is_none() || self.also_to_channel;
         if is_in_timeline && is_tracked {
-            chat.backfilling.remove(&timeline);
-        } else if is_in_timeline && chat.backfilling.insert(timeline) {
+            chat.messages.backfilling.remove(&timeline);
+        } else if is_in_timeline && chat.messages.backfilling.insert(timeline) {
             chat.note(Change::BackfillBegan);
         }
         if self.expired && context.is_restored {
@@ -305,4 +305,4 @@ macro_rules! message_encoding {
         }
     };
 }
-pub(in crate::chat) use message_encoding;
+pub(super) use message_encoding;

@@ -69,7 +69,7 @@ impl OperationHandler for SendMessage {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.users.require(&self.dst, Refusal::NoSuchRecipient)?;
+        chat.user_names().require(&self.dst, Refusal::NoSuchRecipient)?;
         let recipient = self.dst.id(context.index);
         if !context.is_imported {
             chat.require_reach(context.author, recipient)?;
@@ -81,11 +81,11 @@ impl OperationHandler for SendMessage {
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         // Like `people`, it is not for a client that only claims a name.
-        let recipient = self.dst.name().and_then(|dst| chat.users.find(dst));
+        let recipient = self.dst.name().and_then(|dst| chat.user_names().find(dst));
         let recipient =
-            recipient.filter(|user| chat.users.find(author).is_none_or(|me| chat.may_see(me, *user)));
+            recipient.filter(|user| chat.user_names().find(author).is_none_or(|me| chat.may_see(me, *user)));
         let status =
-            recipient.and_then(|user| chat.status(user, chat.time)).filter(|_| chat.is_protected(author));
+            recipient.and_then(|user| chat.status(user, chat.time())).filter(|_| chat.is_protected(author));
         OperationReply {
             recipient_status: status.map(Box::new),
             ..OperationReply::message_sent("Mensagem privada enviada.")

@@ -40,7 +40,7 @@ impl OperationHandler for MessagesDeleted {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         let finished = (self.user.id(context.index), self.upto);
-        chat.bulk_deletions.retain(|user, upto| context.is_restored || (*user, *upto) != finished);
+        chat.messages.bulk_deletions.retain(|user, upto| context.is_restored || (*user, *upto) != finished);
         Ok(())
     }
 }

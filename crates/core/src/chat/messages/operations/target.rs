@@ -33,10 +33,10 @@ pub(in crate::chat) fn locate(
 }
 
 /// Whether the user wrote the message. A person who registers the name of a former hook did not write its messages.
-pub(in crate::chat) fn is_author(chat: &ChatState, user: &Name, message: &Record) -> bool {
+pub(super) fn is_author(chat: &ChatState, user: &Name, message: &Record) -> bool {
     let is_of_bot = message.operation.extensions().is_some_and(|extensions| extensions.bot);
     chat.user(user) == Some(&message.from)
-        && (!is_of_bot || chat.users.find(user).is_some_and(|user| chat.is_bot(user)))
+        && (!is_of_bot || chat.user_names().find(user).is_some_and(|user| chat.is_bot(user)))
 }
 
 pub(in crate::chat) fn fields<'a>(
@@ -56,14 +56,16 @@ pub(in crate::chat) fn conversation<'a>(
 }
 
 /// Checks that the conversation still exists. Erasing needs no right to write in it.
-pub(in crate::chat) fn require_conversation(
+pub(super) fn require_conversation(
     chat: &ChatState,
     channel: Option<&NameRef>,
     dst: Option<&NameRef>,
 ) -> Result<(), Refusal> {
-    channel.into_iter().try_for_each(|channel| chat.channels.require(channel, Refusal::NoSuchMessage))?;
+    channel
+        .into_iter()
+        .try_for_each(|channel| chat.channel_names().require(channel, Refusal::NoSuchMessage))?;
     // In mode `open`, the sender of a private message need not have registered.
-    let is_there = |user| chat.is_partner(user) || chat.has_inheritance() && chat.users.has(user);
+    let is_there = |user| chat.is_partner(user) || chat.has_inheritance() && chat.user_names().has(user);
     if dst.is_none_or(|dst| is_there(dst.id(0))) { Ok(()) } else { Err(Refusal::NoSuchMessage) }
 }
 
@@ -72,7 +74,7 @@ pub(in crate::chat) fn require_present(chat: &ChatState, message: Index) -> Resu
 }
 
 /// Checks that the message is not deleted, and that the author may write in its conversation.
-pub(in crate::chat) fn require_changeable(
+pub(super) fn require_changeable(
     chat: &ChatState,
     context: ApplyContext,
     message: Index,

@@ -134,7 +134,7 @@ impl QueryHandler for Lookup {
                     continue;
                 };
                 let followers: Vec<_> =
-                    followers.iter().map(|id| chat.users.display(*id).to_owned()).collect();
+                    followers.iter().map(|id| chat.user_names().display(*id).to_owned()).collect();
                 bytes += show::size(&message) + followers.iter().map(|name| name.len() + 3).sum::<usize>();
                 if bytes > PAGE_BYTES && !reply.messages.is_empty() {
                     reply.rest.push(index);

@@ -33,7 +33,7 @@ impl OperationHandler for CreateBot {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.may_create_bot(context.author))?;
         let bot = chat.add_bot(context, &self.name, Bot::Program { owner: context.author })?;
-        chat.users.list(bot);
+        chat.list_user(bot);
         chat.note_person(context.author);
         Ok(())
     }

@@ -53,15 +53,16 @@ impl OperationHandler for CreateHook {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_writer(context, &self.channel)?;
-        let is_new = chat.tokens.is_new(&self.digest);
+        let is_new = chat.programs.tokens.is_new(&self.digest);
         context.require(is_new && chat.may_manage_hooks(context.author, channel))?;
         let purpose = Purpose::Hook(channel);
-        if !context.is_restored && chat.tokens.count(|token| token.purpose == purpose) >= MAX_TOKENS {
+        if !context.is_restored && chat.programs.tokens.count(|token| token.purpose == purpose) >= MAX_TOKENS
+        {
             return Err(Refusal::TooManyTokens);
         }
         let user = chat.add_bot(context, &self.name, Bot::Hook)?;
         let (entry, created) = (context.index, context.time);
-        chat.tokens.add(Token {
+        chat.programs.tokens.add(Token {
             entry,
             user,
             author: context.author,

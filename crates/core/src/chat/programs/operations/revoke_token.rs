@@ -23,7 +23,7 @@ impl OperationHandler for RevokeToken {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         let may_revoke_any = context.is_restored || chat.accounts.is_admin(context.author);
-        let token = chat.tokens.by_id.get(&self.id);
+        let token = chat.programs.tokens.by_id.get(&self.id);
         if !token.is_some_and(|token| may_revoke_any || chat.may_manage_token(context.author, token)) {
             // A backup lacks the tokens that had ended.
             return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchToken) };

@@ -55,20 +55,20 @@ impl OperationHandler for CreateToken {
             return Ok(());
         }
         let user = self.bot.as_ref().map_or(context.author, |bot| bot.id(context.index));
-        chat.users.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
-        let is_new = chat.tokens.is_new(&self.digest);
+        chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        let is_new = chat.programs.tokens.is_new(&self.digest);
         let is_allowed = self.bot.is_none() || chat.may_manage_bot(context.author, user);
         context.require(is_new && is_allowed && !chat.is_removed(user))?;
         if !context.is_restored {
             // Everybody may speak for a name without a password.
             chat.require_protected(user)?;
-            if chat.tokens.count(|token| token.user == user) >= MAX_TOKENS {
+            if chat.programs.tokens.count(|token| token.user == user) >= MAX_TOKENS {
                 return Err(Refusal::TooManyTokens);
             }
         }
         let (entry, purpose) =
             (context.index, Purpose::Account(ErasableText::new(context.index, &self.name)));
-        chat.tokens.add(Token {
+        chat.programs.tokens.add(Token {
             entry,
             user,
             author: context.author,

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::programs::tokens::{Purpose, Token};
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::chat::{ChatState, ConversationId, Refusal};
@@ -72,24 +72,24 @@ impl QueryHandler for Tokens {
             Purpose::Hook(of) => channel.map_or(user == OPERATOR, |channel| channel == of),
             Purpose::Account(_) => channel.is_none() && chat.may_manage_token(user, token),
         };
-        let mut tokens: Vec<_> = chat.tokens.by_id.values().filter(is_wanted).collect();
+        let mut tokens: Vec<_> = chat.programs.tokens.by_id.values().filter(is_wanted).collect();
         tokens.sort_by_key(|token| token.entry);
-        let bots = chat.bots.keys().filter(|bot| chat.may_manage_bot(user, **bot));
+        let bots = chat.bots().filter(|bot| chat.may_manage_bot(user, *bot));
         Ok(Plan::Reply(QueryReply::Tokens(Box::new(TokenList {
             tokens: tokens.into_iter().map(|token| describe(chat, token)).collect(),
-            bots: bots.map(|bot| chat.users.display(*bot).to_owned()).collect(),
+            bots: bots.map(|bot| chat.user_names().display(bot).to_owned()).collect(),
             may_create_bot: chat.may_create_bot(user),
         }))))
     }
 }
 
 fn describe(chat: &ChatState, token: &Token) -> TokenInfo {
-    let user = chat.users.display(token.user).to_owned();
+    let user = chat.user_names().display(token.user).to_owned();
     let (name, channel) = match &token.purpose {
         Purpose::Account(label) => (label.text.to_string(), None),
         Purpose::Hook(id) => (user.clone(), Some(chat.present_name(*id))),
     };
     let (id, created) = (token.digest.id(), timestamp::format(token.created));
-    let by = (token.author != OPERATOR).then(|| chat.users.display(token.author).to_owned());
+    let by = (token.author != OPERATOR).then(|| chat.user_names().display(token.author).to_owned());
     TokenInfo { id, name, user, channel, created, by, bot: chat.is_bot(token.user) }
 }

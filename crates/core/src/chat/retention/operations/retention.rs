@@ -1,10 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
-use crate::log::{Index, NameKind, NameRef};
+use crate::log::{NameKind, NameRef};
 
 /// Sets the age at which messages and their files are erased for good. Those that are older already are erased at once.
 ///
@@ -66,7 +66,7 @@ impl OperationHandler for SetRetention {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = match &self.channel {
             Some(channel) if context.author == OPERATOR => {
-                chat.channels.require(channel, Refusal::NoSuchChannel)?;
+                chat.channel_names().require(channel, Refusal::NoSuchChannel)?;
                 Some(channel.id(context.index))
             }
             Some(channel) => Some(chat.require_moderator(context, channel)?),
@@ -78,12 +78,5 @@ impl OperationHandler for SetRetention {
             chat.set_retention(context, channel, self.days);
         }
         Ok(())
-    }
-}
-
-impl ChatState {
-    /// Whether the user may set the age of the whole chat.
-    pub(in crate::chat) fn may_set_retention(&self, user: Index) -> bool {
-        user == OPERATOR || self.accounts.is_admin(user)
     }
 }

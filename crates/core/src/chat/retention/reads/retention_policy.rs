@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
-use crate::chat::accounts::bots::OPERATOR;
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
 
 /// Tells at which age messages and their files are erased.
@@ -44,7 +44,7 @@ impl QueryHandler for RetentionPolicy {
             .channels()
             .filter(|(channel, _)| user == OPERATOR || chat.may_read(Some(user), *channel));
         let channels = visible.map(|(channel, days)| ChannelAge {
-            channel: chat.channels.display(channel).to_owned(),
+            channel: chat.channel_names().display(channel).to_owned(),
             title: chat.title(channel).map(str::to_owned),
             days,
         });

@@ -28,7 +28,7 @@ impl Stored {
     }
 
     /// The last entry of which it shows something: itself, an edit, a reaction, a reply or a pin.
-    pub(in crate::chat) fn revision(&self) -> Index {
+    pub(in crate::chat::messages) fn revision(&self) -> Index {
         let entries = [&self.last_edit, &self.last_reply, &self.pin].into_iter().flatten().map(|it| it.index);
         entries.chain(self.reactions.last().map(|it| it.index)).fold(self.entry.index, Index::max)
     }
@@ -110,7 +110,7 @@ pub(super) fn page(
 }
 
 /// The entry with this [link](crate::chat::Record::link).
-pub(in crate::chat) fn linked(tables: &dyn Tables, link: &str) -> Option<Entry> {
+pub(in crate::chat::messages) fn linked(tables: &dyn Tables, link: &str) -> Option<Entry> {
     let number = |hex| u64::from_str_radix(hex, 16).ok().filter(|number| ALL.contains(number));
     let (clock, micros) = link.split_once('-')?;
     let (clock, micros) = (number(clock)?, number(micros)?);

@@ -120,7 +120,10 @@ pub(in crate::chat) fn message(
     };
     let mut reactions: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for row in stored.reactions.iter().filter(|row| row.value != TAKEN_BACK) {
-        reactions.entry(row.emoji.clone()?).or_default().push(chat.users.display(row.value).to_owned());
+        reactions
+            .entry(row.emoji.clone()?)
+            .or_default()
+            .push(chat.user_names().display(row.value).to_owned());
     }
     // The import of another chat gives a pin the author and the time of its message, for lack of the true ones.
     let pin = stored.pin.as_ref().map(|pin| chat.context_of(pin));
@@ -143,11 +146,11 @@ pub(in crate::chat) fn message(
         replies: stored.replies,
         last_reply: stored.last_reply.as_ref().map(|reply| LastReply {
             index: reply.index,
-            user: chat.users.display(reply.author.id(reply.index)).to_owned(),
+            user: chat.user_names().display(reply.author.id(reply.index)).to_owned(),
             timestamp: timestamp::format(reply.first_written().0),
         }),
         pinned: stored.pin.is_some(),
-        pinned_by: pin.map(|pin| chat.users.display(pin.author).to_owned()),
+        pinned_by: pin.map(|pin| chat.user_names().display(pin.author).to_owned()),
         pinned_at: pin.map(|pin| timestamp::format(pin.time)),
         user: record.from,
         request_id: record.request_id,

@@ -164,7 +164,7 @@ impl Resolver<'_> {
             "reaction" | "reacao" | "reacoe" => Condition::Reaction(None),
             "pin" | "pinned" | "fixada" | "fixado" => Condition::Pinned,
             "saved" | "star" | "starred" | "flagged" | "salva" | "salvo" => {
-                Condition::Among(self.chat.personal(self.reader).saved.keys().copied().collect())
+                Condition::Among(self.chat.saved_messages(self.reader).collect())
             }
             "dm" | "private" | "direct" | "privada" | "privado" | "md" => self.private_with(&[self.reader]),
             "mentioned" | "mencionado" | "mencionada" => self.mentions(&[self.reader]),

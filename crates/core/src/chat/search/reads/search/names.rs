@@ -24,7 +24,7 @@ pub(super) struct Directory<'a> {
 
 impl Directory<'_> {
     pub(super) fn readable(&self) -> impl Iterator<Item = Index> {
-        self.chat.channels.listed().filter(|channel| self.chat.may_read(Some(self.reader), *channel))
+        self.chat.channel_names().listed().filter(|channel| self.chat.may_read(Some(self.reader), *channel))
     }
 
     /// What each of the terms names.
@@ -53,10 +53,10 @@ impl Directory<'_> {
         let chat = self.chat;
         let is_open = |channel: &Index| chat.may_open(self.reader, ConversationId::Channel(*channel));
         for it in &mut wanted {
-            it.ids.extend(chat.channels.find(&exactly(it.filter.value)).filter(is_open));
+            it.ids.extend(chat.channel_names().find(&exactly(it.filter.value)).filter(is_open));
         }
         let names = self.readable().flat_map(move |channel| {
-            let names = [chat.channels.display(channel)].into_iter().chain(chat.title(channel));
+            let names = [chat.channel_names().display(channel)].into_iter().chain(chat.title(channel));
             names.map(move |name| (channel, name))
         });
         compare(wanted.iter_mut().filter(|it| it.ids.is_empty()).collect(), names, |it, channel, name| {
@@ -74,7 +74,8 @@ impl Directory<'_> {
         let chat = self.chat;
         for it in &mut wanted {
             let name = exactly(it.filter.value);
-            let account = chat.users.find_listed(&name).filter(|user| chat.may_look_back(self.reader, *user));
+            let account =
+                chat.user_names().find_listed(&name).filter(|user| chat.may_look_back(self.reader, *user));
             let is_reader = match name.key.as_str() {
                 "me" | "eu" => it.filter.sigil.is_none() || account.is_none(),
                 other => other == "mim" && account.is_none(),
@@ -84,11 +85,12 @@ impl Directory<'_> {
                 it.only = (is_reader || it.filter.sigil.is_some()).then_some(user);
             }
         }
-        let names =
-            chat.users.listed().filter(|user| chat.may_see(self.reader, *user)).flat_map(move |user| {
-                let names = [chat.users.display(user)].into_iter().chain(chat.display_name(user));
+        let names = chat.user_names().listed().filter(|user| chat.may_see(self.reader, *user)).flat_map(
+            move |user| {
+                let names = [chat.user_names().display(user)].into_iter().chain(chat.display_name(user));
                 names.map(move |name| (user, name))
-            });
+            },
+        );
         let open = wanted.iter_mut().filter(|it| it.ids.is_empty() || it.readings.len() > 1);
         compare(open.collect(), names, |it, user, name| {
             let longest = it.readings.iter().map_while(|typed| Fit::of(name, typed)).enumerate().last();

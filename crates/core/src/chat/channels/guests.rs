@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::chat::logins::invitation_links::InvitationLink;
 use crate::chat::operation::{ApplyContext, EndGuest};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Operation, Refusal};
@@ -14,7 +13,7 @@ use crate::clock::{WallTime, timestamp};
 use crate::log::Index;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::chat) struct Guest {
+pub(super) struct Guest {
     until: Option<WallTime>,
     /// The people with whom they have exchanged private messages as a guest.
     partners: BTreeSet<Index>,
@@ -75,7 +74,7 @@ impl Operation {
 impl ChatState {
     /// Whether that account is a guest's.
     pub fn is_guest(&self, user: Index) -> bool {
-        self.guests.contains_key(&user)
+        self.channels.guests.contains_key(&user)
     }
 
     /// Whether `user` may know that `other` exists.
@@ -85,7 +84,8 @@ impl ChatState {
 
     /// Whether `user` may read their private conversation with `other`, which outlasts the channel that they shared.
     pub(in crate::chat) fn may_look_back(&self, user: Index, other: Index) -> bool {
-        self.guests
+        self.channels
+            .guests
             .get(&user)
             .is_none_or(|guest| guest.partners.contains(&other) || self.may_see(user, other))
     }
@@ -101,48 +101,31 @@ impl ChatState {
 
     pub(in crate::chat) fn note_partners(&mut self, one: Index, other: Index) {
         for (user, partner) in [(one, other), (other, one)] {
-            self.guests.entry(user).and_modify(|guest| _ = guest.partners.insert(partner));
+            self.channels.guests.entry(user).and_modify(|guest| _ = guest.partners.insert(partner));
         }
     }
 
     /// Call it when a user has lost a channel. A guest may then no longer read even a public one.
-    pub(in crate::chat) fn note_loss(&mut self, user: Index, index: Index) {
-        if let Some(guest) = self.guests.get_mut(&user) {
+    pub(super) fn note_loss(&mut self, user: Index, index: Index) {
+        if let Some(guest) = self.channels.guests.get_mut(&user) {
             guest.losses.insert(index);
-            self.left_private_at.insert(user, index);
+            self.channels.left_private_at.insert(user, index);
             self.note(Change::Barred { user });
         }
     }
 
     /// The entries after which a name that the user knew may mean another channel.
     pub(in crate::chat) fn deletions_for(&self, user: Index) -> &BTreeSet<Index> {
-        self.guests.get(&user).map_or(&self.channel_deletions, |guest| &guest.losses)
-    }
-
-    /// The channels to which a link still leads. Its author cannot let anybody into a private one that they have left.
-    pub(in crate::chat) fn channels_of_link(&self, link: &InvitationLink) -> impl Iterator<Item = Index> {
-        let is_open = |id: &Index| self.channels.is_listed(*id) && self.may_read(Some(link.author), *id);
-        link.guest_of.iter().flatten().copied().filter(is_open)
-    }
-
-    /// Makes the author a guest in the channels of the link that they register with.
-    pub(in crate::chat) fn admit_guest(&mut self, context: ApplyContext, link: u64) {
-        let link = self.invitation_links.get(&link);
-        let channels: Vec<_> = link.into_iter().flat_map(|link| self.channels_of_link(link)).collect();
-        self.set_guest_until(context.author, link.and_then(|link| link.guest_until));
-        channels.into_iter().for_each(|channel| self.join(context.author, channel));
+        self.channels.guests.get(&user).map_or(&self.channels.deletions, |guest| &guest.losses)
     }
 
     pub(in crate::chat) fn make_guest(&mut self, user: Index, until: Option<WallTime>, index: Index) {
-        self.guests
+        self.channels
+            .guests
             .entry(user)
-            .or_insert_with(|| Guest { losses: self.channel_deletions.clone(), ..Guest::default() });
+            .or_insert_with(|| Guest { losses: self.channels.deletions.clone(), ..Guest::default() });
         self.set_guest_until(user, until);
         self.note_loss(user, index);
-        // Their bots read more than they may.
-        self.revoke_tokens(|token| token.user != user && token.gives_access_to(user));
-        self.pass_on_all();
-        self.note(Change::Person { user });
     }
 
     pub(in crate::chat) fn make_member(&mut self, user: Index) {
@@ -152,9 +135,9 @@ impl ChatState {
         }
     }
 
-    pub(in crate::chat) fn remove_guest(&mut self, user: Index) -> Option<Guest> {
-        self.guest_ends.retain(|(_, guest)| *guest != user);
-        self.guests.remove(&user)
+    pub(super) fn remove_guest(&mut self, user: Index) -> Option<Guest> {
+        self.channels.guest_ends.retain(|(_, guest)| *guest != user);
+        self.channels.guests.remove(&user)
     }
 
     /// Reads an end date. One that has passed is more likely a slip than a wish to deactivate.
@@ -164,19 +147,19 @@ impl ChatState {
         until: Option<&str>,
     ) -> Result<Option<WallTime>, Refusal> {
         match until.and_then(timestamp::parse) {
-            Some(until) if until <= self.time && !context.is_restored => Err(Refusal::EndInThePast),
+            Some(until) if until <= self.time() && !context.is_restored => Err(Refusal::EndInThePast),
             until => Ok(until),
         }
     }
 
     pub(in crate::chat) fn guest_until(&self, user: Index) -> Option<WallTime> {
-        self.guests.get(&user)?.until
+        self.channels.guests.get(&user)?.until
     }
 
     pub(in crate::chat) fn set_guest_until(&mut self, user: Index, until: Option<WallTime>) {
         let guest = Guest { until, ..self.remove_guest(user).unwrap_or_default() };
-        self.guests.insert(user, guest);
-        self.guest_ends.extend(until.filter(|_| !self.is_removed(user)).map(|until| (until, user)));
+        self.channels.guests.insert(user, guest);
+        self.channels.guest_ends.extend(until.filter(|_| !self.is_removed(user)).map(|until| (until, user)));
     }
 
     pub(in crate::chat) fn has_guest_ended(&self, user: Index, now: WallTime) -> bool {
@@ -185,8 +168,11 @@ impl ChatState {
 
     /// The writes that deactivate the guests whose date has come. They wait for a restore, which may bring a later date.
     pub fn ended_guests(&self, now: WallTime) -> impl Iterator<Item = EndGuest> {
-        let due =
-            self.guest_ends.iter().take_while(move |(until, _)| *until <= now && !self.is_restoring(now));
-        due.map(|(_, user)| EndGuest { user: self.users.name(*user).into() })
+        let due = self
+            .channels
+            .guest_ends
+            .iter()
+            .take_while(move |(until, _)| *until <= now && !self.is_restoring(now));
+        due.map(|(_, user)| EndGuest { user: self.user_names().name(*user).into() })
     }
 }

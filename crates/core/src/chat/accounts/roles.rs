@@ -1,0 +1,72 @@
+//! Who administers the chat, and who may manage whose account.
+
+use super::credentials::Role;
+use crate::chat::operation::ApplyContext;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Index, Name, NameRef};
+
+/// The id that stands for an operator.
+pub(in crate::chat) const OPERATOR: Index = 0;
+
+impl ChatState {
+    /// Whether the user is an administrator.
+    pub fn is_admin(&self, user: &Name) -> bool {
+        self.accounts.names.find(user).is_some_and(|user| self.accounts.is_admin(user))
+    }
+
+    /// Refuses an author who is no administrator.
+    pub(in crate::chat) fn require_admin(&self, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(self.accounts.is_admin(context.author))
+    }
+
+    /// Whether this is an administrator or an operator.
+    pub(in crate::chat) fn administers(&self, user: Index) -> bool {
+        user == OPERATOR || self.accounts.is_admin(user)
+    }
+
+    /// Whether nobody else could administer the chat. Nobody is behind an unused account yet.
+    pub(in crate::chat) fn is_last_admin(&self, user: Index) -> bool {
+        self.accounts.admins().filter(|admin| !self.is_unused(*admin)).eq([user])
+    }
+
+    /// Whether an operator has appointed the user. That outlasts a deactivation, or it would be a way to take over their account.
+    pub(super) fn is_shielded(&self, user: Index) -> bool {
+        self.accounts.role(user) == Role::AdminByOperator || self.accounts.directory.shielded.contains(&user)
+    }
+
+    /// Whether other administrators can neither take over this account, nor delete it or all its messages.
+    pub fn is_safe_from_admins(&self, user: Index) -> bool {
+        self.accounts.is_admin(user) || self.is_shielded(user)
+    }
+
+    /// Returns the id of the account, if the author administers the chat.
+    pub(in crate::chat) fn require_managed(
+        &self,
+        context: ApplyContext,
+        user: &NameRef,
+    ) -> Result<Index, Refusal> {
+        context.require(self.administers(context.author))?;
+        self.accounts.names.require(user, Refusal::NoSuchUser).map(|()| user.id(context.index))
+    }
+
+    /// The same, if it is no bot's.
+    pub(in crate::chat) fn require_managed_person(
+        &self,
+        context: ApplyContext,
+        user: &NameRef,
+    ) -> Result<Index, Refusal> {
+        let user = self.require_managed(context, user)?;
+        context.require(!self.is_bot(user)).map(|()| user)
+    }
+
+    /// Lets an operator's appointment outlast the role. Call it before a deactivation takes the role away.
+    pub(in crate::chat) fn keep_shield(&mut self, user: Index) {
+        if self.is_shielded(user) {
+            self.accounts.directory.shielded.insert(user);
+        }
+    }
+
+    pub(in crate::chat) fn remove_shield(&mut self, user: Index) {
+        self.accounts.directory.shielded.remove(&user);
+    }
+}

@@ -1,0 +1,75 @@
+//! Gives out sessions, and checks the session or the token of a request.
+
+use crate::chat::{ChatState, SessionClaims, TOKEN_PREFIX};
+use crate::clock::WallTime;
+use crate::log::{Index, Name};
+
+impl ChatState {
+    /// Signs a session that authenticates `user` from `now` on; `None` if the name has no account, and before
+    /// the cluster is founded. `id` is random, or that of the session that this one extends.
+    pub fn sign_session(&self, user: &Name, now: WallTime, id: u64) -> Option<String> {
+        let session = self.accounts.begin(self.user_names().find(user)?, now, id)?;
+        Some(self.session_key()?.sign(&session))
+    }
+
+    /// Signs a session that ends at `until` at the latest.
+    pub fn sign_session_until(&self, user: &Name, now: WallTime, id: u64, until: WallTime) -> Option<String> {
+        let session = self.accounts.begin(self.user_names().find(user)?, now, id)?;
+        Some(self.session_key()?.sign(&SessionClaims { until: until.min(session.until), ..session }))
+    }
+
+    /// Signs the session that the entry `login` gave a user without a password, if `is_proven` accepts another
+    /// proof of it. That function gets the session key and the user's name. The session may have ended since.
+    pub fn sign_session_if(
+        &self,
+        user: Index,
+        login: Index,
+        is_proven: impl FnOnce(&[u8], &Name) -> bool,
+    ) -> Option<String> {
+        let key = self.session_key().filter(|key| is_proven(key.secret(), &self.user_names().name(user)))?;
+        Some(key.sign(&SessionClaims { user, valid_from: login, until: WallTime::NEVER, id: 0 }))
+    }
+
+    /// The entry that must be applied to decide whether that session is valid; `None` if it was not signed
+    /// here.
+    pub fn session_valid_from(&self, session: &str) -> Option<Index> {
+        Some(self.session_key()?.read(session)?.valid_from)
+    }
+
+    /// Whether that session belongs to an account that was deleted.
+    pub fn is_of_deleted_account(&self, session: &str) -> bool {
+        let session = self.session_key().and_then(|key| key.read(session));
+        session.is_some_and(|session| self.user_names().is_deleted(session.user))
+    }
+
+    /// Returns the content of a session or of an account's token, if it is valid. Takes the same time for any forged signature.
+    pub fn verify_session(&self, session: &str, now: WallTime) -> Option<SessionClaims> {
+        let claims = self.claims(session)?;
+        let is_valid = session.starts_with(TOKEN_PREFIX) || self.accounts.is_valid(&claims, now);
+        (is_valid && !self.has_guest_ended(claims.user, now)).then_some(claims)
+    }
+
+    /// Whether that session or token must be checked even where no session is needed, because it may see less than a stranger.
+    pub fn is_restricted(&self, session: &str) -> bool {
+        self.claims(session).is_some_and(|it| self.is_guest(it.user) || self.needs_second_factor(it.user))
+    }
+
+    /// The content of a token, or of a session that may have ended.
+    fn claims(&self, session: &str) -> Option<SessionClaims> {
+        if session.starts_with(TOKEN_PREFIX) {
+            self.verify_token(session)
+        } else {
+            self.session_key()?.read(session)
+        }
+    }
+
+    /// The name of the session's user.
+    pub fn owner(&self, session: &SessionClaims) -> Name {
+        self.user_names().name(session.user)
+    }
+
+    /// Whether the session belongs to that user, in any spelling of the name.
+    pub fn owns(&self, user: &Name, session: &SessionClaims) -> bool {
+        self.user_names().find(user) == Some(session.user)
+    }
+}
