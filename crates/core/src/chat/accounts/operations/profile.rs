@@ -41,7 +41,7 @@ impl OperationHandler for SetProfile {
         chat.accounts.names.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         match &self.display_name {
             Some(name) => {
-                chat.set_display_name(user, context.index, name, self.display_key.as_ref().unwrap_or(name))
+                chat.set_display_name(user, context.index, name, self.display_key.as_ref().unwrap_or(name));
             }
             None => chat.remove_display_name(user),
         }

@@ -100,7 +100,7 @@ impl OperationHandler for SingleSignOn {
         }
         match (self.admin, chat.accounts.role(user)) {
             (Some(true), Role::Member) if !chat.is_removed(user) && !chat.is_guest(user) => {
-                chat.set_admin(user, true)
+                chat.set_admin(user, true);
             }
             (Some(false), Role::Admin) => chat.set_admin(user, false),
             _ => {}

@@ -170,9 +170,9 @@ fn first_since(tables: &dyn Tables, micros: u64) -> Index {
     while low < high {
         let middle = low.midpoint(high);
         if tables.entry(middle).is_some_and(|entry| entry.time.as_micros() < micros) {
-            low = middle + 1
+            low = middle + 1;
         } else {
-            high = middle
+            high = middle;
         }
     }
     low

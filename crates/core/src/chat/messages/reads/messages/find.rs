@@ -190,7 +190,7 @@ impl Finder<'_> {
                     messages += 1;
                 }
                 RowKind::Event if count > 0 && found.items.len() - messages <= MAX_EVENTS => {
-                    found.items.push((row.index, false))
+                    found.items.push((row.index, false));
                 }
                 _ => {}
             }
