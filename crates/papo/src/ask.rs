@@ -11,6 +11,7 @@ use std::{slice, thread};
 
 use papo_core::chat::Refusal;
 use papo_core::log::Index;
+use papo_import::Chat;
 use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, Kind, Net, SocketId, SocketOptions, ZmqContext, ZmqNet};
 use papo_wire::reply::{Answer, Reply};
@@ -206,43 +207,34 @@ fn ask_together(clients: &mut [Client], requests: &[Request]) -> Vec<Result<Repl
     results.into_iter().flatten().collect()
 }
 
-/// A chat that takes several requests at a time.
-pub(crate) trait Chat {
-    /// How many requests may be sent together.
-    fn in_flight(&self) -> usize;
+/// One connection for each request that may be in flight.
+pub(crate) struct Clients(Vec<Client>);
 
-    fn has_keys(&self) -> bool;
-
-    /// Sends requests, which may take effect in any order, and returns the reply to each.
-    fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>>;
-
-    /// Tries once to import records in this order, and returns what the reply to that [`series`] says, if one comes.
-    fn series(&mut self, requests: &[Request]) -> Result<Vec<Index>, Failure>;
-
-    fn reply(&mut self, request: Request) -> Result<Reply, Failure> {
-        self.replies(vec![request]).remove(0)
+impl FromIterator<Client> for Clients {
+    fn from_iter<I: IntoIterator<Item = Client>>(clients: I) -> Self {
+        Self(Vec::from_iter(clients))
     }
 }
 
-impl Chat for Vec<Client> {
+impl Chat for Clients {
     fn has_keys(&self) -> bool {
-        self.iter().all(|client| client.has_keys)
+        self.0.iter().all(|client| client.has_keys)
     }
 
     fn in_flight(&self) -> usize {
-        self.len()
+        self.0.len()
     }
 
     fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>> {
-        let replies = ask_together(self, &requests);
+        let replies = ask_together(&mut self.0, &requests);
         // Brokers limit the rate of each connection, so all take their turn.
-        self.rotate_left(requests.len());
+        self.0.rotate_left(requests.len());
         replies
     }
 
     fn series(&mut self, requests: &[Request]) -> Result<Vec<Index>, Failure> {
-        self.rotate_left(1);
-        let (client, others) = self.split_first_mut().expect("there is a client");
+        self.0.rotate_left(1);
+        let (client, others) = self.0.split_first_mut().expect("there is a client");
         let address = client.addresses[0];
         let reply = client.exchange(series::encode(requests), SILENCE.min(client.limit))?;
         if reply.is_none() {

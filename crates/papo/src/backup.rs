@@ -12,12 +12,12 @@ use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
 use papo_bucket::{Address, S3Settings};
+use papo_import::Stored;
+use papo_import::backup::{Inspection, Overlap, Stream, write_files, write_records};
 use papo_service::{Boot, Failure, Settings, Shutdown, print_line};
 
 use crate::ask::Brokers;
-use crate::export::downloads::write_files;
-use crate::export::{Stream, connect, write_records};
-use crate::import::{self, Inspection, Overlap, Stored};
+use crate::export::connect;
 use crate::s3::Bucket;
 use crate::status;
 use destination::{Destination, Draft};
@@ -111,7 +111,7 @@ fn back_up(boot: &Boot<Backup>, to: &Destination) -> Result<(), Failure> {
     let Backup { keep, no_files, brokers, timeout, .. } = &boot.settings;
     let (keep, began) = (usize::from(*keep), Timestamp::now());
     let (name, failed) = (began.strftime(NAME).to_string(), |error| to.failed("", &error));
-    let mut out = Stream(Stoppable(to.begin(&name)?, &boot.shutdown));
+    let mut out = Stream::new(Stoppable(to.begin(&name)?, &boot.shutdown));
     let (mut chat, mut last) = (connect(&boot.context, &brokers.addresses(), *timeout)?, last_backup(to)?);
     // With the settings of its original, it would push out that chat's backups.
     if status::ask_one(&boot.context, &brokers.addresses(), *timeout)?.rehearsal {
@@ -199,8 +199,8 @@ fn require_same_chat(overlap: &Overlap, last: &str) -> Result<(), Failure> {
 
 /// Fails unless the backup is whole.
 fn verify(to: &Destination, name: &str) -> Result<Inspection, Failure> {
-    let whole =
-        import::verify(&to.read(name)?.into()).and_then(|found| found.require_whole().map(|()| found));
+    let whole = papo_import::backup::verify(&to.read(name)?.into())
+        .and_then(|found| found.require_whole().map(|()| found));
     whole.map_err(|damage| Failure::failed(format!("{}: {damage}", to.show(name))))
 }
 
@@ -226,7 +226,7 @@ pub(crate) fn in_bucket(address: Address, settings: &S3Settings) -> Result<Store
     let bucket = Bucket::open(settings, &address)?;
     if address.path.filename().is_some_and(|name| name.ends_with(".jsonl") || name.ends_with(".gz")) {
         let object = bucket.object(&address.path);
-        return object.map(Stored::object).map_err(|error| Failure::failed(format!("{address}: {error}")));
+        return object.map(Stored::from).map_err(|error| Failure::failed(format!("{address}: {error}")));
     }
     read_latest(&Destination::Bucket(bucket, address))
 }

@@ -26,7 +26,6 @@ mod restore;
 mod retention;
 mod s3;
 mod second_factor;
-mod stage;
 mod status;
 mod tokens;
 mod upgrade;

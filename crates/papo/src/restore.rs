@@ -10,13 +10,13 @@ use std::process::ExitCode;
 use papo_archive::{Plan, Report, Target};
 use papo_bucket::{Address, Bucket, BucketSettings, S3Settings};
 use papo_core::clock::{WallTime, timestamp};
+use papo_service::stage::Stage;
 use papo_service::{Boot, Failure, Mistake, Settings};
 use papo_transport::ZmqContext;
 
 use self::layout::Layout;
 use self::staging::Staging;
 use crate::archive::location::Location;
-use crate::stage::Stage;
 
 /// Make the disks of a chat from its archive, or verify the archive
 ///

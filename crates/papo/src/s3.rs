@@ -8,6 +8,7 @@ use papo_bucket::object_store::aws::AmazonS3;
 use papo_bucket::object_store::path::Path;
 use papo_bucket::object_store::{self, GetOptions, MultipartUpload, ObjectMeta, ObjectStore, ObjectStoreExt};
 use papo_bucket::{Address, BucketError, S3Settings};
+use papo_import::Stored;
 use papo_service::Failure;
 use tokio::runtime::Runtime;
 
@@ -86,7 +87,7 @@ pub(crate) struct Object {
 
 impl Object {
     /// Some bytes from `offset` on; none at the end. Fails if the object has been replaced.
-    pub(crate) fn read_at(&self, offset: u64) -> io::Result<Vec<u8>> {
+    fn read_at(&self, offset: u64) -> io::Result<Vec<u8>> {
         let ObjectMeta { location, size, e_tag, .. } = &self.meta;
         if offset >= *size {
             return Ok(Vec::new());
@@ -96,6 +97,12 @@ impl Object {
         let options = GetOptions { range, if_match: e_tag.clone(), ..GetOptions::default() };
         let bytes = async { self.bucket.store.get_opts(location, options).await?.bytes().await };
         self.bucket.wait(bytes).map(Vec::from)
+    }
+}
+
+impl From<Object> for Stored {
+    fn from(object: Object) -> Self {
+        Self::remote(move |offset| object.read_at(offset))
     }
 }
 

@@ -60,6 +60,7 @@ mod reserve;
 mod settings;
 mod shutdown;
 mod signals;
+pub mod stage;
 
 pub use clock::{Clock, wall_time};
 pub use columns::columns;

@@ -6,10 +6,10 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
 use papo_bucket::{Address, S3Settings};
+use papo_import::Stored;
+use papo_import::backup::mebibytes;
 use papo_service::Failure;
 
-use crate::export::file_lines::mebibytes;
-use crate::import::Stored;
 use crate::s3::{self, Bucket, Upload};
 
 const UNFINISHED: &str = "unfinished.part";
@@ -71,7 +71,7 @@ impl Destination {
         let stored = match self {
             Self::Folder(dir) => File::open(dir.join(name)).map(Stored::file),
             Self::Bucket(bucket, address) => {
-                bucket.object(&address.path.clone().join(name)).map(Stored::object)
+                bucket.object(&address.path.clone().join(name)).map(Stored::from)
             }
         };
         stored.map_err(|error| self.failed(name, &error))

@@ -3,17 +3,18 @@
 use std::io::stdout;
 
 use papo_core::chat::query::Person;
+use papo_import::Chat;
 use papo_service::Failure;
+use papo_service::stage::{Stage, note};
 use papo_transport::ZmqContext;
 use papo_wire::names;
 use papo_wire::reply::Answer;
 use papo_wire::request::{Body, Request};
 
 use super::PATIENCE;
-use crate::ask::{Chat, Client};
+use crate::ask::{Client, Clients};
 use crate::operator::{Operator, Servidores, unexpected};
 use crate::people::all_pages;
-use crate::stage::{Stage, note};
 
 /// Each invitation waits for its note in the audit trail, and those that wait together share one sync.
 const IN_FLIGHT: usize = 32;
@@ -29,7 +30,7 @@ pub(super) fn invite(
     let invited: Vec<_> = people.iter().filter(|it| it.unclaimed && !it.removed && !it.bot).collect();
     let addresses = servidores.addresses();
     let clients = invited.iter().take(IN_FLIGHT).map(|_| Client::new(context, &addresses, PATIENCE));
-    let mut chat = clients.collect::<Result<Vec<_>, _>>()?;
+    let mut chat = clients.collect::<Result<Clients, _>>()?;
     let mut stage = Stage::new("inviting", "people").with_total(invited.len() as u64);
     // Nothing is printed before the end, so that nobody mails half a table.
     let mut rows = vec![["name", "display_name", "email", "link"].map(str::to_owned)];

@@ -5,12 +5,12 @@ use std::time::Duration;
 use std::{fs, thread};
 
 use papo_core::voters::{DiskId, MAX_MEMBERS, ServerId, Voter, is_server_name};
+use papo_service::stage::note;
 use papo_service::{Failure, Mistake};
 use papo_store::SetAsideError;
 use papo_transport::{HostPort, ZmqContext};
 
 use crate::local::servidor_name;
-use crate::stage::note;
 use crate::status::ask_each;
 
 /// How long a peer has to answer, and the pause before it is asked again.

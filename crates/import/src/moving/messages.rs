@@ -1,0 +1,254 @@
+//! Sends the messages that the chat lacks, with their reactions and pins.
+
+use std::ops::ControlFlow;
+use std::sync::mpsc;
+use std::thread;
+
+use papo_core::chat::{Operation, Refusal};
+use papo_core::clock::WallTime;
+use papo_core::log::{Index, Name};
+use papo_exports::records::{Destination, Records, Translator};
+use papo_exports::{ConversationId, MessageId, Naming, Notes};
+use papo_service::Failure;
+use papo_service::stage::Stage;
+use papo_wire::reply::Reason;
+
+use super::conversations::Place;
+use super::outbox::{Item, Key, Outbox};
+use super::people::People;
+use super::report::Kind;
+use super::writer::waiting;
+use super::{Job, Run};
+use crate::here::Found;
+use crate::id::Id;
+use crate::old_system::fit::Import;
+use crate::stopped;
+
+/// How many messages are prepared while a batch is on its way.
+const AHEAD: usize = 512;
+const DAY_NANOS: i64 = 86_400_000_000_000;
+
+/// A message of the export.
+struct Prepared {
+    id: Id,
+    time: WallTime,
+    conversation: ConversationId,
+    root: Option<Key>,
+    /// `None` if its author or its conversation was deleted here.
+    records: Option<Records>,
+}
+
+impl Job {
+    /// Reads and translates all messages, until nobody takes them any more.
+    fn prepare(
+        &self,
+        people: &People,
+        places: &[Option<Place>],
+        to: &mpsc::SyncSender<Prepared>,
+    ) -> Result<Notes, papo_exports::Error> {
+        let conversations = &self.export.contents.conversations;
+        let accounts: Vec<_> = people.iter().map(|it| Some(it.as_ref()?.account.clone())).collect();
+        let names = accounts.iter().map(|it| it.as_ref().map_or(Name::DELETED_USER, |it| &it.name.display));
+        let channels = places.iter().zip(conversations).map(|(place, source)| match place {
+            Some(Place { destination: Destination::Channel { name, .. }, .. }) => name.display.clone(),
+            _ => source.name.clone(),
+        });
+        let naming = Naming { people: names.map(str::to_owned).collect(), conversations: channels.collect() };
+        let (translator, mut notes, mut own) =
+            (Translator::new(&accounts), Notes::default(), Notes::default());
+        self.export.each_message(&naming, &mut notes, &mut |mut message| {
+            let conversation = message.conversation;
+            let id = |it: &MessageId| {
+                self.id("message", (&conversations[conversation].key, it.time.as_micros(), &it.key))
+            };
+            let place = places[conversation].as_ref();
+            let records = place.and_then(|it| translator.translate(&mut message, &it.destination, &mut own));
+            let root = message.root.map(|root| key(id(&root), root.time));
+            let prepared =
+                Prepared { id: id(&message.id), time: message.id.time, conversation, root, records };
+            if to.send(prepared).is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+        })?;
+        notes.merge(own);
+        Ok(notes)
+    }
+}
+
+fn key(id: Id, time: WallTime) -> Key {
+    id.key(time, id.clock())
+}
+
+impl Run<'_> {
+    pub(super) fn import_messages(
+        &mut self,
+        people: &People,
+        places: &[Option<Place>],
+    ) -> Result<(), Failure> {
+        let (job, mut outbox) = (self.job, Outbox::default());
+        let what = if job.is_check { "checking" } else { "importing" };
+        let mut stage = Stage::new(what, "messages").with_total(job.export.contents.messages);
+        thread::scope(|scope| {
+            let (to, prepared) = mpsc::sync_channel(AHEAD);
+            let reader = scope.spawn(move || job.prepare(people, places, &to));
+            for message in prepared {
+                stage.advance();
+                let has_uploaded = self.queue(message, places, &mut outbox)?;
+                // An upload expires if no message takes it.
+                while outbox.is_full() || has_uploaded && !outbox.is_empty() {
+                    self.send_batch(outbox.pop(), places)?;
+                }
+            }
+            let notes = reader.join().expect("it does not panic");
+            self.report.notes.merge(notes.map_err(|error| stopped("export", &error))?);
+            while !outbox.is_empty() {
+                self.send_batch(outbox.pop(), places)?;
+            }
+            Ok(())
+        })
+    }
+
+    /// Queues what is missing of a message. Returns whether files were uploaded for it.
+    fn queue(
+        &mut self,
+        message: Prepared,
+        places: &[Option<Place>],
+        outbox: &mut Outbox,
+    ) -> Result<bool, Failure> {
+        let Prepared { id, time, conversation, root, records } = message;
+        let kind = if root.is_some() { Kind::Replies } else { Kind::Messages };
+        let first = self.here.find(&key(id, time))?;
+        let is_deleted = |place: &Place| first.is_none() && time < place.deleted_before;
+        let records = records.filter(|_| !places[conversation].as_ref().is_some_and(is_deleted));
+        match first {
+            Some(found) if found.is_erased => {
+                self.report.notes.left_out.add("messages that were deleted or have expired here", "");
+                return Ok(false);
+            }
+            Some(found) => {
+                self.report.count(kind, found.index);
+                if records.is_none() {
+                    let what = "messages of deleted accounts that get no further reactions, pins or files";
+                    self.report.notes.left_out.add(what, "");
+                }
+            }
+            None if records.is_none() => {
+                self.report.notes.left_out.add("messages of accounts or channels that were deleted here", "");
+            }
+            None => {}
+        }
+        let (Some(records), Some(place)) = (records, &places[conversation]) else { return Ok(false) };
+        let item = |id: Id, author: &Name, operation: Operation, kind, target| {
+            let import = Import { author: Some(author.clone()), operation, time, clock: id.clock() };
+            Item { waiting: waiting(id, import), conversation, kind, target }
+        };
+        let age = || papo_service::wall_time().nanos_after(time) / DAY_NANOS;
+        let is_doomed = place.retention_days.is_some_and(|days| age() >= days.into());
+        if first.is_none() {
+            self.warn_of(place, is_doomed, root.is_none() && time < place.timeline.newest);
+        }
+        let (mut has_uploaded, mut is_open) = (false, true);
+        for (number, (operation, files)) in records.parts.into_iter().enumerate() {
+            let part = if number == 0 { id } else { id.child(number) };
+            let mut item = item(part, &records.author, operation, (number == 0).then_some(kind), root);
+            let found = if number == 0 { first } else { self.here.find(&item.key())? };
+            if let Some(found) = found {
+                // Unless a run has stopped just here, a further part comes from an edit in the other chat.
+                is_open = found.index == place.timeline.last_imported;
+                if !found.is_erased && !is_doomed {
+                    self.attach_missing(id, &files, &records.author, found.index, place)?;
+                }
+            } else if is_open {
+                has_uploaded |= self.add_files(id, &files, &mut item.waiting.import, is_doomed)?;
+                outbox.push(item);
+            }
+        }
+        let (people, target) = (&self.job.export.contents.people, Some(key(id, time)));
+        let reactions = records.reactions.into_iter().map(|(person, author, react)| {
+            let id = id.child((&people[person].key, &react.emoji));
+            item(id, &author, react.into(), Some(Kind::Reactions), target)
+        });
+        let pin = records
+            .pin
+            .map(|pin| item(id.child("pin"), &records.author, pin.into(), Some(Kind::Pins), target));
+        for item in reactions.chain(pin) {
+            let found = if first.is_some() { self.here.find(&item.key())? } else { None };
+            match found.zip(item.kind) {
+                Some((found, kind)) => self.report.count(kind, found.index),
+                None => outbox.push(item),
+            }
+        }
+        Ok(has_uploaded)
+    }
+
+    fn warn_of(&mut self, place: &Place, is_doomed: bool, is_late: bool) {
+        if is_doomed {
+            let what =
+                "messages that retention will erase for good as soon as they arrive (see `papo retention`)";
+            self.report.warnings.add(what, &place.destination.label());
+        }
+        if is_late {
+            self.report.late.insert(place.destination.label());
+        }
+    }
+
+    fn send_batch(&mut self, batch: Vec<Item>, places: &[Option<Place>]) -> Result<(), Failure> {
+        let (mut group, mut rest) = (Vec::new(), Vec::new());
+        for mut item in batch {
+            let place = places[item.conversation].as_ref().expect("it was queued");
+            if self.resolve(&mut item, place)? {
+                rest.push((item.key(), item.kind, place));
+                group.push(item.waiting);
+            }
+        }
+        for ((sent, waiting), (key, kind, place)) in
+            self.writer.send(&group)?.into_iter().zip(&group).zip(rest)
+        {
+            match sent {
+                Ok(index) => {
+                    if let Some(extensions) = waiting.import.operation.extensions() {
+                        let is_reply = extensions.reply_to.is_some();
+                        self.here.remember(&key, Found { index, is_erased: false, is_reply })?;
+                    }
+                    kind.into_iter().for_each(|kind| self.report.count(kind, index));
+                }
+                Err(refused) if concerns_one_record(refused.reason) => {
+                    let what = format!("records that the chat has refused ({refused})");
+                    self.report.notes.left_out.add(&what, &place.destination.label());
+                }
+                Err(refused) => return Err(stopped(place.destination.label(), &refused)),
+            }
+        }
+        Ok(())
+    }
+
+    /// Sets the index of the message that a record refers to. Returns whether the record is still to be sent.
+    fn resolve(&mut self, item: &mut Item, place: &Place) -> Result<bool, Failure> {
+        let Some(target) = item.target else { return Ok(true) };
+        let found = self.here.find(&target)?.filter(|it| !it.is_erased && it.index >= place.since);
+        let operation = &mut item.waiting.import.operation;
+        if let Some(extensions) = operation.extensions_mut() {
+            extensions.reply_to = found.filter(|root| !root.is_reply).map(|root| root.index);
+            if extensions.reply_to.is_none() {
+                // The chat may remember that it has refused this id as a reply.
+                (extensions.also_to_channel, item.waiting.original.deletion) = (false, Some(Index::MIN));
+                let what = "replies that stand by themselves, because the start of their thread is missing";
+                self.report.notes.changed.add(what, &place.destination.label());
+            }
+        } else if let Some(found) = found {
+            operation.handler_mut().references_mut().into_iter().for_each(|index| *index = found.index);
+        } else {
+            let what = "reactions and pins whose message is not in the same conversation here";
+            self.report.notes.left_out.add(what, &place.destination.label());
+            return Ok(false);
+        }
+        Ok(true)
+    }
+}
+
+/// Whether the record is odd, or refers to something that was deleted a moment ago.
+const fn concerns_one_record(reason: Reason) -> bool {
+    use Refusal::{NoSuchChannel, NoSuchMessage, NoSuchRecipient, NoSuchUser};
+    matches!(
+        reason,
+        Reason::BadRequest | Reason::Refused(NoSuchChannel | NoSuchMessage | NoSuchRecipient | NoSuchUser)
+    )
+}

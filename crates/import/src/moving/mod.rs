@@ -1,0 +1,161 @@
+//! Imports the export of another chat.
+//!
+//! Every run reads what is [here](crate::here), and adds what is missing: [people], then [conversations], then [messages]. The log itself
+//! is the memory, since each record has a request id made of its id in the other chat, and outlasts its own deletion. A check
+//! takes the same steps with a [writer] that sends nothing.
+
+mod conversations;
+mod files;
+mod input;
+mod messages;
+mod outbox;
+mod people;
+mod report;
+mod slack;
+mod writer;
+
+use std::io::stdout;
+use std::path::PathBuf;
+
+use bytesize::ByteSize;
+use papo_core::log::Index;
+use papo_exports::table::{self, Table};
+use papo_exports::{Contents, DEFAULT_MAX_BYTES, Export, Person, Role};
+use papo_service::stage::note;
+use papo_service::{Failure, print_line};
+
+use crate::chat::Chat;
+use crate::here::Here;
+use crate::id::Id;
+use report::Report;
+use slack::{Slack, SlackSettings};
+use writer::Writer;
+
+pub use input::{Opened, open};
+
+/// How often a run begins again by itself.
+const ATTEMPTS: usize = 20;
+
+// What only the export of another chat needs.
+#[derive(clap::Args)]
+#[allow(missing_docs, reason = "clap would show a description as that of the command")]
+#[non_exhaustive]
+pub struct MovingSettings {
+    /// Table (CSV) of people who have an account here: their name, id or address in the export, then the account
+    #[arg(long, value_name = "FILE")]
+    pub people: Option<PathBuf>,
+    /// Refuse an export that is larger than this when it is unpacked
+    #[arg(long, value_name = "SIZE", default_value_t = ByteSize(DEFAULT_MAX_BYTES))]
+    max_size: ByteSize,
+    #[command(flatten)]
+    slack: SlackSettings,
+}
+
+/// What the operator has asked for.
+#[non_exhaustive]
+pub struct Job {
+    export: Export,
+    table: Option<Table>,
+    slack: Option<Slack>,
+    is_check: bool,
+    no_files: bool,
+}
+
+/// One pass through the export.
+struct Run<'a> {
+    job: &'a Job,
+    here: Here,
+    writer: Writer<'a>,
+    report: Report,
+}
+
+impl Job {
+    /// Reads the table of people and the token that the settings name.
+    pub fn new(
+        export: Export,
+        settings: &MovingSettings,
+        is_check: bool,
+        no_files: bool,
+    ) -> Result<Self, Failure> {
+        let read = |path: &PathBuf| {
+            let failed = |why: String| Failure::failed(format!("{}: {why}", path.display()));
+            let bytes = input::read_table(path).map_err(|error| failed(error.to_string()))?;
+            table::read(&bytes, &export.contents.people).map_err(|error| failed(error.to_string()))
+        };
+        let table = settings.people.as_ref().map(read).transpose()?;
+        Ok(Self { export, table, slack: Slack::new(&settings.slack)?, is_check, no_files })
+    }
+
+    /// Imports or checks, and prints the report. Only a check can do without a chat.
+    pub fn run(mut self, mut chat: Result<&mut dyn Chat, Failure>) -> Result<(), Failure> {
+        let mut began: Option<Index> = None;
+        let mut attempts = 0..ATTEMPTS;
+        loop {
+            let (here, unreached) = match &mut chat {
+                Ok(chat) => (Here::read(*chat)?, None),
+                Err(why) => (Here::default(), Some(why.to_string())),
+            };
+            self.recognize_team(&here)?;
+            let mut report = Report::new(&self, *began.get_or_insert(here.last));
+            report.unreached = unreached;
+            let target: Option<&mut dyn Chat> = match &mut chat {
+                Ok(chat) if !self.is_check => Some(*chat),
+                _ => None,
+            };
+            let writer = Writer::new(target, here.last);
+            let mut run = Run { job: &self, here, writer, report };
+            match run.pass() {
+                Err(_) if run.writer.is_outdated() && attempts.next().is_some() => {
+                    note("Accounts or channels have just changed, so the chat is read again.");
+                }
+                result => return result.map(|()| print_line(stdout(), run.report)),
+            }
+        }
+    }
+
+    /// Not every export says which team it is from: an old one of Slack may not, and none of Mattermost does.
+    fn recognize_team(&mut self, here: &Here) -> Result<(), Failure> {
+        let team = std::mem::take(&mut self.export.contents.team);
+        let Contents { people, conversations, .. } = &self.export.contents;
+        let known: Vec<_> =
+            people.iter().filter(|it| here.marks.contains_key(&self.id("person", &it.key))).collect();
+        let has_conversation =
+            conversations.iter().any(|it| here.marks.contains_key(&self.id("conversation", &it.key)));
+        let is_same = |person: &&Person| {
+            let link = here.links.get(&self.id("person", &person.key)).filter(|link| link.is_made);
+            link.is_none_or(|link| !here.users[&link.name.key].has_other_address(person))
+        };
+        // Every team has the same built-in bots.
+        let (bots, humans): (Vec<_>, Vec<_>) = known.into_iter().partition(|it| it.role == Role::Bot);
+        let has_only_bots = !bots.is_empty() && people.iter().all(|it| it.role == Role::Bot);
+        if has_only_bots || humans.iter().any(is_same) {
+            return Ok(());
+        }
+        if team.is_empty() && !people.is_empty() && (has_conversation || !humans.is_empty()) {
+            return Err(Failure::failed(
+                "this export has channels or user names of an earlier one, but none of its people with the same address, \
+                 so it seems to be from another server. Nothing was imported, because private data would go to the \
+                 wrong people. Rename those teams and users there, or import into another chat",
+            ));
+        }
+        self.export.contents.team = team;
+        Ok(())
+    }
+
+    /// The id of something in the export. Chats remember these ids, so the way in which they are made must never change.
+    fn id(&self, kind: &str, key: impl serde::Serialize) -> Id {
+        let contents = &self.export.contents;
+        Id::of(&(contents.format.to_string(), &contents.team, kind, key))
+    }
+}
+
+impl Run<'_> {
+    fn pass(&mut self) -> Result<(), Failure> {
+        let people = self.import_people()?;
+        let places = self.import_conversations(&people)?;
+        self.import_emoji()?;
+        self.import_pictures(&people)?;
+        self.import_messages(&people, &places)?;
+        self.archive_channels(&places)
+    }
+}

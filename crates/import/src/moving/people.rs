@@ -1,0 +1,236 @@
+//! Gives each person of the export an account.
+
+use std::collections::{HashMap, HashSet};
+
+use papo_core::chat::Operation;
+use papo_core::chat::operation::{
+    CreateBot, Deactivate, ImportMark, Provision, SetDisplayName, SetEmail, SetGuest,
+};
+use papo_core::log::{Index, Name, NameKind, NameRef};
+use papo_exports::records::Account;
+use papo_exports::{Person, PersonId, Role};
+use papo_markup::Crowd;
+use papo_service::Failure;
+use papo_service::stage::Stage;
+use papo_wire::check::{self, Origin};
+use papo_wire::names;
+
+use super::Run;
+use super::report::Kind;
+use super::writer::{act, mark};
+use crate::here::{Link, User};
+use crate::names::Names;
+
+/// The account of a person.
+pub(super) struct Resident {
+    pub(super) account: Account,
+    /// Earlier records of the person are under another account, if there are any.
+    pub(super) since: Index,
+    /// Whether an import has made it.
+    pub(super) is_made: bool,
+    pub(super) is_active: bool,
+}
+
+/// In the order of the export; `None` for an account that was deleted here.
+pub(super) type People = [Option<Resident>];
+
+impl Run<'_> {
+    pub(super) fn import_people(&mut self) -> Result<Vec<Option<Resident>>, Failure> {
+        let (job, links) = (self.job, self.choose_accounts()?);
+        let last = self.here.last;
+        let new = links.iter().flatten().filter(|link| link.is_made && link.since > last);
+        self.writer.reserve(&new.map(|link| &link.name).collect::<Vec<_>>())?;
+        let (mut people, shared) = (Vec::new(), shared_addresses(&job.export.contents.people));
+        let mut stage = Stage::new("making accounts", "people").with_total(links.len() as u64);
+        for (person, link) in job.export.contents.people.iter().zip(links) {
+            stage.advance();
+            if link.is_none() {
+                self.report.notes.left_out.add("people whose account was deleted here", "");
+            }
+            let mut person = person.clone();
+            if person.email.take_if(|email| shared.contains(&email.to_ascii_lowercase())).is_some() {
+                let what = "e-mail addresses that several people have, so that each needs an invitation";
+                self.report.notes.left_out.list(what, &person.name);
+            }
+            people.push(link.map(|link| self.settle(&person, link)).transpose()?);
+        }
+        self.writer.flush().map(|()| people)
+    }
+
+    /// Writes nothing, so that a wrong table changes nothing.
+    fn choose_accounts(&mut self) -> Result<Vec<Option<Link>>, Failure> {
+        let (job, since) = (self.job, self.here.last + 1);
+        let people = &job.export.contents.people;
+        let mut mapped = self.mapped_accounts()?;
+        // An account `all` would get every `@all`.
+        let crowds: Vec<_> =
+            people.iter().map(|it| names::key(&it.name)).filter(|it| Crowd::of(it).is_some()).collect();
+        let mut names = Names::beside(NameKind::User, self.here.users.keys().chain(&crowds));
+        names.keep_for_later(NameKind::User, people.iter().map(|it| &it.name));
+        let by_address: HashMap<_, _> =
+            self.here.users.values().filter_map(|user| Some((user.email.as_ref()?, &user.name))).collect();
+        // Of two equal names, that of somebody who will log in stays as it is.
+        let mut order: Vec<_> = people.iter().enumerate().collect();
+        order.sort_by_key(|(_, it)| (it.role == Role::Outsider, it.is_deactivated, it.role == Role::Bot));
+        let mut links = vec![None; people.len()];
+        for (position, person) in order {
+            let id = job.id("person", &person.key);
+            links[position] = match (mapped.remove(&position), self.here.links.get(&id)) {
+                (Some(name), link) if link.is_none_or(|link| link.name.key != name.key) => {
+                    if let Some(link) = link {
+                        let what = "people of the table whose earlier messages stay with another account";
+                        self.report.warnings.list(what, &link.name.display);
+                    }
+                    Some(Link { name, since, is_made: false })
+                }
+                (_, None) if !self.here.marks.contains_key(&id) => {
+                    let namesake = self.here.users.get(&names::key(&person.name)).map(|user| &user.name);
+                    let address = person.email.as_ref().map(|email| email.to_ascii_lowercase());
+                    if let Some(other) = address.and_then(|it| by_address.get(&it).copied()).or(namesake) {
+                        let what = "people who get a new account, although one here has their name or address \
+                                    (--people gives them that one)";
+                        self.report.warnings.list(what, &format!("{} ({other})", person.name));
+                    }
+                    Some(Link { name: names.take(NameKind::User, &person.name), since, is_made: true })
+                }
+                (_, link) => link.cloned(),
+            };
+        }
+        Ok(links)
+    }
+
+    fn mapped_accounts(&mut self) -> Result<HashMap<PersonId, Name>, Failure> {
+        let Some(table) = &self.job.table else { return Ok(HashMap::new()) };
+        for row in &table.unknown {
+            self.report.warnings.list("rows of the table that name nobody in this export", row);
+        }
+        let (mut mapped, mut errors) = (HashMap::new(), Vec::new());
+        for (person, account) in &table.accounts {
+            let (key, id) =
+                (names::key(account), self.job.id("person", &self.job.export.contents.people[*person].key));
+            match self.here.users.get(&key) {
+                // The same table may come again, and the name may be somebody else's by now.
+                _ if self.here.mapped.contains(&id) && !self.here.links.contains_key(&id) => {}
+                Some(user) if user.is_protected => {
+                    mapped.insert(*person, Name { display: user.name.clone(), key });
+                }
+                Some(_) => {
+                    errors.push(format!("{account:?} has no password, so anybody could read its messages"));
+                }
+                None if self.report.unreached.is_some() => {
+                    mapped.insert(*person, Name { display: account.clone(), key });
+                }
+                None => errors.push(format!("this chat has no account {account:?}")),
+            }
+        }
+        if errors.is_empty() {
+            return Ok(mapped);
+        }
+        Err(Failure::failed(format!("the table of people: {}\nNothing was imported.", errors.join("; "))))
+    }
+
+    fn settle(&mut self, person: &Person, Link { name, since, is_made }: Link) -> Result<Resident, Failure> {
+        let (id, account) = (self.job.id("person", &person.key), NameRef::from(name.clone()));
+        let mut user = self.here.users.get(&name.key).cloned().unwrap_or_default();
+        if since > self.here.last {
+            user.is_bot |= is_made && person.role == Role::Bot;
+            if !is_made {
+                self.writer.step(act(None, ImportMark { user: Some(account), ..mark(id) }))?;
+            } else if user.is_bot {
+                self.writer.make(id, act(None, CreateBot { name: account }))?;
+            } else {
+                let provision =
+                    Provision { name: account, user_name: None, external_id: None, attributes: None };
+                self.writer.make(id, act(None, provision))?;
+            }
+        }
+        if is_made && user.has_other_address(person) {
+            self.report.warnings.list("people whose account has another address here", &name.display);
+        }
+        if is_made && !user.is_claimed {
+            self.complete(person, &name, &mut user)?;
+        }
+        let role = match (user.is_bot, user.is_guest) {
+            (true, _) => Role::Bot,
+            (false, Some(true)) => Role::Guest,
+            (false, _) => Role::Member,
+        };
+        let is_active = user.is_deactivated != Some(true);
+        self.here.users.insert(name.key.clone(), User { name: name.display.clone(), ..user });
+        let resident = Resident { account: Account { name, role }, since, is_made, is_active };
+        self.tell_of(person, &resident);
+        Ok(resident)
+    }
+
+    /// Sets what nobody has decided yet. The address comes last, because it lets the person in.
+    fn complete(&mut self, person: &Person, name: &Name, state: &mut User) -> Result<(), Failure> {
+        let (user, is_outsider) = (|| NameRef::from(name.clone()), person.role == Role::Outsider);
+        if (is_outsider || person.role == Role::Guest) && state.is_guest.is_none() && !state.is_bot {
+            state.is_guest = Some(true);
+            self.writer.step(act(None, SetGuest { user: user(), until: None, remove: false }))?;
+        }
+        if (is_outsider || person.is_deactivated) && state.is_deactivated.is_none() {
+            state.is_deactivated = Some(true);
+            self.writer.step(act(None, Deactivate { user: user() }))?;
+        }
+        let shown = person.display_name.as_ref().filter(|it| **it != name.display);
+        if let Some(shown) = shown.filter(|_| !state.has_had_display_name) {
+            let fitting = Names::default().take(NameKind::User, shown).display;
+            if fitting != *shown {
+                self.report.notes.changed.add("display names that did not fit", &name.display);
+            }
+            let display_name = Some(fitting.into());
+            self.writer.step(act(None, SetDisplayName { user: user(), display_name, display_key: None }))?;
+        }
+        if let Some(email) = person.email.as_deref().filter(|_| state.email.is_none() && !state.is_bot) {
+            let mut operation: Operation = SetEmail { user: Some(user()), email: Some(email.into()) }.into();
+            match check::operation(&mut operation, Origin::Here) {
+                Ok(()) => self.writer.step(act(None, operation))?,
+                Err(_) => {
+                    self.report.notes.left_out.list("e-mail addresses that are not valid", &name.display);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn tell_of(&mut self, person: &Person, resident: &Resident) {
+        let (report, name) = (&mut self.report, &resident.account.name.display);
+        let kind = if person.is_listed { Kind::People } else { Kind::Placeholders };
+        report.count(kind, if resident.is_made { resident.since } else { 0 });
+        if *name != person.name {
+            report.notes.changed.list("people with another name here", &format!("{} → {name}", person.name));
+        }
+        let is_new = resident.is_made && report.is_new(resident.since);
+        match (person.role, resident.is_active, person.is_deactivated) {
+            (Role::Outsider, false, _) => {
+                report
+                    .notes
+                    .changed
+                    .list("people from outside the team, who are deactivated guests here", name);
+            }
+            (_, true, true) => report.warnings.list("people who are deactivated there, but not here", name),
+            (_, false, false) => report.warnings.list("people who are deactivated here, but not there", name),
+            (Role::Guest, true, _) if resident.account.role != Role::Guest => {
+                report.warnings.list("people who are guests there, but members here", name);
+            }
+            (Role::Guest, true, _) if is_new => report.warnings.add(
+                "guests, who can still read public channels if they reach the proxy or can register",
+                name,
+            ),
+            (Role::Admin, true, _) if is_new => report.notes.changed.list(
+                "administrators who are members here, until `papo role NAME admin` appoints them",
+                name,
+            ),
+            _ => {}
+        }
+    }
+}
+
+/// Single sign-on could not tell whose account such an address opens.
+fn shared_addresses(people: &[Person]) -> HashSet<String> {
+    let active =
+        people.iter().filter(|it| !it.is_deactivated && !matches!(it.role, Role::Bot | Role::Outsider));
+    let (mut seen, addresses) = (HashSet::new(), active.filter_map(|it| it.email.as_deref()));
+    addresses.map(str::to_ascii_lowercase).filter(|address| !seen.insert(address.clone())).collect()
+}

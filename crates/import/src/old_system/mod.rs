@@ -1,0 +1,112 @@
+//! Imports the files of the old system.
+//!
+//! Users and channels come first, then messages. Records that are not valid here are adapted ([`fit`]).
+
+pub(crate) mod fit;
+
+use std::collections::BTreeMap;
+
+use papo_core::chat::Refusal;
+use papo_core::log::Index;
+use papo_service::Failure;
+use papo_service::stage::Stage;
+use papo_wire::reply::{Failure as Refused, Reason};
+
+use crate::backup::{Inspection, REST};
+use crate::chat::Chat;
+use crate::id::Ids;
+use crate::input::files::{self, Item, Items};
+use crate::input::shape::Old;
+use crate::input::source::Source;
+use crate::restore::Original;
+use crate::send::outbox::{Groups, Waiting};
+use crate::send::sender::{Sender, Sent};
+use crate::stopped;
+use crate::tally::Tally;
+use fit::Fitting;
+
+/// Returns the names that were changed, one sentence each.
+pub(crate) fn import(
+    chat: &mut dyn Chat,
+    source: &Source,
+    inspection: &Inspection,
+    sender: Sender,
+    tallies: &BTreeMap<&str, Tally>,
+) -> Result<Vec<String>, Failure> {
+    let stage = Stage::new("importing", "records").with_total(inspection.records);
+    let mut importer = Importer { sender, ids: Ids::default(), fitting: Fitting::default(), stage };
+    for file in source.files().into_iter().filter(|file| *file != REST) {
+        let items = match source {
+            Source::Stream(_, stored) => Some(files::stream(file, stored.read()?)),
+            Source::Directory(dir) => files::open(dir, file)?,
+        };
+        if let Some(items) = items {
+            importer.take(items, chat, &tallies[file])?;
+        }
+    }
+    source.require_read().map_err(|failure| stopped("import", &failure))?;
+    Ok(importer.fitting.names.changed().to_vec())
+}
+
+/// Imports the records of another system.
+struct Importer {
+    sender: Sender,
+    ids: Ids,
+    fitting: Fitting,
+    stage: Stage,
+}
+
+impl Importer {
+    /// Imports the records of one file. Fails if the cluster does not answer.
+    fn take(&mut self, items: Items<Old>, chat: &mut dyn Chat, tally: &Tally) -> Result<(), Failure> {
+        let mut groups = Groups::new(chat.in_flight(), self.sender.keeps_order);
+        for item in items {
+            if item.record.is_ok() {
+                self.stage.advance();
+            }
+            for Item { place, record } in self.fitting.fit(item) {
+                let import = match record {
+                    Ok(import) => import,
+                    Err(why) => {
+                        tally.count(place, Err(why));
+                        continue;
+                    }
+                };
+                let id = self.ids.next(&import)?;
+                match self.sender.known.find(id, import.time, import.clock)? {
+                    Some(_) => tally.count(place, Ok(false)),
+                    None => groups.push(Waiting { place, id, import, original: Original::default() }),
+                }
+                while let Some(group) = groups.pop_if_full() {
+                    self.send(chat, &group, tally)?;
+                }
+            }
+        }
+        std::iter::from_fn(|| groups.pop()).try_for_each(|group| self.send(chat, &group, tally))
+    }
+
+    fn send(&mut self, chat: &mut dyn Chat, group: &[Waiting], tally: &Tally) -> Result<(), Failure> {
+        let results = self.sender.send(chat, group, |it| it.import.clone().request(it.id.to_string()))?;
+        for (Waiting { place, .. }, sent) in group.iter().zip(results) {
+            let sent = sent.map_err(|failure| stopped(place, &failure))?;
+            // Later records must not overtake one that the next run will import.
+            if let Some(refused) = sent.as_ref().err().filter(|refused| refused.reason.is_worth_a_retry()) {
+                return Err(stopped(place, refused));
+            }
+            tally.count(*place, outcome(sent, self.sender.known.last));
+        }
+        Ok(())
+    }
+}
+
+/// Returns whether the record was imported now (true) or earlier (false), or why it was refused. `last` is the index of the last
+/// record before the import.
+fn outcome(sent: Sent, last: Index) -> Result<bool, String> {
+    match sent {
+        Ok(index) => Ok(index > last),
+        Err(Refused { reason: Reason::Refused(Refusal::UserExists | Refusal::ChannelExists), .. }) => {
+            Ok(false)
+        }
+        Err(refused) => Err(refused.to_string()),
+    }
+}

@@ -1,0 +1,457 @@
+//! Restores a backup, so that everybody sees and may do what they could before.
+//!
+//! First all names are reserved, so that nobody can register one while its private data arrives. Then the operations are
+//! applied again. Messages are sent many at a time, and everything else in the order of the log.
+
+pub(crate) mod comeback;
+mod deleted;
+mod survey;
+#[cfg(test)]
+mod tests;
+pub(crate) mod uploads;
+
+use std::collections::BTreeMap;
+
+use papo_core::chat::operation::{Ban, CreateBot, DeleteAccount, Field, Leave, Login};
+use papo_core::chat::{InvitationGrant, Operation, Refusal, Reservation, RestoreStep};
+use papo_core::log::{Index, Name, NameKind, NameRef};
+use papo_service::Failure;
+use papo_service::stage::Stage;
+use papo_wire::names;
+use papo_wire::reply::Reason;
+use papo_wire::request::{Body, Request};
+
+use crate::backup::attachments::Pieces;
+use crate::backup::read::{Inspection, Saved};
+use crate::chat::Chat;
+use crate::id::Id;
+use crate::input::files::SourceLocation;
+use crate::input::source::Source;
+use crate::old_system::fit::{Import, introduction};
+use crate::send::outbox::{Groups, Waiting};
+use crate::send::sender::Sender;
+use crate::tally::Tally;
+use crate::{Scope, stopped};
+use comeback::Comeback;
+use deleted::DeletedAccounts;
+use survey::{Party, PartyId, Survey};
+use uploads::Uploads;
+
+/// What backups of the first format do not say.
+const LACKING: &str = "This backup is from an earlier release, or lacks its end. It does not hold:
+  * administrators who were appointed after their first login: `papo invite --admin NAME` appoints them again
+  * when accounts were deleted: check the owners of private channels that such accounts had
+  * the places of deleted messages
+  * from the first release: who had joined which channel";
+
+/// How to free the name of an account, and that of a channel.
+const REMEDIES: [(NameKind, &str); 2] = [
+    (
+        NameKind::User,
+        "To free an account's name, delete that account, and import again. Its messages stay, without a name:
+  1. If it is an administrator, run `papo role NAME member`.
+  2. Log in as NAME with the terminal client. Without the password, paste what `papo invite NAME` prints.
+  3. Type `/delete-account NAME`. Over HTTP, that is POST /api/v1/forget with its session.
+Stop programs that log in by themselves until the import is done, because a login registers a free name.",
+    ),
+    (
+        NameKind::Channel,
+        "To free a channel's name, delete that channel, and import again. Renaming it frees no name.",
+    ),
+];
+
+/// What the restore needs to know about a record besides its content.
+#[derive(Debug, Default)]
+pub(crate) struct Original {
+    /// Its index in the backup; 0 if the restore has added it.
+    pub(crate) index: Index,
+    is_authenticated: bool,
+    is_tracked: bool,
+    /// The index here at which its channel was last deleted, or another number that gives it a new request id.
+    pub(crate) deletion: Option<Index>,
+}
+
+impl Original {
+    pub(crate) fn authenticated() -> Self {
+        Self { is_authenticated: true, ..Self::default() }
+    }
+}
+
+/// A backup that was compared with the chat, and can be restored into it.
+pub(crate) struct Restore<'a> {
+    source: &'a Source,
+    sender: &'a mut Sender,
+    comeback: &'a Comeback,
+    has_ids: bool,
+    records: u64,
+    survey: Survey,
+    deleted: DeletedAccounts,
+    /// What became of the files.
+    files: Option<String>,
+    /// Whether it has brought an age at which messages are erased.
+    has_retention: bool,
+    /// The highest index here of the records that have arrived.
+    latest: Index,
+}
+
+impl<'a> Restore<'a> {
+    /// Writes nothing. Fails if the chat has accounts or channels that must not be merged with those of the backup.
+    pub(crate) fn plan(
+        source: &'a Source,
+        inspection: &Inspection,
+        sender: &'a mut Sender,
+        comeback: &'a Comeback,
+    ) -> Result<Self, Failure> {
+        let (has_ids, records, known) = (inspection.has_ids(), inspection.records, &sender.known);
+        let mut stage = Stage::new("comparing with the chat", "records").with_total(records);
+        let survey =
+            Survey::new(comeback.records(source)?.inspect(|_| stage.advance()), has_ids, known, comeback)?;
+        source.require_read()?;
+        let (kinds, mut lines): (Vec<_>, Vec<_>) = survey.clashes(known).into_iter().unzip();
+        if !lines.is_empty() {
+            lines.push("Nothing was imported, because private data would go to the wrong people.".to_owned());
+            lines.extend(REMEDIES.iter().filter(|(kind, _)| kinds.contains(kind)).map(|it| it.1.to_owned()));
+            lines.push("Or import into an empty chat.".to_owned());
+            return Err(Failure::failed(lines.join("\n")));
+        }
+        let deleted = DeletedAccounts::default();
+        Ok(Self {
+            source,
+            sender,
+            comeback,
+            has_ids,
+            records,
+            survey,
+            deleted,
+            files: None,
+            has_retention: false,
+            latest: 0,
+        })
+    }
+
+    /// Whether the backup has something that the chat lacks, and whether any of that is private.
+    pub(crate) fn pending(&self) -> Option<bool> {
+        self.survey.parties.values().filter(|party| party.is_pending).map(|party| party.is_private).max()
+    }
+
+    /// The cluster version that the missing records need.
+    pub(crate) const fn required_version(&self) -> u32 {
+        self.survey.required_version
+    }
+
+    /// Restores what the chat lacks, and counts the records of each file in `tallies`.
+    pub(crate) fn run(
+        &mut self,
+        chat: &mut dyn Chat,
+        tallies: &BTreeMap<&str, Tally>,
+        pieces: Option<Pieces>,
+        scope: &Scope,
+    ) -> Result<(), Failure> {
+        self.reserve_names(chat)?;
+        let mut uploads = Uploads::new(self.source, pieces, scope.partial, self.sender.known.last);
+        let mut groups = Groups::new(chat.in_flight(), self.sender.keeps_order);
+        let mut stage = Stage::new("importing", "records").with_total(self.records);
+        for mut saved in self.comeback.records(self.source)? {
+            stage.advance();
+            let here = self.sender.known.find_saved(&saved)?;
+            if here.is_none() && !self.comeback.amend(&mut saved)? {
+                continue;
+            }
+            if let Operation::SetRetention(setting) = &mut saved.old.operation {
+                setting.replaced |= scope.no_retention;
+            }
+            let (leaving, place) = (self.leaving_after(&saved), saved.place);
+            if let Some(index) = here {
+                self.arrived(tallies, place, saved.index, index)?;
+            } else if let Some(waiting) = self.translate(saved) {
+                groups.push(waiting);
+            } else {
+                tallies[place.file].obsolete.update(|count| count + 1);
+            }
+            leaving.into_iter().for_each(|waiting| groups.push(waiting));
+            while let Some(group) = groups.pop_if_full() {
+                self.send(chat, tallies, &mut uploads, group)?;
+            }
+        }
+        while let Some(group) = groups.pop() {
+            self.send(chat, tallies, &mut uploads, group)?;
+        }
+        self.source.require_read().map_err(|failure| stopped("import", &failure))?;
+        self.files = uploads.finish()?;
+        self.delete_remaining_accounts(chat)
+    }
+
+    fn arrived(
+        &mut self,
+        tallies: &BTreeMap<&str, Tally>,
+        place: SourceLocation,
+        old: Index,
+        new: Index,
+    ) -> Result<(), Failure> {
+        tallies[place.file].count(place, Ok(new > self.sender.known.last));
+        self.latest = self.latest.max(new);
+        self.survey.arrived(old, new)
+    }
+
+    /// Sends records with their files, and counts them.
+    fn send(
+        &mut self,
+        chat: &mut dyn Chat,
+        tallies: &BTreeMap<&str, Tally>,
+        uploads: &mut Uploads<'_>,
+        unresolved: Vec<Waiting>,
+    ) -> Result<(), Failure> {
+        let (mut group, last) = (Vec::new(), self.sender.known.last);
+        for mut waiting in unresolved {
+            let place = waiting.place;
+            // The end of its hooks has freed the name again.
+            if let Some(id) = self.survey.takeovers.get(&waiting.original.index) {
+                reserve(chat, &self.survey.parties[id], Reservation::Locked)?;
+            }
+            self.deleted.name_in(&mut waiting.import.operation, &self.survey, chat)?;
+            if self.survey.resolve_references(&mut waiting.import.operation)? {
+                group.push(waiting);
+            } else {
+                tallies[place.file]
+                    .count(place, Err("the backup lacks the message that it refers to".to_owned()));
+            }
+        }
+        for Waiting { import, original, .. } in group.iter().filter(|it| it.import.has_files()) {
+            uploads.prepare(chat, original.index, import)?;
+        }
+        // An edit needs a key. Without one only its mark is lost, because the message has just arrived with its last text.
+        let has_keys = chat.has_keys();
+        let is_optional = |operation: &Operation| {
+            !has_keys && matches!(operation, Operation::EditMessage(edit) if edit.target > last)
+        };
+        let results = self.sender.send(chat, &group, |it| request(&it.import, it.id, &it.original))?;
+        for (sent, Waiting { place, import, original, .. }) in results.into_iter().zip(group) {
+            let sent = sent.map_err(|failure| stopped(place, &failure))?;
+            self.has_retention |=
+                matches!(&import.operation, Operation::SetRetention(it) if it.days > 0 && !it.replaced);
+            // The files wait for the next attempt.
+            if !sent.as_ref().is_err_and(|refused| refused.reason.is_worth_a_retry()) {
+                uploads.settle(chat, &import, sent.as_ref().is_ok_and(|index| *index > last))?;
+            }
+            match sent {
+                Ok(_) if original.index == 0 => {}
+                Ok(index) => self.arrived(tallies, place, original.index, index)?,
+                // It had left already, or this is the retry of a deletion.
+                Err(refused) if is_gone(&import.operation, refused.reason) => {}
+                // Later records rely on this one: private messages must not go to a stranger's channel of that name.
+                Err(refused) if import.changes_state() || refused.reason.is_worth_a_retry() => {
+                    return Err(stopped(place, &refused));
+                }
+                Err(_) if is_optional(&import.operation) => {
+                    // A read marker may end at this edit.
+                    self.survey.arrived(original.index, self.latest)?;
+                    tallies[place.file].obsolete.update(|count| count + 1);
+                }
+                Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
+            }
+        }
+        Ok(())
+    }
+
+    /// Users get their ids in the same order as before, because it decides who inherits a channel.
+    fn reserve_names(&self, chat: &mut dyn Chat) -> Result<(), Failure> {
+        for (&(kind, in_backup), party) in self.survey.parties.iter().filter(|(_, party)| party.is_pending) {
+            if party.is_deleted_here() {
+                self.make_stand_in(chat, party)?;
+            }
+            if party.is_settled() {
+                continue;
+            }
+            if kind == NameKind::User {
+                reserve(chat, party, party.reservation())?;
+            }
+            let known = &self.sender.known;
+            let exists = kind == NameKind::Channel && known.channels.contains_key(&party.name.key);
+            if !party.is_listed && !exists && (party.is_referred_to || party.is_deleted) {
+                let (id, mut import) =
+                    (Id::of(&("introduce", &party.name.key)), introduction(kind, party.name.clone()));
+                if kind == NameKind::Channel || known.find_imported(id, &import)?.is_none() {
+                    let is_new = || known.logins.values().all(|it| names::key(&it.user) != party.name.key);
+                    if kind == NameKind::User && self.comeback.is_guest(in_backup) && is_new() {
+                        reserve(chat, party, Reservation::Locked)?;
+                        import.operation = Login { hash: None, grant: Some(InvitationGrant::GUEST) }.into();
+                    }
+                    require(chat, party, request(&import, id, &Original::default()))?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// It is a bot, because that joins no default channel, and nobody can log in as one.
+    fn make_stand_in(&self, chat: &mut dyn Chat, party: &Party) -> Result<(), Failure> {
+        if self.sender.known.restored_bots.contains(&party.name.key) {
+            return Ok(());
+        }
+        reserve(chat, party, Reservation::Locked)?;
+        let operation = CreateBot { name: party.name.clone().into() }.into();
+        let import = Import { author: None, operation, ..introduction(NameKind::User, party.name.clone()) };
+        require(chat, party, request(&import, self.id_of_step("stand in", party), &Original::default()))
+    }
+
+    /// Each import may need a stand-in of the same name.
+    fn id_of_step(&self, step: &str, party: &Party) -> Id {
+        let key = &party.name.key;
+        if party.is_deleted_here() {
+            Id::of(&(step, key, self.sender.known.last))
+        } else {
+            Id::of(&(step, key))
+        }
+    }
+
+    /// Gives a record the names that its people and channels have here; `None` if it is left out.
+    fn translate(&mut self, mut saved: Saved) -> Option<Waiting> {
+        let (author, named) = self.survey.identify(&mut saved);
+        let deletion = self.comeback.deletion(&mut saved);
+        let (parties, id) = (&self.survey.parties, Id::of_saved(&saved));
+        let Saved { place, mut old, index, provenance, .. } = saved;
+        let is_lifted = matches!(old.operation, Operation::Ban(Ban { channel: None, .. }))
+            && parties[&named[0]].expelled_at != Some(index)
+            && !provenance.as_ref().is_some_and(|provenance| provenance.binding);
+        if is_lifted || self.survey.outdated.contains(&index) || self.survey.is_void(&old.operation) {
+            return None;
+        }
+        // A channel that was deleted during the export is partly in the backup.
+        let is_gone = |id: &PartyId| id.0 == NameKind::Channel && parties[id].has_deletion;
+        for ((_, name), id) in old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(&named)
+        {
+            *name = match &parties[id] {
+                _ if is_gone(id) => NameRef::NONE,
+                party if party.is_gone_at(index) => NameRef::ById(id.1),
+                party => party.name.clone().into(),
+            };
+        }
+        match &mut old.operation {
+            Operation::SaveMarkers(batch) => batch.markers.retain(|it| it.channel != Some(NameRef::NONE)),
+            Operation::CreateInvitationLink(link) => {
+                link.guest_of.iter_mut().for_each(|channels| channels.retain(|it| *it != NameRef::NONE));
+            }
+            _ if named.iter().any(is_gone) => return None,
+            _ => {}
+        }
+        let author = author.map(|id| parties[&id].name.clone());
+        let import = Import { author, operation: old.operation, time: old.time, clock: old.clock };
+        let is_tracked = provenance.as_ref().is_some_and(|provenance| provenance.tracked);
+        let is_authenticated = provenance.is_none_or(|provenance| provenance.authenticated);
+        Some(Waiting {
+            place,
+            id,
+            import,
+            original: Original { index, is_authenticated, is_tracked, deletion },
+        })
+    }
+
+    /// If the backup does not say when an account was deleted, it leaves each private channel after its last trace there.
+    /// So the channel passes to somebody who was a member then.
+    fn leaving_after(&self, saved: &Saved) -> Vec<Waiting> {
+        let (parties, time, clock) = (&self.survey.parties, saved.old.time, saved.old.clock);
+        let last_traces = self.survey.last_traces.get(&saved.index).into_iter().flatten();
+        let leave = |(channel, user): &(PartyId, PartyId)| {
+            let (channel, user): (&Party, &Party) = (&parties[channel], &parties[user]);
+            let operation = Leave { channel: channel.name.clone().into() }.into();
+            (awaits_deletion(user) && !user.is_deleted_here()).then(|| Waiting {
+                place: saved.place,
+                id: Id::of(&("leave", Id::of_saved(saved).to_string())),
+                import: Import { author: Some(user.name.clone()), operation, time, clock },
+                original: Original::default(),
+            })
+        };
+        last_traces.filter_map(leave).collect()
+    }
+
+    fn delete_remaining_accounts(&self, chat: &mut dyn Chat) -> Result<(), Failure> {
+        for party in self.survey.parties.values().filter(|party| awaits_deletion(party)) {
+            let operation = DeleteAccount::default().into();
+            let import = Import { operation, ..introduction(NameKind::User, party.name.clone()) };
+            let original = Original::authenticated();
+            require(chat, party, request(&import, self.id_of_step("forget", party), &original))?;
+        }
+        Ok(())
+    }
+
+    /// What the operator should know afterwards.
+    pub(crate) fn notes(&self) -> Vec<String> {
+        let mut notes: Vec<String> = self.files.iter().chain(self.survey.names.changed()).cloned().collect();
+        let is_locked_out = |party: &Party| {
+            party.is_pending
+                && !party.is_settled()
+                && party.is_private
+                && !party.has_password
+                && !party.is_deleted
+                && party.expelled_at.is_none()
+        };
+        let users = self
+            .survey
+            .parties
+            .iter()
+            .filter(|((kind, _), party)| *kind == NameKind::User && is_locked_out(party));
+        let users: Vec<&str> = users.map(|(_, party)| party.name.display.as_str()).collect();
+        if !users.is_empty() {
+            notes.push(format!(
+                "These names have private data or own a channel, and have no password. Each needs an invitation \
+                 (`papo invite NAME`): {}",
+                users.join(", ")
+            ));
+        }
+        let changed =
+            self.survey.parties.iter().filter(|(id, party)| id.0 == NameKind::Channel && party.is_pending);
+        let changed: Vec<&str> = changed.map(|(_, party)| party.name.display.as_str()).collect();
+        notes.extend(self.comeback.notes(|name| changed.contains(&name)));
+        if self.sender.known.hides_remnants() && !changed.is_empty() {
+            notes.push(format!("These servidores are too old to say what was withdrawn in a deleted channel. Check {changed:?}."));
+        }
+        if self.has_retention {
+            notes.push(
+                "This backup erases old messages (retention). `papo retention` shows what is in force."
+                    .to_owned(),
+            );
+        }
+        notes.extend((!self.has_ids).then(|| LACKING.to_owned()));
+        notes
+    }
+}
+
+/// Whether it is a stand-in, or a deleted account that no record of the backup deletes and that is not deleted here yet.
+fn awaits_deletion(party: &Party) -> bool {
+    (party.is_deleted_here() || party.is_deleted && !party.has_deletion)
+        && party.name.display != Name::DELETED_USER
+}
+
+fn is_gone(operation: &Operation, reason: Reason) -> bool {
+    matches!(
+        (operation, reason),
+        (Operation::Leave(_), Reason::Refused(Refusal::NoSuchChannel))
+            | (Operation::DeleteAccount(_), Reason::Refused(Refusal::NoSuchUser))
+    )
+}
+
+pub(crate) fn request(import: &Import, id: Id, original: &Original) -> Request {
+    let Original { is_authenticated, is_tracked, .. } = *original;
+    let Import { author, operation, time, clock } = import.clone();
+    let body = Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated, is_tracked });
+    Request { author, request_id: Some(id.request_id(original.deletion)), ..Request::new(body) }
+}
+
+fn reserve(chat: &mut dyn Chat, party: &Party, reservation: Reservation) -> Result<(), Failure> {
+    let body = Body::Restore(RestoreStep::Reserve(reservation));
+    // A remembered answer would hide that somebody has registered the name since.
+    let request_id = Some(uuid::Uuid::new_v4().to_string());
+    require(chat, party, Request { author: Some(party.name.clone()), request_id, ..Request::new(body) })
+}
+
+/// Sends a request about a user or a channel, without which the restore cannot go on.
+fn require(chat: &mut dyn Chat, party: &Party, request: Request) -> Result<(), Failure> {
+    let name = &party.name.display;
+    match chat.reply(request).map_err(|failure| stopped(name, &failure))?.answer {
+        Ok(_) => Ok(()),
+        Err(refused) if refused.reason == Reason::Refused(Refusal::UserExists) => Err(Failure::failed(
+            format!("somebody has just registered {name:?}: have that account deleted, and import again"),
+        )),
+        Err(refused) => Err(stopped(name, &refused)),
+    }
+}

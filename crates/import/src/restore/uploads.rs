@@ -1,0 +1,195 @@
+//! Sends the files of a backup to the chat, each just before its message.
+
+use std::iter::Peekable;
+
+use papo_core::chat::operation::{CancelUpload, StartUpload, UploadChunk};
+use papo_core::chat::{CHUNK_BYTES, FileId, Operation, Refusal};
+use papo_core::clock::Lamport;
+use papo_core::log::{Index, Name};
+use papo_service::Failure;
+use papo_wire::reply::Failure as Refused;
+use papo_wire::request::Request;
+
+use super::{Original, request};
+use crate::backup::attachments::Pieces;
+use crate::backup::downloads::{describe, files_in};
+use crate::backup::file_lines::{FileCount, Header, Piece, mebibytes};
+use crate::chat::Chat;
+use crate::id::Id;
+use crate::input::source::Source;
+use crate::old_system::fit::Import;
+use crate::stopped;
+
+/// Goes through the files once, since they are in the order of their records.
+pub(super) struct Uploads<'a> {
+    source: &'a Source,
+    pieces: Option<Peekable<Pieces>>,
+    /// Whether a damaged file is left out, and does not stop the restore.
+    is_partial: bool,
+    /// The chat had applied this before the restore.
+    seen: Index,
+    /// The files that are complete, and wait for the last record.
+    unsent: Vec<Header>,
+    taken: FileCount,
+    present: u64,
+    /// Files of restored messages that were not restored.
+    left_out: u64,
+}
+
+impl<'a> Uploads<'a> {
+    pub(super) fn new(source: &'a Source, pieces: Option<Pieces>, is_partial: bool, seen: Index) -> Self {
+        let (pieces, taken) = (pieces.map(Iterator::peekable), FileCount::default());
+        Self { source, pieces, is_partial, seen, unsent: Vec::new(), taken, present: 0, left_out: 0 }
+    }
+
+    /// Uploads the files of the record that had this index. Those of earlier records are skipped: the chat has their messages,
+    /// and so has the files or has deleted them.
+    pub(super) fn prepare(&mut self, chat: &mut dyn Chat, index: Index, of: &Import) -> Result<(), Failure> {
+        while let Some(mut header) = self.next_file(index)? {
+            if header.index < index {
+                self.present += 1;
+                continue;
+            }
+            header.thumbnail = header.thumbnail.filter(|id| self.is_unsent(*id));
+            if self.upload(chat, &header, of)? {
+                self.unsent.push(header);
+            }
+        }
+        if of.operation.text().is_some() {
+            self.left_out +=
+                files_in(&of.operation).into_iter().filter(|id| !self.is_unsent(*id)).count() as u64;
+        }
+        Ok(())
+    }
+
+    /// Call it when the record has been answered. If that is not new, nothing has taken its files.
+    pub(super) fn settle(&mut self, chat: &mut dyn Chat, of: &Import, is_new: bool) -> Result<(), Failure> {
+        let mut used = if is_new { files_in(&of.operation) } else { Vec::new() };
+        for file in std::mem::take(&mut self.unsent).into_iter().rev() {
+            if used.contains(&file.id) {
+                used.extend(file.thumbnail);
+                self.taken.add(file.size);
+            } else {
+                cancel(chat, file.id, of)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads the rest, in which damage may still show. Returns a summary if there were files.
+    pub(super) fn finish(mut self) -> Result<Option<String>, Failure> {
+        while self.next_file(Index::MAX)?.is_some() {
+            self.present += 1;
+        }
+        let Self { taken: FileCount { files, bytes }, present, left_out, .. } = self;
+        let summary = format!(
+            "files: {files} taken ({}), {present} there already, {left_out} left out",
+            mebibytes(bytes)
+        );
+        Ok((files + present + left_out > 0).then_some(summary))
+    }
+
+    fn is_unsent(&self, file: FileId) -> bool {
+        self.unsent.iter().any(|unsent| unsent.id == file)
+    }
+
+    /// Skips to the next file, unless that belongs to a record after `upto`.
+    fn next_file(&mut self, upto: Index) -> Result<Option<Header>, Failure> {
+        let is_later = |piece: &Result<_, _>| matches!(piece, Ok(Piece::File(header)) if header.index > upto);
+        while let Some(piece) = self.pieces.as_mut().and_then(|all| all.next_if(|piece| !is_later(piece))) {
+            if let Some(Piece::File(header)) = self.intact(piece)? {
+                return Ok(Some(header));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The next bytes of the file, or `None` if the backup lacks them.
+    fn next_bytes(&mut self) -> Result<Option<Vec<u8>>, Failure> {
+        let piece = self.pieces.as_mut().and_then(Iterator::next);
+        Ok(match piece.map(|piece| self.intact(piece)).transpose()?.flatten() {
+            Some(Piece::Data(bytes)) => Some(bytes),
+            _ => None,
+        })
+    }
+
+    fn intact(&self, piece: Result<Piece, String>) -> Result<Option<Piece>, Failure> {
+        // A bucket that does not answer has not lost the file.
+        self.source.require_read().map_err(|failure| stopped("files", &failure))?;
+        match piece {
+            Err(damage) if !self.is_partial => Err(Failure::failed(format!(
+                "{damage}\nThe import has stopped here. Continue it with a whole copy of the backup, or with --partial"
+            ))),
+            piece => Ok(piece.ok()),
+        }
+    }
+
+    /// Goes on where an earlier import has stopped. Returns whether the chat has all of the file now.
+    fn upload(&mut self, chat: &mut dyn Chat, header: &Header, of: &Import) -> Result<bool, Failure> {
+        let Header { id, name, size, thumbnail, .. } = header;
+        let stopped = |why: &dyn std::fmt::Display| stopped(format_args!("file {id}"), why);
+        let require = |chat: &mut dyn Chat, operation| match send(
+            chat,
+            operation,
+            of.author.as_ref(),
+            of.clock,
+        )
+        .map_err(|why| stopped(&why))?
+        {
+            Err(refused) if refused.reason == Refusal::NoRoom.into() => Err(Failure::failed(format!(
+                "file {id} ({}): the chat has no room for it. Give the servidores larger disks or a bucket, and run the \
+                 same command again to continue. With --no-files the remaining messages arrive without their files, for good",
+                mebibytes(*size)
+            ))),
+            answer => answer.map_err(|refused| stopped(&refused)),
+        };
+        let mut sent = match describe(chat, *id, self.seen).map_err(|why| stopped(&why))? {
+            Some(state) if state.info.size != *size => return Ok(false),
+            Some(state) => state.received,
+            None => {
+                let start = StartUpload {
+                    id: Some(*id),
+                    thumbnail: *thumbnail,
+                    ..StartUpload::new(name, Some(*size))
+                };
+                require(chat, start.into())?;
+                0
+            }
+        };
+        let (mut read, mut buffer) = (0, Vec::new());
+        while sent < *size {
+            let Some(bytes) = self.next_bytes()? else { return cancel(chat, *id, of).map(|()| false) };
+            let known = sent.saturating_sub(read).min(bytes.len() as u64);
+            read += bytes.len() as u64;
+            buffer.extend(&bytes[known as usize..]);
+            while buffer.len() >= CHUNK_BYTES || (read == *size && !buffer.is_empty()) {
+                let rest = buffer.split_off(buffer.len().min(CHUNK_BYTES));
+                let (offset, chunk) = (sent, std::mem::replace(&mut buffer, rest));
+                sent += chunk.len() as u64;
+                require(chat, UploadChunk::new(*id, offset, chunk, sent == *size).into())?;
+            }
+        }
+        Ok(true)
+    }
+}
+
+/// A refusal is fine: the upload is gone, or expires.
+fn cancel(chat: &mut dyn Chat, file: FileId, of: &Import) -> Result<(), Failure> {
+    send(chat, CancelUpload { file }.into(), of.author.as_ref(), of.clock).map(drop)
+}
+
+/// Sends an operation in the name of the record's author.
+pub(crate) fn send(
+    chat: &mut dyn Chat,
+    operation: Operation,
+    author: Option<&Name>,
+    clock: Lamport,
+) -> Result<Result<Index, Refused>, Failure> {
+    // An upload of long ago would expire at once.
+    let import = Import { operation, author: author.cloned(), time: papo_service::wall_time(), clock };
+    let original = Original::authenticated();
+    // A remembered answer would hide that the upload has expired, or that there is room now.
+    let request_id = Some(uuid::Uuid::new_v4().to_string());
+    let reply = chat.reply(Request { request_id, ..request(&import, Id::of(&()), &original) })?;
+    Ok(reply.answer.map(|_| reply.index))
+}

@@ -1,0 +1,161 @@
+//! Checks or imports a backup, or the files of the old system, and prints the result.
+
+use std::collections::BTreeMap;
+use std::io::{stderr, stdout};
+
+use papo_service::{Failure, MessageReserve, print_line};
+use papo_wire::timestamp;
+
+use crate::backup::{Inspection, REST, read, verify};
+use crate::chat::{Chat, cluster_version};
+use crate::input::source::Source;
+use crate::known::Known;
+use crate::restore::Restore;
+use crate::restore::comeback::{Channels, Comeback};
+use crate::send::sender::Sender;
+use crate::tally::Tally;
+use crate::{Scope, old_system};
+
+/// Checks that a source is whole, and has the channels of `scope`.
+pub fn check(source: &Source, scope: &Scope) -> Result<(), Failure> {
+    let inspection = verify(source)?;
+    inspection.require_whole()?;
+    tell_reach(&inspection);
+    let chosen = (!scope.channel.is_empty())
+        .then(|| Channels::read(source, &inspection, &scope.channel))
+        .transpose()?;
+    let verdict = if inspection.has_end() {
+        "the backup is whole"
+    } else {
+        "completeness cannot be checked, because this format has no end line; readable"
+    };
+    print_line(
+        stdout(),
+        format_args!("{verdict}: {} records{}", inspection.records, inspection.files.suffix()),
+    );
+    for channel in chosen.iter().flat_map(|chosen| chosen.by_id.values()) {
+        print_line(stdout(), format_args!("channel {:?}: {} messages", channel.title, channel.messages));
+    }
+    Ok(())
+}
+
+/// Imports a source. It is checked before `connect` is called.
+pub fn import<C: Chat>(
+    source: &Source,
+    scope: &Scope,
+    reserve: MessageReserve,
+    connect: impl FnOnce() -> Result<C, Failure>,
+) -> Result<(), Failure> {
+    let inspection = inspect(source, scope, reserve)?;
+    if let (true, Err(damage)) = (inspection.is_backup(), inspection.require_whole()) {
+        if !scope.partial {
+            let advice =
+                "Nothing was imported. Take another backup, or restore what is readable with --partial.";
+            return Err(Failure::failed(format!("{damage}\n{advice}")));
+        }
+        print_line(stderr(), damage);
+    }
+    tell_reach(&inspection);
+    if inspection.has_unchecked_files {
+        print_line(
+            stderr(),
+            "There is no room for a copy of the backup's files, so they are checked while they are restored.",
+        );
+    }
+    let files = source.files();
+    let tallies: BTreeMap<&str, Tally> = files.iter().map(|file| (*file, Tally::default())).collect();
+    let notes = take_all(&mut connect()?, source, &inspection, scope, &tallies);
+    for file in files.into_iter().filter(|file| notes.is_ok() || tallies[file].total() > 0) {
+        match source {
+            Source::Directory(_) if file == REST && tallies[file].total() == 0 => {}
+            Source::Directory(dir) if !dir.join(file).exists() => {
+                print_line(stdout(), format_args!("{file}: not found"));
+            }
+            _ => print_line(stdout(), format_args!("{file}: {}", tallies[file])),
+        }
+    }
+    for note in notes? {
+        print_line(stdout(), note);
+    }
+    match tallies.values().map(|tally| tally.failed.get()).sum() {
+        0 => Ok(()),
+        1 => Err(Failure::failed("1 record could not be imported; all others are in the cluster")),
+        some => Err(Failure::failed(format!(
+            "{some} records could not be imported; all others are in the cluster"
+        ))),
+    }
+}
+
+/// It goes to standard error, because programs read the other output.
+fn tell_reach(inspection: &Inspection) {
+    if let Some(time) = inspection.newest.filter(|_| inspection.is_backup()) {
+        print_line(
+            stderr(),
+            format_args!(
+                "The backup reaches up to {}. In a new install, repeat the expulsions, removals, revocations, deletions and \
+                 changes of passwords that came later.",
+                timestamp::format(time)
+            ),
+        );
+    }
+}
+
+/// Checks what is going to be restored.
+pub(crate) fn inspect(
+    source: &Source,
+    scope: &Scope,
+    reserve: MessageReserve,
+) -> Result<Inspection, Failure> {
+    let mut inspection = read::inspect(source)?;
+    if !scope.no_files {
+        inspection.check_files(source, source.keep_files(reserve))?;
+    }
+    Ok(inspection)
+}
+
+/// Imports a source, and returns what the operator should know afterwards.
+pub(crate) fn take_all(
+    chat: &mut dyn Chat,
+    source: &Source,
+    inspection: &Inspection,
+    scope: &Scope,
+    tallies: &BTreeMap<&str, Tally>,
+) -> Result<Vec<String>, Failure> {
+    let known = Known::read(chat, inspection.is_backup())?;
+    let version = cluster_version(chat)?;
+    // Since then it can restore backups, and takes series of records.
+    let is_upgraded = version >= 2;
+    if !is_upgraded && !scope.channel.is_empty() {
+        return Err(Failure::failed("Nothing was imported: --channel needs `papo upgrade finish` first"));
+    }
+    let comeback = Comeback::plan(chat, source, inspection, &known, &scope.channel)?;
+    let mut sender = Sender::new(known, is_upgraded);
+    if inspection.is_backup() {
+        let mut restore = Restore::plan(source, inspection, &mut sender, &comeback)?;
+        // Stopping halfway would leave guests as members, and passwords without their second factor.
+        if is_upgraded && restore.required_version() > version {
+            return Err(Failure::failed(
+                "the backup has records that this chat cannot store before its upgrade is finished. \
+                 Nothing was imported: run `papo upgrade finish` first",
+            ));
+        }
+        if restore.pending().is_none() || is_upgraded {
+            let pieces = if scope.no_files { None } else { inspection.pieces(source)? };
+            restore.run(chat, tallies, pieces, scope)?;
+            return Ok(restore.notes());
+        }
+        if restore.pending() == Some(true) {
+            return Err(Failure::failed(
+                "the backup has accounts or private data, which this chat cannot protect before its upgrade is finished. \
+                 Nothing was imported: run `papo upgrade finish` first, or import into a new install",
+            ));
+        }
+        if inspection.has_files() && !scope.no_files {
+            return Err(Failure::failed(
+                "the backup has files, which this chat cannot store before its upgrade is finished. \
+                 Nothing was imported: run `papo upgrade finish` first, or add --no-files",
+            ));
+        }
+    }
+    old_system::import(chat, source, inspection, sender, tallies)
+}
