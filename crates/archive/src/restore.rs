@@ -42,7 +42,7 @@ pub struct Report {
     pub earliest: WallTime,
     /// How many later entries the archive has.
     pub left_out: u64,
-    /// What these have withdrawn, and when.
+    /// What these have withdrawn or erased, and when.
     pub withdrawals: Vec<(WallTime, String)>,
     /// How many entries lack a text or a name that only a later entry erases, and the time of the last such erasure.
     pub erased_early: Option<(u64, WallTime)>,
@@ -222,7 +222,10 @@ impl<'a> Replay<'a> {
         while let Some(entry) = self.later.take() {
             let future = future.get_or_insert_with(|| chat.clone());
             let (withdrawal, result) = (future.withdrawal(&entry), future.apply(&entry));
-            if result.outcome == Outcome::Done && result.retry_of.is_none() {
+            // A message that was written later does not come back, whatever was done to it.
+            let target = entry.payload.operation().and_then(|operation| operation.handler().target_entry());
+            let is_undone = target.is_none_or(|target| target <= index);
+            if is_undone && result.outcome == Outcome::Done && result.retry_of.is_none() {
                 self.report.withdrawals.extend(withdrawal.map(|what| (entry.time, what)));
             }
             for _ in result.erasures().filter(|erased| self.blanks.remove(erased.index())) {

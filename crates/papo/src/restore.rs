@@ -159,9 +159,11 @@ fn print_report(headline: &str, report: &Report) {
     println!("{headline} up to {}: entry {index}, digest {digest}.", timestamp::format(report.until));
     if *left_out > 0 {
         let among = match (withdrawals.is_empty(), report.damage.is_empty()) {
-            (true, true) => "None is an expulsion or a revocation.",
-            (true, false) => "Those that cannot be read may hold expulsions and revocations.",
-            (false, _) => "These expulsions and revocations are undone, so repeat those that should hold:",
+            (true, true) => "None takes access away or erases anything.",
+            (true, false) => "Those that cannot be read may hold expulsions, revocations and deletions.",
+            (false, _) => {
+                "These deletions, expulsions and revocations are undone, so repeat those that should hold:"
+            }
         };
         println!("Later entries that are left out: {left_out}. {among}");
     }

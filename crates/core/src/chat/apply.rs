@@ -183,7 +183,10 @@ impl ChatState {
                 {
                     return Err(Refusal::Denied);
                 }
-                if !context.is_imported && self.is_guest(context.author) && !operation.is_for_guests() {
+                if !context.is_imported
+                    && self.is_guest(context.author)
+                    && !operation.consequences().is_for_guests()
+                {
                     return Err(Refusal::Denied);
                 }
                 operation.handler().apply(self, context)?;

@@ -42,6 +42,7 @@ mod apply;
 mod attention;
 mod channels;
 mod cluster;
+pub mod consequences;
 pub(crate) mod digest;
 mod erasable_text;
 mod files;
@@ -68,7 +69,6 @@ mod tests;
 
 pub use accounts::credentials::{Password, PasswordHash, SESSION_LIFETIME};
 pub use accounts::sessions::{INVITATION_PREFIX, Invitation, SessionClaims};
-pub use administration::audit::AuditAction;
 pub use apply::ApplyResult;
 pub use attention::live::{Live, Signal};
 pub use attention::notification::{
@@ -81,6 +81,7 @@ pub use channels::rights::Rights;
 pub use channels::topic::{BadTopic, ConversationTopic};
 pub use cluster::desired_members::DesiredMembers;
 pub use cluster::fork::{Fork, ForkStep};
+pub use consequences::AuditAction;
 pub use files::{
     AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
     FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,

@@ -3,6 +3,7 @@
 //!
 //! Requests without a valid session and rate-limited ones are left out: they cost their sender nothing, and could flood the log.
 
+use papo_core::chat::consequences::AuditDetails;
 use papo_core::chat::operation::Field;
 use papo_core::chat::{Operation, RestoreStep};
 use papo_core::log::NameKind;
@@ -47,46 +48,9 @@ impl Object {
     }
 
     fn of_operation(operation: &Operation) -> Option<Self> {
-        let plain = Self::default();
-        Some(match operation {
-            Operation::SetRole(it) => Self { admin: Some(it.admin), ..plain },
-            Operation::SingleSignOn(it) => Self { admin: it.admin, ..plain },
-            Operation::SetGuest(it) => Self { remove: Some(it.remove), until: it.until.clone(), ..plain },
-            Operation::CreateInvitationLink(it) => Self { until: it.guest_until.clone(), ..plain },
-            Operation::SetDefaultChannel(it) => Self { remove: Some(it.remove), ..plain },
-            Operation::SetAnnouncements(it) => Self { remove: Some(it.remove), ..plain },
-            Operation::RequireSecondFactor(it) => Self { remove: Some(it.remove), ..plain },
-            Operation::SetRetention(it) => Self { days: Some(it.days), ..plain },
-            Operation::RevokeToken(it) => Self { id: Some(it.id), ..plain },
-            Operation::RevokeInvitation(it) => Self { id: Some(it.id), ..plain },
-            // Who writes to whom in private is not for the log.
-            Operation::DeleteMessage(it) if it.dst.is_none() => Self { id: Some(it.target), ..plain },
-            Operation::DetachFile(it) if it.dst.is_none() => Self { id: Some(it.target), ..plain },
-            Operation::SetPassword(_)
-            | Operation::Logout(_)
-            | Operation::EnableSecondFactor(_)
-            | Operation::DisableSecondFactor(_)
-            | Operation::InviteToChannel(_)
-            | Operation::Ban(_)
-            | Operation::Deactivate(_)
-            | Operation::Reactivate(_)
-            | Operation::DeleteMessages(_)
-            | Operation::DeleteAccount(_)
-            | Operation::Provision(_)
-            | Operation::SetDirectoryEntry(_)
-            | Operation::SetEmail(_)
-            | Operation::SetDisplayName(_)
-            | Operation::RenameChannel(_)
-            | Operation::ArchiveChannel(_)
-            | Operation::UnarchiveChannel(_)
-            | Operation::TransferChannel(_)
-            | Operation::DeleteChannel(_)
-            | Operation::RemoveEmoji(_)
-            | Operation::CreateBot(_)
-            | Operation::CreateToken(_)
-            | Operation::CreateHook(_) => plain,
-            _ => return None,
-        })
+        let AuditDetails { is_logged, revoked, message, admin, remove, days, until, .. } =
+            operation.consequences().audit_details();
+        is_logged.then(|| Self { id: revoked.or(message), admin, remove, days, until, ..Self::default() })
     }
 
     fn with_names(mut self, operation: &Operation) -> Self {

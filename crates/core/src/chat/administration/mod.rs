@@ -9,7 +9,6 @@ pub(super) mod audit;
 mod deactivation;
 pub(super) mod operations;
 pub(super) mod reads;
-mod withdrawal;
 
 use std::collections::BTreeSet;
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::{ApplyContext, EndGuest};
 use crate::chat::views::Change;
-use crate::chat::{ChatState, Operation, Refusal};
+use crate::chat::{ChatState, Refusal};
 use crate::clock::{WallTime, timestamp};
 use crate::log::Index;
 
@@ -19,56 +19,6 @@ pub(super) struct Guest {
     partners: BTreeSet<Index>,
     /// The entries by which they may have lost a channel.
     losses: BTreeSet<Index>,
-}
-
-impl Operation {
-    /// Whether a guest may request it. The others are refused before their keys are looked at, so the refusal tells nothing.
-    pub(in crate::chat) const fn is_for_guests(&self) -> bool {
-        match self {
-            Self::CreateToken(token) => token.bot.is_none(),
-            Self::Login(_)
-            | Self::SingleSignOn(_)
-            | Self::SsoEmail(_)
-            | Self::SetPassword(_)
-            | Self::Logout(_)
-            | Self::DeleteAccount(_)
-            | Self::RevokeToken(_)
-            | Self::EnableSecondFactor(_)
-            | Self::DisableSecondFactor(_)
-            | Self::UseCode(_)
-            | Self::SetEmail(_)
-            | Self::SetProfile(_)
-            | Self::SetAvatar(_)
-            | Self::SetStatus(_)
-            | Self::Join(_)
-            | Self::Leave(_)
-            | Self::SetSubject(_)
-            | Self::SendToChannel(_)
-            | Self::SendMessage(_)
-            | Self::EditMessage(_)
-            | Self::DeleteMessage(_)
-            | Self::DetachFile(_)
-            | Self::React(_)
-            | Self::Pin(_)
-            | Self::StartUpload(_)
-            | Self::UploadChunk(_)
-            | Self::CancelUpload(_)
-            | Self::SetNotifyLevel(_)
-            | Self::PauseNotifications(_)
-            | Self::SetWorkingHours(_)
-            | Self::Subscribe(_)
-            | Self::Unsubscribe(_)
-            | Self::MarkUnread(_)
-            | Self::MarkAsRead(_)
-            | Self::MarkAllRead(_)
-            | Self::Follow(_)
-            | Self::SaveMessage(_)
-            | Self::Remind(_)
-            | Self::SetSection(_)
-            | Self::Arrange(_) => true,
-            _ => false,
-        }
-    }
 }
 
 impl ChatState {

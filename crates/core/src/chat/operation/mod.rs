@@ -1,9 +1,9 @@
 //! **The one list of the operations of the chat**, and how each is handled.
 //!
 //! An operation is one type in one file of its subject's `operations`. The file defines its fields, who may request it, what
-//! applying it does, and the reply to its author. Everything else (the wire, the log, digests, exports, the
+//! applying it does, the reply to its author, and its [`Consequences`]. Everything else (the wire, the log, digests, exports, the
 //! client library, the simulator, the tests that check every promise) works with [`Operation`], whatever is
-//! in the list. `docs/architecture.md` shows how to add one.
+//! in the list. `docs/adding-a-feature.md` shows how to add one.
 //!
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
 //! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
@@ -17,6 +17,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use super::ConversationId;
 use super::accounts::credentials::PasswordHash;
 use super::accounts::sessions::SessionClaims;
+use super::consequences::Consequences;
 use super::logins::invitations::InvitationGrant;
 use super::outcome::Refusal;
 use super::programs::tokens::TokenDigest;
@@ -463,6 +464,11 @@ macro_rules! operations {
 
             /// Its handler.
             pub fn handler(&self) -> &dyn OperationHandler {
+                match self { $(Self::$Operation(operation) => operation,)* }
+            }
+
+            /// What it means for imports, restores, the audit trail and guests.
+            pub fn consequences(&self) -> &dyn Consequences {
                 match self { $(Self::$Operation(operation) => operation,)* }
             }
 

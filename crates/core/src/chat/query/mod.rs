@@ -15,8 +15,7 @@ pub use super::accounts::reads::accounts::{AccountInfo, AccountPage};
 pub use super::accounts::reads::people::{PeoplePage, Person};
 pub use super::accounts::reads::people_changes::ChangedPeople;
 pub use super::accounts::reads::users::UserNames;
-pub use super::administration::audit::AuditAction;
-pub use super::administration::reads::audit::{AuditEvent, AuditPage, AuditSource};
+pub use super::administration::reads::audit::{AuditEvent, AuditPage};
 pub use super::administration::reads::departure::{Handover, PassedChannel, PassedHook};
 pub use super::attention::personal::PersonStatus;
 pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
@@ -30,6 +29,7 @@ pub use super::attention::reads::unread::{
 };
 pub use super::channels::reads::channels::ChannelNames;
 pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry};
+pub use super::consequences::{AuditAction, AuditSource};
 pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};
 pub use super::files::reads::download::FilePart;
 pub use super::files::reads::file::FileState;

@@ -5,7 +5,7 @@ use papo_markup::Emoji;
 use super::calls::Message;
 use super::reading::{self, Mark};
 use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK};
-use crate::chat::administration::audit::Act;
+use crate::chat::consequences::Act;
 use crate::chat::operation::Color;
 use crate::chat::search::{note_reactions, note_rewrites};
 use crate::chat::{ConversationId, ExpiredEntry, FileId, Timeline, ViewUpdate};

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::directory::KEYS;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -80,4 +81,27 @@ pub(in crate::chat) fn check_texts(
         require(fits(text, 512), key, "um texto de até 512 bytes", "a text of up to 512 bytes")?;
     }
     require(fits(attributes, 4096), "attributes", "um texto de até 4 KiB", "a text of up to 4 KiB")
+}
+
+impl Consequences for SetDirectoryEntry {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::DirectoryEntry.of_user(&self.user))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.directory_entry(scene.id(&self.user)) != [None; 3];
+        had_one.then(|| format!("the directory entry of {} was replaced or removed", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.unless_personal(scene.act(AuditAction::EditAccount))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester, SetProfile};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef, Text};
@@ -44,5 +45,28 @@ impl OperationHandler for SetDisplayName {
         let author = chat.require_managed(context, &self.user)?;
         let Self { display_name, display_key, .. } = self.clone();
         SetProfile { display_name, display_key }.apply(chat, ApplyContext { author, ..context })
+    }
+}
+
+impl Consequences for SetDisplayName {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::DisplayName.of_user(&self.user)).confidential()
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.display_name(scene.id(&self.user)).is_some();
+        had_one.then(|| format!("the display name of {} was replaced or removed", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.unless_personal(scene.act(AuditAction::EditAccount))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

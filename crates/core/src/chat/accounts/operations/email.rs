@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -64,4 +65,35 @@ pub(in crate::chat) fn check_address(email: &mut Option<Text>) -> Result<(), Inv
         has_parts && email.len() <= 254 && !email.contains([' ', '<', '>'])
     });
     require(is_valid, "email", "um endereço como nome@example.org", "an address such as name@example.org")
+}
+
+impl Consequences for SetEmail {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.user.as_ref().unwrap_or(author);
+        let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
+        Effects::new().sets(Matter::Email.of_user(user)).to(address)
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let user = self.user.as_ref().map_or(scene.context.author, |user| scene.id(user));
+        let had_one = scene.chat.email(user).is_some();
+        had_one.then(|| {
+            format!(
+                "the e-mail address of {} was replaced or removed",
+                scene.user_or_author(self.user.as_ref())
+            )
+        })
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.unless_personal(scene.own_act(AuditAction::EditAccount))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
@@ -47,5 +48,28 @@ impl OperationHandler for SetProfile {
         }
         chat.note(Change::Person { user });
         Ok(())
+    }
+}
+
+impl Consequences for SetProfile {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::DisplayName.of_user(author))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.display_name(scene.context.author).is_some();
+        had_one.then(|| format!("the display name of {} was replaced or removed", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

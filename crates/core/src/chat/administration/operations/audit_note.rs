@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{AuditAction, ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -38,5 +39,27 @@ impl OperationHandler for AuditNote {
 
     fn apply(&self, _: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)
+    }
+}
+
+impl Consequences for AuditNote {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(self.action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -42,5 +43,27 @@ impl OperationHandler for Deactivate {
         }
         chat.deactivate(user, context.index);
         Ok(())
+    }
+}
+
+impl Consequences for Deactivate {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().with_deactivation(&self.user)
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("{} was deactivated", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Deactivate))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, NameKind, NameRef};
@@ -48,5 +49,30 @@ impl OperationHandler for DeleteChannel {
         chat.forget_channel_in_attention(channel);
         chat.forget_channel_in_retention(channel);
         Ok(())
+    }
+}
+
+impl Consequences for DeleteChannel {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::Existence.of_channel(&self.channel))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("#{} was deleted", scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let mut act = scene.act(AuditAction::DeleteChannel);
+        // All administrators have seen an abandoned channel listed.
+        act.is_private &= !scene.chat.may_delete_abandoned(scene.context.author, act.channel);
+        Some(act)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
@@ -85,5 +86,28 @@ impl OperationHandler for DeleteAccount {
         chat.forget_user_in_accounts(user, context.index);
         chat.pass_on_all();
         Ok(())
+    }
+}
+
+impl Consequences for DeleteAccount {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.user.as_ref().unwrap_or(author);
+        Effects::new().ends(Matter::Existence.of_user(user)).confidential()
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("the account {} was deleted", scene.user_or_author(self.user.as_ref())))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.own_act(AuditAction::DeleteAccount))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

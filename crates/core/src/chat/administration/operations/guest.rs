@@ -1,6 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+};
 use crate::chat::operation::invalid::{InvalidKey, normalize_time};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
@@ -62,5 +65,37 @@ impl OperationHandler for SetGuest {
         chat.pass_on_all();
         chat.note(Change::Person { user });
         Ok(())
+    }
+}
+
+impl Consequences for SetGuest {
+    fn effects(&self, _: &NameRef) -> Effects {
+        let membership = Matter::FullMembership.of_user(&self.user);
+        let effects = Effects::new()
+            .switches(membership.clone(), self.remove)
+            .also(Ruling::Revoke, Matter::GuestDate.of_user(&self.user));
+        if self.remove {
+            effects.requires(membership)
+        } else {
+            effects.revokes(Matter::Role.of_user(&self.user))
+        }
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        (!self.remove)
+            .then(|| format!("{} was made a guest, or got another end date", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = if self.remove { AuditAction::MakeMember } else { AuditAction::MakeGuest };
+        Some(scene.act(action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { remove: Some(self.remove), until: self.until.clone(), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

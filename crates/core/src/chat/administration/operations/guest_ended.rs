@@ -1,6 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Scene,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -41,5 +44,27 @@ impl OperationHandler for EndGuest {
         context.require(chat.has_guest_ended(user, chat.time()) && !chat.is_removed(user))?;
         chat.deactivate(user, context.index);
         Ok(())
+    }
+}
+
+impl Consequences for EndGuest {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().with_deactivation(&self.user).requires(Matter::GuestDate.of_user(&self.user))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("the guest {} was deactivated on their end date", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Deactivate))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { source: Some(AuditSource::Chat), ..AuditDetails::unlogged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::directory_entry::{check_texts, text_fields};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Scene};
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -58,5 +59,27 @@ impl OperationHandler for Provision {
         chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
         chat.note_person(context.author);
         Ok(())
+    }
+}
+
+impl Consequences for Provision {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().introduces(Origin::Provision, &self.name).confidential()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Provision))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

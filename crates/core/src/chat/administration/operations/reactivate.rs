@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::AccountState;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
@@ -40,5 +41,29 @@ impl OperationHandler for Reactivate {
             chat.note(Change::Person { user });
         }
         Ok(())
+    }
+}
+
+impl Consequences for Reactivate {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .grants(Matter::Activation.of_user(&self.user))
+            .requires(Matter::Activation.of_user(&self.user))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.chat.is_removed(scene.id(&self.user)).then(|| scene.act(AuditAction::Reactivate))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

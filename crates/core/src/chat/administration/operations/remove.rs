@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -62,5 +63,36 @@ impl OperationHandler for Ban {
         }
         chat.ban(context, user, channel);
         Ok(())
+    }
+}
+
+impl Consequences for Ban {
+    fn effects(&self, _: &NameRef) -> Effects {
+        let Some(channel) = &self.channel else { return Effects::new().with_deactivation(&self.user) };
+        Effects::new()
+            .revokes(Matter::Admission.of_user(&self.user).in_channel(channel))
+            .revokes(Matter::Membership.of_user(&self.user).in_channel(channel))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(match &self.channel {
+            Some(channel) => {
+                format!("{} was removed from #{}", scene.user(&self.user), scene.channel(channel))
+            }
+            None => format!("{} was expelled", scene.user(&self.user)),
+        })
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = if self.channel.is_some() { AuditAction::RemoveMember } else { AuditAction::Deactivate };
+        Some(scene.act(action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

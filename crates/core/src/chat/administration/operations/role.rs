@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::Role;
 use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -59,5 +60,32 @@ impl OperationHandler for SetRole {
             chat.accounts.set_role(user, Role::AdminByOperator);
         }
         Ok(())
+    }
+}
+
+impl Consequences for SetRole {
+    fn effects(&self, _: &NameRef) -> Effects {
+        if self.admin {
+            Effects::new().with_appointment(&self.user)
+        } else {
+            Effects::new().revokes(Matter::Role.of_user(&self.user))
+        }
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        (!self.admin).then(|| format!("{} was dismissed as an administrator", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = if self.admin { AuditAction::Appoint } else { AuditAction::Dismiss };
+        Some(scene.act(action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { admin: Some(self.admin), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

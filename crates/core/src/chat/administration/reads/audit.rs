@@ -5,7 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::administration::audit::{Act, AuditAction};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, AuditSource};
 use crate::chat::query::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply};
 use crate::chat::views::{ALL, List, Order, Tables};
 use crate::chat::{ChatState, Operation, Refusal};
@@ -88,21 +88,6 @@ pub struct AuditEvent {
     /// The cluster version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub version: Option<u32>,
-}
-
-/// Who acts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum AuditSource {
-    /// An account.
-    #[default]
-    Person,
-    /// Somebody with an operator's key.
-    Operator,
-    /// The provider of single sign-on.
-    Provider,
-    /// The chat itself, when a date has come.
-    Chat,
 }
 
 impl QueryHandler for Audit {
@@ -215,15 +200,16 @@ fn time_of(act: Act, entry: &Entry) -> WallTime {
 }
 
 fn actor_of(act: Act, entry: &Entry) -> (AuditSource, Option<Index>) {
-    match (entry.payload.operation(), entry.author.id(entry.index)) {
+    match (details_of(entry).source, entry.author.id(entry.index)) {
         _ if act.action == AuditAction::Import => (AuditSource::Operator, None),
-        // Only operators invite administrators.
-        (Some(Operation::Login(_)), _) if act.action == AuditAction::Appoint => (AuditSource::Operator, None),
-        (Some(Operation::SingleSignOn(_)), _) => (AuditSource::Provider, None),
-        (Some(Operation::EndGuest(_)), _) => (AuditSource::Chat, None),
-        (_, OPERATOR) => (AuditSource::Operator, None),
-        (_, author) => (AuditSource::Person, Some(author)),
+        (Some(source), _) => (source, None),
+        (None, OPERATOR) => (AuditSource::Operator, None),
+        (None, author) => (AuditSource::Person, Some(author)),
     }
+}
+
+fn details_of(entry: &Entry) -> AuditDetails {
+    entry.payload.operation().map(|operation| operation.consequences().audit_details()).unwrap_or_default()
 }
 
 fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -> AuditEvent {
@@ -231,6 +217,7 @@ fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -
     let channel =
         |id: &Index| if chat.is_deleted_channel(*id) { String::new() } else { chat.present_name(*id) };
     let (source, actor) = actor_of(act, entry);
+    let details = details_of(entry);
     let mut event = AuditEvent {
         index: entry.index,
         timestamp: timestamp::format(time_of(act, entry)),
@@ -239,23 +226,16 @@ fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -
         source,
         user: (act.user != 0).then(|| name(act.user)),
         channels: channels.iter().map(channel).collect(),
+        id: details.created.or(details.revoked),
+        days: details.days,
+        until: details.until.filter(|_| details.remove != Some(true)),
         ..AuditEvent::default()
     };
-    match (&entry.payload, entry.payload.operation()) {
-        (Payload::RaiseClusterVersion(version), _) => event.version = Some(*version),
-        (Payload::AddDesiredMember { name } | Payload::RemoveDesiredMember { name }, _) => {
-            event.server = Some(name.clone());
-        }
-        (_, Some(Operation::SetRetention(it))) => event.days = Some(it.days),
-        (_, Some(Operation::SetGuest(it))) if !it.remove => event.until.clone_from(&it.until),
-        (_, Some(Operation::CreateInvitationLink(it))) => {
-            (event.id, event.until) = (Some(it.id), it.guest_until.clone());
-        }
-        (_, Some(Operation::RevokeInvitation(it))) => event.id = Some(it.id),
-        (_, Some(Operation::CreateToken(it))) => event.id = Some(it.digest.id()),
-        (_, Some(Operation::CreateHook(it))) => event.id = Some(it.digest.id()),
-        (_, Some(Operation::RevokeToken(it))) => event.id = Some(it.id),
-        _ => {}
+    if let Payload::RaiseClusterVersion(version) = entry.payload {
+        event.version = Some(version);
+    }
+    if let Payload::AddDesiredMember { name } | Payload::RemoveDesiredMember { name } = &entry.payload {
+        event.server = Some(name.clone());
     }
     event
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
@@ -94,5 +95,41 @@ impl OperationHandler for Arrange {
         arranged.extend((!placement.is_default()).then_some((conversation, placement)));
         chat.note(Change::Preferences { user });
         Ok(())
+    }
+}
+
+impl Consequences for Arrange {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let placement =
+            Matter::Placement.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref());
+        let properties = [
+            self.favourite.map(|_| "favourite"),
+            self.section.map(|_| "section"),
+            self.closed.map(|_| "closed"),
+        ];
+        let mut effects = Effects::new().confidential();
+        for property in properties.iter().flatten() {
+            effects = effects.sets(placement.clone().keyed(property));
+        }
+        match self.section.filter(|section| *section != 0) {
+            Some(section) => effects.also(Ruling::Grant, Matter::Existence.of_entry(section)),
+            None => effects,
+        }
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

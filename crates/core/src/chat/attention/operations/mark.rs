@@ -8,11 +8,10 @@ use crate::chat::views::{Change, Mark};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, NameRef};
 
-/// Defines such an operation: `target`, the given fields, and those that the servidor sets. The block has the rest of its handler.
+/// Defines such an operation: `target`, the given fields, and those that the servidor sets.
 macro_rules! mark_operation {
     (
         $(#[$doc:meta])+ $Operation:ident { $($(#[$field_doc:meta])+ $field:ident: $Type:ty,)* }
-        impl { $($handler:tt)* }
     ) => {
         $(#[$doc])+
         #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, schemars::JsonSchema)]
@@ -36,39 +35,47 @@ macro_rules! mark_operation {
                 super::mark::Marked::new(self.target, self.thread, self.channel.as_ref(), self.dst.as_ref())
             }
         }
-
-        impl crate::chat::operation::OperationHandler for $Operation {
-            fn since_version(&self) -> u32 {
-                3
-            }
-
-            fn requester(&self) -> crate::chat::operation::Requester {
-                crate::chat::operation::Requester::Authenticated
-            }
-
-            fn fields_mut(&mut self) -> Vec<crate::chat::operation::Field<'_>> {
-                crate::chat::messages::operations::target::fields(&mut self.channel, &mut self.dst)
-            }
-
-            fn target_entry(&self) -> Option<crate::log::Index> {
-                Some(self.target)
-            }
-
-            fn references_mut(&mut self) -> Vec<&mut crate::log::Index> {
-                [&mut self.target].into_iter().chain(&mut self.thread).collect()
-            }
-
-            fn authorize(&mut self, chat: &ChatState, author: &crate::log::Name, entry: &crate::chat::Record) -> Result<(), Refusal> {
-                (self.channel, self.dst) = crate::chat::messages::operations::target::locate(chat, author, entry)?;
-                self.thread = entry.thread();
-                Ok(())
-            }
-
-            $($handler)*
-        }
     };
 }
 pub(super) use mark_operation;
+
+/// The methods that the handlers of all such operations share.
+macro_rules! mark_handler {
+    () => {
+        fn since_version(&self) -> u32 {
+            3
+        }
+
+        fn requester(&self) -> crate::chat::operation::Requester {
+            crate::chat::operation::Requester::Authenticated
+        }
+
+        fn fields_mut(&mut self) -> Vec<crate::chat::operation::Field<'_>> {
+            crate::chat::messages::operations::target::fields(&mut self.channel, &mut self.dst)
+        }
+
+        fn target_entry(&self) -> Option<crate::log::Index> {
+            Some(self.target)
+        }
+
+        fn references_mut(&mut self) -> Vec<&mut crate::log::Index> {
+            [&mut self.target].into_iter().chain(&mut self.thread).collect()
+        }
+
+        fn authorize(
+            &mut self,
+            chat: &ChatState,
+            author: &crate::log::Name,
+            entry: &crate::chat::Record,
+        ) -> Result<(), Refusal> {
+            (self.channel, self.dst) =
+                crate::chat::messages::operations::target::locate(chat, author, entry)?;
+            self.thread = entry.thread();
+            Ok(())
+        }
+    };
+}
+pub(super) use mark_handler;
 
 /// The message that is marked.
 pub(super) struct Marked<'a> {

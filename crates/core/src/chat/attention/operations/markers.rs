@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, Refusal};
@@ -76,5 +77,34 @@ impl OperationHandler for SaveMarkers {
             }
         }
         Ok(())
+    }
+}
+
+impl Consequences for SaveMarkers {
+    fn effects(&self, _: &NameRef) -> Effects {
+        let mut effects = Effects::new().with_loose_names();
+        for Marker { channel, with, users, .. } in &self.markers {
+            for user in users {
+                effects = effects
+                    .sets(Matter::Reading.of_user(user).in_conversation(channel.as_ref(), with.as_ref()));
+            }
+        }
+        effects
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

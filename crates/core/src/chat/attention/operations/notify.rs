@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, NotifyLevel, Refusal};
@@ -77,5 +78,29 @@ impl OperationHandler for SetNotifyLevel {
         }
         chat.note(Change::Preferences { user: context.author });
         Ok(())
+    }
+}
+
+impl Consequences for SetNotifyLevel {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(
+            Matter::NotifyLevel.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref()),
+        )
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -3,10 +3,12 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
+use crate::log::NameRef;
 
 /// Pauses or resumes all notifications of the author. What arrives meanwhile is not notified later.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -33,5 +35,27 @@ impl OperationHandler for PauseNotifications {
         };
         chat.note(Change::Preferences { user: context.author });
         Ok(())
+    }
+}
+
+impl Consequences for PauseNotifications {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Pause.of_user(author))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
@@ -38,5 +39,29 @@ impl OperationHandler for Remind {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.remind(context, self.target)
+    }
+}
+
+impl Consequences for Remind {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .requires(Matter::Saved.of_user(author).at(self.target))
+            .yields_to(Matter::Saved.of_user(author).at(self.target))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,10 +1,12 @@
-use super::mark::mark_operation;
+use super::mark::{mark_handler, mark_operation};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::messages::operations::target;
-use crate::chat::operation::ApplyContext;
 use crate::chat::operation::invalid::{InvalidKey, normalize_time};
+use crate::chat::operation::{ApplyContext, OperationHandler};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
+use crate::log::NameRef;
 
 mark_operation! {
     /// Keeps a message for later, in the author's own list of up to 1000.
@@ -14,23 +16,47 @@ mark_operation! {
         /// When it appears in `activity`, and is pushed (RFC 3339). Saving it again replaces or removes this reminder.
         remind_at: Option<String>,
     }
+}
 
-    impl {
-        fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-            normalize_time("remind_at", &mut self.remind_at)
-        }
+impl OperationHandler for SaveMessage {
+    mark_handler!();
 
-        fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-            let (user, conversation) = (context.author, self.marked().require_readable(chat, context)?);
-            if self.remove {
-                chat.unsave(user, self.target);
-            } else {
-                target::require_present(chat, self.target)?;
-                chat.save(context, self.target, conversation)?;
-                chat.set_reminder(context, self.target, self.remind_at.as_deref().and_then(timestamp::parse));
-            }
-            chat.note(Change::Saved { user });
-            Ok(())
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        normalize_time("remind_at", &mut self.remind_at)
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let (user, conversation) = (context.author, self.marked().require_readable(chat, context)?);
+        if self.remove {
+            chat.unsave(user, self.target);
+        } else {
+            target::require_present(chat, self.target)?;
+            chat.save(context, self.target, conversation)?;
+            chat.set_reminder(context, self.target, self.remind_at.as_deref().and_then(timestamp::parse));
         }
+        chat.note(Change::Saved { user });
+        Ok(())
+    }
+}
+
+impl Consequences for SaveMessage {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().switches(Matter::Saved.of_user(author).at(self.target), !self.remove)
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

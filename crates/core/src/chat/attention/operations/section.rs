@@ -1,12 +1,13 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
-use crate::log::{ErasableData, Index, Text};
+use crate::log::{ErasableData, Index, NameRef, Text};
 
 const MAX_SECTIONS: usize = 50;
 const MAX_NAME: usize = 64;
@@ -87,5 +88,40 @@ impl OperationHandler for SetSection {
         }
         chat.note(Change::Preferences { user: context.author });
         Ok(())
+    }
+}
+
+impl Consequences for SetSection {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let order = Matter::SectionOrder.of_user(author);
+        let mut effects = Effects::new().confidential();
+        let Some(section) = self.section else { return effects.also(Ruling::Set, order) };
+        if self.remove {
+            return effects.ends(Matter::Existence.of_entry(section)).also(Ruling::Set, order);
+        }
+        if self.name.is_some() || self.position.is_none() {
+            effects = effects.sets(Matter::SectionName.of_user(author).at(section));
+        }
+        if self.position.is_some() {
+            effects = effects.sets(order);
+        }
+        effects.also(Ruling::Grant, Matter::Existence.of_entry(section))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let erases_name = self.section.is_some() && (self.remove || self.name.is_some());
+        erases_name.then(|| format!("{} renamed or removed a section of their sidebar", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

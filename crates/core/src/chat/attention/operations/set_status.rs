@@ -1,13 +1,14 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, normalize_time, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
-use crate::log::{ErasableData, Text};
+use crate::log::{ErasableData, NameRef, Text};
 
 const MAX_TEXT: usize = 100;
 
@@ -62,5 +63,28 @@ impl OperationHandler for SetStatus {
         chat.erasures.extend(replaced.map(|(text, _)| ErasableData::Text(text.set)));
         chat.note(Change::Person { user: context.author });
         Ok(())
+    }
+}
+
+impl Consequences for SetStatus {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Status.of_user(author))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.personal(scene.context.author).status.is_some();
+        had_one.then(|| format!("the status of {} was replaced or removed", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

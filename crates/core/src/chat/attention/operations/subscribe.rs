@@ -3,11 +3,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::sessions::hex;
 use crate::chat::attention::subscriptions::StoredSubscription;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal, SESSION_LIFETIME, SessionClaims};
 use crate::clock::WallTime;
-use crate::log::{Index, Text};
+use crate::log::{Index, NameRef, Text};
 
 /// Stores or renews a browser's [subscription](crate::chat::Subscription) to Web Push. Its endpoint has no other owner afterwards.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -124,5 +125,41 @@ impl OperationHandler for Subscribe {
             chat.end_subscription(id);
         }
         Ok(())
+    }
+}
+
+impl Consequences for Subscribe {
+    fn effects(&self, author: &NameRef) -> Effects {
+        // A browser belongs to the account that has subscribed it last.
+        let browser = Matter::Subscription.of_key(&self.0.id);
+        Effects::new()
+            .grants(Matter::Subscription.of_user(author).keyed(&self.0.id))
+            .sets(browser)
+            .requires(Matter::Activation.of_user(author))
+            .requires(Matter::Sessions.of_user(author).keyed(&self.0.session_id))
+            .yields_to(Matter::Sessions.of_user(author))
+            .yields_to(Matter::Password.of_user(author))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let owner = scene.chat.attention.subscriptions.by_id.get(&self.0.id)?.user;
+        (owner != scene.context.author).then(|| {
+            format!(
+                "a browser stopped getting the push notifications of {}",
+                scene.user(&NameRef::ById(owner))
+            )
+        })
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,9 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
-use crate::log::Text;
+use crate::log::{NameRef, Text};
 
 /// Ends one of the author's subscriptions to Web Push, and erases it. It may have ended already.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -52,5 +53,27 @@ impl OperationHandler for Unsubscribe {
             chat.end_subscription(self.id);
         }
         Ok(())
+    }
+}
+
+impl Consequences for Unsubscribe {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().revokes(Matter::Subscription.of_user(author).keyed(&self.id))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("{} turned off push notifications in a browser", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

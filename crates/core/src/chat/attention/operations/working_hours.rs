@@ -2,12 +2,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::attention::working_hours::{Schedule, time_of_day, time_zone};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
-use crate::log::{ErasableData, Text};
+use crate::log::{ErasableData, NameRef, Text};
 
 /// Sets the hours in which the author is notified. Without keys, they are notified at any time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -87,5 +88,28 @@ impl OperationHandler for SetWorkingHours {
         chat.erasures.extend(replaced.map(|schedule| ErasableData::Text(schedule.time_zone.set)));
         chat.note(Change::Preferences { user: context.author });
         Ok(())
+    }
+}
+
+impl Consequences for SetWorkingHours {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::WorkingHours.of_user(author))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.personal(scene.context.author).working_hours.is_some();
+        had_one.then(|| format!("the schedule of {} was replaced or removed", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -53,5 +54,28 @@ impl OperationHandler for SetAnnouncements {
         let posters = self.users.iter().map(|user| user.id(context.index));
         chat.channels.access.entry(channel).or_default().posters = (!self.remove).then(|| posters.collect());
         Ok(())
+    }
+}
+
+impl Consequences for SetAnnouncements {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Posters.of_channel(&self.channel))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        (!self.remove).then(|| format!("posting in #{} was restricted", scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = if self.remove { AuditAction::OpenPosting } else { AuditAction::RestrictPosting };
+        Some(Act { user: 0, ..scene.act(action) })
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { remove: Some(self.remove), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

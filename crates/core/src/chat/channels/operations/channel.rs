@@ -2,6 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::channels::permissions::ChannelAccess;
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Origin, Scene,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -55,5 +58,30 @@ impl OperationHandler for CreateChannel {
             chat.channels.private_topics.change(ConversationId::Channel(channel), context.index);
         }
         Ok(())
+    }
+}
+
+impl Consequences for CreateChannel {
+    fn effects(&self, _: &NameRef) -> Effects {
+        let origin = if self.private { Origin::PrivateChannel } else { Origin::PublicChannel };
+        // Restoring a public channel gives a namesake in the chat the backup's owner.
+        Effects::new().introduces(origin, &self.channel).yields_to(Matter::Owner.of_channel(&self.channel))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let has_owner = scene.context.is_authenticated && scene.context.author != 0;
+        has_owner.then(|| Act { is_private: self.private, ..scene.act(AuditAction::CreateChannel) })
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -41,5 +42,28 @@ impl OperationHandler for SetDefaultChannel {
             chat.channels.defaults.insert(channel);
         }
         Ok(())
+    }
+}
+
+impl Consequences for SetDefaultChannel {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().switches(Matter::DefaultChannel.of_channel(&self.channel), !self.remove)
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = if self.remove { AuditAction::RemoveDefault } else { AuditAction::AddDefault };
+        Some(scene.act(action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { remove: Some(self.remove), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

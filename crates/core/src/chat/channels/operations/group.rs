@@ -6,6 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::channels::permissions::ChannelAccess;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Origin, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Salt};
@@ -102,5 +103,29 @@ impl OperationHandler for CreateGroup {
         let people = names.filter_map(|name| chat.id_of(NameKind::User, name)).collect();
         let reply = |group| OperationReply::channel(chat, &chat.channels.names.name(group).into(), author);
         group_of(chat, &people).map(reply).unwrap_or_default()
+    }
+}
+
+impl Consequences for CreateGroup {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .introduces(Origin::Group, self.channel.as_ref().unwrap_or(&NameRef::NONE))
+            .confidential()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

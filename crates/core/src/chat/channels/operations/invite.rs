@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -47,5 +48,29 @@ impl OperationHandler for InviteToChannel {
         chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
         chat.admit(user, channel, context.index);
         Ok(())
+    }
+}
+
+impl Consequences for InviteToChannel {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))
+            .grants(Matter::Admission.of_user(&self.user).in_channel(&self.channel))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::AddMember))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
@@ -43,5 +44,34 @@ impl OperationHandler for Join {
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         OperationReply::channel(chat, &self.channel, author)
+    }
+}
+
+impl Consequences for Join {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
+        // Nobody enters a private channel by themselves, but the client of a member may join again.
+        let as_member = Effects::new().requires(membership.clone());
+        Effects::new()
+            .grants(membership)
+            .requires(Matter::Admission.of_user(author).in_channel(&self.channel))
+            .requires(Matter::FullMembership.of_user(author))
+            .or_if_private(as_member)
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

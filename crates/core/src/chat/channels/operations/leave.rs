@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
@@ -49,5 +50,39 @@ impl OperationHandler for Leave {
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         OperationReply::channel(chat, &self.channel, author)
+    }
+}
+
+impl Consequences for Leave {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
+        let effects = Effects::new().revokes(membership.clone());
+        effects.clone().or_if_private(effects.requires(membership))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        if !scene.chat.may_read(None, scene.id(&self.channel)) {
+            return Some(format!(
+                "{} left the private channel #{}",
+                scene.author(),
+                scene.channel(&self.channel)
+            ));
+        }
+        scene
+            .chat
+            .is_guest(scene.context.author)
+            .then(|| format!("the guest {} left #{}", scene.author(), scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -3,6 +3,9 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Origin, Scene,
+};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{
     ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester,
@@ -86,5 +89,31 @@ impl OperationHandler for RenameChannel {
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         OperationReply::channel(chat, &self.channel, author)
+    }
+}
+
+impl Consequences for RenameChannel {
+    fn effects(&self, _: &NameRef) -> Effects {
+        let effects = Effects::new().sets(Matter::Title.of_channel(&self.channel));
+        match self.name.as_ref().filter(|name| **name != self.channel) {
+            Some(name) => effects.introduces(Origin::Alias, name),
+            None => effects,
+        }
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Rename))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{
     ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester,
@@ -55,5 +56,28 @@ impl OperationHandler for SetSubject {
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         OperationReply::channel(chat, &self.channel, author)
+    }
+}
+
+impl Consequences for SetSubject {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Subject.of_channel(&self.channel))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.channels.subjects.contains_key(&scene.id(&self.channel));
+        had_one.then(|| format!("the subject of #{} was replaced or removed", scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

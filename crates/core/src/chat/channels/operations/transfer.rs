@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -48,5 +49,32 @@ impl OperationHandler for TransferChannel {
         chat.channels.access.entry(channel).or_default().owner = user;
         chat.admit(user, channel, context.index);
         Ok(())
+    }
+}
+
+impl Consequences for TransferChannel {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .sets(Matter::Owner.of_channel(&self.channel))
+            .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))
+            .grants(Matter::Admission.of_user(&self.user).in_channel(&self.channel))
+            .requires(Matter::Activation.of_user(&self.user))
+            .requires(Matter::FullMembership.of_user(&self.user))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("#{} was handed over to {}", scene.channel(&self.channel), scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Transfer))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -33,5 +34,27 @@ impl OperationHandler for UnarchiveChannel {
         let channel = chat.require_moderator(context, &self.channel)?;
         chat.channels.access.entry(channel).or_default().is_archived = false;
         Ok(())
+    }
+}
+
+impl Consequences for UnarchiveChannel {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().revokes(Matter::Archiving.of_channel(&self.channel))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Unarchive))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

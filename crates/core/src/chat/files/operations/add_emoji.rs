@@ -1,11 +1,12 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
-use crate::log::{Index, Text};
+use crate::log::{Index, NameRef, Text};
 
 /// Adds a custom emoji, which everybody can then use as `:name:`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -75,4 +76,30 @@ impl OperationHandler for AddEmoji {
 
 fn is_standard(name: &str) -> bool {
     papo_markup::emoji(&format!(":{name}:")).is_some()
+}
+
+impl Consequences for AddEmoji {
+    fn effects(&self, _: &NameRef) -> Effects {
+        // The name of a removed emoji is erased.
+        match self.name.as_str() {
+            Some(name) => Effects::new().sets(Matter::Emoji.of_key(&name)),
+            None => Effects::new(),
+        }
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
 }

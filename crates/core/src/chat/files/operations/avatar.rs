@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
@@ -32,5 +33,28 @@ impl OperationHandler for SetAvatar {
         }
         chat.note(Change::Person { user });
         Ok(())
+    }
+}
+
+impl Consequences for SetAvatar {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Picture.of_user(author))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.avatar(scene.context.author).is_some();
+        had_one.then(|| format!("the picture of {} was replaced or removed", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,9 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
+use crate::log::NameRef;
 
 /// Erases a custom emoji. The author has added it, or is an administrator. Messages and reactions keep its `:name:`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -29,5 +31,28 @@ impl OperationHandler for RemoveEmoji {
         }
         chat.remove_emoji(self.file);
         Ok(())
+    }
+}
+
+impl Consequences for RemoveEmoji {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::File.of_key(&self.file))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        Some(format!("the custom emoji with the picture {} was removed", self.file))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let user = scene.chat.emoji_maker(self.file)?;
+        scene.unless_personal(Act { user, ..scene.act(AuditAction::RemoveEmoji) })
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -37,5 +38,28 @@ impl OperationHandler for DisableSecondFactor {
         chat.remove_second_factor(user);
         chat.bar_without_second_factor(user, context.index);
         Ok(())
+    }
+}
+
+impl Consequences for DisableSecondFactor {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.user.as_ref().unwrap_or(author);
+        Effects::new().revokes(Matter::SecondFactor.of_user(user))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("the second factor of {} was ended", scene.user_or_author(self.user.as_ref())))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.own_act(AuditAction::DisableSecondFactor))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

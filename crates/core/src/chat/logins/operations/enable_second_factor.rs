@@ -1,12 +1,13 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal, SessionClaims, Totp};
-use crate::log::{Name, Text};
+use crate::log::{Name, NameRef, Text};
 
 /// Turns on the author's second factor. The request also has their `password`, and a `code` made from the secret. Their other
 /// sessions end, and the reply has the recovery codes.
@@ -77,5 +78,31 @@ impl EnableSecondFactor {
     /// Its secret, if that is valid.
     pub fn totp(&self) -> Option<Totp> {
         Totp::parse(self.secret.as_ref()?.as_str()?)
+    }
+}
+
+impl Consequences for EnableSecondFactor {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let effects = Effects::new()
+            .sets(Matter::SecondFactor.of_user(author))
+            .requires(Matter::Activation.of_user(author));
+        // The deactivation or deletion that erased the secret may be overruled, and then no code would fit.
+        if self.totp().is_none() { effects.yields_to(Matter::Existence.of_user(author)) } else { effects }
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("{} turned on a second factor", scene.author()))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.own_act(AuditAction::EnableSecondFactor))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

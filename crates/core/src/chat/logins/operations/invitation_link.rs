@@ -5,6 +5,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::sessions::hex;
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::logins::invitation_links::InvitationLink;
 use crate::chat::operation::invalid::{InvalidKey, normalize_time, require};
@@ -122,5 +125,32 @@ impl OperationHandler for CreateInvitationLink {
         };
         chat.logins.invitation_links.entry(self.id).or_insert(link);
         Ok(())
+    }
+}
+
+impl Consequences for CreateInvitationLink {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .decides(Ruling::Create, Matter::InvitationLink.of_key(&self.id))
+            .requires(Matter::Role.of_user(author))
+            .with_loose_names()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action =
+            if self.guest_of.is_some() { AuditAction::GuestLink } else { AuditAction::InvitationLink };
+        Some(scene.act(action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { created: Some(self.id), until: self.guest_until.clone(), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

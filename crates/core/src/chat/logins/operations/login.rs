@@ -2,10 +2,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::Role;
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Ruling, Scene,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, InvitationGrant, PasswordHash, Refusal};
-use crate::log::{ErasableData, Name};
+use crate::log::{ErasableData, Name, NameRef};
 
 /// Registers the author's name at the first login.
 ///
@@ -103,5 +106,75 @@ impl OperationHandler for Login {
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         OperationReply::welcome(chat, author)
+    }
+}
+
+impl Consequences for Login {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let is_named = self.grant.is_some_and(|grant| grant.is_named());
+        let origin = if is_named { Origin::Invitation } else { Origin::Login };
+        let mut effects = Effects::new().introduces(origin, author);
+        effects.has_password = self.hash.is_some();
+        // An invitation replaces the password, even if its own hash is erased by now.
+        if self.hash.is_some() || is_named {
+            effects =
+                effects.sets(Matter::Password.of_user(author)).requires(Matter::Activation.of_user(author));
+        }
+        if is_named {
+            effects = effects
+                .revokes(Matter::Identity.of_user(author))
+                .also(Ruling::Grant, Matter::Activation.of_user(author));
+        }
+        if self.grant.is_some_and(|grant| grant.is_admin()) {
+            effects = effects.with_appointment(author);
+        }
+        if let Some(link) = self.grant.and_then(|grant| grant.guest_link()) {
+            effects = effects
+                .revokes(Matter::FullMembership.of_user(author))
+                .also(Ruling::Set, Matter::GuestLinkUse.of_key(&link));
+        }
+        effects
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let author = scene.author();
+        let Some(grant) = self.grant else {
+            // Anybody could register that name again, and read what it has.
+            let was_imported = scene.chat.user_names().is_listed(scene.context.author);
+            return was_imported.then(|| format!("{author} claimed an imported name"));
+        };
+        if scene.chat.accounts.has(scene.context.author) {
+            return Some(format!("the password of {author} was reset"));
+        }
+        match scene.chat.logins.invitation_links.get(&grant.id) {
+            Some(link) => {
+                link.uses.map(|_| format!("{author} used up a place of the invitation link {}", grant.id))
+            }
+            // An invitation for this name can only make the same account again.
+            None if grant.is_named && !grant.is_admin => None,
+            None => Some(format!("{author} used up an invitation")),
+        }
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let user = scene.context.author;
+        let action = match self.grant? {
+            grant if grant.is_admin => AuditAction::Appoint,
+            grant if !grant.is_named => return None,
+            _ if scene.chat.is_removed(user) => AuditAction::Reactivate,
+            _ if scene.chat.accounts.has(user) && !scene.chat.is_unused(user) => AuditAction::ResetPassword,
+            _ => AuditAction::Claim,
+        };
+        Some(scene.own_act(action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        // Only operators invite administrators.
+        let source = self.grant.filter(|grant| grant.is_admin).map(|_| AuditSource::Operator);
+        AuditDetails { source, ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal, SessionClaims};
 use crate::log::{Index, NameRef};
@@ -55,5 +56,30 @@ impl OperationHandler for Logout {
         chat.replace_topics_of(context.author, context.index);
         self.end_what_belongs_to_sessions(chat, context.author);
         Ok(())
+    }
+}
+
+impl Consequences for Logout {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let sessions = Matter::Sessions.of_user(author);
+        Effects::new()
+            .also(Ruling::Revoke, if self.all { sessions } else { sessions.keyed(&self.session_id) })
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let ended = if self.all { "all their sessions" } else { "a session" };
+        Some(format!("{} ended {ended}", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, PasswordHash, Refusal};
 use crate::log::{ErasableData, Name, NameRef};
@@ -57,5 +58,32 @@ impl OperationHandler for SetPassword {
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         OperationReply::welcome(chat, author)
+    }
+}
+
+impl Consequences for SetPassword {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let mut effects = Effects::new()
+            .sets(Matter::Password.of_user(author))
+            .requires(Matter::Activation.of_user(author));
+        effects.has_password = self.hash.is_some();
+        // A password that was replaced is erased.
+        if effects.has_password { effects } else { effects.obsolete() }
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("{} changed their password", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
+use crate::log::NameRef;
 
 /// Lets people with a password do nothing until they have a second factor. The author is an administrator or an operator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -31,5 +33,29 @@ impl OperationHandler for RequireSecondFactor {
             chat.bar_without_second_factor(user, context.index);
         }
         Ok(())
+    }
+}
+
+impl Consequences for RequireSecondFactor {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().switches(Matter::SecondFactorRule.of_chat(), !self.remove)
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        (!self.remove).then(|| "a second factor became required".to_owned())
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action =
+            if self.remove { AuditAction::WaiveSecondFactor } else { AuditAction::RequireSecondFactor };
+        Some(scene.act(action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { remove: Some(self.remove), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

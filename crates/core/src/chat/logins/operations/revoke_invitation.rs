@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
+use crate::log::NameRef;
 
 /// Ends an invitation link. The author is an administrator. People who have used it stay.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -27,5 +29,27 @@ impl OperationHandler for RevokeInvitation {
         }
         chat.revoke_invitation_links(|id, _| id == self.id);
         Ok(())
+    }
+}
+
+impl Consequences for RevokeInvitation {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::InvitationLink.of_key(&self.id))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        Some(format!("the invitation link {} was revoked", self.id))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::RevokeInvitation))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { revoked: Some(self.id), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

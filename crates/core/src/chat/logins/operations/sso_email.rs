@@ -2,10 +2,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::AccountState;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
-use crate::log::Text;
+use crate::log::{NameRef, Text};
 
 /// Tells the verified address of an identity of single sign-on. A new identity claims the unused account with that address, and a
 /// known one gives the address to its account. The servidor chooses that account as the author.
@@ -63,5 +64,32 @@ impl OperationHandler for SsoEmail {
         }
         chat.set_email(user, context.index, self.email.as_ref());
         Ok(())
+    }
+}
+
+impl Consequences for SsoEmail {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
+        Effects::new()
+            .sets(Matter::Email.of_user(author))
+            .to(address)
+            .grants(Matter::Identity.of_user(author))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let claims = !scene.chat.is_known_identity(&self.identity);
+        claims.then(|| format!("{} claimed their account by single sign-on", scene.author()))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        (!scene.chat.is_known_identity(&self.identity)).then(|| scene.own_act(AuditAction::Claim))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

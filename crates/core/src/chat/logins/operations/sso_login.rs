@@ -4,9 +4,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::{AccountState, Role};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Scene,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, Refusal};
-use crate::log::{Name, Text};
+use crate::log::{Name, NameRef, Text};
 
 /// Logs in somebody whom a provider of single sign-on has identified to a gateway.
 ///
@@ -118,5 +121,42 @@ impl OperationHandler for SingleSignOn {
 
     fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
         OperationReply::welcome(chat, author)
+    }
+}
+
+impl Consequences for SingleSignOn {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let effects =
+            Effects::new().introduces(Origin::SignOn, author).grants(Matter::Identity.of_user(author));
+        match self.admin {
+            Some(is_admin) => effects.switches(Matter::Role.of_user(author), is_admin),
+            None => effects,
+        }
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let user = scene.context.author;
+        if self.admin == Some(false) && scene.chat.accounts.role(user) == Role::Admin {
+            return Some(format!("{} was dismissed as an administrator", scene.author()));
+        }
+        let replaces = scene.chat.has_identity(user) && !scene.chat.is_known_identity(&self.identity);
+        replaces.then(|| format!("{} replaced their identity of single sign-on", scene.author()))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let user = scene.context.author;
+        match (self.admin?, scene.chat.accounts.role(user)) {
+            (true, Role::Member) if !scene.chat.is_guest(user) => Some(scene.own_act(AuditAction::Appoint)),
+            (false, Role::Admin) => Some(scene.own_act(AuditAction::Dismiss)),
+            _ => None,
+        }
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { admin: self.admin, source: Some(AuditSource::Provider), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
+use crate::log::NameRef;
 
 /// Uses up a code of the author's second factor, or counts a wrong one if it names none. A servidor writes this in their name, before
 /// it goes on with their request.
@@ -32,5 +34,31 @@ impl OperationHandler for UseCode {
         context.require(true)?;
         chat.use_code(context, self)
             .or_else(|refusal| if context.is_restored { Ok(()) } else { Err(refusal) })
+    }
+}
+
+impl Consequences for UseCode {
+    fn effects(&self, author: &NameRef) -> Effects {
+        // The code may be of another secret.
+        Effects::new()
+            .requires(Matter::Activation.of_user(author))
+            .yields_to(Matter::SecondFactor.of_user(author))
+            .confidential()
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        self.recovery.map(|_| format!("{} used up a recovery code", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

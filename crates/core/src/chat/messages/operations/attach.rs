@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, FileId, Refusal};
 use crate::log::{Index, NameRef};
@@ -44,5 +45,27 @@ impl OperationHandler for AttachFile {
         target::require_changeable(chat, context, self.target, conversation)?;
         let conversation = conversation.ok_or(Refusal::NoSuchMessage)?.id(context.index);
         chat.attach_later(context.author, self.file, self.target, conversation)
+    }
+}
+
+impl Consequences for AttachFile {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, Record, Refusal};
@@ -94,5 +95,30 @@ impl OperationHandler for DeleteMessage {
         chat.messages.revisions.insert(self.target, None);
         chat.note(Change::Deleted { message: self.target, thread: self.thread });
         Ok(())
+    }
+}
+
+impl Consequences for DeleteMessage {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .ends(Matter::Existence.of_entry(self.target))
+            .yields_to(Matter::Text.of_entry(self.target))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("{} was deleted", scene.message(self.target, self.channel.as_ref())))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.removal(AuditAction::DeleteMessage, self.target, self.thread)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        // Who writes to whom in private is not for the log.
+        AuditDetails { is_logged: self.dst.is_none(), message: Some(self.target), ..AuditDetails::unlogged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -2,6 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -44,5 +47,28 @@ impl OperationHandler for DeleteMessages {
         context.require(context.author == OPERATOR || !chat.is_safe_from_admins(user))?;
         chat.messages.bulk_deletions.insert(user, context.index);
         Ok(())
+    }
+}
+
+impl Consequences for DeleteMessages {
+    fn effects(&self, _: &NameRef) -> Effects {
+        // A spammer's name need not be that of an account.
+        Effects::new().also(Ruling::Revoke, Matter::BulkDeletion.of_user(&self.user)).with_loose_names()
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("all messages of {} were deleted", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::DeleteMessages))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

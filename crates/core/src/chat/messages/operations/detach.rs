@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{
     ApplyContext, ConversationRef, DeleteMessage, Field, OperationHandler, Requester,
 };
@@ -79,5 +80,32 @@ impl OperationHandler for DetachFile {
         }
         chat.note(Change::Detached { message: self.target, upload });
         Ok(())
+    }
+}
+
+impl Consequences for DetachFile {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::File.of_key(&self.file))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!(
+            "the file {} was removed from {}",
+            self.file,
+            scene.message(self.target, self.channel.as_ref())
+        ))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.removal(AuditAction::DeleteFile, self.target, self.thread)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        // Who writes to whom in private is not for the log.
+        AuditDetails { is_logged: self.dst.is_none(), message: Some(self.target), ..AuditDetails::unlogged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -3,6 +3,7 @@ use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::target;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{
     ApplyContext, ColorChange, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester,
 };
@@ -142,5 +143,27 @@ impl OperationHandler for EditMessage {
             chat.note(Change::Recolored { message, color });
         }
         Ok(())
+    }
+}
+
+impl Consequences for EditMessage {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Text.of_entry(self.target))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("the text of {} was replaced", scene.message(self.target, self.channel.as_ref())))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

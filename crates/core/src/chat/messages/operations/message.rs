@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 
 use super::extensions::message_encoding;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{
     ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler,
     OperationReply, Requester,
@@ -90,5 +91,27 @@ impl OperationHandler for SendMessage {
             recipient_status: status.map(Box::new),
             ..OperationReply::message_sent("Mensagem privada enviada.")
         }
+    }
+}
+
+impl Consequences for SendMessage {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().yields_to(Matter::BulkDeletion.of_user(author)).confidential()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -42,5 +43,28 @@ impl OperationHandler for MessagesDeleted {
         let finished = (self.user.id(context.index), self.upto);
         chat.messages.bulk_deletions.retain(|user, upto| context.is_restored || (*user, *upto) != finished);
         Ok(())
+    }
+}
+
+impl Consequences for MessagesDeleted {
+    fn effects(&self, _: &NameRef) -> Effects {
+        // Each deleted message has a record of its own.
+        Effects::new().obsolete()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
@@ -67,5 +68,27 @@ impl OperationHandler for Pin {
             .try_for_each(|channel| chat.require_poster(context, channel.id(context.index)))?;
         chat.note(Change::Pinned { message: self.target, remove: self.remove });
         Ok(())
+    }
+}
+
+impl Consequences for Pin {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().switches(Matter::Pin.of_entry(self.target), !self.remove)
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

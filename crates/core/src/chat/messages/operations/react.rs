@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::views::{Change, List, Rows, TAKEN_BACK};
 use crate::chat::{ChatState, Record, Refusal};
@@ -90,5 +91,28 @@ impl OperationHandler for React {
         let (message, emoji, remove) = (self.target, self.emoji.clone(), self.remove);
         chat.note(Change::Reacted { message, user: context.author, emoji, remove });
         Ok(())
+    }
+}
+
+impl Consequences for React {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .switches(Matter::Reaction.of_user(author).at(self.target).keyed(&self.emoji), !self.remove)
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::bots::Bot;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::programs::tokens::{MAX_TOKENS, Purpose, Token};
 use crate::chat::{ChatState, HOOK_PREFIX, Refusal, TokenDigest};
@@ -72,5 +73,27 @@ impl OperationHandler for CreateHook {
         });
         chat.note_person(context.author);
         Ok(())
+    }
+}
+
+impl Consequences for CreateHook {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().introduces(Origin::Hook, &self.name).confidential()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::CreateHook))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { created: Some(self.digest.id()), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

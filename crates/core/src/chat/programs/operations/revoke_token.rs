@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
+use crate::log::NameRef;
 
 /// Ends a token or a hook. The author manages it, or is an administrator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -31,5 +33,33 @@ impl OperationHandler for RevokeToken {
         chat.revoke_tokens(|token| token.digest.id() == self.id);
         chat.note_person(context.author);
         Ok(())
+    }
+}
+
+impl Consequences for RevokeToken {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::Token.of_key(&self.id))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let token = scene.chat.token(self.id)?;
+        let kind = if token.channel().is_some() { "hook" } else { "token" };
+        Some(format!("the {kind} {} of {} was revoked", self.id, scene.user(&NameRef::ById(token.user()))))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let token = scene.chat.token(self.id)?;
+        let act = Act { user: token.user(), ..scene.act(AuditAction::RevokeToken) };
+        let Some(channel) = token.channel() else { return scene.unless_personal(act) };
+        let is_private = !scene.chat.may_read(None, channel);
+        Some(Act { action: AuditAction::RevokeHook, channel, is_private, ..act })
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { revoked: Some(self.id), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
     }
 }

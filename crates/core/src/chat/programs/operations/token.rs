@@ -1,6 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::programs::tokens::{MAX_TOKENS, Purpose, Token};
@@ -78,5 +81,36 @@ impl OperationHandler for CreateToken {
         });
         chat.note_person(context.author);
         Ok(())
+    }
+}
+
+impl Consequences for CreateToken {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.bot.as_ref().unwrap_or(author);
+        let effects = Effects::new()
+            .also(Ruling::Grant, Matter::Token.of_user(user))
+            .requires(Matter::Activation.of_user(author));
+        match &self.bot {
+            Some(bot) => effects
+                .requires(Matter::Activation.of_user(bot))
+                .requires(Matter::FullMembership.of_user(author)),
+            None => effects,
+        }
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.unless_personal(scene.own_act(AuditAction::CreateToken))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { created: Some(self.digest.id()), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        self.bot.is_none()
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -78,5 +79,34 @@ impl OperationHandler for SetRetention {
             chat.set_retention(context, channel, self.days);
         }
         Ok(())
+    }
+}
+
+impl Consequences for SetRetention {
+    fn effects(&self, _: &NameRef) -> Effects {
+        let days = if self.replaced { 0 } else { self.days };
+        Effects::new()
+            .sets(Matter::Retention.of_chat().in_conversation(self.channel.as_ref(), None))
+            .to(days.to_string())
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let place = self
+            .channel
+            .as_ref()
+            .map_or_else(|| "the chat".to_owned(), |it| format!("#{}", scene.channel(it)));
+        (self.days > 0).then(|| format!("{place} began to erase messages after {} days", self.days))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Retention))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { days: Some(self.days), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
     }
 }

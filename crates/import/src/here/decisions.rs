@@ -1,0 +1,196 @@
+//! What the chat has decided about each thing, and the rule that the newer decision wins.
+//!
+//! "Newer" goes by time, unless the source of the import has the chat's record too. Whatever follows that record in the source
+//! is newer, whatever the clocks have said.
+
+use std::collections::HashMap;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+
+use papo_core::chat::consequences::{Effects, Matter, Ruling, Thing};
+use papo_core::clock::{Lamport, WallTime};
+use papo_core::log::{Index, NameRef};
+use papo_service::Failure;
+use serde::{Deserialize, Serialize};
+
+use crate::scratch::Table;
+
+/// When a record was first written.
+pub(crate) type Moment = (WallTime, Lamport);
+
+/// Gives a thing of the import's source the ids that it has here; `None` if the chat lacks a part of it.
+pub(crate) type Translation<'a> = &'a dyn Fn(&Thing) -> Result<Option<Thing>, Failure>;
+
+/// The record of a decision.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub(crate) struct Stamp {
+    pub(crate) moment: Moment,
+    /// Its index here, or 0 if the running import brings it.
+    pub(crate) index: Index,
+    pub(crate) is_imported: bool,
+}
+
+/// The newest decision of each kind about one thing. The last one alone would not do: an import may replace it, and repeating
+/// that import must leave out the same records.
+#[derive(Clone, Copy, Default, Serialize, Deserialize)]
+struct History {
+    granted: Option<Stamp>,
+    revoked: Option<Stamp>,
+    set: Option<Stamp>,
+    ended: Option<Stamp>,
+    /// The first grant after `revoked`.
+    regained: Option<Stamp>,
+}
+
+impl History {
+    fn add(&mut self, ruling: Ruling, mut stamp: Stamp) {
+        if !stamp.is_imported {
+            // The chat has decided this knowing all earlier decisions, also those of a clock that ran ahead.
+            stamp.moment = self.rivals(None).map(|it| it.moment).fold(stamp.moment, Moment::max);
+        }
+        let newest = match ruling {
+            Ruling::Grant => &mut self.granted,
+            Ruling::Revoke => &mut self.revoked,
+            Ruling::End => &mut self.ended,
+            _ => &mut self.set,
+        };
+        if newest.is_some_and(|newest| newest.moment > stamp.moment) {
+            return;
+        }
+        *newest = Some(stamp);
+        if ruling == Ruling::Revoke {
+            self.regained = self.granted.filter(|granted| granted.moment > stamp.moment);
+        } else if ruling == Ruling::Grant && self.revoked.is_some_and(|it| it.moment <= stamp.moment) {
+            self.regained.get_or_insert(stamp);
+        }
+    }
+
+    /// The decisions that contradict this ruling, or all for `None`.
+    fn rivals(&self, ruling: Option<Ruling>) -> impl Iterator<Item = Stamp> + use<> {
+        let granted = self.granted.filter(|_| ruling != Some(Ruling::Grant));
+        let revoked = self.revoked.filter(|_| ruling != Some(Ruling::Revoke));
+        [granted, revoked, self.set].into_iter().flatten()
+    }
+}
+
+#[derive(Default)]
+pub(crate) struct Decisions {
+    /// The things that nearly every record touches.
+    frequent: HashMap<Thing, History>,
+    others: Table,
+    /// One bit for each entry, set once the source has shown that it has the record too.
+    shared: Vec<u64>,
+}
+
+impl Decisions {
+    pub(crate) fn add(&mut self, thing: &Thing, ruling: Ruling, stamp: Stamp) -> Result<(), Failure> {
+        let mut history = self.history(thing)?.unwrap_or_default();
+        history.add(ruling, stamp);
+        if is_frequent(thing) {
+            self.frequent.insert(thing.clone(), history);
+            return Ok(());
+        }
+        self.others.set_value(&key(thing), &history)
+    }
+
+    /// Adds the decisions of a record. `actor` is its author, unless the chat has written it in their name.
+    pub(crate) fn add_all(
+        &mut self,
+        effects: &Effects,
+        actor: Option<Index>,
+        stamp: Stamp,
+    ) -> Result<(), Failure> {
+        for decision in &effects.decisions {
+            self.add(&decision.thing, decision.ruling, stamp)?;
+        }
+        let gains = effects.decisions.iter().filter(|it| !matches!(it.ruling, Ruling::Revoke | Ruling::End));
+        for user in gains.filter_map(|it| it.thing.user).chain(actor) {
+            self.add(&account(user), Ruling::Grant, stamp)?;
+        }
+        Ok(())
+    }
+
+    /// Notes that the source has the chat's entry `index`, before the records that are judged next.
+    pub(crate) fn share(&mut self, index: Index) {
+        let word = (index / 64) as usize;
+        if self.shared.len() <= word {
+            self.shared.resize(word + 1, 0);
+        }
+        self.shared[word] |= 1 << (index % 64);
+    }
+
+    pub(crate) fn has_any(&self, thing: &Thing) -> Result<bool, Failure> {
+        Ok(self.history(thing)?.is_some())
+    }
+
+    /// Whether the chat has ended the thing, unknown to the source.
+    pub(crate) fn has_ended(&self, thing: &Thing) -> Result<bool, Failure> {
+        Ok(self.history(thing)?.and_then(|it| it.ended).is_some_and(|stamp| self.is_unknown(stamp)))
+    }
+
+    /// The thing whose decision here keeps a record of the source out, if there is one. See [`Effects`] for the rule.
+    pub(crate) fn objection(
+        &self,
+        effects: &Effects,
+        moment: Moment,
+        translate: Translation<'_>,
+    ) -> Result<Option<Thing>, Failure> {
+        let history = |thing: &Thing| -> Result<History, Failure> {
+            let Some(here) = translate(thing)? else { return Ok(History::default()) };
+            Ok(self.history(&here)?.unwrap_or_default())
+        };
+        let is_newer = |stamp: Stamp| self.is_newer(stamp, moment);
+        for (position, decision) in effects.decisions.iter().enumerate().filter(|(_, it)| !it.is_side_effect)
+        {
+            let history = history(&decision.thing)?;
+            let has_ended = history.ended.is_some_and(|stamp| self.is_unknown(stamp));
+            if has_ended || history.rivals((position > 0).then_some(decision.ruling)).any(is_newer) {
+                return Ok(Some(decision.thing.clone()));
+            }
+        }
+        for right in &effects.required {
+            let History { revoked, regained, .. } = history(right)?;
+            if revoked.is_some_and(|stamp| self.is_unknown(stamp)) && regained.is_none_or(is_newer) {
+                return Ok(Some(right.clone()));
+            }
+        }
+        for thing in &effects.outdated_by {
+            if history(thing)?.rivals(None).any(is_newer) {
+                return Ok(Some(thing.clone()));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Whether a record of the chat is newer than one that the source has written at `moment`.
+    pub(crate) fn is_newer(&self, stamp: Stamp, moment: Moment) -> bool {
+        self.is_unknown(stamp) && stamp.moment > moment
+    }
+
+    fn is_unknown(&self, Stamp { index, .. }: Stamp) -> bool {
+        let word = self.shared.get((index / 64) as usize).copied().unwrap_or(0);
+        index != 0 && word & 1 << (index % 64) == 0
+    }
+
+    fn history(&self, thing: &Thing) -> Result<Option<History>, Failure> {
+        if is_frequent(thing) {
+            Ok(self.frequent.get(thing).copied())
+        } else {
+            self.others.get_value(&key(thing))
+        }
+    }
+}
+
+/// The existence of an account.
+pub(crate) fn account(user: Index) -> Thing {
+    Matter::Existence.of_user(&NameRef::ById(user))
+}
+
+const fn is_frequent(thing: &Thing) -> bool {
+    matches!(thing.matter, Matter::Existence | Matter::BulkDeletion) && thing.entry.is_none()
+}
+
+/// The key begins with the entry, because most things are of messages, and come in about their order.
+fn key(thing: &Thing) -> [u8; 16] {
+    let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one(thing);
+    (u128::from(thing.entry.or(thing.user).unwrap_or(0)) << 64 | u128::from(hash)).to_be_bytes()
+}
