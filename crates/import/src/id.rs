@@ -8,8 +8,8 @@ use papo_core::log::Index;
 use papo_service::Failure;
 
 use crate::backup::read::Saved;
-use crate::old_system::fit::Import;
 use crate::scratch::Table;
+use crate::send::Import;
 
 const PREFIX: &str = "import-";
 

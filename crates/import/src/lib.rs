@@ -12,12 +12,11 @@
 
 pub mod backup;
 mod chat;
-mod decisions;
 mod here;
 mod id;
 mod input;
-mod known;
 mod moving;
+mod named;
 mod names;
 mod old_system;
 mod restore;

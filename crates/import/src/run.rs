@@ -8,11 +8,11 @@ use papo_wire::timestamp;
 
 use crate::backup::{Inspection, REST, read, verify};
 use crate::chat::{Chat, cluster_version};
+use crate::here::{Here, Purpose};
 use crate::input::source::Source;
-use crate::known::Known;
 use crate::restore::Restore;
 use crate::restore::comeback::{Channels, Comeback};
-use crate::send::sender::Sender;
+use crate::send::Sender;
 use crate::tally::Tally;
 use crate::{Scope, old_system};
 
@@ -121,17 +121,18 @@ pub(crate) fn take_all(
     scope: &Scope,
     tallies: &BTreeMap<&str, Tally>,
 ) -> Result<Vec<String>, Failure> {
-    let known = Known::read(chat, inspection.is_backup())?;
+    let purpose = if inspection.is_backup() { Purpose::Backup } else { Purpose::OldSystem };
+    let mut here = Here::read(chat, purpose)?;
     let version = cluster_version(chat)?;
     // Since then it can restore backups, and takes series of records.
     let is_upgraded = version >= 2;
     if !is_upgraded && !scope.channel.is_empty() {
         return Err(Failure::failed("Nothing was imported: --channel needs `papo upgrade finish` first"));
     }
-    let comeback = Comeback::plan(chat, source, inspection, &known, &scope.channel)?;
-    let mut sender = Sender::new(known, is_upgraded);
+    let comeback = Comeback::plan(chat, source, inspection, &here, &scope.channel)?;
+    let mut sender = Sender::new(here.last, is_upgraded);
     if inspection.is_backup() {
-        let mut restore = Restore::plan(source, inspection, &mut sender, &comeback)?;
+        let mut restore = Restore::plan(source, inspection, &mut here, &mut sender, &comeback)?;
         // Stopping halfway would leave guests as members, and passwords without their second factor.
         if is_upgraded && restore.required_version() > version {
             return Err(Failure::failed(
@@ -157,5 +158,5 @@ pub(crate) fn take_all(
             ));
         }
     }
-    old_system::import(chat, source, inspection, sender, tallies)
+    old_system::import(chat, source, inspection, here, sender, tallies)
 }

@@ -4,7 +4,10 @@ use std::ffi::OsString;
 use std::fs::File;
 
 use papo_service::{Failure, MessageReserve};
+use rusqlite::types::{FromSql, ToSql};
 use rusqlite::{Connection, OptionalExtension};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use tempfile::NamedTempFile;
 
 /// Nothing has to survive the process, so there is no journal, and one transaction that never ends.
@@ -14,7 +17,7 @@ const SCHEMA: &str = "
     PRAGMA locking_mode = EXCLUSIVE;
     PRAGMA cache_size = -2048;
     BEGIN;
-    CREATE TABLE numbers (key BLOB PRIMARY KEY, value INTEGER NOT NULL) WITHOUT ROWID;";
+    CREATE TABLE numbers (key BLOB PRIMARY KEY, value NOT NULL) WITHOUT ROWID;";
 
 /// The folders for temporary files, the best first. `/tmp` is not one, because a pod that fills it is evicted.
 pub(crate) fn folders() -> impl Iterator<Item = OsString> {
@@ -38,21 +41,39 @@ pub(crate) struct Table {
 
 impl Table {
     pub(crate) fn get(&self, key: &[u8]) -> Result<Option<u64>, Failure> {
-        let Some(database) = &self.database else { return Ok(None) };
-        let value = database
-            .prepare_cached("SELECT value FROM numbers WHERE key = ?1")
-            .and_then(|mut select| select.query_row([key], |row| row.get::<_, i64>(0)).optional());
-        Ok(value.map_err(|error| failed(&error))?.map(i64::cast_unsigned))
+        Ok(self.select(key)?.map(i64::cast_unsigned))
     }
 
     pub(crate) fn set(&mut self, key: &[u8], value: u64) -> Result<(), Failure> {
+        self.insert(key, value.cast_signed())
+    }
+
+    /// For a table whose values are several numbers.
+    pub(crate) fn get_value<T: DeserializeOwned>(&self, key: &[u8]) -> Result<Option<T>, Failure> {
+        let bytes: Option<Vec<u8>> = self.select(key)?;
+        bytes.map(|bytes| rmp_serde::from_slice(&bytes)).transpose().map_err(|error| failed(&error))
+    }
+
+    pub(crate) fn set_value(&mut self, key: &[u8], value: &impl Serialize) -> Result<(), Failure> {
+        self.insert(key, rmp_serde::to_vec(value).expect("it is plain data"))
+    }
+
+    fn select<T: FromSql>(&self, key: &[u8]) -> Result<Option<T>, Failure> {
+        let Some(database) = &self.database else { return Ok(None) };
+        database
+            .prepare_cached("SELECT value FROM numbers WHERE key = ?1")
+            .and_then(|mut select| select.query_row([key], |row| row.get(0)).optional())
+            .map_err(|error| failed(&error))
+    }
+
+    fn insert(&mut self, key: &[u8], value: impl ToSql) -> Result<(), Failure> {
         let database = match &self.database {
             Some(database) => database,
             None => self.database.insert(open(folders()).map_err(|error| failed(&error))?),
         };
         database
             .prepare_cached("INSERT OR REPLACE INTO numbers VALUES (?1, ?2)")
-            .and_then(|mut insert| insert.execute((key, value.cast_signed())))
+            .and_then(|mut insert| insert.execute((key, value)))
             .map(drop)
             .map_err(|error| failed(&error))
     }
@@ -68,7 +89,7 @@ fn open(mut folders: impl Iterator<Item = OsString>) -> rusqlite::Result<Connect
     Ok(database)
 }
 
-fn failed(error: &rusqlite::Error) -> Failure {
+fn failed(error: &dyn std::error::Error) -> Failure {
     Failure::failed(format!(
         "cannot use a temporary file: {error}. Set TMPDIR to a folder with room, and run the same command again to continue"
     ))

@@ -50,6 +50,41 @@ fn what_is_deleted_stays_for_the_set_time_and_then_only_its_pieces_are_written_a
 }
 
 #[test]
+fn a_restore_to_an_earlier_time_names_the_texts_files_owners_and_links_that_return() {
+    let mut world = World::new();
+    let file = world.chat.upload("bia", "planta", b"linhas", true).unwrap();
+    let said =
+        world.chat.must("bia", "publish", json!({"channel": "geral", "message": "oi", "files": [file]}));
+    let made = world.chat.must("ana", "invitation_link", json!({"uses": 1}));
+    let link = world.chat.state.invitation_link_at(made).unwrap();
+    let until = world.chat.time;
+    world.settle();
+    world.chat.must("bia", "detach", json!({"target": said, "file": file}));
+    let later = world.chat.must("bia", "publish", json!({"channel": "geral", "message": "depois"}));
+    for target in [said, later] {
+        world.chat.must("bia", "edit", json!({"target": target, "message": "outro"}));
+        world.chat.must("bia", "delete", json!({"target": target}));
+    }
+    world.chat.must("ana", "transfer", json!({"channel": "geral", "user": "caio"}));
+    let grant = world.chat.state.invitation_link_grant(&link, world.chat.time).unwrap();
+    world.chat.must("nova", "login", json!({"grant": grant}));
+    world.settle();
+
+    let named: Vec<_> =
+        world.check(Some(until)).unwrap().withdrawals.into_iter().map(|(_, what)| what).collect();
+    assert_eq!(
+        named,
+        [
+            format!("the file {file} was removed from message {said} in #geral"),
+            format!("the text of message {said} in #geral was replaced"),
+            format!("message {said} in #geral was deleted"),
+            "#geral was handed over to caio".to_owned(),
+            format!("nova used up a place of the invitation link {}", json!(grant)["id"]),
+        ]
+    );
+}
+
+#[test]
 fn a_restore_to_an_earlier_time_names_the_access_that_it_gives_back() {
     let mut world = World::new();
     world.chat.must("ana", "hook", json!({"channel": "geral", "name": "alertas"}));

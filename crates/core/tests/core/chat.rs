@@ -4,6 +4,7 @@ mod activity;
 mod administration;
 mod channels;
 mod colors;
+mod consequences;
 mod files;
 mod inheritance;
 mod live;

@@ -18,6 +18,7 @@ use crate::id::Id;
 use crate::input::files::{self, Item, Items, SourceLocation};
 use crate::input::shape::{self, Old};
 use crate::input::source::Source;
+use crate::named::Meaning;
 
 /// The files of a directory that hold records.
 pub const RECORD_FILES: [&str; 5] = [USERS, CHANNELS, MESSAGES, OTHERS, REST];
@@ -34,6 +35,17 @@ pub(crate) struct Saved {
     /// The id under which it was imported into that log, if it was.
     pub(crate) id: Option<Id>,
     pub(crate) provenance: Option<Provenance>,
+}
+
+impl Saved {
+    /// The ids of its names. They count only if all records of the backup have them.
+    pub(crate) fn ids(&self, has_ids: bool) -> &[Index] {
+        self.provenance.as_ref().filter(|_| has_ids).map_or(&[], |provenance| &provenance.ids)
+    }
+
+    pub(crate) fn meaning(&self, has_ids: bool) -> Meaning {
+        Meaning::of(self.old.author.as_deref().unwrap_or_default(), &self.old.operation, self.ids(has_ids))
+    }
 }
 
 /// The result of checking a source.

@@ -92,18 +92,18 @@ impl Decisions {
         self.others.set_value(&key(thing), &history)
     }
 
-    /// Adds the decisions of a record. `actor` is its author, unless the chat has written it in their name.
+    /// Adds the decisions of a record. It also decides that its `actors` should keep their accounts.
     pub(crate) fn add_all(
         &mut self,
         effects: &Effects,
-        actor: Option<Index>,
+        actors: impl Iterator<Item = Index>,
         stamp: Stamp,
     ) -> Result<(), Failure> {
         for decision in &effects.decisions {
             self.add(&decision.thing, decision.ruling, stamp)?;
         }
         let gains = effects.decisions.iter().filter(|it| !matches!(it.ruling, Ruling::Revoke | Ruling::End));
-        for user in gains.filter_map(|it| it.thing.user).chain(actor) {
+        for user in gains.filter_map(|it| it.thing.user).chain(actors) {
             self.add(&account(user), Ruling::Grant, stamp)?;
         }
         Ok(())

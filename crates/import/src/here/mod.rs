@@ -1,328 +1,196 @@
-//! What the chat has, has had, and has decided by itself, as its log tells it. Accounts and channels go by the keys of their names.
+//! The importer's model of the chat: what it has, has had, and has decided, as its log tells it.
+//!
+//! The model is built from what the operations [declare](papo_core::chat::consequences), so a new operation needs no line here.
 
+mod channels;
+pub(crate) mod decisions;
+mod deleted;
+mod moved;
+mod people;
+mod records;
+
+use std::collections::hash_map::Entry;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use papo_core::chat::operation::{Field, ImportMark};
-use papo_core::chat::{ConversationName, FileId, Operation, Provenance, Record};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, Name, NameKind, NameRef, Text};
-use papo_exports::Person;
+use papo_core::chat::consequences::{Matter, Origin, Thing};
+use papo_core::chat::operation::Requester;
+use papo_core::chat::{Provenance, Record};
+use papo_core::log::{Index, NameKind};
 use papo_service::Failure;
 use papo_wire::names;
+use papo_wire::reply::ExportPage;
 use papo_wire::request::{Body, Request};
 
 use crate::chat::{Chat, Pages, each_page};
-use crate::decisions::makes_guest;
 use crate::id::Id;
-use crate::scratch::Table;
-use crate::send::sender::frees_a_name;
+use crate::named::{Meaning, Named};
+use crate::send::Import;
+use decisions::{Decisions, Stamp};
+use deleted::DeletedChannels;
+use moved::Moved;
+
+pub(crate) use channels::{Channel, Membership};
+pub(crate) use moved::{Link, Timeline, pair};
+pub(crate) use people::{Login, User, is_deleted};
+pub(crate) use records::{Found, Records};
+
+/// What is going to be imported. The model leaves out the large parts that this source does not need.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Backup,
+    OldSystem,
+    #[default]
+    OtherChat,
+}
 
 #[derive(Default)]
 pub(crate) struct Here {
-    /// The index of its last entry.
+    purpose: Purpose,
+    /// The index of the chat's last entry before the import.
     pub(crate) last: Index,
-    /// Every name that is in use.
+    pub(crate) records: Records,
+    pub(crate) decisions: Decisions,
+    /// By the keys of all names that are in use.
     pub(crate) users: HashMap<String, User>,
     pub(crate) channels: HashMap<String, Channel>,
-    /// What stands for a person or a conversation of an export, unless it is deleted.
-    pub(crate) links: HashMap<Id, Link>,
-    /// The people, conversations and emoji that were ever imported, with the entry that says so.
-    pub(crate) marks: HashMap<Id, Index>,
-    /// The people whom a table has given an existing account.
-    pub(crate) mapped: HashSet<Id>,
-    pub(crate) timelines: HashMap<TimelineKey, Timeline>,
+    /// The records that give an account its name, without repeated single sign-ons, which grow with the years.
+    pub(crate) logins: BTreeMap<Index, Login>,
+    /// The users of whom `logins` has a single sign-on.
+    signed_on: HashSet<Index>,
+    /// The names of `users` and `channels`, by their ids.
+    pub(crate) names: HashMap<(NameKind, Index), String>,
+    pub(crate) deleted: DeletedChannels,
+    pub(crate) moved: Moved,
     pub(crate) emoji: HashSet<String>,
-    /// The files that messages have, with the index of each message.
-    pub(crate) files: HashMap<FileId, Index>,
-    /// The files that were removed from their messages.
-    pub(crate) detached: HashSet<FileId>,
     /// The whole chat's; 0 for none.
     pub(crate) retention_days: u32,
     /// Such a guest is in the default channels, which no record says.
     has_demoted_member: bool,
-    records: Table,
 }
 
-#[derive(Clone)]
-pub(crate) struct Link {
-    pub(crate) name: Name,
-    /// The entry since which it holds.
-    pub(crate) since: Index,
-    /// Whether an import has made the account or the channel.
-    pub(crate) is_made: bool,
+/// A record of the chat's log.
+pub(crate) struct Logged {
+    pub(crate) record: Record,
+    pub(crate) provenance: Provenance,
+    pub(crate) meaning: Meaning,
+    /// Whether it is what is left of a record in a deleted channel.
+    pub(crate) is_remnant: bool,
 }
 
-#[derive(Clone, Default)]
-pub(crate) struct User {
-    pub(crate) name: String,
-    /// Whether not everybody can speak under its name.
-    pub(crate) is_protected: bool,
-    pub(crate) is_claimed: bool,
-    pub(crate) is_bot: bool,
-    /// These are `None` as long as nobody has decided them.
-    pub(crate) is_guest: Option<bool>,
-    pub(crate) is_deactivated: Option<bool>,
-    pub(crate) email: Option<String>,
-    pub(crate) picture_set_at: Option<Index>,
-    pub(crate) has_had_display_name: bool,
-}
+impl Logged {
+    /// The records and the remnants of a page, in the order of the log.
+    pub(crate) fn all_of(page: ExportPage) -> Vec<Self> {
+        let read = |(record, provenance): (Record, Provenance), is_remnant| {
+            let meaning = Meaning::of(&record.from, &record.operation, &provenance.ids);
+            Self { record, provenance, meaning, is_remnant }
+        };
+        // Servidores of the first releases send no provenance.
+        let provenance = page.provenance.into_iter().chain(std::iter::repeat_with(Provenance::default));
+        let mut all: Vec<_> = page.entries.into_iter().zip(provenance).map(|it| read(it, false)).collect();
+        all.extend(page.remnants.into_iter().map(|it| read(it, true)));
+        all.sort_by_key(|logged| logged.record.index);
+        all
+    }
 
-#[derive(Clone, Default)]
-pub(crate) struct Channel {
-    pub(crate) name: String,
-    /// A later name of a channel is neither public nor a group.
-    pub(crate) is_public: bool,
-    pub(crate) is_group: bool,
-    pub(crate) is_archived: Option<bool>,
-    pub(crate) has_had_subject: bool,
-    pub(crate) retention_days: u32,
-    pub(crate) members: BTreeMap<String, Membership>,
-    /// Whether it stands for a conversation of an export.
-    pub(crate) is_linked: bool,
-    is_renamed: bool,
-    was_default: bool,
-    has_guest_link: bool,
-}
+    fn import_id(&self) -> Option<Id> {
+        self.record.request_id.as_deref().and_then(Id::read)
+    }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Membership {
-    Imported,
-    Granted,
-    Ended,
-}
+    /// The author, unless the chat has written the record in their name, and the other people of a new group.
+    fn actors(&self) -> impl Iterator<Item = Index> {
+        let count = match self.meaning.origin() {
+            Some(Origin::Group) => usize::MAX,
+            _ => usize::from(self.record.operation.handler().requester() != Requester::Servidor),
+        };
+        self.meaning.named.iter().filter(|it| it.kind == NameKind::User).map(|it| it.id).take(count)
+    }
 
-/// A channel and nothing, or two people in order.
-pub(crate) type TimelineKey = [String; 2];
-
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Timeline {
-    /// Of the messages outside threads.
-    pub(crate) newest: WallTime,
-    pub(crate) newest_imported: WallTime,
-    pub(crate) last_imported: Index,
-    pub(crate) has_own_messages: bool,
-}
-
-/// An imported message, reaction or pin.
-#[derive(Clone, Copy)]
-pub(crate) struct Found {
-    pub(crate) index: Index,
-    pub(crate) is_erased: bool,
-    pub(crate) is_reply: bool,
-}
-
-pub(crate) fn pair(one: &str, other: &str) -> TimelineKey {
-    [one.min(other), one.max(other)].map(str::to_owned)
-}
-
-impl User {
-    pub(crate) fn has_other_address(&self, person: &Person) -> bool {
-        let both = person.email.as_ref().zip(self.email.as_ref());
-        both.is_some_and(|(there, here)| !here.is_empty() && !there.eq_ignore_ascii_case(here))
+    fn stamp(&self) -> Stamp {
+        let Record { index, time, clock, .. } = self.record;
+        // A login is exported without its id.
+        Stamp {
+            moment: (time, clock),
+            index,
+            is_imported: self.provenance.restored || self.import_id().is_some(),
+        }
     }
 }
 
 impl Here {
-    pub(crate) fn read(chat: &mut dyn Chat) -> Result<Self, Failure> {
-        let (mut here, mut is_stale) = (Self::default(), false);
-        let began = chat.reply(Request::new(Body::Export { after: 0, limit: 1 }))?.index;
-        here.last = each_page(chat, Pages::new(0, began), "reading the chat", |page| {
-            is_stale |= page.entries.iter().any(|it| it.index > began && frees_a_name(&it.operation));
-            for (record, provenance) in &page.remnants {
-                here.marks.extend(made(record, provenance).map(|id| (id, record.index)));
+    pub(crate) fn read(chat: &mut dyn Chat, purpose: Purpose) -> Result<Self, Failure> {
+        let mut here = Self { purpose, ..Self::default() };
+        // The export of another chat goes by names, and earlier pages may show a name that was freed meanwhile.
+        let first = (purpose == Purpose::OtherChat)
+            .then(|| chat.reply(Request::new(Body::Export { after: 0, limit: 1 })));
+        let began = first.transpose()?.map(|reply| reply.index);
+        let mut is_stale = false;
+        here.last = each_page(chat, Pages::new(0, began.unwrap_or(0)), "reading the chat", |page| {
+            for logged in Logged::all_of(page) {
+                is_stale |=
+                    began.is_some_and(|began| logged.record.index > began) && logged.meaning.frees_a_name();
+                here.add(logged)?;
             }
-            let mut records = page.entries.into_iter().zip(&page.provenance);
-            records.try_for_each(|(record, provenance)| here.add(record, provenance))
+            Ok(())
         })?;
-        // Earlier pages may show what was deleted meanwhile.
-        if is_stale { Self::read(chat) } else { Ok(here) }
+        if is_stale { Self::read(chat, purpose) } else { Ok(here) }
     }
 
-    pub(crate) fn timeline_of(&self, channel: &Name) -> Timeline {
-        self.timelines.get(&[channel.key.clone(), String::new()]).copied().unwrap_or_default()
-    }
-
-    pub(crate) fn find(&self, key: &[u8]) -> Result<Option<Found>, Failure> {
-        let unpack = |it: u64| Found { index: it >> 2, is_erased: it & 2 != 0, is_reply: it & 1 != 0 };
-        Ok(self.records.get(key)?.map(unpack))
-    }
-
-    pub(crate) fn remember(&mut self, key: &[u8], found: Found) -> Result<(), Failure> {
-        self.records.set(key, found.index << 2 | u64::from(found.is_erased) << 1 | u64::from(found.is_reply))
-    }
-
-    /// Whether the history of another chat's public channel may go into this one.
-    pub(crate) fn may_merge_into(&self, channel: &Channel) -> bool {
-        let is_guest = |key| self.users.get(key).is_some_and(|user: &User| user.is_guest == Some(true));
-        let has_guests = channel.has_guest_link
-            || channel.was_default && self.has_demoted_member
-            || channel.members.iter().any(|(key, it)| *it != Membership::Ended && is_guest(key));
-        channel.is_public
-            && !channel.is_linked
-            && !channel.is_renamed
-            && channel.is_archived != Some(true)
-            && !has_guests
-    }
-
-    fn add(&mut self, mut record: Record, provenance: &Provenance) -> Result<(), Failure> {
-        let (author, mut user, mut channel) = (names::key(&record.from), None, None);
-        self.user(&author, &record.from);
-        for (kind, name) in record.operation.fields_mut().into_iter().filter_map(Field::into_name) {
-            let name = Name { display: name.display().to_owned(), key: names::key(name.display()) };
-            if kind == NameKind::User {
-                self.user(&name.key, &name.display);
-                user.get_or_insert(name);
-            } else {
-                let new = || Channel { name: name.display.clone(), ..Channel::default() };
-                self.channels.entry(name.key.clone()).or_insert_with(new);
-                channel.get_or_insert(name);
-            }
-        }
-        if record.operation.text().is_some() || record.operation.handler().target_entry().is_some() {
-            return self.add_talk(&record, provenance, &author);
-        }
-        let marked = match &record.operation {
-            Operation::ImportMark(ImportMark { source, .. }) => Id::read(source),
-            _ => None,
-        };
-        if let Some(id) = marked.or_else(|| made(&record, provenance)) {
-            self.marks.insert(id, record.index);
-            self.mapped.extend(marked.filter(|_| user.is_some()));
-            if let Some(channel) = &channel {
-                self.channels.entry(channel.key.clone()).or_default().is_linked = true;
-            }
-            match channel.as_ref().or(user.as_ref()).cloned() {
-                Some(name) if channel.is_none() && is_deleted(&name.display) => _ = self.links.remove(&id),
-                Some(name) => {
-                    self.links.insert(id, Link { name, since: record.index, is_made: marked.is_none() });
-                }
-                None => {}
-            }
-        }
-        let subject = user.map_or(author, |user| user.key);
-        match channel {
-            Some(channel) => self.add_to_channel(&record, provenance, &channel.key, &subject),
-            None => self.add_to_account(&record, &subject),
-        }
-        Ok(())
-    }
-
-    fn user(&mut self, key: &str, name: &str) {
-        if !self.users.contains_key(key) {
-            self.users.insert(key.to_owned(), User { name: name.to_owned(), ..User::default() });
+    /// The id of the account or the channel that has this name.
+    pub(crate) fn id_of(&self, kind: NameKind, name: &str) -> Option<Index> {
+        match kind {
+            NameKind::User if is_deleted(name) => None,
+            NameKind::User => self.users.get(&names::key(name)).map(|user| user.id),
+            NameKind::Channel => self.channels.get(&names::key(name)).map(|channel| channel.id),
         }
     }
 
-    fn add_talk(&mut self, record: &Record, provenance: &Provenance, author: &str) -> Result<(), Failure> {
-        let Record { index, time, clock, .. } = *record;
-        let (is_message, is_reply) = (record.operation.text().is_some(), record.thread().is_some());
-        let id = record.request_id.as_deref().and_then(Id::read).filter(|_| !provenance.tracked);
-        if let Some(id) = id {
-            let is_erased = is_message && record.text().is_none();
-            self.remember(&id.key(time, clock), Found { index, is_erased, is_reply })?;
-            self.files.extend(record.files().map(|file| (file.id, index)));
-        }
-        if let Operation::DetachFile(detach) = &record.operation {
-            self.detached.insert(detach.file);
-        }
-        let key = match record.conversation().filter(|_| is_message) {
-            Some(ConversationName::Channel(name)) => [names::key(&name), String::new()],
-            Some(ConversationName::User(name)) => pair(author, &names::key(&name)),
-            None => return Ok(()),
-        };
-        let timeline = self.timelines.entry(key).or_default();
-        if !is_reply && record.text().is_some() {
-            timeline.newest = timeline.newest.max(time);
-        }
-        if id.is_some() {
-            (timeline.last_imported, timeline.newest_imported) = (index, timeline.newest_imported.max(time));
-        }
-        timeline.has_own_messages |= id.is_none();
-        Ok(())
+    /// The thing whose newer decision keeps out a record that has this chat's names and indices.
+    pub(crate) fn objection(&self, import: &Import) -> Result<Option<Thing>, Failure> {
+        let author = import.author.as_ref().map_or("", |author| &author.display);
+        let meaning =
+            Meaning::with_ids(author, &import.operation, |_, kind, name| self.id_of(kind, name).unwrap_or(0));
+        self.decisions
+            .objection(&meaning.effects, (import.time, import.clock), &|thing| Ok(Some(thing.clone())))
     }
 
-    fn add_to_channel(&mut self, record: &Record, provenance: &Provenance, key: &str, user: &str) {
-        let channel = self.channels.get_mut(key).expect("it was just added");
-        let mut member = |membership| _ = channel.members.insert(user.to_owned(), membership);
-        match &record.operation {
-            Operation::CreateChannel(it) if !it.private => channel.is_public = true,
-            Operation::CreateChannel(_) if made(record, provenance).is_some() => member(Membership::Imported),
-            Operation::Join(_) if record.time == WallTime::UNIX_EPOCH => member(Membership::Imported),
-            // A member's client may join again by itself.
-            Operation::Join(_) if !channel.is_public => {}
-            Operation::Join(_) | Operation::InviteToChannel(_) | Operation::TransferChannel(_) => {
-                member(Membership::Granted);
-            }
-            Operation::Leave(_) | Operation::Ban(_) => member(Membership::Ended),
-            Operation::CreateGroup(group) => {
-                let people = group.users.iter().map(NameRef::display).chain([record.from.as_str()]);
-                channel.members.extend(people.map(|name| (names::key(name), Membership::Imported)));
-                channel.is_group = true;
-            }
-            Operation::SetSubject(_) => channel.has_had_subject = true,
-            Operation::RenameChannel(_) => channel.is_renamed = true,
-            Operation::ArchiveChannel(_) => channel.is_archived = Some(true),
-            Operation::UnarchiveChannel(_) => channel.is_archived = Some(false),
-            Operation::SetDefaultChannel(_) => channel.was_default = true,
-            Operation::SetRetention(it) => channel.retention_days = if it.replaced { 0 } else { it.days },
-            Operation::CreateInvitationLink(link) => {
-                for key in link.guest_of.iter().flatten().map(NameRef::display).map(names::key) {
-                    self.channels.entry(key).or_default().has_guest_link = true;
-                }
-            }
-            _ => {}
+    fn add(&mut self, mut logged: Logged) -> Result<(), Failure> {
+        if logged.is_remnant {
+            self.moved.add_remnant(&logged);
+            self.deleted.add_remnant(logged);
+            return Ok(());
+        }
+        // The record of a deleted channel has a placeholder for its name.
+        let has_channel = !logged.meaning.deletes_a_channel();
+        for named in logged.meaning.named.iter().filter(|it| has_channel || it.kind == NameKind::User) {
+            self.add_name(named);
+        }
+        if self.purpose == Purpose::OtherChat {
+            self.add_moved(&logged)?;
+        } else {
+            self.records.add(&logged.record, &logged.provenance, self.purpose == Purpose::Backup)?;
+        }
+        if logged.record.operation.text().is_none() {
+            self.add_to_channel(&mut logged);
+            self.add_to_people(&logged);
+            self.add_to_deleted(&logged);
+            self.add_settings(&logged.meaning);
+        }
+        self.decisions.add_all(&logged.meaning.effects, logged.actors(), logged.stamp())
+    }
+
+    fn add_name(&mut self, Named { kind, id, name }: &Named) {
+        let Entry::Vacant(entry) = self.names.entry((*kind, *id)) else { return };
+        entry.insert(name.clone());
+        match kind {
+            NameKind::User => _ = self.users.insert(names::key(name), User::new(*id, name)),
+            NameKind::Channel => _ = self.channels.insert(names::key(name), Channel::new(*id, name)),
         }
     }
 
-    fn add_to_account(&mut self, Record { operation, index, .. }: &Record, key: &str) {
-        let user = self.users.get_mut(key).expect("it was just added");
-        user.is_guest = makes_guest(operation).or(user.is_guest);
-        match operation {
-            Operation::Login(login) => {
-                user.is_claimed = true;
-                user.is_protected |= login.hash.is_some();
-                user.is_deactivated = user.is_deactivated.map(|_| false);
-            }
-            Operation::SetPassword(_) | Operation::SingleSignOn(_) => {
-                (user.is_claimed, user.is_protected) = (true, true);
-            }
-            Operation::Provision(_) => user.is_protected = true,
-            Operation::CreateBot(_) => (user.is_protected, user.is_bot) = (true, true),
-            // Somebody has put the bot to work, or vouches for the person.
-            Operation::CreateToken(_) | Operation::SetRole(_) => user.is_claimed = true,
-            Operation::SetGuest(_) => self.has_demoted_member |= user.is_claimed,
-            Operation::Deactivate(_) | Operation::EndGuest(_) | Operation::Ban(_) => {
-                user.is_deactivated = Some(true);
-            }
-            Operation::Reactivate(_) => user.is_deactivated = Some(false),
-            Operation::SetEmail(it) => user.email = Some(address(it.email.as_ref())),
-            Operation::SsoEmail(it) => user.email = Some(address(it.email.as_ref())),
-            Operation::SetProfile(_) | Operation::SetDisplayName(_) => user.has_had_display_name = true,
-            Operation::SetAvatar(_) => user.picture_set_at = Some(*index),
-            Operation::SetRetention(it) => self.retention_days = if it.replaced { 0 } else { it.days },
-            Operation::AddEmoji(it) => self.emoji.extend(it.name.as_str().map(str::to_owned)),
-            _ => {}
+    fn add_settings(&mut self, meaning: &Meaning) {
+        if let Some(age) = meaning.decision(Matter::Retention).filter(|it| it.thing.channel.is_none()) {
+            self.retention_days = channels::days(age);
         }
+        self.emoji.extend(meaning.decision(Matter::Emoji).and_then(|it| it.thing.key.clone()));
     }
-}
-
-fn address(email: Option<&Text>) -> String {
-    email.and_then(|it| it.as_str()).unwrap_or_default().to_ascii_lowercase()
-}
-
-pub(crate) fn is_deleted(user: &str) -> bool {
-    user == Name::DELETED_USER || Name::id_in_handle(user).is_some()
-}
-
-/// The id under which an import has made an account or a channel. Any client could choose that id, but what it writes has a clock.
-fn made(record: &Record, provenance: &Provenance) -> Option<Id> {
-    let makes = matches!(
-        record.operation,
-        Operation::Provision(_)
-            | Operation::CreateBot(_)
-            | Operation::CreateChannel(_)
-            | Operation::CreateGroup(_)
-    );
-    let is_imported = provenance.restored && record.clock.get() == 0;
-    record.request_id.as_deref().filter(|_| makes && is_imported).and_then(Id::read)
 }

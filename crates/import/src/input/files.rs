@@ -255,7 +255,7 @@ mod tests {
     use std::fs;
 
     use super::*;
-    use crate::export::MESSAGES;
+    use crate::backup::MESSAGES;
 
     fn read(file: &'static str, text: impl AsRef<[u8]>) -> Vec<Result<String, String>> {
         let dir = tempfile::tempdir().expect("a directory");
@@ -365,7 +365,7 @@ mod tests {
         use proptest::prelude::*;
 
         use super::*;
-        use crate::fit::Fitting;
+        use crate::old_system::fit::Fitting;
 
         const OLD: [(&str, &str); 3] = [
             (

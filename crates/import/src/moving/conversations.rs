@@ -54,8 +54,8 @@ impl Run<'_> {
         let mut names = Names::beside(NameKind::Channel, self.here.channels.keys());
         let mut stage = Stage::new("making channels", "conversations").with_total(all.len() as u64);
         names.keep_for_later(NameKind::Channel, all.iter().map(|it| &it.name));
-        let links = all.iter().flat_map(|it| self.ids_of(it)).filter_map(|id| self.here.links.get(&id));
-        let newest = links.map(|link| self.here.timeline_of(&link.name).newest_imported).max();
+        let links = all.iter().flat_map(|it| self.ids_of(it)).filter_map(|id| self.here.moved.links.get(&id));
+        let newest = links.map(|link| self.here.moved.timeline_of(&link.name).newest_imported).max();
         // An older export knows neither who has come nor who has gone.
         let is_current = self.job.export.contents.newest.unwrap_or_default() >= newest.unwrap_or_default();
         let mut places = Vec::new();
@@ -89,7 +89,8 @@ impl Run<'_> {
         let one = people[*conversation.members.first()?].as_ref()?;
         let other = people[*conversation.members.last()?].as_ref()?;
         let (since, one, other) = (one.since.max(other.since), &one.account.name, &other.account.name);
-        let timeline = self.here.timelines.get(&pair(&one.key, &other.key)).copied().unwrap_or_default();
+        let timeline =
+            self.here.moved.timelines.get(&pair(&one.key, &other.key)).copied().unwrap_or_default();
         // Two people have their conversation as soon as both exist.
         let is_begun_now = conversation.messages > 0 && timeline.last_imported == 0;
         self.report.count(Kind::PrivateConversations, if is_begun_now { Index::MAX } else { since });
@@ -116,17 +117,17 @@ impl Run<'_> {
     ) -> Result<Option<Place>, Failure> {
         let conversation = source.conversation;
         let (id, deleted_before) = self.id_of_channel(conversation);
-        let link = match self.here.links.get(&id) {
+        let link = match self.here.moved.links.get(&id) {
             Some(link) => link.clone(),
-            None if self.here.marks.contains_key(&id) => return Ok(None),
+            None if self.here.moved.marks.contains_key(&id) => return Ok(None),
             None => self.open_channel(id, source, names)?,
         };
-        if self.here.marks.get(&id).is_none_or(|index| *index == link.since) {
+        if self.here.moved.marks.get(&id).is_none_or(|index| *index == link.since) {
             self.writer.step(act(None, mark(id)))?;
         }
         let Link { name, since, is_made } = link.clone();
         let channel = self.here.channels[&name.key].clone();
-        let timeline = self.here.timeline_of(&name);
+        let timeline = self.here.moved.timeline_of(&name);
         let has_news = timeline.last_imported > 0 && conversation.newest > Some(timeline.newest_imported);
         let is_empty = timeline.last_imported == 0 && !timeline.has_own_messages;
         let members = self.seat_members(source, &link, &channel, is_current || is_empty || has_news)?;
@@ -159,22 +160,28 @@ impl Run<'_> {
     /// Returns the id that is in force, and [`Place::deleted_before`].
     fn id_of_channel(&mut self, conversation: &Conversation) -> (Id, WallTime) {
         let ([first, second], nothing) = (self.ids_of(conversation), WallTime::UNIX_EPOCH);
-        let public = self.here.links.get(&first).filter(|it| self.here.channels[&it.name.key].is_public);
+        let public =
+            self.here.moved.links.get(&first).filter(|it| self.here.channels[&it.name.key].is_public);
         if let Some(link) = public.filter(|_| conversation.audience != Audience::Public) {
             let what = "channels that have become private there: they go on in a private channel, and what \
                         was imported before stays public";
             self.report.warnings.list(what, &link.name.display);
             return (second, nothing);
         }
-        if let Some(link) = self.here.links.get(&first) {
+        if let Some(link) = self.here.moved.links.get(&first) {
             if self.here.channels[&link.name.key].is_group && conversation.audience != Audience::Direct {
                 let what = "groups that have become channels there, and go on in a new one";
                 self.report.notes.changed.list(what, &conversation.name);
                 return (second, nothing);
             }
-            return (if self.here.marks.contains_key(&second) { second } else { first }, nothing);
+            return (if self.here.moved.marks.contains_key(&second) { second } else { first }, nothing);
         }
-        let reached = self.here.links.get(&second).map(|it| self.here.timeline_of(&it.name).newest_imported);
+        let reached = self
+            .here
+            .moved
+            .links
+            .get(&second)
+            .map(|it| self.here.moved.timeline_of(&it.name).newest_imported);
         reached.filter(|time| *time > nothing).map_or((first, nothing), |time| (second, time))
     }
 
@@ -224,7 +231,7 @@ impl Run<'_> {
         is_current: bool,
     ) -> Result<HashSet<String>, Failure> {
         let (mut seated, named) = (HashSet::new(), || NameRef::from(name.clone()));
-        let has_own_messages = self.here.timeline_of(name).has_own_messages;
+        let has_own_messages = self.here.moved.timeline_of(name).has_own_messages;
         for Account { name: member, role } in source.members.iter().map(|it| &it.account) {
             let example = || format!("{} in #{}", member.display, name.display);
             match channel.members.get(&member.key) {

@@ -2,6 +2,7 @@
 
 use std::io::Read;
 
+use papo_core::chat::consequences::Matter;
 use papo_core::chat::operation::{
     AddEmoji, AttachFile, CancelUpload, Field, SetAvatar, StartUpload, UploadChunk,
 };
@@ -20,8 +21,7 @@ use super::report::Kind;
 use super::writer::{act, mark, waiting};
 use crate::backup::downloads::describe;
 use crate::id::Id;
-use crate::old_system::fit::Import;
-use crate::restore::uploads::send;
+use crate::send::{Import, send_upload};
 use crate::stopped;
 
 /// The largest file that is fetched. Slack takes none above 1 GB.
@@ -96,13 +96,15 @@ impl Run<'_> {
     ) -> Result<(), Failure> {
         for file in files {
             let id = message.child(("file", &file.key)).file();
-            if let Some(index) = self.here.files.get(&id) {
+            if let Some(index) = self.here.moved.files.get(&id) {
                 self.report.count(Kind::Files, *index);
                 continue;
             }
             let upload = Upload { id, file, owner: Some(author), kind: Kind::Files };
             let attached = match place.destination.keys(author).filter(|_| target >= place.since) {
-                _ if self.here.detached.contains(&id) => Err(left_out("removed here")),
+                _ if self.here.decisions.has_ended(&Matter::File.of_key(&id))? => {
+                    Err(left_out("removed here"))
+                }
                 Some((channel, dst)) => {
                     self.upload_for(upload, AttachFile { target, file: id, channel, dst })
                 }
@@ -149,7 +151,7 @@ impl Run<'_> {
         for CustomEmoji { name, picture } in &listed {
             stage.advance();
             let source = job.id("emoji", name);
-            let added = match (self.here.marks.get(&source), self.here.emoji.contains(name)) {
+            let added = match (self.here.moved.marks.get(&source), self.here.emoji.contains(name)) {
                 (Some(index), true) => {
                     self.report.count(kind, *index);
                     continue;
@@ -252,7 +254,7 @@ impl Run<'_> {
 
     fn require(&mut self, upload: Upload<'_>, operation: impl Into<Operation>) -> Result<(), Problem> {
         let Some(chat) = self.writer.chat.as_deref_mut() else { return Ok(()) };
-        match send(chat, operation.into(), upload.owner, Lamport::default())? {
+        match send_upload(chat, operation.into(), upload.owner, Lamport::default())? {
             Ok(index) => self.writer.last = self.writer.last.max(index),
             Err(refused) if refused.reason.is_worth_a_retry() => {
                 return Err(Problem::Chat(stopped("files", &refused)));

@@ -14,19 +14,52 @@ use papo_service::stage::Stage;
 use papo_wire::reply::Reason;
 
 use super::conversations::Place;
-use super::outbox::{Item, Key, Outbox};
 use super::people::People;
 use super::report::Kind;
 use super::writer::waiting;
 use super::{Job, Run};
 use crate::here::Found;
 use crate::id::Id;
-use crate::old_system::fit::Import;
+use crate::send::{Follows, Import, Order, Outbox, Waiting, hash};
 use crate::stopped;
 
 /// How many messages are prepared while a batch is on its way.
 const AHEAD: usize = 512;
 const DAY_NANOS: i64 = 86_400_000_000_000;
+
+/// See [`Id::key`].
+type Key = [u8; 24];
+
+/// A message, a reaction or a pin.
+struct Item {
+    waiting: Waiting,
+    note: Note,
+}
+
+struct Note {
+    conversation: ConversationId,
+    /// What the record counts as; nothing for the further parts of a split message.
+    kind: Option<Kind>,
+    /// The message that it refers to.
+    target: Option<Key>,
+}
+
+impl Item {
+    fn key(&self) -> Key {
+        key(self.waiting.id, self.waiting.import.time)
+    }
+
+    /// Only the messages of a conversation keep their order.
+    fn queue_in(self, outbox: &mut Outbox<Note>) {
+        let conversation = self.waiting.import.operation.text().map(|_| hash(self.note.conversation));
+        let order = Order {
+            number: hash(self.key()),
+            references: self.note.target.into_iter().map(hash).collect(),
+            follows: Follows::Keys(conversation.into_iter().collect()),
+        };
+        outbox.push(self.waiting, order, self.note);
+    }
+}
 
 /// A message of the export.
 struct Prepared {
@@ -83,7 +116,7 @@ impl Run<'_> {
         people: &People,
         places: &[Option<Place>],
     ) -> Result<(), Failure> {
-        let (job, mut outbox) = (self.job, Outbox::default());
+        let (job, mut outbox) = (self.job, Outbox::new(usize::MAX, true));
         let what = if job.is_check { "checking" } else { "importing" };
         let mut stage = Stage::new(what, "messages").with_total(job.export.contents.messages);
         thread::scope(|scope| {
@@ -93,14 +126,14 @@ impl Run<'_> {
                 stage.advance();
                 let has_uploaded = self.queue(message, places, &mut outbox)?;
                 // An upload expires if no message takes it.
-                while outbox.is_full() || has_uploaded && !outbox.is_empty() {
-                    self.send_batch(outbox.pop(), places)?;
+                while let Some(batch) = if has_uploaded { outbox.pop() } else { outbox.pop_if_full() } {
+                    self.send_batch(batch, places)?;
                 }
             }
             let notes = reader.join().expect("it does not panic");
             self.report.notes.merge(notes.map_err(|error| stopped("export", &error))?);
-            while !outbox.is_empty() {
-                self.send_batch(outbox.pop(), places)?;
+            while let Some(batch) = outbox.pop() {
+                self.send_batch(batch, places)?;
             }
             Ok(())
         })
@@ -111,11 +144,11 @@ impl Run<'_> {
         &mut self,
         message: Prepared,
         places: &[Option<Place>],
-        outbox: &mut Outbox,
+        outbox: &mut Outbox<Note>,
     ) -> Result<bool, Failure> {
         let Prepared { id, time, conversation, root, records } = message;
         let kind = if root.is_some() { Kind::Replies } else { Kind::Messages };
-        let first = self.here.find(&key(id, time))?;
+        let first = self.here.records.get(&key(id, time))?;
         let is_deleted = |place: &Place| first.is_none() && time < place.deleted_before;
         let records = records.filter(|_| !places[conversation].as_ref().is_some_and(is_deleted));
         match first {
@@ -138,7 +171,7 @@ impl Run<'_> {
         let (Some(records), Some(place)) = (records, &places[conversation]) else { return Ok(false) };
         let item = |id: Id, author: &Name, operation: Operation, kind, target| {
             let import = Import { author: Some(author.clone()), operation, time, clock: id.clock() };
-            Item { waiting: waiting(id, import), conversation, kind, target }
+            Item { waiting: waiting(id, import), note: Note { conversation, kind, target } }
         };
         let age = || papo_service::wall_time().nanos_after(time) / DAY_NANOS;
         let is_doomed = place.retention_days.is_some_and(|days| age() >= days.into());
@@ -149,7 +182,7 @@ impl Run<'_> {
         for (number, (operation, files)) in records.parts.into_iter().enumerate() {
             let part = if number == 0 { id } else { id.child(number) };
             let mut item = item(part, &records.author, operation, (number == 0).then_some(kind), root);
-            let found = if number == 0 { first } else { self.here.find(&item.key())? };
+            let found = if number == 0 { first } else { self.here.records.get(&item.key())? };
             if let Some(found) = found {
                 // Unless a run has stopped just here, a further part comes from an edit in the other chat.
                 is_open = found.index == place.timeline.last_imported;
@@ -157,8 +190,11 @@ impl Run<'_> {
                     self.attach_missing(id, &files, &records.author, found.index, place)?;
                 }
             } else if is_open {
+                if self.is_overruled(&item, place)? {
+                    return Ok(has_uploaded);
+                }
                 has_uploaded |= self.add_files(id, &files, &mut item.waiting.import, is_doomed)?;
-                outbox.push(item);
+                item.queue_in(outbox);
             }
         }
         let (people, target) = (&self.job.export.contents.people, Some(key(id, time)));
@@ -170,13 +206,20 @@ impl Run<'_> {
             .pin
             .map(|pin| item(id.child("pin"), &records.author, pin.into(), Some(Kind::Pins), target));
         for item in reactions.chain(pin) {
-            let found = if first.is_some() { self.here.find(&item.key())? } else { None };
-            match found.zip(item.kind) {
+            let found = if first.is_some() { self.here.records.get(&item.key())? } else { None };
+            match found.zip(item.note.kind) {
                 Some((found, kind)) => self.report.count(kind, found.index),
-                None => outbox.push(item),
+                None => item.queue_in(outbox),
             }
         }
         Ok(has_uploaded)
+    }
+
+    fn is_overruled(&mut self, item: &Item, place: &Place) -> Result<bool, Failure> {
+        let Some(thing) = self.here.objection(&item.waiting.import)? else { return Ok(false) };
+        let what = format!("records that a newer decision here overrules ({})", thing.matter);
+        self.report.notes.left_out.add(&what, &place.destination.label());
+        Ok(true)
     }
 
     fn warn_of(&mut self, place: &Place, is_doomed: bool, is_late: bool) {
@@ -190,12 +233,17 @@ impl Run<'_> {
         }
     }
 
-    fn send_batch(&mut self, batch: Vec<Item>, places: &[Option<Place>]) -> Result<(), Failure> {
+    fn send_batch(
+        &mut self,
+        (batch, notes): (Vec<Waiting>, Vec<Note>),
+        places: &[Option<Place>],
+    ) -> Result<(), Failure> {
         let (mut group, mut rest) = (Vec::new(), Vec::new());
-        for mut item in batch {
-            let place = places[item.conversation].as_ref().expect("it was queued");
+        for (waiting, note) in batch.into_iter().zip(notes) {
+            let mut item = Item { waiting, note };
+            let place = places[item.note.conversation].as_ref().expect("it was queued");
             if self.resolve(&mut item, place)? {
-                rest.push((item.key(), item.kind, place));
+                rest.push((item.key(), item.note.kind, place));
                 group.push(item.waiting);
             }
         }
@@ -206,7 +254,7 @@ impl Run<'_> {
                 Ok(index) => {
                     if let Some(extensions) = waiting.import.operation.extensions() {
                         let is_reply = extensions.reply_to.is_some();
-                        self.here.remember(&key, Found { index, is_erased: false, is_reply })?;
+                        self.here.records.remember(&key, Found { index, is_reply, ..Found::default() })?;
                     }
                     kind.into_iter().for_each(|kind| self.report.count(kind, index));
                 }
@@ -222,8 +270,8 @@ impl Run<'_> {
 
     /// Sets the index of the message that a record refers to. Returns whether the record is still to be sent.
     fn resolve(&mut self, item: &mut Item, place: &Place) -> Result<bool, Failure> {
-        let Some(target) = item.target else { return Ok(true) };
-        let found = self.here.find(&target)?.filter(|it| !it.is_erased && it.index >= place.since);
+        let Some(target) = item.note.target else { return Ok(true) };
+        let found = self.here.records.get(&target)?.filter(|it| !it.is_erased && it.index >= place.since);
         let operation = &mut item.waiting.import.operation;
         if let Some(extensions) = operation.extensions_mut() {
             extensions.reply_to = found.filter(|root| !root.is_reply).map(|root| root.index);
@@ -235,6 +283,8 @@ impl Run<'_> {
             }
         } else if let Some(found) = found {
             operation.handler_mut().references_mut().into_iter().for_each(|index| *index = found.index);
+            // Nobody has decided anything about a message that has just arrived.
+            return Ok(found.index > self.here.last || !self.is_overruled(item, place)?);
         } else {
             let what = "reactions and pins whose message is not in the same conversation here";
             self.report.notes.left_out.add(what, &place.destination.label());

@@ -8,7 +8,6 @@ mod conversations;
 mod files;
 mod input;
 mod messages;
-mod outbox;
 mod people;
 mod report;
 mod slack;
@@ -25,7 +24,7 @@ use papo_service::stage::note;
 use papo_service::{Failure, print_line};
 
 use crate::chat::Chat;
-use crate::here::Here;
+use crate::here::{Here, Purpose};
 use crate::id::Id;
 use report::Report;
 use slack::{Slack, SlackSettings};
@@ -92,7 +91,7 @@ impl Job {
         let mut attempts = 0..ATTEMPTS;
         loop {
             let (here, unreached) = match &mut chat {
-                Ok(chat) => (Here::read(*chat)?, None),
+                Ok(chat) => (Here::read(*chat, Purpose::OtherChat)?, None),
                 Err(why) => (Here::default(), Some(why.to_string())),
             };
             self.recognize_team(&here)?;
@@ -118,11 +117,11 @@ impl Job {
         let team = std::mem::take(&mut self.export.contents.team);
         let Contents { people, conversations, .. } = &self.export.contents;
         let known: Vec<_> =
-            people.iter().filter(|it| here.marks.contains_key(&self.id("person", &it.key))).collect();
+            people.iter().filter(|it| here.moved.marks.contains_key(&self.id("person", &it.key))).collect();
         let has_conversation =
-            conversations.iter().any(|it| here.marks.contains_key(&self.id("conversation", &it.key)));
+            conversations.iter().any(|it| here.moved.marks.contains_key(&self.id("conversation", &it.key)));
         let is_same = |person: &&Person| {
-            let link = here.links.get(&self.id("person", &person.key)).filter(|link| link.is_made);
+            let link = here.moved.links.get(&self.id("person", &person.key)).filter(|link| link.is_made);
             link.is_none_or(|link| !here.users[&link.name.key].has_other_address(person))
         };
         // Every team has the same built-in bots.

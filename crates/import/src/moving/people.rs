@@ -75,7 +75,7 @@ impl Run<'_> {
         let mut links = vec![None; people.len()];
         for (position, person) in order {
             let id = job.id("person", &person.key);
-            links[position] = match (mapped.remove(&position), self.here.links.get(&id)) {
+            links[position] = match (mapped.remove(&position), self.here.moved.links.get(&id)) {
                 (Some(name), link) if link.is_none_or(|link| link.name.key != name.key) => {
                     if let Some(link) = link {
                         let what = "people of the table whose earlier messages stay with another account";
@@ -83,7 +83,7 @@ impl Run<'_> {
                     }
                     Some(Link { name, since, is_made: false })
                 }
-                (_, None) if !self.here.marks.contains_key(&id) => {
+                (_, None) if !self.here.moved.marks.contains_key(&id) => {
                     let namesake = self.here.users.get(&names::key(&person.name)).map(|user| &user.name);
                     let address = person.email.as_ref().map(|email| email.to_ascii_lowercase());
                     if let Some(other) = address.and_then(|it| by_address.get(&it).copied()).or(namesake) {
@@ -110,7 +110,7 @@ impl Run<'_> {
                 (names::key(account), self.job.id("person", &self.job.export.contents.people[*person].key));
             match self.here.users.get(&key) {
                 // The same table may come again, and the name may be somebody else's by now.
-                _ if self.here.mapped.contains(&id) && !self.here.links.contains_key(&id) => {}
+                _ if self.here.moved.mapped.contains(&id) && !self.here.moved.links.contains_key(&id) => {}
                 Some(user) if user.is_protected => {
                     mapped.insert(*person, Name { display: user.name.clone(), key });
                 }

@@ -1,21 +1,17 @@
 //! Sends records in their order, or only pretends to.
 
 use papo_core::chat::operation::ImportMark;
-use papo_core::chat::{Operation, Reservation, RestoreStep};
+use papo_core::chat::{Operation, Reservation};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Index, Name};
 use papo_service::Failure;
 use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Request};
 
 use crate::chat::Chat;
+use crate::here::Records;
 use crate::id::Id;
 use crate::input::files::{SourceLocation, Unit};
-use crate::known::Known;
-use crate::old_system::fit::Import;
-use crate::restore::{Original, request};
-use crate::send::outbox::Waiting;
-use crate::send::sender::{Sender, Sent};
+use crate::send::{Import, Original, Sender, Sent, Waiting, request, reservation_of};
 use crate::stopped;
 
 /// How many steps are sent together.
@@ -25,6 +21,8 @@ pub(super) struct Writer<'a> {
     /// `None` in a check.
     pub(super) chat: Option<&'a mut dyn Chat>,
     sender: Sender,
+    /// What other imports have brought since the chat was read.
+    meanwhile: Records,
     /// The index of the last record that it has written.
     pub(super) last: Index,
     steps: Vec<Waiting>,
@@ -51,9 +49,9 @@ pub(super) fn mark(source: Id) -> ImportMark {
 
 impl<'a> Writer<'a> {
     pub(super) fn new(chat: Option<&'a mut dyn Chat>, last: Index) -> Self {
-        let mut sender = Sender::new(Known::after(last), true);
+        let mut sender = Sender::new(last, true);
         sender.stops_at_freed_name = true;
-        Self { chat, sender, last, steps: Vec::new() }
+        Self { chat, sender, meanwhile: Records::default(), last, steps: Vec::new() }
     }
 
     /// Whether it has failed because a name may mean somebody else by now, or another import was quicker.
@@ -64,7 +62,9 @@ impl<'a> Writer<'a> {
     pub(super) fn send(&mut self, group: &[Waiting]) -> Result<Vec<Sent>, Failure> {
         let sent: Vec<Sent> = match &mut self.chat {
             Some(chat) => {
-                let sent = self.sender.send(*chat, group, |it| request(&it.import, it.id, &it.original))?;
+                let sent = self
+                    .sender
+                    .send(*chat, &mut self.meanwhile, group, |it| request(&it.import, it.id, &it.original))?;
                 sent.into_iter().collect::<Result<_, _>>().map_err(|why| stopped("import", &why))?
             }
             None => (self.last + 1..).take(group.len()).map(Ok).collect(),
@@ -101,11 +101,7 @@ impl<'a> Writer<'a> {
     /// Keeps names from being registered. Fails if one just was, because making its account would take that over.
     pub(super) fn reserve(&mut self, names: &[&Name]) -> Result<(), Failure> {
         let Some(chat) = &mut self.chat else { return Ok(()) };
-        let reservation = |name: &&Name| Request {
-            author: Some((*name).clone()),
-            request_id: Some(uuid::Uuid::new_v4().to_string()),
-            ..Request::new(Body::Restore(RestoreStep::Reserve(Reservation::Locked)))
-        };
+        let reservation = |name: &&Name| reservation_of(name, Reservation::Locked);
         for names in names.chunks(chat.in_flight()) {
             for (reply, name) in chat.replies(names.iter().map(reservation).collect()).into_iter().zip(names)
             {

@@ -3,45 +3,15 @@
 use std::collections::HashSet;
 
 use papo_core::chat::Operation;
-use papo_core::chat::operation::{
-    CreateChannel, Extensions, Field, Login, SendMessage, SendToChannel, SetPassword,
-};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Name, NameKind, Text};
+use papo_core::chat::operation::{Extensions, Field, SendMessage, SendToChannel, SetPassword};
+use papo_core::log::{NameKind, Text};
 use papo_wire::check::{self, Origin};
 use papo_wire::limits::MESSAGE_BYTES;
-use papo_wire::request::{Body, Request};
 
-use crate::backup::downloads::files_in;
 use crate::input::files::Item;
 use crate::input::shape::Old;
 use crate::names::Names;
-
-/// A record that is ready to import.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Import {
-    pub(crate) author: Option<Name>,
-    pub(crate) operation: Operation,
-    pub(crate) time: WallTime,
-    pub(crate) clock: Lamport,
-}
-
-impl Import {
-    /// Whether it is neither a message nor about one, and so may decide what records of other conversations do.
-    pub(crate) fn changes_state(&self) -> bool {
-        self.operation.text().is_none() && self.operation.handler().target_entry().is_none()
-    }
-
-    pub(crate) fn has_files(&self) -> bool {
-        !files_in(&self.operation).is_empty()
-    }
-
-    pub(crate) fn request(self, id: String) -> Request {
-        let Self { author, operation, time, clock } = self;
-        let body = Body::Import { operation, time, clock };
-        Request { author, request_id: Some(id), ..Request::new(body) }
-    }
-}
+use crate::send::{Import, introduction};
 
 /// What was imported so far.
 #[derive(Debug, Default)]
@@ -104,15 +74,6 @@ impl Fitting {
     }
 }
 
-/// Creates a user or channel that no file lists. The time is unknown.
-pub(crate) fn introduction(kind: NameKind, name: Name) -> Import {
-    let (author, operation) = match kind {
-        NameKind::User => (Some(name), Login::default().into()),
-        NameKind::Channel => (None, CreateChannel { private: false, channel: name.into() }.into()),
-    };
-    Import { author, operation, time: WallTime::UNIX_EPOCH, clock: Lamport::default() }
-}
-
 /// Splits the operation into as many as its text needs.
 fn pieces(operation: &Operation) -> Vec<Operation> {
     let Some(text) = operation.text() else { return vec![operation.clone()] };
@@ -146,7 +107,8 @@ fn saying(operation: &Operation, said: &str) -> Operation {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::operation::{SendMessage, SendToChannel};
+    use papo_core::chat::operation::Login;
+    use papo_core::clock::{Lamport, WallTime};
 
     use super::*;
 

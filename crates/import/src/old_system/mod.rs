@@ -14,13 +14,12 @@ use papo_wire::reply::{Failure as Refused, Reason};
 
 use crate::backup::{Inspection, REST};
 use crate::chat::Chat;
+use crate::here::Here;
 use crate::id::Ids;
 use crate::input::files::{self, Item, Items};
 use crate::input::shape::Old;
 use crate::input::source::Source;
-use crate::restore::Original;
-use crate::send::outbox::{Groups, Waiting};
-use crate::send::sender::{Sender, Sent};
+use crate::send::{Original, Outbox, Sender, Sent, Waiting};
 use crate::stopped;
 use crate::tally::Tally;
 use fit::Fitting;
@@ -30,11 +29,12 @@ pub(crate) fn import(
     chat: &mut dyn Chat,
     source: &Source,
     inspection: &Inspection,
+    here: Here,
     sender: Sender,
     tallies: &BTreeMap<&str, Tally>,
 ) -> Result<Vec<String>, Failure> {
     let stage = Stage::new("importing", "records").with_total(inspection.records);
-    let mut importer = Importer { sender, ids: Ids::default(), fitting: Fitting::default(), stage };
+    let mut importer = Importer { here, sender, ids: Ids::default(), fitting: Fitting::default(), stage };
     for file in source.files().into_iter().filter(|file| *file != REST) {
         let items = match source {
             Source::Stream(_, stored) => Some(files::stream(file, stored.read()?)),
@@ -50,6 +50,7 @@ pub(crate) fn import(
 
 /// Imports the records of another system.
 struct Importer {
+    here: Here,
     sender: Sender,
     ids: Ids,
     fitting: Fitting,
@@ -59,7 +60,7 @@ struct Importer {
 impl Importer {
     /// Imports the records of one file. Fails if the cluster does not answer.
     fn take(&mut self, items: Items<Old>, chat: &mut dyn Chat, tally: &Tally) -> Result<(), Failure> {
-        let mut groups = Groups::new(chat.in_flight(), self.sender.keeps_order);
+        let mut outbox = Outbox::new(chat.in_flight(), self.sender.keeps_order);
         for item in items {
             if item.record.is_ok() {
                 self.stage.advance();
@@ -73,27 +74,29 @@ impl Importer {
                     }
                 };
                 let id = self.ids.next(&import)?;
-                match self.sender.known.find(id, import.time, import.clock)? {
+                match self.here.records.find(id, import.time, import.clock)? {
                     Some(_) => tally.count(place, Ok(false)),
-                    None => groups.push(Waiting { place, id, import, original: Original::default() }),
+                    None => outbox.push_logged(Waiting { place, id, import, original: Original::default() }),
                 }
-                while let Some(group) = groups.pop_if_full() {
+                while let Some((group, _)) = outbox.pop_if_full() {
                     self.send(chat, &group, tally)?;
                 }
             }
         }
-        std::iter::from_fn(|| groups.pop()).try_for_each(|group| self.send(chat, &group, tally))
+        std::iter::from_fn(|| outbox.pop()).try_for_each(|(group, _)| self.send(chat, &group, tally))
     }
 
     fn send(&mut self, chat: &mut dyn Chat, group: &[Waiting], tally: &Tally) -> Result<(), Failure> {
-        let results = self.sender.send(chat, group, |it| it.import.clone().request(it.id.to_string()))?;
+        let results = self
+            .sender
+            .send(chat, &mut self.here.records, group, |it| it.import.clone().request(it.id.to_string()))?;
         for (Waiting { place, .. }, sent) in group.iter().zip(results) {
             let sent = sent.map_err(|failure| stopped(place, &failure))?;
             // Later records must not overtake one that the next run will import.
             if let Some(refused) = sent.as_ref().err().filter(|refused| refused.reason.is_worth_a_retry()) {
                 return Err(stopped(place, refused));
             }
-            tally.count(*place, outcome(sent, self.sender.known.last));
+            tally.count(*place, outcome(sent, self.here.last));
         }
         Ok(())
     }

@@ -5,36 +5,37 @@
 
 pub(crate) mod comeback;
 mod deleted;
+mod judge;
 mod survey;
 #[cfg(test)]
 mod tests;
-pub(crate) mod uploads;
+mod uploads;
+mod verdict;
 
 use std::collections::BTreeMap;
 
 use papo_core::chat::operation::{Ban, CreateBot, DeleteAccount, Field, Leave, Login};
-use papo_core::chat::{InvitationGrant, Operation, Refusal, Reservation, RestoreStep};
+use papo_core::chat::{InvitationGrant, Operation, Refusal, Reservation};
 use papo_core::log::{Index, Name, NameKind, NameRef};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 use papo_wire::names;
 use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Request};
+use papo_wire::request::Request;
 
 use crate::backup::attachments::Pieces;
 use crate::backup::read::{Inspection, Saved};
 use crate::chat::Chat;
+use crate::here::Here;
 use crate::id::Id;
 use crate::input::files::SourceLocation;
 use crate::input::source::Source;
-use crate::old_system::fit::{Import, introduction};
-use crate::send::outbox::{Groups, Waiting};
-use crate::send::sender::Sender;
+use crate::send::{Import, Original, Outbox, Sender, Waiting, introduction, request, reservation_of};
 use crate::tally::Tally;
 use crate::{Scope, stopped};
 use comeback::Comeback;
 use deleted::DeletedAccounts;
-use survey::{Party, PartyId, Survey};
+use survey::{Party, PartyId, Survey, parties_of};
 use uploads::Uploads;
 
 /// What backups of the first format do not say.
@@ -60,26 +61,10 @@ Stop programs that log in by themselves until the import is done, because a logi
     ),
 ];
 
-/// What the restore needs to know about a record besides its content.
-#[derive(Debug, Default)]
-pub(crate) struct Original {
-    /// Its index in the backup; 0 if the restore has added it.
-    pub(crate) index: Index,
-    is_authenticated: bool,
-    is_tracked: bool,
-    /// The index here at which its channel was last deleted, or another number that gives it a new request id.
-    pub(crate) deletion: Option<Index>,
-}
-
-impl Original {
-    pub(crate) fn authenticated() -> Self {
-        Self { is_authenticated: true, ..Self::default() }
-    }
-}
-
 /// A backup that was compared with the chat, and can be restored into it.
 pub(crate) struct Restore<'a> {
     source: &'a Source,
+    here: &'a mut Here,
     sender: &'a mut Sender,
     comeback: &'a Comeback,
     has_ids: bool,
@@ -99,15 +84,17 @@ impl<'a> Restore<'a> {
     pub(crate) fn plan(
         source: &'a Source,
         inspection: &Inspection,
+        here: &'a mut Here,
         sender: &'a mut Sender,
         comeback: &'a Comeback,
     ) -> Result<Self, Failure> {
-        let (has_ids, records, known) = (inspection.has_ids(), inspection.records, &sender.known);
+        let has_ids = inspection.has_ids();
+        let records = inspection.records;
         let mut stage = Stage::new("comparing with the chat", "records").with_total(records);
         let survey =
-            Survey::new(comeback.records(source)?.inspect(|_| stage.advance()), has_ids, known, comeback)?;
+            Survey::new(comeback.records(source)?.inspect(|_| stage.advance()), has_ids, here, comeback)?;
         source.require_read()?;
-        let (kinds, mut lines): (Vec<_>, Vec<_>) = survey.clashes(known).into_iter().unzip();
+        let (kinds, mut lines): (Vec<_>, Vec<_>) = survey.clashes(here).into_iter().unzip();
         if !lines.is_empty() {
             lines.push("Nothing was imported, because private data would go to the wrong people.".to_owned());
             lines.extend(REMEDIES.iter().filter(|(kind, _)| kinds.contains(kind)).map(|it| it.1.to_owned()));
@@ -117,6 +104,7 @@ impl<'a> Restore<'a> {
         let deleted = DeletedAccounts::default();
         Ok(Self {
             source,
+            here,
             sender,
             comeback,
             has_ids,
@@ -148,32 +136,35 @@ impl<'a> Restore<'a> {
         scope: &Scope,
     ) -> Result<(), Failure> {
         self.reserve_names(chat)?;
-        let mut uploads = Uploads::new(self.source, pieces, scope.partial, self.sender.known.last);
-        let mut groups = Groups::new(chat.in_flight(), self.sender.keeps_order);
+        let mut uploads = Uploads::new(self.source, pieces, scope.partial, self.here.last);
+        let mut outbox = Outbox::new(chat.in_flight(), self.sender.keeps_order);
         let mut stage = Stage::new("importing", "records").with_total(self.records);
         for mut saved in self.comeback.records(self.source)? {
             stage.advance();
-            let here = self.sender.known.find_saved(&saved)?;
+            let here = self.here.records.find_saved(&saved)?.map(|found| found.index);
             if here.is_none() && !self.comeback.amend(&mut saved)? {
                 continue;
             }
             if let Operation::SetRetention(setting) = &mut saved.old.operation {
                 setting.replaced |= scope.no_retention;
             }
-            let (leaving, place) = (self.leaving_after(&saved), saved.place);
+            let leaving = self.leaving_after(&saved);
+            let Saved { place, index: in_backup, .. } = saved;
             if let Some(index) = here {
-                self.arrived(tallies, place, saved.index, index)?;
+                self.arrived(tallies, place, in_backup, index)?;
             } else if let Some(waiting) = self.translate(saved) {
-                groups.push(waiting);
+                outbox.push_logged(waiting);
             } else {
+                // A read marker may end at this record.
+                self.survey.arrived(in_backup, self.latest.max(1))?;
                 tallies[place.file].obsolete.update(|count| count + 1);
             }
-            leaving.into_iter().for_each(|waiting| groups.push(waiting));
-            while let Some(group) = groups.pop_if_full() {
+            leaving.into_iter().for_each(|waiting| outbox.push_logged(waiting));
+            while let Some((group, _)) = outbox.pop_if_full() {
                 self.send(chat, tallies, &mut uploads, group)?;
             }
         }
-        while let Some(group) = groups.pop() {
+        while let Some((group, _)) = outbox.pop() {
             self.send(chat, tallies, &mut uploads, group)?;
         }
         self.source.require_read().map_err(|failure| stopped("import", &failure))?;
@@ -188,7 +179,7 @@ impl<'a> Restore<'a> {
         old: Index,
         new: Index,
     ) -> Result<(), Failure> {
-        tallies[place.file].count(place, Ok(new > self.sender.known.last));
+        tallies[place.file].count(place, Ok(new > self.here.last));
         self.latest = self.latest.max(new);
         self.survey.arrived(old, new)
     }
@@ -201,7 +192,7 @@ impl<'a> Restore<'a> {
         uploads: &mut Uploads<'_>,
         unresolved: Vec<Waiting>,
     ) -> Result<(), Failure> {
-        let (mut group, last) = (Vec::new(), self.sender.known.last);
+        let (mut group, last) = (Vec::new(), self.here.last);
         for mut waiting in unresolved {
             let place = waiting.place;
             // The end of its hooks has freed the name again.
@@ -224,7 +215,9 @@ impl<'a> Restore<'a> {
         let is_optional = |operation: &Operation| {
             !has_keys && matches!(operation, Operation::EditMessage(edit) if edit.target > last)
         };
-        let results = self.sender.send(chat, &group, |it| request(&it.import, it.id, &it.original))?;
+        let results = self
+            .sender
+            .send(chat, &mut self.here.records, &group, |it| request(&it.import, it.id, &it.original))?;
         for (sent, Waiting { place, import, original, .. }) in results.into_iter().zip(group) {
             let sent = sent.map_err(|failure| stopped(place, &failure))?;
             self.has_retention |=
@@ -265,13 +258,14 @@ impl<'a> Restore<'a> {
             if kind == NameKind::User {
                 reserve(chat, party, party.reservation())?;
             }
-            let known = &self.sender.known;
-            let exists = kind == NameKind::Channel && known.channels.contains_key(&party.name.key);
+
+            let exists = kind == NameKind::Channel && self.here.channels.contains_key(&party.name.key);
             if !party.is_listed && !exists && (party.is_referred_to || party.is_deleted) {
                 let (id, mut import) =
                     (Id::of(&("introduce", &party.name.key)), introduction(kind, party.name.clone()));
-                if kind == NameKind::Channel || known.find_imported(id, &import)?.is_none() {
-                    let is_new = || known.logins.values().all(|it| names::key(&it.user) != party.name.key);
+                if kind == NameKind::Channel || self.here.records.find_imported(id, &import)?.is_none() {
+                    let is_new =
+                        || self.here.logins.values().all(|it| names::key(&it.user.name) != party.name.key);
                     if kind == NameKind::User && self.comeback.is_guest(in_backup) && is_new() {
                         reserve(chat, party, Reservation::Locked)?;
                         import.operation = Login { hash: None, grant: Some(InvitationGrant::GUEST) }.into();
@@ -285,7 +279,7 @@ impl<'a> Restore<'a> {
 
     /// It is a bot, because that joins no default channel, and nobody can log in as one.
     fn make_stand_in(&self, chat: &mut dyn Chat, party: &Party) -> Result<(), Failure> {
-        if self.sender.known.restored_bots.contains(&party.name.key) {
+        if self.here.user(&party.name.display).is_some_and(|user| user.is_restored_bot) {
             return Ok(());
         }
         reserve(chat, party, Reservation::Locked)?;
@@ -297,24 +291,25 @@ impl<'a> Restore<'a> {
     /// Each import may need a stand-in of the same name.
     fn id_of_step(&self, step: &str, party: &Party) -> Id {
         let key = &party.name.key;
-        if party.is_deleted_here() {
-            Id::of(&(step, key, self.sender.known.last))
-        } else {
-            Id::of(&(step, key))
-        }
+        if party.is_deleted_here() { Id::of(&(step, key, self.here.last)) } else { Id::of(&(step, key)) }
     }
 
     /// Gives a record the names that its people and channels have here; `None` if it is left out.
-    fn translate(&mut self, mut saved: Saved) -> Option<Waiting> {
-        let (author, named) = self.survey.identify(&mut saved);
-        let deletion = self.comeback.deletion(&mut saved);
+    fn translate(&mut self, saved: Saved) -> Option<Waiting> {
+        let meaning = self.survey.identify(&saved);
+        let (author, named) = parties_of(&meaning);
+        let deletion = self.comeback.deletion(&saved);
+        let verdict = self.survey.judge.verdict(saved.index);
         let (parties, id) = (&self.survey.parties, Id::of_saved(&saved));
         let Saved { place, mut old, index, provenance, .. } = saved;
         let is_lifted = matches!(old.operation, Operation::Ban(Ban { channel: None, .. }))
             && parties[&named[0]].expelled_at != Some(index)
             && !provenance.as_ref().is_some_and(|provenance| provenance.binding);
-        if is_lifted || self.survey.outdated.contains(&index) || self.survey.is_void(&old.operation) {
+        if is_lifted || verdict.is_some_and(|it| it.is_left_out) || self.survey.is_void(&meaning) {
             return None;
+        }
+        if let Some(verdict) = verdict {
+            verdict.amend(&mut old.operation);
         }
         // A channel that was deleted during the export is partly in the backup.
         let is_gone = |id: &PartyId| id.0 == NameKind::Channel && parties[id].has_deletion;
@@ -325,6 +320,9 @@ impl<'a> Restore<'a> {
                 party if party.is_gone_at(index) => NameRef::ById(id.1),
                 party => party.name.clone().into(),
             };
+        }
+        if let Some(verdict) = verdict {
+            verdict.drop_readers(&mut old.operation);
         }
         match &mut old.operation {
             Operation::SaveMarkers(batch) => batch.markers.retain(|it| it.channel != Some(NameRef::NONE)),
@@ -377,6 +375,7 @@ impl<'a> Restore<'a> {
     /// What the operator should know afterwards.
     pub(crate) fn notes(&self) -> Vec<String> {
         let mut notes: Vec<String> = self.files.iter().chain(self.survey.names.changed()).cloned().collect();
+        notes.extend(self.survey.judge.notes());
         let is_locked_out = |party: &Party| {
             party.is_pending
                 && !party.is_settled()
@@ -402,7 +401,7 @@ impl<'a> Restore<'a> {
             self.survey.parties.iter().filter(|(id, party)| id.0 == NameKind::Channel && party.is_pending);
         let changed: Vec<&str> = changed.map(|(_, party)| party.name.display.as_str()).collect();
         notes.extend(self.comeback.notes(|name| changed.contains(&name)));
-        if self.sender.known.hides_remnants() && !changed.is_empty() {
+        if self.here.deleted.are_hidden() && !changed.is_empty() {
             notes.push(format!("These servidores are too old to say what was withdrawn in a deleted channel. Check {changed:?}."));
         }
         if self.has_retention {
@@ -418,7 +417,7 @@ impl<'a> Restore<'a> {
 
 /// Whether it is a stand-in, or a deleted account that no record of the backup deletes and that is not deleted here yet.
 fn awaits_deletion(party: &Party) -> bool {
-    (party.is_deleted_here() || party.is_deleted && !party.has_deletion)
+    (party.is_deleted_here() || party.is_deleted && !party.has_deletion && !party.is_spared)
         && party.name.display != Name::DELETED_USER
 }
 
@@ -430,18 +429,8 @@ fn is_gone(operation: &Operation, reason: Reason) -> bool {
     )
 }
 
-pub(crate) fn request(import: &Import, id: Id, original: &Original) -> Request {
-    let Original { is_authenticated, is_tracked, .. } = *original;
-    let Import { author, operation, time, clock } = import.clone();
-    let body = Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated, is_tracked });
-    Request { author, request_id: Some(id.request_id(original.deletion)), ..Request::new(body) }
-}
-
 fn reserve(chat: &mut dyn Chat, party: &Party, reservation: Reservation) -> Result<(), Failure> {
-    let body = Body::Restore(RestoreStep::Reserve(reservation));
-    // A remembered answer would hide that somebody has registered the name since.
-    let request_id = Some(uuid::Uuid::new_v4().to_string());
-    require(chat, party, Request { author: Some(party.name.clone()), request_id, ..Request::new(body) })
+    require(chat, party, reservation_of(&party.name, reservation))
 }
 
 /// Sends a request about a user or a channel, without which the restore cannot go on.

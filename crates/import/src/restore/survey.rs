@@ -2,16 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use papo_core::chat::operation::{Ban, CreateChannel, Field, Login, SetPassword};
+use papo_core::chat::consequences::{Matter, Origin, Ruling};
+use papo_core::chat::operation::Ban;
 use papo_core::chat::{Operation, Reservation};
 use papo_core::log::{Index, Name, NameKind};
 use papo_service::Failure;
 use papo_wire::names;
 
 use super::comeback::Comeback;
+use super::judge::{Case, Judge};
 use crate::backup::read::Saved;
-use crate::decisions::makes_guest;
-use crate::known::{Known, KnownLogin};
+use crate::here::{Found, Here};
+use crate::named::{Meaning, Named};
 use crate::names::Names;
 use crate::scratch::Table;
 
@@ -38,8 +40,12 @@ pub(super) struct Party {
     pub(super) has_deletion: bool,
     /// That record, if it deleted an account.
     pub(super) deleted_at: Option<Index>,
-    /// The name of a user who is certainly this chat's own, because a deleted channel has named them, or they are deleted.
-    name_here: Option<String>,
+    /// The user here, if they are certainly this chat's own, because a deleted channel has named them, or they are deleted.
+    own: Option<Named>,
+    /// Whether the backup has deleted this account, and the chat has used it since.
+    pub(super) is_spared: bool,
+    /// The channel whose later name this is.
+    alias_of: Option<PartyId>,
     /// Whether the backup has a login of it that the chat lacks.
     has_new_login: bool,
 }
@@ -52,12 +58,37 @@ impl Party {
 
     /// Whether the chat has deleted this account. What the chat lacks of it is restored under a stand-in, which is then deleted.
     pub(super) fn is_deleted_here(&self) -> bool {
-        self.name_here.as_deref() == Some(Name::DELETED_USER)
+        self.own.as_ref().is_some_and(|user| user.name == Name::DELETED_USER)
     }
 
     /// Whether it is a user of this chat whose account the restore does not touch.
     pub(super) const fn is_settled(&self) -> bool {
-        self.name_here.is_some() && !self.has_new_login
+        self.own.is_some() && !self.has_new_login
+    }
+
+    /// The account of the chat that is this user's.
+    fn account<'a>(&'a self, here: &'a Here) -> Option<&'a Named> {
+        let login = self.known_at.iter().find_map(|index| here.logins.get(index));
+        login.map(|login| &login.user).or(self.own.as_ref())
+    }
+
+    /// The id of the chat's account or channel that is this one, or is going to be merged with it.
+    fn id_here(&self, kind: NameKind, meaning: &Meaning, here: &Here) -> Option<Index> {
+        if let Some(account) = self.account(here).filter(|_| kind == NameKind::User) {
+            return Some(account.id);
+        }
+        // A stranger's decisions must not keep out the records that reveal the clash with that stranger.
+        let may_merge = || match kind {
+            NameKind::User => !meaning.effects.is_confidential,
+            NameKind::Channel => {
+                meaning
+                    .origin()
+                    .is_none_or(|origin| !matches!(origin, Origin::PrivateChannel | Origin::Group))
+                    && here.channel(&self.name.display).is_some_and(|channel| channel.is_public)
+            }
+        };
+        let is_same = !self.known_at.is_empty() || !self.is_private && may_merge();
+        if is_same { here.id_of(kind, &self.name.display) } else { None }
     }
 
     pub(super) fn reservation(&self) -> Reservation {
@@ -72,7 +103,13 @@ impl Party {
 /// The id of a user or a channel in a backup.
 pub(super) type PartyId = (NameKind, Index);
 
-#[derive(Debug, Default)]
+/// The author of a record, and the users and channels that its operation names.
+pub(super) fn parties_of(meaning: &Meaning) -> (Option<PartyId>, Vec<PartyId>) {
+    let author = Some(meaning.author()).filter(|author| !author.name.is_empty());
+    (author.map(|it| (it.kind, it.id)), meaning.named[1..].iter().map(|it| (it.kind, it.id)).collect())
+}
+
+#[derive(Default)]
 pub(super) struct Survey {
     has_ids: bool,
     /// Ids for a backup that has none, in the order in which names appear.
@@ -80,8 +117,7 @@ pub(super) struct Survey {
     pub(super) parties: BTreeMap<PartyId, Party>,
     /// The indices to which records refer, each with its index here, or 0 until its record has arrived.
     referenced: Table,
-    /// The records about access that a later decision in the chat has replaced.
-    pub(super) outdated: HashSet<Index>,
+    pub(super) judge: Judge,
     /// For each private channel and deleted account, the last record that names both.
     last_seen: BTreeMap<(PartyId, PartyId), Index>,
     /// The same by index.
@@ -100,26 +136,36 @@ impl Survey {
     pub(super) fn new(
         records: impl Iterator<Item = Saved>,
         has_ids: bool,
-        known: &Known,
+        here: &mut Here,
         comeback: &Comeback,
     ) -> Result<Self, Failure> {
         let mut survey = Self { has_ids, ..Self::default() };
         for mut saved in records {
-            let here = known.find_saved(&saved)?;
-            if here.is_none() && !comeback.amend(&mut saved)? {
+            let found = here.records.find_saved(&saved)?;
+            if found.is_none() && !comeback.amend(&mut saved)? {
                 continue;
-            }
-            if here.is_none() {
-                survey.required_version =
-                    survey.required_version.max(saved.old.operation.handler().since_version());
             }
             for index in saved.old.operation.handler_mut().references_mut() {
                 survey.referenced.set(&index.to_be_bytes(), 0)?;
             }
-            if matches!(saved.old.operation, Operation::DeleteAccount(_)) {
+            let mut meaning = survey.identify(&saved);
+            survey.recognize(&meaning, found, here, comeback);
+            if let Some(found) = found {
+                survey.judge.share(&saved, found, here)?;
+            }
+            if survey.is_void(&meaning)
+                || found.is_none() && !survey.admits(&saved, &mut meaning, here, comeback)?
+            {
+                continue;
+            }
+            if found.is_none() {
+                survey.required_version =
+                    survey.required_version.max(saved.old.operation.handler().since_version());
+            }
+            if meaning.frees_a_name() {
                 survey.referenced.set(&saved.index.to_be_bytes(), 0)?;
             }
-            survey.add(saved, here, known, comeback);
+            survey.add(&saved, &meaning, found.map(|found| found.index), here);
         }
         for (pair, index) in std::mem::take(&mut survey.last_seen) {
             survey.last_traces.entry(index).or_default().push(pair);
@@ -127,7 +173,7 @@ impl Survey {
         for id in std::mem::take(&mut survey.pending_in).into_values().flatten() {
             survey.party(id).is_pending = true;
         }
-        survey.assign_names(known);
+        survey.assign_names(here);
         Ok(survey)
     }
 
@@ -151,198 +197,162 @@ impl Survey {
         Ok(self.referenced.get(&old.to_be_bytes())?.filter(|new| *new != 0))
     }
 
-    /// The author of a record, and the users and channels that its operation names.
-    pub(super) fn identify(&mut self, saved: &mut Saved) -> (Option<PartyId>, Vec<PartyId>) {
-        let ids =
-            saved.provenance.as_ref().filter(|_| self.has_ids).map_or(&[][..], |provenance| &provenance.ids);
-        let mut identify = |position: usize, kind, name: &str| {
+    /// Makes a party of each user and channel that a record names.
+    pub(super) fn identify(&mut self, saved: &Saved) -> Meaning {
+        let ids = saved.ids(self.has_ids);
+        let author = saved.old.author.as_deref().unwrap_or_default();
+        Meaning::with_ids(author, &saved.old.operation, |position, kind, name| {
             let next = self.numbers.len() as Index + 1;
             let numbered = || *self.numbers.entry((kind, name.to_owned())).or_insert(next);
-            let id = (kind, ids.get(position).copied().unwrap_or_else(numbered));
-            let party = self.parties.entry(id).or_insert_with(|| Party {
+            let id = ids.get(position).copied().unwrap_or_else(numbered);
+            let party = self.parties.entry((kind, id)).or_insert_with(|| Party {
                 name: Name { display: name.to_owned(), key: String::new() },
                 ..Party::default()
             });
             party.is_deleted |= kind == NameKind::User && name == Name::DELETED_USER;
             id
-        };
-        let author = saved.old.author.as_deref().map(|name| identify(0, NameKind::User, name));
-        let named = saved.old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(1..);
-        (author, named.map(|((kind, name), position)| identify(position, kind, name.display())).collect())
+        })
     }
 
     /// Whether a record is left out whatever follows it.
-    pub(super) fn is_void(&self, operation: &Operation) -> bool {
-        match operation {
-            // A password that was replaced is erased, and each deleted message has a record of its own.
-            Operation::SetPassword(SetPassword { hash: None }) | Operation::MessagesDeleted(_) => true,
-            // Without ids, all deleted accounts are one, which is deleted at the end. Nor has such a backup anything that a logout ends.
-            Operation::DeleteAccount(_) | Operation::Logout(_) => !self.has_ids,
-            _ => false,
-        }
+    pub(super) fn is_void(&self, meaning: &Meaning) -> bool {
+        // Without ids, all deleted accounts are one, which is deleted at the end. Nor has such a backup anything that a logout ends.
+        let needs_ids = deleted_account(meaning).is_some() || meaning.decision(Matter::Sessions).is_some();
+        meaning.effects.is_obsolete || needs_ids && !self.has_ids
     }
 
     fn party(&mut self, id: PartyId) -> &mut Party {
         self.parties.entry(id).or_default()
     }
 
-    /// Notes which of a record's users are this chat's own. If the chat has it as a `login`, that is of the last one.
-    fn recognize(
+    /// Notes which of a record's users are this chat's own.
+    fn recognize(&mut self, meaning: &Meaning, found: Option<Found>, here: &Here, comeback: &Comeback) {
+        for user in meaning.named.iter().filter(|it| it.kind == NameKind::User && !it.name.is_empty()) {
+            let party = self.party((user.kind, user.id));
+            if party.own.is_none() {
+                party.own = comeback.user_here(user.id, &party.name.display).cloned();
+            }
+        }
+        let login = found.and_then(|found| here.logins.get(&found.index));
+        if let Some(login) = login.filter(|login| login.user.name == Name::DELETED_USER) {
+            self.party((NameKind::User, meaning.last_user().id)).own = Some(login.user.clone());
+        }
+    }
+
+    /// Whether the chat's decisions let in a record that it lacks.
+    fn admits(
         &mut self,
-        parties: impl Iterator<Item = PartyId>,
-        login: Option<&KnownLogin>,
+        saved: &Saved,
+        meaning: &mut Meaning,
+        here: &mut Here,
         comeback: &Comeback,
-    ) {
-        let mut last = None;
-        for id in parties.filter(|id| id.0 == NameKind::User) {
-            let party = self.party(*last.insert(id));
-            if party.name_here.is_none() {
-                party.name_here = comeback.name_here(id.1, &party.name.display).cloned();
-            }
+    ) -> Result<bool, Failure> {
+        if meaning.channel().is_some_and(|it| self.parties[&(it.kind, it.id)].is_private) {
+            meaning.make_private();
         }
-        if let Some((id, login)) = last.zip(login).filter(|(_, login)| login.user == Name::DELETED_USER) {
-            self.party(id).name_here = Some(login.user.clone());
-        }
-    }
-
-    /// Whether a later decision of the chat has replaced a record that it lacks.
-    fn is_outdated(&self, saved: &Saved, subject: Option<PartyId>, known: &Known) -> bool {
-        let Some(subject) = subject.map(|id| &self.parties[&id]) else {
-            return known.decisions.overrule(&saved.old);
+        let id_here = |it: &Named| {
+            let id = (it.kind, it.id);
+            Some((id, self.parties.get(&id)?.id_here(it.kind, meaning, here)?))
         };
-        // Only for an account that the chat has from the same backups: another of that name is a clash.
-        !subject.known_at.is_empty() && known.decisions.overrule(&saved.old)
-            || subject.is_deleted_here() && ends_with_account(&saved.old.operation)
+        let ids = meaning.named.iter().filter_map(id_here).collect();
+        let is_returning = comeback.deletion(saved).is_some();
+        let is_admitted = self.judge.admits(&Case { saved, meaning, ids, is_returning }, here)?;
+        if let Some(user) = deleted_account(meaning) {
+            self.party(user).is_spared = !is_admitted;
+        }
+        Ok(is_admitted)
     }
 
-    /// `here` is the index that the record has in the chat.
-    fn add(&mut self, mut saved: Saved, here: Option<Index>, known: &Known, comeback: &Comeback) {
-        let (author, mut named) = self.identify(&mut saved);
-        self.recognize(
-            author.iter().chain(&named).copied(),
-            here.and_then(|it| known.logins.get(&it)),
-            comeback,
-        );
-        if self.is_void(&saved.old.operation) {
-            return;
-        }
+    /// `found` is the index that the record has in the chat.
+    fn add(&mut self, saved: &Saved, meaning: &Meaning, found: Option<Index>, here: &Here) {
+        let (author, mut named) = parties_of(meaning);
         named.retain(|id| !self.parties[id].is_gone_at(saved.index));
-        let subject = named.first().copied().or(author);
-        let owner = match saved.old.operation {
-            Operation::Arrange(_) => author,
-            Operation::RequireSecondFactor(_) => None,
-            _ => subject,
-        };
-        if here.is_none() && self.is_outdated(&saved, owner, known) {
-            self.outdated.insert(saved.index);
+        if meaning.effects.has_loose_names {
+            for id in named.drain(..).filter(|id| id.0 == NameKind::User) {
+                self.party(id).is_pending |= found.is_none();
+            }
+        }
+        if meaning.deletes_a_channel() {
+            let channel = self.party(named[0]);
+            channel.has_deletion = true;
+            channel.is_pending = false;
+            self.pending_in.remove(&named[0]);
             return;
         }
-        let Some(subject) = subject else { return };
-        // A link belongs to none of its channels, and a spammer's name need not be that of an account.
-        if matches!(saved.old.operation, Operation::CreateInvitationLink(_) | Operation::DeleteMessages(_)) {
-            return self.involve(&saved, author, &[], here, false);
+        self.add_introduction(saved, meaning, found, here);
+        self.add_access(saved, meaning, found);
+        self.involve(saved, meaning, author, &named, found);
+    }
+
+    fn add_introduction(&mut self, saved: &Saved, meaning: &Meaning, found: Option<Index>, here: &Here) {
+        let Some((origin, id)) = meaning.effects.introduced else { return };
+        let id = (origin.kind(), id);
+        if origin == Origin::Hook {
+            self.hooks.insert(id);
+        } else if origin.is_login() && self.hooks.remove(&id) {
+            self.takeovers.insert(saved.index, id);
         }
-        if let (Operation::RenameChannel(_), [channel, name]) = (&saved.old.operation, &named[..])
-            && name != channel
-        {
-            // The rename introduces the name, and no channel of this chat may have it.
-            let name = self.party(*name);
-            (name.is_listed, name.is_private) = (true, true);
-            name.known_at.extend(here);
+        let party = self.party(id);
+        party.is_listed = true;
+        // Repeated single sign-ons would grow with the years.
+        let is_repeated = origin == Origin::SignOn && !party.known_at.is_empty();
+        party.known_at.extend(found.filter(|index| !is_repeated || here.logins.contains_key(index)));
+        if origin.kind() == NameKind::Channel {
+            // No other channel of this chat may have a later name either.
+            party.is_private = origin != Origin::PublicChannel;
+            party.alias_of = meaning.channel().map(|it| (it.kind, it.id)).filter(|channel| *channel != id);
+        } else {
+            party.has_password |= !matches!(origin, Origin::Login | Origin::Invitation);
+            party.has_new_login |= found.is_none() && origin != Origin::Hook;
         }
-        if let (Operation::CreateHook(_), [_, name]) = (&saved.old.operation, &named[..]) {
-            self.hooks.insert(*name);
-            // The hook introduces the name.
-            let name = self.party(*name);
-            (name.is_listed, name.has_password) = (true, true);
-            name.known_at.extend(here);
+    }
+
+    /// Notes a password, a deactivation or the deletion of an account.
+    fn add_access(&mut self, saved: &Saved, meaning: &Meaning, found: Option<Index>) {
+        if meaning.effects.has_password {
+            let party = self.party((NameKind::User, meaning.author().id));
+            party.known_at.extend(found);
+            party.has_password = true;
+            party.expelled_at = None;
         }
-        if matches!(saved.old.operation, Operation::Login(_) | Operation::SingleSignOn(_))
-            && self.hooks.remove(&subject)
-        {
-            self.takeovers.insert(saved.index, subject);
+        let deactivation = meaning.decision(Matter::Activation).filter(|it| it.ruling == Ruling::Revoke);
+        if let Some(user) = deactivation.and_then(|it| it.thing.user) {
+            self.party((NameKind::User, user)).expelled_at = Some(saved.index);
         }
-        let subject = self.party(subject);
-        subject.has_new_login |= here.is_none()
-            && matches!(
-                saved.old.operation,
-                Operation::Login(_)
-                    | Operation::SingleSignOn(_)
-                    | Operation::CreateBot(_)
-                    | Operation::Provision(_)
-            );
-        let gives_rights = match &saved.old.operation {
-            Operation::Login(Login { hash, .. }) | Operation::SetPassword(SetPassword { hash }) => {
-                subject.is_listed |= matches!(saved.old.operation, Operation::Login(_));
-                subject.known_at.extend(here);
-                if hash.is_some() {
-                    (subject.has_password, subject.expelled_at) = (true, None);
-                }
-                hash.is_some() || makes_guest(&saved.old.operation).is_some()
-            }
-            Operation::CreateChannel(CreateChannel { private, .. }) => {
-                (subject.is_listed, subject.is_private) = (true, *private);
-                subject.known_at.extend(here);
-                saved.provenance.as_ref().is_some_and(|provenance| provenance.authenticated)
-            }
-            Operation::Ban(Ban { channel: None, .. }) | Operation::Deactivate(_) | Operation::EndGuest(_) => {
-                subject.expelled_at = Some(saved.index);
-                true
-            }
-            Operation::DeleteAccount(_) => {
-                (subject.is_deleted, subject.has_deletion, subject.deleted_at) =
-                    (true, true, Some(saved.index));
-                true
-            }
-            Operation::CreateBot(_) | Operation::SingleSignOn(_) | Operation::Provision(_) => {
-                (subject.is_listed, subject.has_password) = (true, true);
-                let is_needed =
-                    |index: &Index| subject.known_at.is_empty() || known.logins.contains_key(index);
-                let here = here.filter(is_needed);
-                subject.known_at.extend(here);
-                true
-            }
-            Operation::CreateGroup(_) => {
-                (subject.is_listed, subject.is_private) = (true, true);
-                subject.known_at.extend(here);
-                true
-            }
-            Operation::DeleteChannel(_) => {
-                (subject.has_deletion, subject.is_pending) = (true, false);
-                self.pending_in.remove(&named[0]);
-                return;
-            }
-            // They name the readers of unrelated conversations, and give nobody anything.
-            Operation::SaveMarkers(_) => {
-                named.iter().for_each(|id| self.party(*id).is_pending |= here.is_none());
-                return;
-            }
-            operation => manages_account(operation) || is_personal(operation),
-        };
-        self.involve(&saved, author, &named, here, gives_rights);
+        if let Some(user) = deleted_account(meaning) {
+            let party = self.party(user);
+            party.is_deleted = true;
+            party.has_deletion = true;
+            party.deleted_at = Some(saved.index);
+        }
     }
 
     /// Notes what a record means for each of its users and channels.
     fn involve(
         &mut self,
         saved: &Saved,
+        meaning: &Meaning,
         author: Option<PartyId>,
         named: &[PartyId],
-        here: Option<Index>,
-        gives_rights: bool,
+        found: Option<Index>,
     ) {
         let channel = named.iter().find(|id| id.0 == NameKind::Channel).copied();
         let private = channel.filter(|id| self.parties[id].is_private);
-        // These give nobody anything, and some are left out, so a chat may lack them for ever.
+        let is_authenticated = saved.provenance.as_ref().is_some_and(|provenance| provenance.authenticated);
+        let gives_rights = meaning.effects.is_confidential || meaning.makes_a_channel() && is_authenticated;
+        // These give nobody anything, and earlier releases left some out, so a chat may lack them for ever.
         let is_removal = matches!(
             saved.old.operation,
             Operation::Ban(Ban { channel: None, .. }) | Operation::DeleteMessage(_)
         );
-        let is_by_a_member = matches!(saved.old.operation, Operation::Join(_) | Operation::Leave(_));
+        let mut things =
+            meaning.effects.decisions.iter().map(|it| &it.thing).chain(&meaning.effects.required);
+        let is_by_a_member =
+            things.any(|it| it.matter == Matter::Membership && it.user == Some(meaning.author().id));
         for &id in author.iter().chain(named) {
-            let needs_stand_in = channel.is_some() && self.parties[&id].is_deleted_here();
+            let needs_stand_in = self.parties[&id].is_deleted_here();
             match channel {
-                _ if here.is_some() || is_removal && !needs_stand_in => {}
+                _ if found.is_some() || is_removal && !needs_stand_in => {}
                 Some(channel) => _ = self.pending_in.entry(channel).or_default().insert(id),
                 None => self.party(id).is_pending = true,
             }
@@ -358,7 +368,7 @@ impl Survey {
     }
 
     /// A deleted account gets a name of its own until the restore deletes it again.
-    fn assign_names(&mut self, known: &Known) {
+    fn assign_names(&mut self, here: &Here) {
         let taken: HashSet<String> = self.parties.values().map(|party| party.name.display.clone()).collect();
         for (&(kind, id), party) in &mut self.parties {
             let mut name = party.name.display.clone();
@@ -368,31 +378,33 @@ impl Survey {
                     name.push('0');
                 }
             }
-            let here = party.known_at.iter().find_map(|index| known.logins.get(index));
             let stand_in = format!("{} ex {id}", Name::DELETED_USER);
-            let needs_stand_in = party.is_deleted_here()
-                && (party.is_pending || known.restored_bots.contains(&names::key(&stand_in)));
-            let here = if needs_stand_in {
-                Some(&stand_in)
-            } else {
-                here.map(|login| &login.user).or(party.name_here.as_ref())
-            };
-            party.name = self.names.give(kind, here.unwrap_or(&name));
+            if party.is_deleted_here()
+                && (party.is_pending || here.user(&stand_in).is_some_and(|it| it.is_restored_bot))
+            {
+                name = stand_in;
+            } else if let Some(account) = party.account(here) {
+                name.clone_from(&account.name);
+            }
+            party.name = self.names.give(kind, &name);
         }
     }
 
     /// The reasons why restoring would give somebody what is another's, one sentence each.
-    pub(super) fn clashes(&self, known: &Known) -> Vec<(NameKind, String)> {
+    pub(super) fn clashes(&self, here: &Here) -> Vec<(NameKind, String)> {
         let mut logins: HashMap<String, Vec<_>> = HashMap::new();
-        for (index, login) in &known.logins {
-            logins.entry(names::key(&login.user)).or_default().push((index, login.is_invited));
+        for (index, login) in &here.logins {
+            logins.entry(names::key(&login.user.name)).or_default().push((index, login.is_invited));
         }
         let clash = |(&(kind, _), party): (&PartyId, &Party)| {
             let (Name { display, key }, is_new) = (&party.name, party.known_at.is_empty());
             match kind {
                 NameKind::Channel => {
-                    let is_private = *known.channels.get(key)? || party.is_private;
-                    (is_new && is_private).then(|| {
+                    let namesake = here.channels.get(key)?;
+                    let renamed =
+                        party.alias_of.and_then(|id| here.id_of(kind, &self.parties[&id].name.display));
+                    let is_same = renamed.is_some() && renamed == namesake.alias_of;
+                    (is_new && !is_same && (!namesake.is_public || party.is_private)).then(|| {
                         format!("this chat has another channel {display:?}, and one of the two is private")
                     })
                 }
@@ -410,59 +422,6 @@ impl Survey {
     }
 }
 
-/// Whether deleting an account leaves nothing of this operation about it.
-fn ends_with_account(operation: &Operation) -> bool {
-    manages_account(operation)
-        || matches!(
-            operation,
-            Operation::Login(_)
-                | Operation::SingleSignOn(_)
-                | Operation::SetPassword(_)
-                | Operation::Logout(_)
-                | Operation::CreateToken(_)
-                | Operation::Subscribe(_)
-                | Operation::SetRole(_)
-                | Operation::Ban(Ban { channel: None, .. })
-                | Operation::DeleteAccount(_)
-                | Operation::SetProfile(_)
-                | Operation::DeleteMessages(_)
-                | Operation::SetAvatar(_)
-                | Operation::SetSection(_)
-                | Operation::Arrange(_)
-        )
-}
-
-/// Whether it leaves its people something that a stranger must not get with their names.
-const fn is_personal(operation: &Operation) -> bool {
-    matches!(
-        operation,
-        Operation::SendMessage(_)
-            | Operation::TransferChannel(_)
-            | Operation::SetAnnouncements(_)
-            | Operation::CreateHook(_)
-            | Operation::SetSection(_)
-            | Operation::Arrange(_)
-            | Operation::SetWorkingHours(_)
-            | Operation::Follow(_)
-            | Operation::SaveMessage(_)
-    )
-}
-
-/// Whether it is about who has an account or may enter it, and so must not reach another one of the same name.
-const fn manages_account(operation: &Operation) -> bool {
-    matches!(
-        operation,
-        Operation::Provision(_)
-            | Operation::SetDirectoryEntry(_)
-            | Operation::SetDisplayName(_)
-            | Operation::SetEmail(_)
-            | Operation::SsoEmail(_)
-            | Operation::SetGuest(_)
-            | Operation::EndGuest(_)
-            | Operation::Deactivate(_)
-            | Operation::Reactivate(_)
-            | Operation::EnableSecondFactor(_)
-            | Operation::DisableSecondFactor(_)
-            | Operation::UseCode(_)
-    )
+fn deleted_account(meaning: &Meaning) -> Option<PartyId> {
+    Some((NameKind::User, meaning.ended(Matter::Existence)?.user?))
 }

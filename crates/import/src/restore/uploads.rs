@@ -3,21 +3,16 @@
 use std::iter::Peekable;
 
 use papo_core::chat::operation::{CancelUpload, StartUpload, UploadChunk};
-use papo_core::chat::{CHUNK_BYTES, FileId, Operation, Refusal};
-use papo_core::clock::Lamport;
-use papo_core::log::{Index, Name};
+use papo_core::chat::{CHUNK_BYTES, FileId, Refusal};
+use papo_core::log::Index;
 use papo_service::Failure;
-use papo_wire::reply::Failure as Refused;
-use papo_wire::request::Request;
 
-use super::{Original, request};
 use crate::backup::attachments::Pieces;
 use crate::backup::downloads::{describe, files_in};
 use crate::backup::file_lines::{FileCount, Header, Piece, mebibytes};
 use crate::chat::Chat;
-use crate::id::Id;
 use crate::input::source::Source;
-use crate::old_system::fit::Import;
+use crate::send::{Import, send_upload};
 use crate::stopped;
 
 /// Goes through the files once, since they are in the order of their records.
@@ -128,7 +123,7 @@ impl<'a> Uploads<'a> {
     fn upload(&mut self, chat: &mut dyn Chat, header: &Header, of: &Import) -> Result<bool, Failure> {
         let Header { id, name, size, thumbnail, .. } = header;
         let stopped = |why: &dyn std::fmt::Display| stopped(format_args!("file {id}"), why);
-        let require = |chat: &mut dyn Chat, operation| match send(
+        let require = |chat: &mut dyn Chat, operation| match send_upload(
             chat,
             operation,
             of.author.as_ref(),
@@ -175,21 +170,5 @@ impl<'a> Uploads<'a> {
 
 /// A refusal is fine: the upload is gone, or expires.
 fn cancel(chat: &mut dyn Chat, file: FileId, of: &Import) -> Result<(), Failure> {
-    send(chat, CancelUpload { file }.into(), of.author.as_ref(), of.clock).map(drop)
-}
-
-/// Sends an operation in the name of the record's author.
-pub(crate) fn send(
-    chat: &mut dyn Chat,
-    operation: Operation,
-    author: Option<&Name>,
-    clock: Lamport,
-) -> Result<Result<Index, Refused>, Failure> {
-    // An upload of long ago would expire at once.
-    let import = Import { operation, author: author.cloned(), time: papo_service::wall_time(), clock };
-    let original = Original::authenticated();
-    // A remembered answer would hide that the upload has expired, or that there is room now.
-    let request_id = Some(uuid::Uuid::new_v4().to_string());
-    let reply = chat.reply(Request { request_id, ..request(&import, Id::of(&()), &original) })?;
-    Ok(reply.answer.map(|_| reply.index))
+    send_upload(chat, CancelUpload { file }.into(), of.author.as_ref(), of.clock).map(drop)
 }

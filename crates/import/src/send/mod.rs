@@ -1,4 +1,9 @@
-//! Sends records to the chat.
+//! The one way into the chat: an [`Outbox`] forms batches that keep the order, and a [`Sender`] sends each record at most once.
 
-pub(crate) mod outbox;
-pub(crate) mod sender;
+mod outbox;
+mod record;
+mod sender;
+
+pub(crate) use outbox::{Follows, Order, Outbox, hash};
+pub(crate) use record::{Import, Original, Waiting, introduction, request, reservation_of, send_upload};
+pub(crate) use sender::{Sender, Sent};

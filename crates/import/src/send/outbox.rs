@@ -1,115 +1,152 @@
 //! Decides which records can be sent at the same time.
 //!
-//! The records of each person and of each conversation keep their order. A record that refers to another waits until that has
-//! its index here, and later ones without a common user or channel may overtake it, within the look-ahead. If the chat
-//! does not keep the order of a batch, only one record is in flight for each user and channel. A record that changes
-//! the state of the chat is sent alone, and keeps its place. So does one with files, which a backup has in that order.
+//! A record that refers to another waits until that has its index here. Later records may overtake it within the look-ahead,
+//! unless they must [follow](Follows) it.
 
 use std::collections::{HashSet, VecDeque};
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 
 use papo_core::chat::Operation;
 use papo_core::chat::operation::Field;
-use papo_core::log::{Index, Name, NameKind};
+use papo_core::log::NameKind;
+use papo_wire::limits::REQUEST_BYTES;
 
-use crate::id::Id;
-use crate::input::files::SourceLocation;
-use crate::old_system::fit::Import;
-use crate::restore::Original;
+use super::{Import, Waiting};
 
-/// The size of the look-ahead, in records per record in flight.
+/// The look-ahead ends at this many records for each one in flight, or at this many bytes.
 const LOOK_AHEAD: usize = 4;
-
-/// A record to be sent.
-#[derive(Debug)]
-pub(crate) struct Waiting {
-    pub(crate) place: SourceLocation,
-    pub(crate) id: Id,
-    pub(crate) import: Import,
-    pub(crate) original: Original,
-}
+const LOOK_AHEAD_BYTES: usize = 8 * REQUEST_BYTES;
+/// About what a request has besides its text.
+const OVERHEAD: usize = 300;
 
 /// Which earlier records a record must follow.
-enum Follows {
+pub(crate) enum Follows {
     /// All, and it is sent alone.
     Alone,
     /// All, but it can be in their batch.
     All,
-    /// Those that have one of these [`keys`].
+    /// Those that have one of these keys. If the chat does not keep the order of a batch, one record is in flight for each key.
     Keys(Vec<u64>),
 }
 
-/// Groups records into batches of at most `size` that can be sent together.
-pub(crate) struct Groups {
-    /// Each with the indices in the backup to which it refers.
-    waiting: VecDeque<(Waiting, Follows, Vec<Index>)>,
+/// The place of a record among the others.
+pub(crate) struct Order {
+    /// The number by which others refer to the record.
+    pub(crate) number: u64,
+    pub(crate) references: Vec<u64>,
+    pub(crate) follows: Follows,
+}
+
+struct Queued<T> {
+    waiting: Waiting,
+    note: T,
+    order: Order,
+    bytes: usize,
+}
+
+/// Groups records into batches that fit into one request. Each record carries a note of the caller.
+pub(crate) struct Outbox<T = ()> {
+    queue: VecDeque<Box<Queued<T>>>,
+    unsent: HashSet<u64>,
+    bytes: usize,
+    /// The most records in a batch.
     size: usize,
     /// Whether the records of a batch take effect in their order.
     keeps_order: bool,
 }
 
-impl Groups {
-    pub(crate) const fn new(size: usize, keeps_order: bool) -> Self {
-        Self { waiting: VecDeque::new(), size, keeps_order }
+impl<T> Outbox<T> {
+    pub(crate) fn new(size: usize, keeps_order: bool) -> Self {
+        Self { queue: VecDeque::new(), unsent: HashSet::new(), bytes: 0, size, keeps_order }
     }
 
-    pub(crate) fn push(&mut self, mut waiting: Waiting) {
-        let import = &mut waiting.import;
-        let follows = match import.operation {
-            // A backup may have nearly as many of these as messages, and no later record relies on them.
-            Operation::SaveMarkers(_) if self.keeps_order => Follows::All,
-            _ if import.changes_state() || import.has_files() => Follows::Alone,
-            _ => Follows::Keys(keys(import)),
-        };
-        let references = import.operation.handler_mut().references_mut().into_iter().map(|it| *it).collect();
-        self.waiting.push_back((waiting, follows, references));
+    pub(crate) fn push(&mut self, waiting: Waiting, order: Order, note: T) {
+        let bytes = OVERHEAD + waiting.import.operation.text().and_then(|it| it.as_str()).map_or(0, str::len);
+        self.bytes += bytes;
+        self.unsent.insert(order.number);
+        self.queue.push_back(Box::new(Queued { waiting, note, order, bytes }));
     }
 
     /// The next batch, once the look-ahead is full.
-    pub(crate) fn pop_if_full(&mut self) -> Option<Vec<Waiting>> {
+    pub(crate) fn pop_if_full(&mut self) -> Option<(Vec<Waiting>, Vec<T>)> {
         // With one record at a time, the order is kept.
-        let ahead = if self.size == 1 { 1 } else { self.size * LOOK_AHEAD };
-        if self.waiting.len() < ahead { None } else { self.pop() }
+        let ahead = if self.size == 1 { 1 } else { self.size.saturating_mul(LOOK_AHEAD) };
+        if self.queue.len() < ahead && self.bytes < LOOK_AHEAD_BYTES { None } else { self.pop() }
     }
 
-    /// The next batch, if any record is left.
-    pub(crate) fn pop(&mut self) -> Option<Vec<Waiting>> {
-        let (mut free, mut held, mut unsent) = (Vec::new(), HashSet::new(), HashSet::new());
-        for (at, (waiting, follows, references)) in self.waiting.iter().enumerate() {
-            let is_resolved = references.iter().all(|index| !unsent.contains(index));
-            match follows {
-                Follows::All if is_resolved && free.len() == at => free.push(at),
-                Follows::All | Follows::Alone => break,
+    /// The next batch with its notes, if any record is left. The oldest always goes, so that a wrong reference holds nothing up.
+    pub(crate) fn pop(&mut self) -> Option<(Vec<Waiting>, Vec<T>)> {
+        let mut batch = Vec::new();
+        let mut held = Vec::new();
+        let mut held_keys = HashSet::new();
+        let mut bytes = 0;
+        while batch.len() < self.size
+            && let Some(next) =
+                self.queue.pop_front_if(|next| bytes == 0 || bytes + next.bytes <= REQUEST_BYTES)
+        {
+            let is_resolved = next.order.references.iter().all(|number| !self.unsent.contains(number));
+            let is_free = batch.is_empty()
+                || match &next.order.follows {
+                    Follows::Alone => false,
+                    Follows::All => is_resolved && held.is_empty(),
+                    Follows::Keys(keys) => is_resolved && keys.iter().all(|key| !held_keys.contains(key)),
+                };
+            let ends_batch = match &next.order.follows {
+                Follows::Alone => true,
+                Follows::All => !is_free,
                 Follows::Keys(keys) => {
-                    let is_free = is_resolved && keys.iter().all(|key| !held.contains(key));
-                    free.extend(is_free.then_some(at));
-                    if !is_free || !self.keeps_order {
-                        held.extend(keys.iter().copied());
-                    }
+                    held_keys.extend(keys.iter().copied().filter(|_| !is_free || !self.keeps_order));
+                    false
                 }
+            };
+            if is_free {
+                bytes += next.bytes;
+                batch.push(next);
+            } else {
+                held.push(next);
             }
-            if free.len() == self.size {
+            if ends_batch {
                 break;
             }
-            unsent.insert(waiting.original.index);
         }
-        if free.is_empty() {
-            return self.waiting.pop_front().map(|(alone, ..)| vec![alone]);
+        held.into_iter().rev().for_each(|queued| self.queue.push_front(queued));
+        for queued in &batch {
+            self.unsent.remove(&queued.order.number);
         }
-        let group = free.into_iter().enumerate().filter_map(|(taken, at)| self.waiting.remove(at - taken));
-        Some(group.map(|(waiting, ..)| waiting).collect())
+        self.bytes -= bytes;
+        (!batch.is_empty()).then(|| batch.into_iter().map(|queued| (queued.waiting, queued.note)).unzip())
     }
 }
 
+impl Outbox {
+    /// Queues a record of a log. Those of each person and of each conversation keep their order. One that changes the state of the
+    /// chat is sent alone, and keeps its place. So does one with files, which a backup has in that order.
+    pub(crate) fn push_logged(&mut self, mut waiting: Waiting) {
+        let import = &mut waiting.import;
+        // A backup may have nearly as many markers as messages, and no later record relies on them.
+        let follows = if self.keeps_order && matches!(import.operation, Operation::SaveMarkers(_)) {
+            Follows::All
+        } else if import.changes_state() || import.has_files() {
+            Follows::Alone
+        } else {
+            Follows::Keys(keys(import))
+        };
+        let references = import.operation.handler_mut().references_mut().into_iter().map(|it| *it).collect();
+        let order = Order { number: waiting.original.index, references, follows };
+        self.push(waiting, order, ());
+    }
+}
+
+/// Makes a key or a number for an [`Order`].
+pub(crate) fn hash(value: impl Hash) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
+}
+
 /// Hashes of the users and channels that a record refers to. A collision only makes a record wait.
-fn keys(import: &Import) -> Vec<u64> {
-    let key =
-        |kind: NameKind, name: &Name| BuildHasherDefault::<DefaultHasher>::new().hash_one((kind, &name.key));
-    let mut keys: Vec<_> = import.author.iter().map(|author| key(NameKind::User, author)).collect();
-    for part in import.operation.clone().fields_mut() {
-        if let Field::NewName(kind, _, name) | Field::ExistingName(kind, _, name) = part {
-            keys.extend(name.name().map(|name| key(kind, name)));
-        }
+fn keys(import: &mut Import) -> Vec<u64> {
+    let mut keys: Vec<_> = import.author.iter().map(|author| hash((NameKind::User, &author.key))).collect();
+    for (kind, name) in import.operation.fields_mut().into_iter().filter_map(Field::into_name) {
+        keys.extend(name.name().map(|name| hash((kind, &name.key))));
     }
     keys
 }
@@ -120,10 +157,13 @@ mod tests {
 
     use papo_core::chat::operation::{Extensions, SaveMarkers, SendToChannel};
     use papo_core::clock::{Lamport, WallTime};
+    use papo_core::log::Index;
     use proptest::prelude::*;
 
     use super::*;
-    use crate::input::files::Unit;
+    use crate::id::Id;
+    use crate::input::files::{SourceLocation, Unit};
+    use crate::send::Original;
 
     /// The author and the channel of a message, and how many records before it the one is that it answers, or 0.
     type Said = (u8, u8, usize);
@@ -142,17 +182,16 @@ mod tests {
             let (author, clock) = (Some(name(format!("u{user}"))), Lamport::new(0));
             let import = Import { author, operation, time: WallTime::UNIX_EPOCH, clock };
             let place = SourceLocation { file: "messages.jsonl", unit: Unit::Line, number };
-            let mut original = Original::default();
-            original.index = number as Index + 1;
+            let original = Original { index: number as Index + 1, ..Original::default() };
             Waiting { place, id: Id::of(&number), import, original }
         });
-        let (mut groups, mut all) = (Groups::new(size, keeps_order), Vec::new());
+        let (mut groups, mut all) = (Outbox::new(size, keeps_order), Vec::new());
         for waiting in items {
-            groups.push(waiting);
+            groups.push_logged(waiting);
             all.extend(groups.pop_if_full());
         }
         all.extend(std::iter::from_fn(|| groups.pop()));
-        all.into_iter().map(|group| group.into_iter().map(|it| it.place.number).collect()).collect()
+        all.into_iter().map(|(group, _)| group.into_iter().map(|it| it.place.number).collect()).collect()
     }
 
     proptest! {

@@ -9,15 +9,15 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, SystemTime};
 
-use papo_core::chat::Operation;
 use papo_core::log::Index;
 use papo_service::Failure;
 use papo_wire::reply::{Failure as Refused, Reason};
 use papo_wire::request::Request;
 
-use super::outbox::Waiting;
+use super::Waiting;
 use crate::chat::{Chat, Pages};
-use crate::known::Known;
+use crate::here::Records;
+use crate::named::Meaning;
 use crate::stopped;
 
 /// What others have written is read after this many of our own entries, so that few of those need to be remembered.
@@ -29,13 +29,12 @@ const MAX_AGE: Duration = Duration::from_secs(600);
 pub(crate) type Sent = Result<Index, Refused>;
 
 pub(crate) struct Sender {
-    pub(crate) known: Known,
     /// Whether the chat takes series. If not, the records of a group take effect in any order.
     pub(crate) keeps_order: bool,
     /// Whether it fails when somebody else has deleted an account or a channel, and whether it has.
     pub(crate) stops_at_freed_name: bool,
     pub(crate) has_stopped: bool,
-    /// All records up to this index are in `known`, or are our own.
+    /// All records up to this index are known to the caller, or are our own.
     upto: Index,
     /// Our own entries after that.
     own: BTreeSet<Index>,
@@ -44,10 +43,9 @@ pub(crate) struct Sender {
 }
 
 impl Sender {
-    pub(crate) fn new(known: Known, keeps_order: bool) -> Self {
+    pub(crate) fn new(last: Index, keeps_order: bool) -> Self {
         Self {
-            upto: known.last,
-            known,
+            upto: last,
             keeps_order,
             stops_at_freed_name: false,
             has_stopped: false,
@@ -60,6 +58,7 @@ impl Sender {
     pub(crate) fn send(
         &mut self,
         chat: &mut dyn Chat,
+        known: &mut Records,
         group: &[Waiting],
         request: impl Fn(&Waiting) -> Request,
     ) -> Result<Vec<Result<Sent, Failure>>, Failure> {
@@ -68,14 +67,14 @@ impl Sender {
         let mut read_to = (is_old || self.own.len() >= MAX_OWN).then_some(self.upto);
         while results.iter().any(Option::is_none) {
             if let Some(index) = read_to.take() {
-                self.read_on(chat, index).map_err(|failure| stopped("import", &failure))?;
+                self.read_on(chat, known, index).map_err(|failure| stopped("import", &failure))?;
             }
             let (mut open, mut requests) = (Vec::new(), Vec::new());
             for (at, waiting) in group.iter().enumerate() {
                 if results[at].is_some() {
                     continue;
                 }
-                results[at] = self.known.find_imported(waiting.id, &waiting.import)?.map(|it| Ok(Ok(it)));
+                results[at] = known.find_imported(waiting.id, &waiting.import)?.map(|it| Ok(Ok(it.index)));
                 if results[at].is_none() {
                     requests.push(Request { known: Some(self.upto), ..request(waiting) });
                     open.push(at);
@@ -123,26 +122,24 @@ impl Sender {
     }
 
     /// Reads the rest of the log, at least up to `index`.
-    fn read_on(&mut self, chat: &mut dyn Chat, index: Index) -> Result<(), Failure> {
+    fn read_on(&mut self, chat: &mut dyn Chat, known: &mut Records, index: Index) -> Result<(), Failure> {
         self.read_at = SystemTime::now();
         let mut pages = Pages::new(self.upto, index);
         while let Some(page) = pages.next(chat)? {
             for record in page.entries.iter().filter(|record| !self.own.contains(&record.index)) {
-                if self.stops_at_freed_name && frees_a_name(&record.operation) {
+                if self.stops_at_freed_name
+                    && Meaning::of(&record.from, &record.operation, &[]).frees_a_name()
+                {
                     self.has_stopped = true;
                     return Err(Failure::failed("an account or a channel was deleted"));
                 }
-                self.known.add_ids(record)?;
+                known.add_ids(record)?;
             }
         }
         self.upto = pages.after;
         self.own.retain(|index| *index > pages.after);
         Ok(())
     }
-}
-
-pub(crate) const fn frees_a_name(operation: &Operation) -> bool {
-    matches!(operation, Operation::DeleteAccount(_) | Operation::DeleteChannel(_))
 }
 
 /// If a record may still be missing, those that are not sent yet fail like it, because they would overtake it.

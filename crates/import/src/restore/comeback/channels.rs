@@ -1,55 +1,21 @@
 //! The channels of a backup, and which of them the operator has asked for.
 
 use std::collections::{BTreeMap, HashSet};
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use papo_core::chat::Operation;
-use papo_core::chat::operation::{CreateChannel, Field};
-use papo_core::log::{Index, NameKind};
+use papo_core::chat::consequences::{Matter, Origin, Ruling, Thing};
+use papo_core::log::Index;
 use papo_service::Failure;
 use papo_service::stage::Stage;
 use papo_wire::names;
 
-use super::guests::Guests;
 use crate::backup::read::{self, Inspection, Saved};
 use crate::id::Id;
 use crate::input::source::Source;
+use crate::named::Named;
 
 /// How many channels are named to somebody who has asked for another.
 const MAX_NAMED: usize = 30;
-
-/// A user or a channel that a record names.
-#[derive(Clone)]
-pub(super) struct Named {
-    pub(super) kind: NameKind,
-    pub(super) id: Index,
-    pub(super) name: String,
-}
-
-/// The author of a record, and then the names in its operation. In a backup without ids, a hash of the name stands for one.
-pub(super) fn named_in(saved: &mut Saved, has_ids: bool) -> Vec<Named> {
-    let ids = saved.provenance.as_ref().filter(|_| has_ids).map_or(&[][..], |provenance| &provenance.ids);
-    let author = (NameKind::User, saved.old.author.clone().unwrap_or_default());
-    let others = saved.old.operation.fields_mut().into_iter().filter_map(Field::into_name);
-    let all = [author].into_iter().chain(others.map(|(kind, name)| (kind, name.display().to_owned())));
-    let named = |(position, (kind, name)): (usize, (NameKind, String))| Named {
-        kind,
-        id: ids.get(position).copied().unwrap_or_else(|| id_of_name(&name)),
-        name,
-    };
-    all.enumerate().map(named).collect()
-}
-
-pub(super) fn id_of_name(name: &str) -> Index {
-    BuildHasherDefault::<DefaultHasher>::new().hash_one(name)
-}
-
-/// The channel to which a record belongs. A batch of markers belongs to none, nor does a link for guests.
-pub(super) fn channel_of<'a>(saved: &Saved, named: &'a [Named]) -> Option<&'a Named> {
-    let has_several =
-        matches!(saved.old.operation, Operation::SaveMarkers(_) | Operation::CreateInvitationLink(_));
-    named.iter().find(|it| it.kind == NameKind::Channel && !has_several)
-}
 
 #[derive(Default)]
 pub(crate) struct Channel {
@@ -69,9 +35,7 @@ impl Channel {
     }
 
     pub(super) fn is_public(&self) -> bool {
-        self.creation.as_ref().is_some_and(|it| {
-            matches!(it.old.operation, Operation::CreateChannel(CreateChannel { private: false, .. }))
-        })
+        self.creation.as_ref().is_some_and(|it| it.meaning(false).origin() == Some(Origin::PublicChannel))
     }
 
     fn call(&mut self, name: &str) {
@@ -85,8 +49,9 @@ pub(crate) struct Channels {
     /// By their ids in the backup.
     pub(crate) by_id: BTreeMap<Index, Channel>,
     /// The tokens that the backup revokes. Such a record does not name the channel of a hook.
-    pub(super) revoked: HashSet<u64>,
-    pub(super) guests: Guests,
+    pub(super) revoked: HashSet<Thing>,
+    /// The users who are guests at the end of the backup.
+    pub(super) guests: HashSet<Index>,
 }
 
 impl Channels {
@@ -107,29 +72,32 @@ impl Channels {
         Ok(all)
     }
 
-    fn add(&mut self, mut saved: Saved, has_ids: bool) {
-        self.guests.add(&saved);
-        if let Operation::RevokeToken(token) = &saved.old.operation {
-            self.revoked.insert(token.id);
+    fn add(&mut self, saved: Saved, has_ids: bool) {
+        let meaning = saved.meaning(has_ids);
+        if let Some(decision) = meaning.decision(Matter::FullMembership)
+            && let Some(user) = decision.thing.user
+        {
+            if decision.ruling == Ruling::Revoke {
+                self.guests.insert(user);
+            } else {
+                self.guests.remove(&user);
+            }
         }
-        let named = named_in(&mut saved, has_ids);
-        let Some(Named { id, name, .. }) = channel_of(&saved, &named) else { return };
+        self.revoked.extend(meaning.ended(Matter::Token).cloned());
+        let Some(Named { id, name, .. }) = meaning.channel() else { return };
         let channel = self.by_id.entry(*id).or_default();
         if channel.keys.is_empty() {
             channel.name.clone_from(name);
             channel.call(name);
         }
-        match &saved.old.operation {
-            Operation::CreateChannel(_) | Operation::CreateGroup(_) => {
-                _ = channel.creation.get_or_insert(saved);
-            }
-            Operation::RenameChannel(rename) => {
-                rename.title.as_str().into_iter().for_each(|it| channel.call(it));
-            }
-            Operation::DeleteChannel(_) => _ = self.by_id.remove(id),
-            operation => {
-                channel.messages += u64::from(operation.text().is_some_and(|it| it.as_str().is_some()));
-            }
+        channel.messages += u64::from(saved.old.operation.text().is_some_and(|it| it.as_str().is_some()));
+        if let Operation::RenameChannel(rename) = &saved.old.operation {
+            rename.title.as_str().into_iter().for_each(|it| channel.call(it));
+        }
+        if meaning.makes_a_channel() {
+            channel.creation.get_or_insert(saved);
+        } else if meaning.deletes_a_channel() {
+            self.by_id.remove(id);
         }
     }
 

@@ -1,27 +1,26 @@
 //! Brings back deleted channels without undoing what happened after the backup.
 //!
-//! It only amends the records on their way to the [restore](super::restore): it leaves out what was not asked for, removes
+//! It only amends the records on their way to the [restore](super): it leaves out what was not asked for, removes
 //! the texts that were withdrawn, so that no disk gets them again, and adds the [`Sequel`].
 
 mod channels;
-mod guests;
 mod sequel;
 
 use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
 use papo_core::chat::Operation;
-use papo_core::chat::operation::Field;
-use papo_core::log::{Index, Name, Text};
+use papo_core::chat::consequences::{Matter, Origin};
+use papo_core::log::{Index, Text};
 use papo_service::Failure;
-use papo_wire::names;
 
+use super::verdict::{erase_message, replace_texts};
 use crate::backup::downloads::describe;
 use crate::backup::read::{self, Inspection, Saved};
 use crate::chat::Chat;
+use crate::here::Here;
 use crate::input::source::Source;
-use crate::known::Known;
-use channels::{Named, channel_of, id_of_name, named_in};
+use crate::named::{Named, id_of_name};
 use sequel::{Sequel, Withdrawn};
 
 pub(crate) use channels::Channels;
@@ -47,31 +46,31 @@ impl Comeback {
         chat: &mut dyn Chat,
         source: &Source,
         inspection: &Inspection,
-        known: &Known,
+        here: &Here,
         wanted: &[String],
     ) -> Result<Self, Failure> {
         let (has_ids, is_selective) = (inspection.has_ids(), !wanted.is_empty());
-        if !is_selective && (known.deleted_channels.is_empty() || !inspection.is_backup()) {
+        if !is_selective && (here.deleted.creations.is_empty() || !inspection.is_backup()) {
             return Ok(Self::default());
         }
         let mut channels = Channels::read(source, inspection, wanted)?;
         channels
             .by_id
-            .retain(|_, it| is_selective || it.id().is_some_and(|id| known.deleted_channels.contains(&id)));
+            .retain(|_, it| is_selective || it.id().is_some_and(|id| here.deleted.creations.contains(&id)));
         if channels.by_id.is_empty() {
             return Ok(Self::default());
         }
         let mut merged = HashSet::new();
-        for (id, channel) in channels.by_id.iter().filter(|(_, it)| is_selective && it.is_public()) {
+        for (id, channel) in channels.by_id.iter().filter(|(_, it)| it.is_public()) {
             if let Some(creation) = &channel.creation
-                && known.channels.contains_key(&names::key(&channel.name))
-                && known.find_saved(creation)?.is_none()
+                && here.channel(&channel.name).is_some()
+                && here.records.find_saved(creation)?.is_none()
             {
                 merged.insert(*id);
             }
         }
-        let sequel = Sequel::read(chat, source, has_ids, &channels, known)?;
-        await_erasure(chat, &sequel, known.last)?;
+        let sequel = Sequel::read(chat, source, has_ids, &channels, here)?;
+        await_erasure(chat, &sequel, here.last)?;
         Ok(Self { has_ids, is_selective, channels, merged, sequel })
     }
 
@@ -93,75 +92,61 @@ impl Comeback {
         if self.channels.by_id.is_empty() {
             return Ok(true);
         }
-        let named = named_in(saved, self.has_ids);
-        let channel =
-            channel_of(saved, &named).map(|it| it.id).filter(|id| self.channels.by_id.contains_key(id));
+        let meaning = saved.meaning(self.has_ids);
+        let channel = meaning.channel().map(|it| it.id).filter(|id| self.channels.by_id.contains_key(id));
         let Some(channel) = channel else { return Ok(!self.is_selective) };
         // The read markers went with the channel, so everybody would find its whole history unread.
         saved.provenance.iter_mut().for_each(|provenance| provenance.tracked = false);
         let operation = &mut saved.old.operation;
         let is_about_a_message = operation.text().is_some() || operation.handler().target_entry().is_some();
-        match operation {
-            _ if self.merged.contains(&channel) && !is_about_a_message => return Ok(false),
-            Operation::MarkUnread(_) | Operation::MarkAsRead(_) => return Ok(false),
-            Operation::CreateHook(hook) => {
-                return Ok(named.last().is_some_and(|name| self.hook_returns(hook.digest.id(), name)));
-            }
-            // The section may be gone.
-            Operation::Arrange(arrange) => arrange.section = None,
-            Operation::SetSubject(it) if self.sequel.new_subjects.contains(&channel) => it.subject = None,
-            Operation::SetRetention(age) => {
-                age.replaced =
-                    self.sequel.ages.get(&channel).map_or(age.replaced, |last| *last != saved.index);
-            }
-            Operation::SendToChannel(message) => {
-                message.extensions.files.retain(|file| !self.sequel.detached.contains(&file.id));
-                self.withhold_text(saved.index, operation)?;
-            }
-            Operation::EditMessage(edit) => self.withhold_text(edit.target, operation)?,
-            _ => {}
+        if self.merged.contains(&channel) && !is_about_a_message
+            || meaning.decision(Matter::Reading).is_some()
+        {
+            return Ok(false);
+        }
+        if meaning.origin() == Some(Origin::Hook) {
+            return Ok(!self.sequel.ended_hooks.contains(&saved.index));
+        }
+        let replacement = meaning.effects.decisions.iter().find_map(|it| self.sequel.replaced.get(&it.thing));
+        if replacement.is_some() {
+            replace_texts(operation, &Text::Erased([0; 16]));
+        }
+        if let Operation::SetRetention(age) = operation {
+            age.replaced = replacement.map_or(age.replaced, |last| *last != saved.index);
+        }
+        leave_section(operation);
+        if let Some(extensions) = operation.extensions_mut() {
+            extensions.files.retain(|file| !self.sequel.detached.contains(&Matter::File.of_key(&file.id)));
+        }
+        let edited = meaning.decision(Matter::Text).and_then(|it| it.thing.entry);
+        match self.sequel.withdrawn(edited.unwrap_or(saved.index))? {
+            Some(Withdrawn::Caption) => replace_texts(operation, &"".into()),
+            Some(how) => erase_message(operation, how == Withdrawn::Expired),
+            None => {}
         }
         Ok(true)
     }
 
-    /// The deletion has freed its name, and a person who has taken that must not become a hook.
-    fn hook_returns(&self, token: u64, name: &Named) -> bool {
-        let here = self.sequel.users.get(&name.id).unwrap_or(&name.name);
-        let is_revoked = self.channels.revoked.contains(&token) || self.sequel.revoked.contains(&token);
-        !is_revoked && here != Name::DELETED_USER && !self.sequel.people.contains(here)
-    }
-
-    fn withhold_text(&self, message: Index, operation: &mut Operation) -> Result<(), Failure> {
-        let Some(how) = self.sequel.withdrawn(message)? else { return Ok(()) };
-        for field in operation.fields_mut() {
-            if let Field::Text(_, text) = field {
-                *text = if how == Withdrawn::Caption { "".into() } else { Text::Erased([0; 16]) };
-            }
-        }
-        if let Some(extensions) = operation.extensions_mut().filter(|_| how != Withdrawn::Caption) {
-            extensions.files.clear();
-            extensions.expired |= how == Withdrawn::Expired;
-        }
-        Ok(())
-    }
-
     /// Whether that user of the backup is a guest. A channel that is restored alone lacks the records that say so.
     pub(crate) fn is_guest(&self, user: Index) -> bool {
-        self.channels.guests.contains(user)
+        self.channels.guests.contains(&user)
     }
 
-    /// The name here of a user of the backup, if the remnants show who that is.
-    pub(crate) fn name_here(&self, id: Index, name: &str) -> Option<&String> {
+    /// Who a user of the backup is here, if the remnants show that.
+    pub(crate) fn user_here(&self, id: Index, name: &str) -> Option<&Named> {
         if self.has_ids {
             return self.sequel.users.get(&id);
         }
-        self.sequel.users.get(&id_of_name(name)).or_else(|| self.sequel.users.values().find(|it| *it == name))
+        self.sequel
+            .users
+            .get(&id_of_name(name))
+            .or_else(|| self.sequel.users.values().find(|it| it.name == name))
     }
 
     /// The index here at which a record's channel was last deleted.
-    pub(crate) fn deletion(&self, saved: &mut Saved) -> Option<Index> {
-        let named = (!self.sequel.deletions.is_empty()).then(|| named_in(saved, self.has_ids))?;
-        self.sequel.deletions.get(&channel_of(saved, &named)?.id).copied()
+    pub(crate) fn deletion(&self, saved: &Saved) -> Option<Index> {
+        let meaning = (!self.sequel.deletions.is_empty()).then(|| saved.meaning(self.has_ids))?;
+        self.sequel.deletions.get(&meaning.channel()?.id).copied()
     }
 
     /// Says what became of each channel. `has_changed` gets its first name.
@@ -184,6 +169,13 @@ impl Comeback {
             })
         };
         self.channels.by_id.iter().filter_map(note).collect()
+    }
+}
+
+/// A channel comes back outside the sections of sidebars, because its section may be gone.
+const fn leave_section(operation: &mut Operation) {
+    if let Operation::Arrange(arrange) = operation {
+        arrange.section = None;
     }
 }
 

@@ -5,22 +5,24 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use papo_core::chat::consequences::{Matter, Origin, Thing};
 use papo_core::chat::operation::{DeleteMessage, EditMessage, Field, Join, TransferChannel};
 use papo_core::chat::{FileId, Operation, Provenance};
 use papo_core::clock::Lamport;
-use papo_core::log::{Index, Name, NameKind};
+use papo_core::log::{Index, NameKind};
 use papo_service::Failure;
 
-use super::channels::{Channels, Named, channel_of, named_in};
-use super::guests::Guests;
+use super::channels::Channels;
+use super::leave_section;
 use crate::backup::downloads::files_in;
 use crate::backup::read::{self, Saved};
 use crate::chat::{Chat, Pages, each_page};
+use crate::here::{Here, Logged, is_deleted};
 use crate::id::Id;
 use crate::input::files::SourceLocation;
 use crate::input::shape::Old;
 use crate::input::source::Source;
-use crate::known::Known;
+use crate::named::{Meaning, Named};
 use crate::scratch::Table;
 
 /// The indices and ids of what a backup lacks begin here.
@@ -40,21 +42,18 @@ pub(super) enum Withdrawn {
 pub(super) struct Sequel {
     /// The records that the backup lacks, by the index of the one that they follow.
     pub(super) after: BTreeMap<Index, Vec<Saved>>,
-    /// The names that the users of these channels have here.
-    pub(super) users: HashMap<Index, String>,
-    /// The names that belong to people here.
-    pub(super) people: HashSet<String>,
-    pub(super) revoked: HashSet<u64>,
+    /// Who the users of these channels are here.
+    pub(super) users: HashMap<Index, Named>,
+    /// The records of the hooks that do not return.
+    pub(super) ended_hooks: HashSet<Index>,
     /// The index here of each channel's last deletion.
     pub(super) deletions: HashMap<Index, Index>,
-    /// The later record that sets a channel's age.
-    pub(super) ages: HashMap<Index, Index>,
-    /// The channels whose subject was replaced.
-    pub(super) new_subjects: HashSet<Index>,
+    /// The settings of channels that were replaced, each with the record that has done so last.
+    pub(super) replaced: HashMap<Thing, Index>,
     /// For each channel, the last of its files that the chat has not erased yet.
     pub(super) unerased: HashMap<Index, FileId>,
     /// The files that were removed from their messages.
-    pub(super) detached: HashSet<FileId>,
+    pub(super) detached: HashSet<Thing>,
     withdrawn: Table,
 }
 
@@ -64,37 +63,50 @@ impl Sequel {
         source: &Source,
         has_ids: bool,
         channels: &Channels,
-        known: &Known,
+        here: &Here,
     ) -> Result<Self, Failure> {
-        let (mut reader, mut place) = (Reader::default(), None);
+        let mut reader = Reader::default();
+        let mut place = None;
+        let mut hooks = Vec::new();
         for mut saved in read::records(source)? {
-            let named = named_in(&mut saved, has_ids);
-            if let Some(channel) = channel_of(&saved, &named).filter(|it| channels.by_id.contains_key(&it.id))
+            let meaning = saved.meaning(has_ids);
+            let Some(channel) = meaning.channel().filter(|it| channels.by_id.contains_key(&it.id)) else {
+                continue;
+            };
+            place = Some(saved.place);
+            reader.note_saved(&saved, channel, &meaning)?;
+            if meaning.origin() == Some(Origin::Hook)
+                && let Some((_, digest)) = saved.old.operation.handler_mut().token_mut()
             {
-                place = Some(saved.place);
-                reader.note_saved(&saved, channel, &named)?;
+                hooks.push((saved.index, Matter::Token.of_key(&digest.id()), meaning.last_user().clone()));
             }
         }
         source.require_read()?;
         let Some(place): Option<SourceLocation> = place else { return Ok(reader.sequel) };
-        each_page(chat, Pages::new(0, known.last), "reading deleted channels", |page| {
-            let living = page.entries.into_iter().zip(page.provenance).map(|it| (it, false));
-            let mut all: Vec<_> = living.chain(page.remnants.into_iter().map(|it| (it, true))).collect();
-            all.sort_by_key(|((record, _), _)| record.index);
-            for ((record, provenance), is_remnant) in all {
-                let (index, id) = (record.index, Some(Id::of_record(&record)));
+        each_page(chat, Pages::new(0, here.last), "reading deleted channels", |page| {
+            for Logged { record, provenance, meaning, is_remnant } in Logged::all_of(page) {
+                let id = Some(Id::of_record(&record));
                 let author = Some(record.from).filter(|name| !name.is_empty());
                 let old = Old { author, operation: record.operation, time: record.time, clock: record.clock };
-                let here = Saved { place, old, index, id, provenance: Some(provenance) };
+                let ours = Saved { place, old, index: record.index, id, provenance: Some(provenance) };
                 if is_remnant {
-                    reader.note_remnant(here, channels)?;
+                    reader.note_remnant(ours, &meaning, channels)?;
                 } else {
-                    reader.note_living(here, known)?;
+                    reader.note_living(&ours, &meaning, here)?;
                 }
             }
             Ok(())
         })?;
-        Ok(reader.sequel)
+        let mut sequel = reader.sequel;
+        for (index, token, user) in hooks {
+            let name = &sequel.users.get(&user.id).unwrap_or(&user).name;
+            // The deletion has freed the name, and a person who has taken it must not become a hook.
+            let is_lost = is_deleted(name) || here.user(name).is_some_and(|user| user.arrived_at.is_some());
+            if is_lost || channels.revoked.contains(&token) || here.decisions.has_ended(&token)? {
+                sequel.ended_hooks.insert(index);
+            }
+        }
+        Ok(sequel)
     }
 
     pub(super) fn withdrawn(&self, message: Index) -> Result<Option<Withdrawn>, Failure> {
@@ -115,12 +127,6 @@ struct Course {
     in_backup: Named,
     /// The index in the backup of its last record so far.
     reached: Index,
-    /// The id here of the user who made it private or was given it last.
-    owner: Option<Index>,
-    /// The ids here of those who have left it or were removed, if it is private.
-    shut_out: HashSet<Index>,
-    is_default: bool,
-    is_archived: bool,
 }
 
 #[derive(Default)]
@@ -141,11 +147,14 @@ struct Reader {
     /// By the ids here, until their deletion.
     courses: BTreeMap<Index, Course>,
     added: HashSet<Id>,
-    guests: Guests,
 }
 
 impl Reader {
-    fn note_saved(&mut self, saved: &Saved, channel: &Named, named: &[Named]) -> Result<(), Failure> {
+    fn note_saved(&mut self, saved: &Saved, channel: &Named, meaning: &Meaning) -> Result<(), Failure> {
+        let named = &meaning.named;
+        if let Some(message) = meaning.ended(Matter::Existence).and_then(|thing| thing.entry) {
+            self.sequel.withdraw(message, Withdrawn::Deleted)?;
+        }
         self.saved.set(&key(saved), saved.index)?;
         self.channel_at.set(&saved.index.to_be_bytes(), channel.id)?;
         if !files_in(&saved.old.operation).is_empty() {
@@ -153,54 +162,36 @@ impl Reader {
         }
         for user in named.iter().filter(|it| it.kind == NameKind::User) {
             if self.named.insert((channel.id, user.id)) {
-                self.first_named.insert(saved.index, named.to_vec());
+                self.first_named.insert(saved.index, named.clone());
             }
         }
         Ok(())
     }
 
-    fn note_remnant(&mut self, mut here: Saved, channels: &Channels) -> Result<(), Failure> {
-        let named = named_in(&mut here, true);
-        let Some(channel) = channel_of(&here, &named).map(|it| it.id) else { return Ok(()) };
+    fn note_remnant(
+        &mut self,
+        mut here: Saved,
+        meaning: &Meaning,
+        channels: &Channels,
+    ) -> Result<(), Failure> {
+        let Some(channel) = meaning.channel().map(|it| it.id) else { return Ok(()) };
         let index = self.saved.get(&key(&here))?;
         if let Some(index) = index {
-            self.note_match(&here, &named, index)?;
+            self.note_match(&here, &meaning.named, index)?;
             if !self.courses.contains_key(&channel)
                 && let Some(id) = self.channel_at.get(&index.to_be_bytes())?
             {
                 let in_backup = Named { kind: NameKind::Channel, id, name: channels.by_id[&id].name.clone() };
-                self.courses.insert(
-                    channel,
-                    Course {
-                        in_backup,
-                        reached: 0,
-                        owner: None,
-                        shut_out: HashSet::new(),
-                        is_default: false,
-                        is_archived: false,
-                    },
-                );
+                self.courses.insert(channel, Course { in_backup, reached: 0 });
             }
         }
         let Some(course) = self.courses.get_mut(&channel) else { return Ok(()) };
         course.reached = course.reached.max(index.unwrap_or(0));
-        let user = named.iter().rfind(|it| it.kind == NameKind::User).map_or(0, |it| it.id);
-        match &here.old.operation {
-            Operation::Leave(_) | Operation::Ban(_) if course.owner.is_some() => {
-                _ = course.shut_out.insert(user);
-            }
-            Operation::InviteToChannel(_) => _ = course.shut_out.remove(&user),
-            Operation::CreateChannel(creation) if creation.private => course.owner = Some(named[0].id),
-            Operation::TransferChannel(_) => course.owner = course.owner.and(named.last().map(|it| it.id)),
-            Operation::SetDefaultChannel(default) => course.is_default = !default.remove,
-            Operation::ArchiveChannel(_) => course.is_archived = true,
-            Operation::UnarchiveChannel(_) => course.is_archived = false,
-            operation => self.sequel.unerased.extend(files_in(operation).pop().map(|file| (channel, file))),
-        }
+        self.sequel.unerased.extend(files_in(&here.old.operation).pop().map(|file| (channel, file)));
         let channel = course.in_backup.clone();
         if index.is_none()
             && !self.added.contains(&Id::of_saved(&here))
-            && self.adapt(&mut here, channel.id)?
+            && self.adapt(&mut here.old.operation, meaning, channel.id)?
         {
             self.add(here, &channel, Index::MAX)?;
         }
@@ -214,7 +205,7 @@ impl Reader {
         for (theirs, ours) in
             theirs.into_iter().flatten().zip(named).filter(|(it, _)| it.kind == NameKind::User)
         {
-            self.sequel.users.entry(theirs.id).or_insert_with(|| ours.name.clone());
+            self.sequel.users.entry(theirs.id).or_insert_with(|| ours.clone());
             self.users.insert(ours.id, theirs.clone());
         }
         if here.old.operation.extensions().is_some_and(|it| it.expired) {
@@ -224,84 +215,78 @@ impl Reader {
     }
 
     /// Makes a later record fit the backup. Returns false if it cannot be repeated without what was erased.
-    fn adapt(&mut self, here: &mut Saved, channel: Index) -> Result<bool, Failure> {
-        let operation = &mut here.old.operation;
-        if let Operation::Arrange(arrange) = operation {
-            arrange.section = None;
+    fn adapt(
+        &mut self,
+        operation: &mut Operation,
+        meaning: &Meaning,
+        channel: Index,
+    ) -> Result<bool, Failure> {
+        // Messages and names were erased with the channel.
+        if operation.text().is_some()
+            || meaning.origin().is_some()
+            || meaning.decision(Matter::Title).is_some()
+        {
+            return Ok(false);
         }
+        leave_section(operation);
         for reference in operation.handler_mut().references_mut() {
             let Some(index) = self.indices.get(&reference.to_be_bytes())? else { return Ok(false) };
             *reference = index;
         }
-        if let Some(target) = operation.handler().target_entry()
-            && self.sequel.withdrawn(target)?.is_some_and(|how| how != Withdrawn::Caption)
-        {
-            return Ok(false);
+        if let Some(target) = operation.handler().target_entry() {
+            return self.adapt_to_message(operation, meaning, target);
         }
-        match operation {
-            Operation::SendToChannel(_)
-            | Operation::RenameChannel(_)
-            | Operation::CreateHook(_)
-            | Operation::CreateChannel(_) => return Ok(false),
-            Operation::EditMessage(edit) if self.with_files.get(&edit.target.to_be_bytes())?.is_some() => {
-                self.sequel.withdraw(edit.target, Withdrawn::Caption)?;
-            }
-            // Its author took back the earlier text, and the later one was erased with the channel.
-            Operation::EditMessage(EditMessage { target, channel, thread, .. })
-            | Operation::DeleteMessage(DeleteMessage { target, channel, thread, .. }) => {
-                self.sequel.withdraw(*target, Withdrawn::Deleted)?;
-                *operation =
-                    DeleteMessage { channel: channel.take(), thread: *thread, ..DeleteMessage::new(*target) }
-                        .into();
-            }
-            Operation::DetachFile(detach) => _ = self.sequel.detached.insert(detach.file),
-            Operation::SetSubject(_) => _ = self.sequel.new_subjects.insert(channel),
-            Operation::SetRetention(_) => _ = self.sequel.ages.insert(channel, self.next_index()),
-            _ => {}
+        for decision in meaning.effects.decisions.iter().filter(|it| it.thing.user.is_none()) {
+            let mut setting = decision.thing.clone();
+            setting.channel = Some(channel);
+            self.sequel.replaced.insert(setting, self.next_index());
         }
         Ok(true)
     }
 
-    /// Learns what a record has done to the channels without naming them, and how they ended.
-    fn note_living(&mut self, mut here: Saved, known: &Known) -> Result<(), Failure> {
-        let named = named_in(&mut here, true);
-        let user = &named[0];
-        self.guests.add(&here);
-        match &here.old.operation {
-            Operation::RevokeToken(token) => _ = self.sequel.revoked.insert(token.id),
-            _ if user.name == Name::DELETED_USER => {}
-            Operation::Login(_) | Operation::SingleSignOn(_) | Operation::SsoEmail(_)
-                if self.sequel.people.insert(user.name.clone()) =>
-            {
-                let is_open = |(id, course): &(&Index, &Course)| {
-                    if self.guests.contains(user.id) {
-                        self.guests
-                            .host(&here.old.operation, **id)
-                            .is_some_and(|host| !course.shut_out.contains(&host))
-                    } else {
-                        course.is_default && !course.is_archived
-                    }
-                };
-                let open: Vec<_> =
-                    self.courses.iter().filter(is_open).map(|(_, course)| course.clone()).collect();
-                for Course { in_backup, reached, .. } in open {
-                    let join = Join { channel: "".into() }.into();
-                    let id = Id::of(&("join", Id::of_saved(&here).to_string(), &in_backup.name));
-                    self.add(implied(&here, id, user, join), &in_backup, reached)?;
-                }
-            }
-            _ => {}
+    fn adapt_to_message(
+        &mut self,
+        operation: &mut Operation,
+        meaning: &Meaning,
+        target: Index,
+    ) -> Result<bool, Failure> {
+        if self.sequel.withdrawn(target)?.is_some_and(|how| how != Withdrawn::Caption) {
+            return Ok(false);
         }
-        if matches!(here.old.operation, Operation::DeleteChannel(_))
-            && let Some(Course { in_backup, owner, .. }) =
-                named.last().and_then(|it| self.courses.remove(&it.id))
+        self.sequel.detached.extend(meaning.ended(Matter::File).cloned());
+        if meaning.ended(Matter::Existence).is_some() {
+            self.sequel.withdraw(target, Withdrawn::Deleted)?;
+        }
+        // The author took back the earlier text, and the later one was erased with the channel.
+        let Operation::EditMessage(EditMessage { channel, thread, .. }) = operation else { return Ok(true) };
+        if self.with_files.get(&target.to_be_bytes())?.is_some() {
+            self.sequel.withdraw(target, Withdrawn::Caption)?;
+        } else {
+            self.sequel.withdraw(target, Withdrawn::Deleted)?;
+            *operation =
+                DeleteMessage { channel: channel.take(), thread: *thread, ..DeleteMessage::new(target) }
+                    .into();
+        }
+        Ok(true)
+    }
+
+    /// Adds what a record has done to the channels without naming them, and notes how they ended.
+    fn note_living(&mut self, cause: &Saved, meaning: &Meaning, here: &Here) -> Result<(), Failure> {
+        let user = meaning.author();
+        for channel in here.deleted.joined_at.get(&cause.index).into_iter().flatten() {
+            let Some(Course { in_backup, reached }) = self.courses.get(channel).cloned() else { continue };
+            let join = Join { channel: "".into() }.into();
+            let id = Id::of(&("join", Id::of_saved(cause).to_string(), &in_backup.name));
+            self.add(implied(cause, id, user, join), &in_backup, reached)?;
+        }
+        if let Some(channel) = meaning.ended(Matter::Existence).and_then(|thing| thing.channel)
+            && let Some(Course { in_backup, .. }) = self.courses.remove(&channel)
         {
-            self.sequel.deletions.insert(in_backup.id, here.index);
-            // No record says who has inherited it, but besides administrators only its owner could delete it.
-            if owner.is_some_and(|owner| owner != user.id) && !known.decisions.has_had_a_role(&user.name) {
+            self.sequel.deletions.insert(in_backup.id, cause.index);
+            if here.deleted.deleted_by_heir.contains(&channel) {
                 let transfer = TransferChannel { channel: "".into(), user: user.name.as_str().into() }.into();
-                let id = Id::of(&("inherit", Id::of_saved(&here).to_string()));
-                self.add(implied(&here, id, user, transfer), &in_backup, Index::MAX)?;
+                let id = Id::of(&("inherit", Id::of_saved(cause).to_string()));
+                self.add(implied(cause, id, user, transfer), &in_backup, Index::MAX)?;
             }
         }
         Ok(())
@@ -321,11 +306,11 @@ impl Reader {
             (NameKind::Channel, _) => channel.clone(),
             (NameKind::User, Some(theirs)) => theirs.clone(),
             (NameKind::User, None) => {
-                self.sequel.users.insert(BEYOND + ours.id, ours.name.clone());
+                self.sequel.users.insert(BEYOND + ours.id, ours.clone());
                 Named { id: BEYOND + ours.id, ..ours }
             }
         };
-        let named: Vec<_> = named_in(&mut here, true).into_iter().map(theirs).collect();
+        let named: Vec<_> = here.meaning(true).named.into_iter().map(theirs).collect();
         here.old.author = here.old.author.map(|_| named[0].name.clone());
         for ((_, name), theirs) in
             here.old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(&named[1..])

@@ -273,7 +273,7 @@ fn files_can_be_left_out_and_the_guard_notices_a_chat_that_lacks_them() {
     let lost = |chat: &mut MemoryChat, last: &Source| {
         let Source::Stream(_, last) = last else { unreachable!() };
         let mut overlap = Overlap::with(last.clone().into()).expect("it is read");
-        backup::each_record(chat, crate::chat::Pages::new(0, 0), "reading", |record, provenance| {
+        crate::chat::each_record(chat, crate::chat::Pages::new(0, 0), "reading", |record, provenance| {
             overlap.see(record, provenance);
             Ok(())
         })

@@ -1,11 +1,14 @@
 mod chat;
 mod comeback;
 mod departures;
+mod facts;
 mod files;
 mod meanwhile;
+mod newer_wins;
 mod operator;
 mod people;
 mod retention;
+mod separate_ways;
 
 use std::io::Write;
 use std::path::Path;

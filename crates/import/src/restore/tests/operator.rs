@@ -7,7 +7,8 @@ use papo_wire::request::Body;
 
 use super::*;
 use crate::chat::Chat;
-use crate::restore::{Id, Import, Original, request};
+use crate::id::Id;
+use crate::send::{Import, Original, request};
 
 fn operations_of_operators() -> impl Iterator<Item = Operation> {
     let all = Operation::WIRE_NAMES.iter().map(|service| samples::operation(service, "geral", "bia", "oi"));

@@ -1,0 +1,34 @@
+//! Holds what operations declare against what applying them does.
+
+use std::collections::BTreeSet;
+
+use papo_core::chat::{ChatState, Outcome};
+use papo_fuzz::MemoryChat;
+use papo_fuzz::chat::USERS;
+use papo_fuzz::samples::TIME;
+
+#[test]
+fn every_operation_that_erases_something_says_so() {
+    let mut named = BTreeSet::new();
+    let mut silent = BTreeSet::new();
+    for seed in 0..10 {
+        let mut random = fastrand::Rng::with_seed(seed);
+        let mut chat = MemoryChat::new(TIME);
+        USERS.into_iter().for_each(|user| chat.invite(user, user == "ana"));
+        for _ in 0..600 {
+            // Later steps erase texts from the log, so each is repeated at once.
+            let mut state: ChatState = chat.state.clone();
+            chat.act(&mut random);
+            for entry in &chat.tables.log[state.last_applied() as usize..] {
+                let withdrawal = state.withdrawal(entry);
+                let result = state.apply(entry);
+                let has_erased = result.outcome == Outcome::Done && result.erasures().next().is_some();
+                let service = entry.payload.operation().filter(|_| has_erased).map(|it| it.wire_name());
+                if withdrawal.is_some() { named.extend(service) } else { silent.extend(service) }
+            }
+        }
+    }
+    // Only its uploader could read an unsent file, and a renewed subscription leads to the same browser.
+    assert_eq!(silent, BTreeSet::from(["cancel_upload", "subscribe"]));
+    assert!(named.len() >= 15, "{named:?}");
+}

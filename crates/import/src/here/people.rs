@@ -1,0 +1,107 @@
+//! The accounts of the chat.
+
+use papo_core::chat::consequences::{Decision, Matter, Origin, Ruling};
+use papo_core::log::{Index, Name, NameKind};
+use papo_exports::Person;
+use papo_wire::names;
+
+use super::{Here, Logged};
+use crate::named::Named;
+
+#[derive(Clone, Default)]
+pub(crate) struct User {
+    pub(crate) id: Index,
+    pub(crate) name: String,
+    /// Whether not everybody can speak under its name.
+    pub(crate) is_protected: bool,
+    pub(crate) is_claimed: bool,
+    pub(crate) is_bot: bool,
+    pub(crate) is_restored_bot: bool,
+    /// The entry with which a person has first come under this name.
+    pub(crate) arrived_at: Option<Index>,
+    pub(crate) has_been_admin: bool,
+    /// These are `None` as long as nobody has decided them.
+    pub(crate) is_guest: Option<bool>,
+    pub(crate) is_deactivated: Option<bool>,
+    pub(crate) email: Option<String>,
+    pub(crate) picture_set_at: Option<Index>,
+    pub(crate) has_had_display_name: bool,
+}
+
+/// A record that gives an account its name.
+pub(crate) struct Login {
+    pub(crate) user: Named,
+    /// Whether an operator or administrator chose who logs in.
+    pub(crate) is_invited: bool,
+}
+
+impl User {
+    pub(super) fn new(id: Index, name: &str) -> Self {
+        Self { id, name: name.to_owned(), ..Self::default() }
+    }
+
+    pub(crate) fn has_other_address(&self, person: &Person) -> bool {
+        let both = person.email.as_ref().zip(self.email.as_ref());
+        both.is_some_and(|(there, here)| !here.is_empty() && !there.eq_ignore_ascii_case(here))
+    }
+
+    fn introduce(&mut self, origin: Origin, logged: &Logged) {
+        if origin.is_login() {
+            self.is_claimed = true;
+            self.arrived_at.get_or_insert(logged.record.index);
+        }
+        self.is_protected |= matches!(origin, Origin::SignOn | Origin::Provision | Origin::Bot);
+        self.is_bot |= origin == Origin::Bot;
+        self.is_restored_bot |= origin == Origin::Bot && logged.provenance.restored;
+    }
+
+    fn add(&mut self, decision: &Decision, index: Index) {
+        let is_granted = decision.ruling == Ruling::Grant;
+        match decision.thing.matter {
+            Matter::Password if decision.ruling == Ruling::Set => self.is_protected = true,
+            Matter::Identity if is_granted => _ = self.arrived_at.get_or_insert(index),
+            // Somebody has put the bot to work, or vouches for the person.
+            Matter::Token | Matter::Role if is_granted => {
+                self.is_claimed = true;
+                self.has_been_admin |= decision.thing.matter == Matter::Role;
+            }
+            Matter::FullMembership => self.is_guest = Some(!is_granted),
+            Matter::Activation => self.is_deactivated = Some(!is_granted),
+            Matter::Email => self.email = decision.value.as_deref().map(str::to_ascii_lowercase),
+            Matter::DisplayName => self.has_had_display_name = true,
+            Matter::Picture => self.picture_set_at = Some(index),
+            // Only `Decisions` needs the other matters.
+            _ => {}
+        }
+    }
+}
+
+impl Here {
+    pub(crate) fn user(&self, name: &str) -> Option<&User> {
+        self.users.get(&names::key(name))
+    }
+
+    pub(super) fn add_to_people(&mut self, logged: &Logged) {
+        let Logged { record, meaning, .. } = logged;
+        for decision in meaning.effects.decisions.iter().filter(|_| !meaning.effects.has_loose_names) {
+            let Some(named) = decision.thing.user.and_then(|id| meaning.find(NameKind::User, id)) else {
+                continue;
+            };
+            let user = self.users.entry(names::key(&named.name)).or_default();
+            user.add(decision, record.index);
+            self.has_demoted_member |= decision.thing.matter == Matter::GuestDate && user.is_claimed;
+        }
+        let introduced = meaning.effects.introduced.filter(|(origin, _)| origin.kind() == NameKind::User);
+        let Some((origin, id)) = introduced else { return };
+        let Some(named) = meaning.find(NameKind::User, id) else { return };
+        self.users.entry(names::key(&named.name)).or_default().introduce(origin, logged);
+        if origin != Origin::SignOn || self.signed_on.insert(id) {
+            self.logins
+                .insert(record.index, Login { user: named.clone(), is_invited: origin != Origin::Login });
+        }
+    }
+}
+
+pub(crate) fn is_deleted(user: &str) -> bool {
+    user == Name::DELETED_USER || Name::id_in_handle(user).is_some()
+}

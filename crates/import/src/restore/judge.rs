@@ -1,0 +1,257 @@
+//! Holds each record that the chat lacks against the chat's own [decisions](crate::here::decisions).
+
+use std::collections::{BTreeMap, HashMap};
+
+use papo_core::chat::Operation;
+use papo_core::chat::consequences::{Effects, Matter, Ruling, Thing};
+use papo_core::log::{Index, NameKind, NameRef};
+use papo_service::Failure;
+use papo_wire::timestamp;
+
+use super::verdict::Verdict;
+use crate::backup::read::Saved;
+use crate::here::decisions::{Stamp, account};
+use crate::here::{Found, Here, is_deleted};
+use crate::named::Meaning;
+use crate::scratch::Table;
+
+/// A record of the backup that the chat lacks.
+pub(super) struct Case<'a> {
+    pub(super) saved: &'a Saved,
+    pub(super) meaning: &'a Meaning,
+    /// The ids here of those of its users and channels that the chat has.
+    pub(super) ids: HashMap<(NameKind, Index), Index>,
+    /// Whether it is in a deleted channel that comes back.
+    pub(super) is_returning: bool,
+}
+
+/// Takes the records in the order of the backup. Its indices and ids are those of the backup.
+#[derive(Default)]
+pub(super) struct Judge {
+    /// What the chat has of each record. The index is 0 for a message that is still to come, and changed on its way.
+    copies: Table,
+    /// The index here of the first record that the chat and the backup have in common.
+    first_shared: Option<Index>,
+    /// For the records that do not arrive as they are.
+    verdicts: HashMap<Index, Verdict>,
+    /// By the thing and the service, how many records are left out, and a description of the last.
+    report: BTreeMap<(String, &'static str), (u64, String)>,
+    detached_replies: u64,
+}
+
+impl Judge {
+    pub(super) fn verdict(&self, index: Index) -> Option<&Verdict> {
+        self.verdicts.get(&index)
+    }
+
+    /// Notes a record that the chat has.
+    pub(super) fn share(&mut self, saved: &Saved, mut found: Found, here: &mut Here) -> Result<(), Failure> {
+        here.decisions.share(found.index);
+        self.first_shared.get_or_insert(found.index);
+        // An import that has stopped after such a message must still bring what refers to it.
+        found.has_expired &= !saved.old.operation.extensions().is_some_and(|it| it.expired);
+        self.copies.set(&saved.index.to_be_bytes(), found.pack())
+    }
+
+    /// Returns whether the record is restored, as it is or changed.
+    pub(super) fn admits(&mut self, case: &Case<'_>, here: &mut Here) -> Result<bool, Failure> {
+        let verdict = if case.saved.old.operation.text().is_some() {
+            self.judge_message(case, here)?
+        } else if let Operation::SaveMarkers(_) = case.saved.old.operation {
+            self.judge_markers(case, here)?
+        } else {
+            self.judge_decision(case, here)?
+        };
+        let is_left_out = verdict.is_left_out;
+        if verdict != Verdict::default() {
+            self.verdicts.insert(case.saved.index, verdict);
+        }
+        Ok(!is_left_out)
+    }
+
+    /// A message always keeps its place, so that no reply to it is lost.
+    fn judge_message(&mut self, case: &Case<'_>, here: &Here) -> Result<Verdict, Failure> {
+        let operation = &case.saved.old.operation;
+        let root = operation.handler().target_entry();
+        let mut verdict = Verdict::default();
+        if let Some(root) = root {
+            verdict.leaves_thread = self.has_ended(&Matter::Existence.of_entry(root), case, here)?;
+            self.detached_replies += u64::from(verdict.leaves_thread);
+        }
+        if operation.text().is_some_and(|text| text.as_str().is_some())
+            && let Some(thing) = self.objection(&case.meaning.effects, case, here)?
+        {
+            verdict.is_erased = true;
+            self.tell(&thing, case, here)?;
+        }
+        if verdict != Verdict::default() {
+            let is_reply = root.is_some() && !verdict.leaves_thread;
+            let copy = Found { has_expired: verdict.is_erased, is_reply, ..Found::default() };
+            self.copies.set(&case.saved.index.to_be_bytes(), copy.pack())?;
+        }
+        Ok(verdict)
+    }
+
+    /// A batch has the markers of unrelated people, so each is judged by itself. Nobody needs to hear of those that are older.
+    fn judge_markers(&self, case: &Case<'_>, here: &Here) -> Result<Verdict, Failure> {
+        let decisions = &case.meaning.effects.decisions;
+        let mut verdict = Verdict::default();
+        for (position, decision) in decisions.iter().enumerate() {
+            if self.objection(&Effects::new().sets(decision.thing.clone()), case, here)?.is_some() {
+                verdict.dropped_readers.push(position);
+            }
+        }
+        verdict.is_left_out = verdict.dropped_readers.len() == decisions.len();
+        Ok(verdict)
+    }
+
+    fn judge_decision(&mut self, case: &Case<'_>, here: &mut Here) -> Result<Verdict, Failure> {
+        let Case { saved, meaning, .. } = case;
+        let mut effects = meaning.effects.clone();
+        // The channel's history is repeated as it was, whatever has become of its people since.
+        effects.required.retain(|right| !case.is_returning || right.channel.is_some());
+        let objection = self.objection(&effects, case, here)?.or_else(|| self.newer_founder(case, here));
+        let stamp = Stamp { moment: (saved.old.time, saved.old.clock), index: 0, is_imported: true };
+        for decision in &effects.decisions {
+            let Some(thing) = self.translate(&decision.thing, case)? else { continue };
+            if objection.is_none() && here.decisions.has_any(&thing)? {
+                here.decisions.add(&thing, decision.ruling, stamp)?;
+            } else if objection.is_some() && decision.ruling == Ruling::Create {
+                // Later records about the thing would not find it.
+                here.decisions.add(&thing, Ruling::End, Stamp { index: here.last + 1, ..stamp })?;
+            }
+        }
+        if let Some(thing) = objection {
+            self.tell(&thing, case, here)?;
+            return Ok(Verdict { is_left_out: true, ..Verdict::default() });
+        }
+        let Some(target) = saved.old.operation.handler().target_entry() else {
+            return Ok(Verdict::default());
+        };
+        let names_a_thread = || saved.old.operation.clone().handler_mut().references_mut().len() > 1;
+        let leaves_thread = self.copy(target)?.is_some_and(|copy| !copy.is_reply) && names_a_thread();
+        Ok(Verdict { leaves_thread, ..Verdict::default() })
+    }
+
+    fn objection(&self, effects: &Effects, case: &Case<'_>, here: &Here) -> Result<Option<Thing>, Failure> {
+        let old = &case.saved.old;
+        let things = || effects.decisions.iter().map(|it| &it.thing).chain(&effects.required);
+        let introduced = effects.introduced.filter(|(origin, _)| origin.kind() == NameKind::User);
+        let users = things().filter_map(|thing| thing.user).chain(introduced.map(|(_, user)| user));
+        for user in users.filter(|_| !case.is_returning) {
+            if self.has_ended(&account(user), case, here)? {
+                return Ok(Some(account(user)));
+            }
+        }
+        let target = old.operation.handler().target_entry().filter(|_| old.operation.text().is_none());
+        for entry in things().filter_map(|thing| thing.entry).chain(target) {
+            let existence = Matter::Existence.of_entry(entry);
+            if self.copy(entry)?.is_some_and(|copy| copy.has_expired)
+                || self.has_ended(&existence, case, here)?
+            {
+                return Ok(Some(existence));
+            }
+        }
+        here.decisions.objection(effects, (old.time, old.clock), &|thing| self.translate(thing, case))
+    }
+
+    /// Bots and first visitors make public channels before a first restore, and those get the backup's owner. Later ones keep theirs.
+    fn newer_founder(&self, Case { saved, meaning, ids, .. }: &Case<'_>, here: &Here) -> Option<Thing> {
+        let channel = meaning
+            .channel()
+            .filter(|it| meaning.makes_a_channel() && ids.contains_key(&(it.kind, it.id)))?;
+        let founded = here.channel(&channel.name)?.founded?;
+        let is_newer = here.decisions.is_newer(founded, (saved.old.time, saved.old.clock));
+        (is_newer && founded.index > self.first_shared?)
+            .then(|| Matter::Owner.of_channel(&NameRef::ById(channel.id)))
+    }
+
+    fn has_ended(&self, thing: &Thing, case: &Case<'_>, here: &Here) -> Result<bool, Failure> {
+        self.translate(thing, case)?.map_or(Ok(false), |thing| here.decisions.has_ended(&thing))
+    }
+
+    fn copy(&self, index: Index) -> Result<Option<Found>, Failure> {
+        Ok(self.copies.get(&index.to_be_bytes())?.map(Found::unpack))
+    }
+
+    fn index_here(&self, index: Index) -> Result<Option<Index>, Failure> {
+        Ok(self.copy(index)?.map(|copy| copy.index).filter(|index| *index != 0))
+    }
+
+    /// Gives a thing the ids that it has here; `None` if the chat lacks a part of it.
+    fn translate(&self, thing: &Thing, case: &Case<'_>) -> Result<Option<Thing>, Failure> {
+        let mut thing = thing.clone();
+        let names = [
+            (NameKind::User, &mut thing.user),
+            (NameKind::User, &mut thing.partner),
+            (NameKind::Channel, &mut thing.channel),
+        ];
+        for (kind, id) in names {
+            let Some(id) = id else { continue };
+            let Some(here) = case.ids.get(&(kind, *id)) else { return Ok(None) };
+            *id = *here;
+        }
+        if let Some(entry) = &mut thing.entry {
+            let Some(here) = self.index_here(*entry)? else { return Ok(None) };
+            *entry = here;
+        }
+        Ok(Some(thing))
+    }
+
+    /// Puts a record into the report, under the thing whose decision has kept it out.
+    fn tell(
+        &mut self,
+        thing: &Thing,
+        Case { saved, meaning, ids, .. }: &Case<'_>,
+        here: &Here,
+    ) -> Result<(), Failure> {
+        // Either side may have erased a name.
+        let name = |kind, id: Option<Index>| {
+            let ours = ids.get(&(kind, id?)).and_then(|id| here.names.get(&(kind, *id)));
+            Some(ours.filter(|name| !is_deleted(name)).unwrap_or(&meaning.find(kind, id?)?.name))
+        };
+        let entry = thing.entry.map(|entry| self.index_here(entry)).transpose()?;
+        let channel = name(NameKind::Channel, thing.channel).or(meaning.channel().map(|it| &it.name));
+        let words = [
+            Some(thing.matter.to_string()),
+            thing.key.clone(),
+            name(NameKind::User, thing.user).map(|user| format!("of {user}")),
+            entry.map(|here| {
+                here.map_or_else(|| "of a message".to_owned(), |index| format!("at index {index}"))
+            }),
+            channel.map(|channel| format!("in #{channel}")),
+        ];
+        let what = words.into_iter().flatten().collect::<Vec<_>>().join(" ");
+        let (count, last) = self.report.entry((what, saved.old.operation.wire_name())).or_default();
+        *count += 1;
+        *last = format!(
+            "by {} at {}",
+            saved.old.author.as_deref().unwrap_or("an operator"),
+            timestamp::format(saved.old.time)
+        );
+        Ok(())
+    }
+
+    /// Names what is left out or changed.
+    pub(super) fn notes(&self) -> Vec<String> {
+        let mut notes = Vec::new();
+        if !self.report.is_empty() {
+            notes.push(
+                "These records of the backup are left out, because this chat has decided otherwise:"
+                    .to_owned(),
+            );
+        }
+        for ((what, service), (count, last)) in &self.report {
+            let earlier = if *count > 1 { format!(", and {} earlier", count - 1) } else { String::new() };
+            // Names from the backup must not steer the terminal.
+            notes.push(format!("  {what}: `{service}` {last}{earlier}").replace(char::is_control, "�"));
+        }
+        if self.detached_replies > 0 {
+            let count = self.detached_replies;
+            notes.push(format!(
+                "Replies that stand by themselves, because the start of their thread is deleted here: {count}"
+            ));
+        }
+        notes
+    }
+}

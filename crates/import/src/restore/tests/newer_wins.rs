@@ -1,0 +1,167 @@
+//! Single cases of the rule that the newer decision wins, and what the report says of them.
+
+use std::time::Duration;
+
+use super::comeback::{bring_back, delete};
+use super::facts::Facts;
+use super::separate_ways::finish_deletions;
+use super::*;
+
+/// A chat, and its restored copy, whose clock is an hour later.
+fn parted(mut original: MemoryChat) -> (MemoryChat, MemoryChat) {
+    let mut copy = MemoryChat::new();
+    import(&mut copy, &stream(exported(&mut original))).expect("it is restored");
+    copy.time = original.time.plus(Duration::from_hours(1));
+    (original, copy)
+}
+
+/// Imports twice, and returns the first report.
+fn merge(chat: &mut MemoryChat, from: &mut MemoryChat) -> String {
+    let backup = stream(exported(from));
+    let report = import(chat, &backup).expect("it is imported");
+    let last = chat.state.last_applied();
+    import(chat, &backup).expect("it can be repeated");
+    assert_eq!(chat.state.last_applied(), last);
+    report
+}
+
+fn texts(chat: &MemoryChat) -> Vec<String> {
+    chat.messages().into_iter().filter_map(|it| Some(chat.record(it)?.text()?.to_owned())).collect()
+}
+
+#[test]
+fn an_older_backup_neither_lets_a_removed_member_in_nor_erases_an_edit() {
+    let (mut original, mut chat) = parted(team());
+    for (side, text) in [(&mut original, "velho"), (&mut chat, "novo")] {
+        side.must("bia", "invite", json!({"channel": "cofre", "user": "dora"}));
+        let target = side.messages()[0];
+        side.must("caio", "edit", json!({"target": target, "message": text}));
+    }
+    chat.must("bia", "remove", json!({"channel": "cofre", "user": "dora"}));
+    let report = merge(&mut chat, &mut original);
+    assert!(chat.ask("dora", "messages", json!({"channel": "cofre"})).is_err());
+    assert_eq!(texts(&chat), ["novo"]);
+    assert!(report.contains("membership of dora in #cofre: `invite` by bia at 20"), "{report}");
+    assert!(
+        report.contains(&format!("text at index {} in #cofre: `edit` by caio", chat.messages()[0])),
+        "{report}"
+    );
+}
+
+#[test]
+fn only_a_newer_invitation_ends_a_removal_from_a_private_channel() {
+    for service in ["remove", "leave"] {
+        let (mut chat, mut later) = parted(team());
+        let author = if service == "leave" { "caio" } else { "bia" };
+        chat.must(author, service, json!({"channel": "cofre", "user": "caio"}));
+        later.must("caio", "join", json!({"channel": "cofre"}));
+        merge(&mut chat, &mut later);
+        merge(&mut later, &mut chat);
+        for side in [&mut chat, &mut later] {
+            assert!(side.ask("caio", "messages", json!({"channel": "cofre"})).is_err());
+        }
+        later.must("bia", "invite", json!({"channel": "cofre", "user": "caio"}));
+        merge(&mut chat, &mut later);
+        chat.ask("caio", "messages", json!({"channel": "cofre"})).expect("he is invited");
+    }
+}
+
+#[test]
+fn a_channel_comes_back_without_the_messages_that_were_all_deleted_later() {
+    for is_account_deleted in [false, true] {
+        let mut chat = team();
+        let root = chat.messages()[0];
+        chat.must("caio", "edit", json!({"target": root, "message": "segredo editado"}));
+        chat.must("bia", "publish", json!({"channel": "cofre", "message": "resposta", "reply_to": root}));
+        let backup = stream(exported(&mut chat));
+        delete(&mut chat, "bia", "cofre");
+        chat.must("ana", "delete_messages", json!({"user": "caio"}));
+        finish_deletions(&mut chat);
+        if is_account_deleted {
+            chat.must("ana", "forget", json!({"user": "caio"}));
+        }
+        let report = bring_back(&mut chat, &backup, "cofre").expect("it returns");
+        assert_eq!(texts(&chat), ["resposta"]);
+        assert!(chat.records().all(|it| !json!(it.operation).to_string().contains("segredo")));
+        assert!(report.contains("deletion of all messages of caio in #cofre: `publish`"), "{report}");
+    }
+}
+
+#[test]
+fn a_reply_to_a_message_that_is_deleted_here_stands_by_itself() {
+    let (mut chat, mut later) = parted(team());
+    let [ours, theirs] = [&chat, &later].map(|side| side.messages()[0]);
+    chat.must("caio", "delete", json!({"target": ours}));
+    later.must("caio", "edit", json!({"target": theirs, "message": "de novo"}));
+    let reply =
+        later.must("bia", "publish", json!({"channel": "cofre", "message": "resposta", "reply_to": theirs}));
+    assert!(merge(&mut chat, &mut later).contains("stand by themselves"));
+    assert_eq!(texts(&chat), ["resposta"]);
+    later.must("bia", "delete", json!({"target": reply}));
+    merge(&mut chat, &mut later);
+    assert_eq!(
+        chat.ask("bia", "messages", json!({"channel": "cofre"})).expect("hers")["messages"],
+        json!([])
+    );
+}
+
+#[test]
+fn no_edit_brings_back_a_message_that_has_expired_here() {
+    let (mut original, mut chat) = parted(team());
+    let target = original.messages()[0];
+    original.must("caio", "edit", json!({"target": target, "message": "segredo editado"}));
+    chat.must("bia", "retention", json!({"channel": "cofre", "days": 1}));
+    chat.forget_requests();
+    chat.expire();
+    merge(&mut chat, &mut original);
+    assert!(chat.records().all(|it| !json!(it.operation).to_string().contains("segredo")));
+}
+
+#[test]
+fn an_older_backup_deletes_only_the_accounts_that_nobody_has_used_since() {
+    let (mut original, mut chat) = parted(team());
+    for user in ["caio", "dora"] {
+        original.must("ana", "forget", json!({"user": user}));
+    }
+    chat.must("caio", "publish", json!({"channel": "geral", "message": "oi"}));
+    let report = merge(&mut chat, &mut original);
+    assert_eq!(chat.state.users().collect::<Vec<_>>(), ["ana", "bia", "caio"]);
+    assert!(report.contains("existence of caio: `forget` by ana"), "{report}");
+}
+
+#[test]
+fn a_public_channel_that_both_have_made_keeps_its_newer_owner() {
+    let (mut original, mut chat) = parted(team());
+    for (side, owner) in [(&mut original, "bia"), (&mut chat, "caio")] {
+        side.must(owner, "channel", json!({"channel": "obras"}));
+        side.must(owner, "publish", json!({"channel": "obras", "message": owner}));
+    }
+    merge(&mut chat, &mut original);
+    assert_eq!(Facts::of(&mut chat).get("#obras", "owner"), "caio");
+    assert_eq!(texts(&chat).len(), 3);
+}
+
+#[test]
+fn older_reading_does_not_clear_what_was_marked_as_unread_since() {
+    let (mut original, mut chat) = parted(team());
+    let upto = original.must("bia", "publish", json!({"channel": "cofre", "message": "oi"}));
+    original.ask("bia", "read", json!({"channel": "cofre", "upto": upto})).expect("hers");
+    original.save_markers();
+    original.must("bia", "mark_all_read", json!({}));
+    let target = chat.messages()[0];
+    chat.must("bia", "mark_unread", json!({"target": target}));
+    merge(&mut chat, &mut original);
+    let unread = chat.ask("bia", "unread", json!({})).expect("hers");
+    assert_eq!(unread["conversations"][0]["unread"], 1, "{unread}");
+}
+
+#[test]
+fn the_link_and_the_token_of_somebody_who_is_deactivated_here_do_not_arrive() {
+    let (mut chat, mut later) = parted(team());
+    operator::operate(&mut chat, "deactivate", json!({"user": "ana"}));
+    later.must("ana", "invitation_link", json!({}));
+    later.must("ana", "token", json!({"name": "laptop"}));
+    let before = Facts::of(&mut chat);
+    merge(&mut chat, &mut later);
+    assert_eq!(Facts::of(&mut chat), before);
+}

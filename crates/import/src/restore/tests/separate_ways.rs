@@ -1,0 +1,330 @@
+//! A restored chat and its original go separate ways, and then one is imported into the other.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use papo_core::chat::Record;
+use papo_core::chat::operation::Requester;
+use papo_core::log::NameKind;
+
+use super::facts::{Facts, stored_texts};
+use super::*;
+
+const OPPOSITES: [(&str, &str); 13] = [
+    ("invite", "remove"),
+    ("transfer", "remove"),
+    ("join", "leave"),
+    ("join", "remove"),
+    ("archive", "unarchive"),
+    ("deactivate", "reactivate"),
+    ("edit", "delete"),
+    ("react", "delete"),
+    ("role", "guest"),
+    ("profile", "display_name"),
+    ("enable_second_factor", "disable_second_factor"),
+    ("subscribe", "unsubscribe"),
+    ("publish", "delete_messages"),
+];
+
+/// What nothing but a decision about itself changes, so that the backup's newer one must always arrive.
+const PLAIN_PROPERTIES: &str =
+    "subject archived default announcements title status display_name working_hours email pinned text";
+
+#[derive(Clone)]
+struct Side {
+    chat: MemoryChat,
+    /// The last index before the chats parted.
+    parted_at: u64,
+    /// All texts that its disks have had, except those that went with a channel, and may come back with it.
+    texts: BTreeSet<u64>,
+}
+
+impl Side {
+    fn new(chat: MemoryChat) -> Self {
+        Self { parted_at: chat.state.last_applied(), texts: stored_texts(&chat), chat }
+    }
+
+    fn own_records(&self) -> impl Iterator<Item = Record> {
+        self.chat.records().rev().take_while(|record| record.index > self.parted_at)
+    }
+
+    /// Does something a second after the other side's last step. Returns what was accepted.
+    fn step(&mut self, other: &Self, random: &mut fastrand::Rng) -> Option<Record> {
+        self.chat.time = self.chat.time.max(other.chat.time).plus(Duration::from_secs(1));
+        let before = self.chat.clone();
+        match random.u8(..20) {
+            0..8 => self.contradict(other, random),
+            8 | 9 => self.do_something_rare(random),
+            _ => self.chat.act(random),
+        }
+        let record = self.chat.records().next_back().filter(|it| it.index > before.state.last_applied())?;
+        // An import refuses two accounts or two channels with one name, as other tests show.
+        let is_theirs = |name: &str| names(&other.chat).iter().any(|(theirs, _)| *theirs == name);
+        if names(&self.chat).difference(&names(&before)).any(|(name, _)| is_theirs(name)) {
+            self.chat = before;
+            return None;
+        }
+        finish_deletions(&mut self.chat);
+        if let Operation::DeleteChannel(_) = record.operation {
+            let gone = &stored_texts(&before) - &stored_texts(&self.chat);
+            self.texts = &self.texts - &gone;
+        }
+        Some(record)
+    }
+
+    /// Decides about a thing that the other side has decided about. Chance alone would seldom do that.
+    fn contradict(&mut self, other: &Self, random: &mut fastrand::Rng) {
+        let Some(mut record) = random.choice(other.own_records().collect::<Vec<_>>()) else { return };
+        if record.operation.is_upload() || record.operation.handler().requester() == Requester::Servidor {
+            return;
+        }
+        for index in record.operation.handler_mut().references_mut() {
+            let link = other.chat.record(*index).expect("a record").link();
+            let Some(ours) = self.chat.records().find(|it| it.link() == link) else { return };
+            *index = ours.index;
+        }
+        let mut keys = json!(record.operation.fields());
+        let text = format!("texto {}", random.u32(1 << 16..));
+        for key in ["message", "subject", "display_name", "display_key", "text", "external_id", "endpoint"] {
+            keys[key] = json!(text);
+        }
+        keys["hash"] = json!(format!("$argon2id${text}"));
+        keys["email"] = json!(format!("{}@example.org", random.u16(..)));
+        keys["title"] = json!(format!("sala{}", random.u16(..)));
+        keys["level"] = json!(random.choice(["all", "none"]));
+        keys["seconds"] = json!(random.u32(10_000..20_000));
+        keys["start"] = json!(format!("0{}:00", random.u8(..9)));
+        keys["grant"] = Value::Null;
+        keys["mentions"] = json!([]);
+        for key in ["remove", "admin", "favourite"] {
+            keys[key] = json!(random.bool());
+        }
+        if keys["user"].is_null() || random.u8(..4) == 0 {
+            keys["user"] = json!(record.from);
+        }
+        let service = record.operation.wire_name();
+        if service == "avatar" {
+            keys["file"] = json!(self.chat.upload(&record.from, "foto.gif", b"GIF", true).ok());
+        } else if service == "section" {
+            keys["name"] = json!(text);
+        } else if service == "retention" {
+            keys["days"] = json!(random.u8(..9));
+        }
+        let pairs = OPPOSITES.into_iter().filter(|(one, other)| [*one, *other].contains(&service));
+        let services: Vec<_> = pairs.flat_map(<[_; 2]>::from).chain([service]).collect();
+        let service = random.choice(services).expect("there is one");
+        if service != "forget" {
+            self.attempt(&[&record.from, "ana"], service, &keys);
+        }
+    }
+
+    /// Does what [`papo_fuzz::MemoryChat::act`] never or hardly does.
+    fn do_something_rare(&mut self, random: &mut fastrand::Rng) {
+        let user = USERS[random.usize(..USERS.len())];
+        let channel = random.choice(["geral", "cofre"]);
+        let soon = papo_wire::timestamp::format(self.chat.time.plus(Duration::from_secs(1)));
+        let keys = json!({
+            "user": user, "channel": channel, "identity": user, "until": soon,
+            "recovery": random.u8(..8), "remove": random.bool(), "admin": random.bool(), "email": format!("{user}@example.org"),
+        });
+        let services =
+            ["guest", "use_code", "sso_login", "sso_email", "invite", "transfer", "remove", "role"];
+        match random.usize(..services.len() + 3) {
+            0 => self.chat.invite(user, random.bool()),
+            1 => operator::operate(&mut self.chat, "require_second_factor", keys),
+            2 => {
+                let ended = self.chat.state.ended_guests(self.chat.time).next();
+                ended.into_iter().for_each(|it| operator::operate(&mut self.chat, "guest_ended", json!(it)));
+            }
+            number => self.attempt(&[user, "ana", "bia"], services[number - 3], &keys),
+        }
+    }
+
+    /// Writes an operation as the first of these authors who may.
+    fn attempt(&mut self, authors: &[&str], service: &str, keys: &Value) {
+        let Ok(Some(mut operation)) = Operation::read(service, keys.clone()) else { return };
+        if operation.handler_mut().check(false).is_ok() {
+            let known: Vec<_> = authors.iter().filter(|author| self.chat.user(author).is_some()).collect();
+            let _ = known.into_iter().any(|author| self.chat.write(author, true, operation.clone()).is_ok());
+        }
+    }
+}
+
+/// The names in use, each with whether a person has registered it.
+fn names(chat: &MemoryChat) -> BTreeSet<(&'static str, bool)> {
+    let is_channel = |name: &&str| chat.state.id_of(NameKind::Channel, &samples::name(name)).is_some();
+    let is_account = |name: &&str| {
+        let Some(id) = chat.state.id_of(NameKind::User, &samples::name(name)) else { return false };
+        chat.user(name).is_some() || chat.state.is_bot(id) || chat.has_private_data(name)
+    };
+    let accounts = USERS.into_iter().chain(["robo", "alertas"]).filter(is_account);
+    accounts
+        .chain(papo_fuzz::chat::CHANNELS.into_iter().filter(is_channel))
+        .map(|name| (name, chat.state.has_account(&samples::name(name))))
+        .collect()
+}
+
+/// Carries out the deletions of channels and of all messages of somebody, as a coordinator does.
+pub(super) fn finish_deletions(chat: &mut MemoryChat) {
+    chat.purge();
+    let mut begun = None;
+    while let Some(deletion) = chat.state.bulk_deletion(begun) {
+        let (writes, next) = deletion.run(&chat.tables);
+        for (author, operation) in writes {
+            let author = author.map(|author| chat.state.account_name(author));
+            let _ = chat.append(author.as_ref(), author.is_some(), None, operation.into());
+        }
+        begun = Some(next);
+    }
+}
+
+/// Whether a fact has changed only along with another thing, about which the backup had the newest decision.
+fn follows_another_thing(subject: &str, property: &str, before: &Facts, after: &Facts) -> bool {
+    let has_changed =
+        |subject: &str, property: &str| before.get(subject, property) != after.get(subject, property);
+    let appears_or_goes = |subject: &str| {
+        ["user", "channel", "text"]
+            .iter()
+            .any(|key| before.get(subject, key).is_null() != after.get(subject, key).is_null())
+    };
+    let (kind, rest) = property.split_once(' ').unwrap_or((property, ""));
+    let is_ended = after.get(subject, property).is_null();
+    let someone_came_or_went = || {
+        let changed = before.differences(after);
+        changed.iter().any(|(_, it)| {
+            it.starts_with("member")
+                || ["user", "channel", "removed", "guest", "admin"].contains(&it.as_str())
+        })
+    };
+    match kind {
+        // A deactivation, a dismissal, a logout or a new password ends credentials of any age.
+        _ if subject == "credentials" => {
+            is_ended || before.differences(after).iter().any(|(_, it)| it == "channel")
+        }
+        "enabled" => is_ended,
+        // Deleted channels come back, and nobody can describe an empty private one.
+        _ if subject.starts_with('#') && appears_or_goes(subject) => true,
+        "pinned" | "reaction" | "file" => appears_or_goes(subject),
+        // These are shown only while their conversation is.
+        "level" | "favourite" | "sorted" => {
+            appears_or_goes(rest)
+                || has_changed(rest, &format!("member {subject}"))
+                || has_changed(subject, "guest")
+                || after.get(subject, "guest") == true
+        }
+        "saved" => appears_or_goes(rest) || someone_came_or_went(),
+        // A channel is inherited when its owner goes.
+        "owner" => before.get(subject, property).as_str().is_none_or(|owner| {
+            ["user", "removed", "guest"].iter().any(|key| has_changed(&format!("@{owner}"), key))
+        }),
+        _ => false,
+    }
+}
+
+/// The facts that a record has decided, without those that it has changed on the side.
+fn decided_by(record: &Record, before: &Facts, after: &Facts) -> BTreeSet<(String, String)> {
+    let service = record.operation.wire_name();
+    let mut changed = before.differences(after);
+    changed.retain(|(subject, property)| match property.split(' ').next().unwrap_or_default() {
+        _ if service == "delete_channel" => false,
+        "owner" => service == "transfer",
+        "level" => service == "notify",
+        "favourite" | "sorted" => service == "arrange",
+        "saved" => service == "save",
+        "member" => true,
+        _ => before.get(subject, "channel") == after.get(subject, "channel"),
+    });
+    changed
+}
+
+/// Returns the services of which the backup had records that the chat lacked.
+fn part_and_merge(seed: u64) -> BTreeSet<&'static str> {
+    let random = &mut fastrand::Rng::with_seed(seed);
+    let mut original = team();
+    for _ in 0..60 {
+        if random.bool() {
+            original.act(random)
+        } else {
+            original.act_as_reader(random)
+        }
+        finish_deletions(&mut original);
+    }
+    let mut restored = MemoryChat::new();
+    import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
+    let mut sides = [original, restored].map(Side::new);
+    random.shuffle(&mut sides);
+    let [mut early, mut late] = sides;
+    for _ in 0..random.usize(40..160) {
+        if random.u8(..4) == 0 {
+            late.step(&early, random)
+        } else {
+            early.step(&late, random)
+        };
+    }
+    let older = stream(exported(&mut early.chat));
+    let mut facts = Facts::of(&mut late.chat);
+    let mut newest = BTreeSet::new();
+    for _ in 0..60 {
+        let Some(record) = late.step(&early, random) else { continue };
+        let before = std::mem::replace(&mut facts, Facts::of(&mut late.chat));
+        newest.extend(decided_by(&record, &before, &facts));
+    }
+    let newer = stream(exported(&mut late.chat));
+    let services = early.own_records().chain(late.own_records()).map(|it| it.operation.wire_name()).collect();
+
+    let merged = merge(&mut late, &older, random);
+    for (subject, property) in facts.differences(&merged).intersection(&newest) {
+        let is_explained = follows_another_thing(subject, property, &facts, &merged);
+        let change = [&facts, &merged].map(|it| it.get(subject, property));
+        assert!(is_explained, "a newer decision is undone: {property} of {subject}, {change:?}");
+    }
+
+    let before = Facts::of(&mut early.chat);
+    let merged = merge(&mut early, &newer, random);
+    for (subject, property) in facts.differences(&merged).intersection(&newest) {
+        let exists =
+            |facts: &Facts| ["user", "channel", "text"].iter().any(|key| !facts.get(subject, key).is_null());
+        let is_plain = PLAIN_PROPERTIES.split(' ').any(|it| it == property);
+        assert!(
+            !(is_plain && [&before, &facts, &merged].into_iter().all(exists)),
+            "the backup's newer {property} of {subject} is lost"
+        );
+    }
+    services
+}
+
+/// Imports with an interruption, checks that nothing erased returns and that a second import changes nothing, and returns the result.
+fn merge(Side { chat, texts, .. }: &mut Side, backup: &Source, random: &mut fastrand::Rng) -> Facts {
+    let erased = &*texts - &stored_texts(chat);
+    chat.answers_left = random.usize(..150);
+    let _ = import(chat, backup);
+    chat.answers_left = usize::MAX;
+    import(chat, backup).expect("it is imported");
+    assert_eq!(&erased & &stored_texts(chat), BTreeSet::new(), "erased texts have returned");
+    let facts = Facts::of(chat);
+    let last = chat.state.last_applied();
+    import(chat, backup).expect("it can be repeated");
+    assert_eq!(chat.state.last_applied(), last, "a second import has written {:?}", chat.tables.log.last());
+    facts
+}
+
+#[test]
+fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_nothing() {
+    let number = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().expect("a number"));
+    if let Some(seed) = number("PAPO_SEED") {
+        part_and_merge(seed);
+        return;
+    }
+    // These decide nothing, and only the export of another chat or a servidor's own notes bring them.
+    let mut covered = BTreeSet::from(["attach", "import_mark", "audit_note"]);
+    let mut failed = Vec::new();
+    for seed in 0..number("PAPO_SEEDS").unwrap_or(60) {
+        match std::panic::catch_unwind(|| part_and_merge(seed)) {
+            Ok(services) => covered.extend(services),
+            Err(_) => failed.push(seed),
+        }
+    }
+    assert!(failed.is_empty(), "repeat one of {failed:?} with PAPO_SEED");
+    let missing: Vec<_> = Operation::WIRE_NAMES.iter().filter(|it| !covered.contains(*it)).collect();
+    assert!(missing.is_empty(), "no seed has tried {missing:?}");
+}
