@@ -127,7 +127,8 @@ impl Facts {
     fn add_message(&mut self, chat: &mut MemoryChat, index: u64) {
         let record = chat.record(index).expect("a message");
         let subject = &record.link();
-        self.set(subject, "text", json!(record.text()));
+        let is_deleted = chat.tables.get(List::Revisions, index) == Some(0);
+        self.set(subject, "text", json!((!is_deleted).then(|| record.text().unwrap_or_default())));
         for file in record.files() {
             self.set(subject, &format!("file {}", file.id), json!(true));
         }

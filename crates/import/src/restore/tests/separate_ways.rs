@@ -160,7 +160,7 @@ fn names(chat: &MemoryChat) -> BTreeSet<(&'static str, bool)> {
     let accounts = USERS.into_iter().chain(["robo", "alertas"]).filter(is_account);
     accounts
         .chain(papo_fuzz::chat::CHANNELS.into_iter().filter(is_channel))
-        .map(|name| (name, chat.state.has_account(&samples::name(name))))
+        .map(|name| (name, chat.user(name).is_some() && chat.state.has_account(&samples::name(name))))
         .collect()
 }
 
@@ -202,6 +202,8 @@ fn follows_another_thing(subject: &str, property: &str, before: &Facts, after: &
             is_ended || before.differences(after).iter().any(|(_, it)| it == "channel")
         }
         "enabled" => is_ended,
+        // A deactivated person shows no status.
+        "status" => has_changed(subject, "removed"),
         // Deleted channels come back, and nobody can describe an empty private one.
         _ if subject.starts_with('#') && appears_or_goes(subject) => true,
         "pinned" | "reaction" | "file" => appears_or_goes(subject),
@@ -231,6 +233,7 @@ fn decided_by(record: &Record, before: &Facts, after: &Facts) -> BTreeSet<(Strin
         "level" => service == "notify",
         "favourite" | "sorted" => service == "arrange",
         "saved" => service == "save",
+        "status" => service == "set_status",
         "member" => true,
         _ => before.get(subject, "channel") == after.get(subject, "channel"),
     });
@@ -272,6 +275,13 @@ fn part_and_merge(seed: u64) -> BTreeSet<&'static str> {
     let newer = stream(exported(&mut late.chat));
     let services = early.own_records().chain(late.own_records()).map(|it| it.operation.wire_name()).collect();
 
+    if std::env::var_os("PAPO_SEED").is_some() {
+        for (label, side) in [("early", &early), ("late", &late)] {
+            for it in side.chat.records() {
+                println!("{label} {} {} {} {}", it.index, it.link(), it.from, json!(it.operation));
+            }
+        }
+    }
     let merged = merge(&mut late, &older, random);
     for (subject, property) in facts.differences(&merged).intersection(&newest) {
         let is_explained = follows_another_thing(subject, property, &facts, &merged);
@@ -284,7 +294,9 @@ fn part_and_merge(seed: u64) -> BTreeSet<&'static str> {
     for (subject, property) in facts.differences(&merged).intersection(&newest) {
         let exists =
             |facts: &Facts| ["user", "channel", "text"].iter().any(|key| !facts.get(subject, key).is_null());
-        let is_plain = PLAIN_PROPERTIES.split(' ').any(|it| it == property);
+        let is_hidden =
+            property == "status" && [&facts, &merged].iter().any(|it| it.get(subject, "removed") == true);
+        let is_plain = !is_hidden && PLAIN_PROPERTIES.split(' ').any(|it| it == property);
         assert!(
             !(is_plain && [&before, &facts, &merged].into_iter().all(exists)),
             "the backup's newer {property} of {subject} is lost"
