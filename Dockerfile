@@ -20,8 +20,7 @@ RUN apt-get update \
 RUN cargo install cargo-auditable@0.7.7 --locked --debug --jobs "$(build-jobs)"
 
 # Nobody debugs inside the image, so it has no symbols. (Panics name file and line all the same.)
-# A panic ends a program anyway, so nothing is needed to unwind.
-ENV CARGO_PROFILE_RELEASE_STRIP=symbols CARGO_PROFILE_RELEASE_PANIC=abort
+ENV CARGO_PROFILE_RELEASE_STRIP=symbols
 
 # For a build that is no release, such as the negative control of the drills: papo-servidor/sabotage.
 ARG FEATURES=""
@@ -59,7 +58,7 @@ RUN apt-get update \
 RUN install --directory --owner=10001 --group=10001 --mode=0750 /data /keys /clients /gateways /backups
 USER 10001:10001
 
-# The certificate authorities, for push services. Only the bundle: its package would bring OpenSSL's programs.
+# The certificate authorities, for HTTPS to other servers. Only the bundle: its package would bring OpenSSL's programs.
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 
 COPY --from=build /programs/ /usr/local/bin/

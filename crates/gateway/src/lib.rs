@@ -30,6 +30,11 @@ use crate::capacity::Capacity;
 use crate::people::People;
 pub use crate::settings::GatewaySettings;
 
+#[cfg(panic = "abort")]
+compile_error!(
+    "the gateway needs panic = \"unwind\": otherwise a message that makes a parser panic would end every gateway"
+);
+
 /// The program's `main`.
 pub fn main() -> ExitCode {
     papo_service::run(serve)

@@ -1,7 +1,6 @@
 //! Runs a process from its settings and logs to its exit code.
 
 use std::ffi::OsString;
-use std::io::Write;
 use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -14,6 +13,7 @@ use tracing_subscriber::filter::Targets;
 
 use crate::http::{self, Shown};
 use crate::logging::{self, LogFormat};
+use crate::panics::die_of_panics;
 use crate::settings::{self, Stop};
 use crate::signals::StopSignals;
 use crate::{Exit, Failure, Health, Metrics, Settings, Shutdown, keys, local_chat};
@@ -83,7 +83,7 @@ enum Life {
 ///
 /// This should be the only call in `main`. `work` returns after [`Boot::shutdown`] was requested and everything is cleaned up,
 /// or with the error that ends the process. A panic in any thread is logged and ends the process with
-/// [`Exit::BrokenInvariant`].
+/// [`Exit::BrokenInvariant`], except within [`contain_panic`](crate::contain_panic).
 pub fn run<S: Settings>(work: impl FnOnce(Boot<S>) -> Result<(), Failure>) -> ExitCode {
     live(Life::Service, std::env::args_os().skip(1).collect(), work)
 }
@@ -267,34 +267,4 @@ fn attend(shown: Shown, listener: Option<TcpListener>) -> Result<(), Failure> {
         });
     })?;
     Ok(())
-}
-
-/// Ends the process when any thread panics: a panic is a bug, and nothing can be trusted after it.
-fn die_of_panics() {
-    std::panic::set_hook(Box::new(move |panic| {
-        if let Some(why) = panic.payload_as_str().and_then(unwritten) {
-            std::process::exit(end_unwritten(why) as i32);
-        }
-        let thread = thread::current();
-        let place = panic.location().map(ToString::to_string).unwrap_or_default();
-        let message = panic.payload_as_str().unwrap_or("no message");
-        let backtrace = std::backtrace::Backtrace::capture();
-        tracing::error!(thread = thread.name().unwrap_or("?"), place, %backtrace, "broken invariant: {message}");
-        std::process::exit(Exit::BrokenInvariant as i32);
-    }));
-}
-
-/// Returns why `println!` could not write. The standard library reports this only by panicking.
-fn unwritten(panic: &str) -> Option<&str> {
-    panic.strip_prefix("failed printing to stdout: ")
-}
-
-/// Returns the exit code after standard output could not be written. A closed pipe (`papo status | head -1`) is no error.
-fn end_unwritten(why: &str) -> Exit {
-    if why.starts_with("Broken pipe") {
-        return Exit::Ok;
-    }
-    // Standard error may be on the same full disk.
-    let _nobody = writeln!(std::io::stderr(), "standard output: {why}");
-    Exit::Disk
 }

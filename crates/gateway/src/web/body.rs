@@ -1,5 +1,6 @@
 //! Reads the body of a request, within its own limit and the gateway's [budget](super::budget).
 
+use std::panic::UnwindSafe;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -10,6 +11,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http_body_util::{BodyExt, Limited};
 use papo_client::{Failure, Reason};
+use papo_service::contain_panic;
 use tokio::time::timeout;
 
 use super::Web;
@@ -77,12 +79,12 @@ async fn collect(body: &mut Body, most: usize, lease: &Lease) -> Result<Bytes, U
 /// Parses on another thread, because a large payload would hold up all other connections. Each may take megabytes, so they take turns.
 pub(super) async fn parse_in_turn<T: Send + 'static>(
     web: &Web,
-    parse: impl FnOnce() -> T + Send + 'static,
+    parse: impl FnOnce() -> T + UnwindSafe + Send + 'static,
 ) -> Result<T, Failure> {
     let turn = Arc::clone(&web.parsing).acquire_owned().await.expect("nobody closes it");
     // The thread keeps the turn, because it goes on even if the sender leaves.
-    let parsed = tokio::task::spawn_blocking(move || (parse(), turn)).await;
-    parsed.map(|(parsed, _)| parsed).map_err(|_| Failure::new(None, Reason::Internal))
+    let parsed = tokio::task::spawn_blocking(move || (contain_panic("payload", parse), turn)).await;
+    parsed.ok().and_then(|(parsed, _)| parsed).ok_or_else(|| Failure::new(None, Reason::Internal))
 }
 
 /// Middleware that reads the body of a page's request before axum's extractors do, which know no budget.

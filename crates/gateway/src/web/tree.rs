@@ -1,6 +1,9 @@
 //! Adds to the texts in an event their trees, which pages show. A page never gets HTML.
 
-use papo_markup::MAX_MENTIONS;
+use std::panic::UnwindSafe;
+
+use papo_markup::{MAX_MENTIONS, Node};
+use papo_service::contain_panic;
 use papo_wire::limits::MESSAGE_BYTES;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::{Value, json};
@@ -48,12 +51,18 @@ impl Serialize for WithTrees<'_> {
         // Events of messages have their text under `text`. Edits and fetched messages have it under `message`.
         if let Some(text) = object["text"].as_str().or_else(|| object["message"].as_str()) {
             let mentioned = object["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str);
-            let mut tree = papo_markup::parse(text, |name| papo_client::mentioned(name, mentioned.clone()));
+            let mut tree = parse(text, |name| papo_client::mentioned(name, mentioned.clone()));
             self.1.colour(&mut tree);
             map.serialize_entry("tree", &tree)?;
         }
         map.end()
     }
+}
+
+/// A text that makes the parser panic is shown as it was typed.
+fn parse(text: &str, find: impl Fn(&str) -> Option<String> + UnwindSafe) -> Vec<Node> {
+    contain_panic("markdown", || papo_markup::parse(text, find))
+        .unwrap_or_else(|| vec![Node::Block { text: text.to_owned(), language: None, tokens: Vec::new() }])
 }
 
 #[cfg(test)]
@@ -76,6 +85,12 @@ mod tests {
         for text in [json!(1), json!("a".repeat(MESSAGE_BYTES + 1))] {
             assert!(preview(&json!({ "text": text })).is_err());
         }
+    }
+
+    #[test]
+    fn a_text_that_makes_the_parser_panic_is_shown_as_typed() {
+        let tree = parse("*oi*, @ana", |_| panic!("a bug"));
+        assert_eq!(json!(tree), json!([{ "type": "block", "text": "*oi*, @ana" }]));
     }
 
     #[test]

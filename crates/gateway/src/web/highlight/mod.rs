@@ -6,21 +6,22 @@
 mod languages;
 
 use std::cell::Cell;
-use std::panic::catch_unwind;
 use std::time::{Duration, Instant};
 
 use papo_markup::{Node, Token};
+use papo_service::contain_panic;
 use papo_wire::limits::MESSAGE_BYTES;
 
 /// What is left for the colours of one event. Once the time or the tokens are used up, further blocks stay plain.
 pub(super) struct Highlighter {
     time: Cell<Duration>,
     tokens: Cell<usize>,
+    lexer: fn(&str, &str) -> Vec<Token>,
 }
 
 impl Default for Highlighter {
     fn default() -> Self {
-        Self { time: Duration::from_millis(25).into(), tokens: 20_000.into() }
+        Self { time: Duration::from_millis(25).into(), tokens: 20_000.into(), lexer: tokens_of }
     }
 }
 
@@ -31,8 +32,9 @@ impl Highlighter {
             match node {
                 Node::Block { text, language: Some(language), tokens } if self.admits(text) => {
                     let (start, language, text) = (Instant::now(), language.as_str(), text.as_str());
+                    let lexer = self.lexer;
                     // A lexer's bug must not make a channel unreadable.
-                    *tokens = catch_unwind(|| tokens_of(language, text)).unwrap_or_default();
+                    *tokens = contain_panic("highlighter", || lexer(language, text)).unwrap_or_default();
                     self.time.update(|left| left.saturating_sub(start.elapsed()));
                     self.tokens.update(|left| left.saturating_sub(tokens.len()));
                 }
@@ -61,10 +63,15 @@ fn tokens_of(language: &str, code: &str) -> Vec<Token> {
 
 #[cfg(test)]
 mod tests {
+    use std::process::Command;
+    use std::{env, thread};
+
+    use papo_service::{Boot, Exit, Failure};
     use proptest::prelude::*;
     use serde_json::json;
 
     use super::*;
+    use crate::GatewaySettings;
 
     /// A language, code, and one of its tokens.
     const SAMPLES: [(&str, &str, &str, &str); 21] = [
@@ -114,9 +121,49 @@ mod tests {
             [(Duration::MAX, 9, 3), (Duration::MAX, 2, 2), (Duration::from_nanos(1), 9, 1)]
         {
             let mut tree = papo_markup::parse(&text, |_| None);
-            Highlighter { time: time.into(), tokens: tokens.into() }.colour(&mut tree);
+            Highlighter { time: time.into(), tokens: tokens.into(), lexer: tokens_of }.colour(&mut tree);
             assert_eq!(json!(tree).to_string().matches("tokens").count(), coloured);
         }
+    }
+
+    /// Prints the tree of three blocks, of which the first two make the lexer panic. Then panics elsewhere.
+    fn show_with_a_broken_lexer(_: Boot<GatewaySettings>) -> Result<(), Failure> {
+        let lexer = |language: &str, code: &str| {
+            assert!(language != "py", "cannot read {code}");
+            tokens_of(language, code)
+        };
+        let mut tree = papo_markup::parse("```py\n'secret'\n```\n```py\n2\n```\n```js\n1\n```", |_| None);
+        Highlighter { lexer, time: Duration::MAX.into(), ..Highlighter::default() }.colour(&mut tree);
+        println!("{}", json!(tree));
+        panic!("another bug");
+    }
+
+    /// The test runs itself again as a service, because the panic hook belongs to a whole process.
+    #[test]
+    fn a_panic_of_a_lexer_costs_only_the_colours_of_its_block() {
+        const IS_SERVICE: &str = "TEST_IS_SERVICE";
+        if env::var_os(IS_SERVICE).is_some() {
+            papo_service::run_from(Vec::new(), show_with_a_broken_lexer);
+            return;
+        }
+        let service = Command::new(env::current_exe().unwrap())
+            .args(["--exact", thread::current().name().unwrap(), "--nocapture"])
+            .env_clear()
+            .env(IS_SERVICE, "1")
+            .output()
+            .unwrap();
+        let shown = String::from_utf8_lossy(&service.stdout);
+        let log = String::from_utf8_lossy(&service.stderr);
+        let expected = json!([
+            { "type": "block", "text": "'secret'", "language": "py" },
+            { "type": "block", "text": "2", "language": "py" },
+            { "type": "block", "text": "1", "language": "js", "tokens": [[0, 1, "constant"]] },
+        ]);
+        assert!(shown.contains(&expected.to_string()), "{shown}{log}");
+        assert_eq!(log.matches("a parser has panicked").count(), 1, "{log}");
+        assert!(!log.contains("secret"), "{log}");
+        assert!(log.contains("broken invariant: another bug"), "{log}");
+        assert_eq!(service.status.code(), Some(Exit::BrokenInvariant as i32));
     }
 
     proptest! {

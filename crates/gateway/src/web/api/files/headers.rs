@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use axum::http::HeaderMap;
 use axum::http::header::{IF_RANGE, RANGE};
+use papo_service::contain_panic;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// What is escaped in `filename*` (RFC 8187).
@@ -22,7 +23,11 @@ pub(super) enum Wanted {
 pub(super) fn wanted(headers: &HeaderMap, tag: &str, size: u64) -> Wanted {
     let is_current = headers.get(IF_RANGE).is_none_or(|known| known == tag);
     let header = headers.get(RANGE).filter(|_| is_current).and_then(|range| range.to_str().ok());
-    let ranges = header.and_then(|range| http_range_header::parse_range_header(range).ok());
+    header.and_then(|range| contain_panic("range", || parse_range(range, size))).unwrap_or(Wanted::All)
+}
+
+fn parse_range(range: &str, size: u64) -> Wanted {
+    let ranges = http_range_header::parse_range_header(range).ok();
     match ranges.filter(|ranges| ranges.len() == 1).map(|ranges| ranges.validate(size)) {
         Some(Ok(ranges)) => ranges.first().map_or(Wanted::All, |it| Wanted::Part(*it.start()..it.end() + 1)),
         Some(Err(_)) => Wanted::Beyond,
