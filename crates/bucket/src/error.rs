@@ -14,7 +14,7 @@ pub enum BucketError {
     /// TLS refused the server.
     #[error(
         "the certificate of the bucket's server is not trusted ({0}): {advice}",
-        advice = papo_push::certificate_advice(.0).unwrap_or("check --s3-endpoint and --s3-ca-file")
+        advice = papo_https::certificate_advice(.0).unwrap_or("check --s3-endpoint and --s3-ca-file")
     )]
     Certificate(String),
     /// The server's code says whether the key is unknown, or lacks a permission.

@@ -5,14 +5,13 @@ use std::fmt;
 use std::io::Cursor;
 use std::time::Duration;
 
-use http::{Request, StatusCode, header};
+use http::{Request, Response, StatusCode, header};
 use http_body_util::{BodyExt, Full, Limited};
-use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
-use hyper_util::client::legacy::{Client, ResponseFuture};
-use hyper_util::rt::{TokioExecutor, TokioTimer};
+use hyper::body::Incoming;
+use papo_https::{Client, Options, Roots};
 use tokio::time::timeout;
 
-use crate::{Connector, Guard, Service, causes};
+use crate::{Guard, Service};
 
 /// For one request, from resolving the name to the head of the answer.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -49,7 +48,7 @@ impl fmt::Display for Answer {
     }
 }
 
-type Pool = Client<HttpsConnector<Connector>, Full<Cursor<Vec<u8>>>>;
+type Pool = Client<Full<Cursor<Vec<u8>>>, Guard>;
 
 pub(crate) struct HttpClient {
     pooled: Pool,
@@ -60,16 +59,13 @@ pub(crate) struct HttpClient {
 impl HttpClient {
     /// Reads the system's certificate authorities, and the variables that name a proxy.
     pub(crate) fn new(guard: Guard) -> Self {
-        let tls = HttpsConnectorBuilder::new().with_native_roots().unwrap_or_else(|error| {
-            tracing::error!(%error, "no push service can be trusted: install ca-certificates, or set SSL_CERT_FILE");
-            let nobody = rustls::ClientConfig::builder().with_root_certificates(rustls::RootCertStore::empty());
-            HttpsConnectorBuilder::new().with_tls_config(nobody.with_no_client_auth())
-        });
-        let connector = tls.https_or_http().enable_http1().wrap_connector(Connector::new(Some(guard)));
-        let pool = |idle| {
-            let mut builder = Client::builder(TokioExecutor::new());
-            builder.http1_max_buf_size(MAX_HEAD);
-            builder.pool_timer(TokioTimer::new()).pool_max_idle_per_host(idle).build(connector.clone())
+        let roots = Roots::of_system();
+        if roots.is_empty() {
+            tracing::error!("no push service can be trusted: install ca-certificates, or set SSL_CERT_FILE");
+        }
+        let pool = move |idle| {
+            let options = Options::default().max_head(MAX_HEAD).idle_per_host(idle);
+            Client::guarded(roots.clone(), &options, guard.clone())
         };
         Self { pooled: pool(IDLE_PER_SERVICE), unpooled: pool(0), pooled_services: BTreeSet::new() }
     }
@@ -84,18 +80,18 @@ impl HttpClient {
             self.pooled_services.insert(service.clone());
         }
         let pool = if self.pooled_services.contains(service) { &self.pooled } else { &self.unpooled };
-        answer(pool.request(request.map(|body| Full::new(Cursor::new(body)))))
+        let response = pool.send(request.map(|body| Full::new(Cursor::new(body))), TIMEOUT);
+        async { Ok(answer(response.await.map_err(|error| error.to_string())?).await) }
     }
 }
 
-async fn answer(response: ResponseFuture) -> Result<Answer, String> {
-    let response = timeout(TIMEOUT, response).await.map_err(|_| format!("no answer within {TIMEOUT:?}"))?;
-    let (head, body) = response.map_err(|error| causes(&error))?.into_parts();
+async fn answer(response: Response<Incoming>) -> Answer {
+    let (head, body) = response.into_parts();
     // Only a connection whose answer was read can be used again.
     let body = timeout(Duration::from_secs(1), Limited::new(body, MAX_ANSWER).collect()).await;
     let reason = body.ok().and_then(Result::ok).and_then(|body| reason(&body.to_bytes()));
     let seconds = head.headers.get(header::RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse().ok());
-    Ok(Answer { status: head.status, retry_after: seconds.map(Duration::from_secs), reason })
+    Answer { status: head.status, retry_after: seconds.map(Duration::from_secs), reason }
 }
 
 /// Apple's word for a refusal, such as `BadJwtToken`. Other text stays out of the log, because it may repeat the endpoint.

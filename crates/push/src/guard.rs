@@ -3,12 +3,14 @@
 //! An endpoint is checked when it is stored and before each push. Its name can resolve to anything, so the addresses are
 //! checked too, and only those are connected to.
 
+use std::error::Error;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::str::FromStr;
 
 use http::Uri;
 use http::uri::{Authority, Scheme};
+use papo_https::AddressGuard;
 
 const HTTPS_PORT: u16 = 443;
 
@@ -167,6 +169,12 @@ impl Guard {
     pub fn check_addresses(&self, service: &Service, addresses: &[SocketAddr]) -> Result<(), BadEndpoint> {
         let are_public = addresses.iter().all(|address| is_public(address.ip()));
         if are_public || self.allowed.contains(service) { Ok(()) } else { Err(BadEndpoint::NotPublic) }
+    }
+}
+
+impl AddressGuard for Guard {
+    fn admit(&self, uri: &Uri, addresses: &[SocketAddr]) -> Result<(), Box<dyn Error + Send + Sync>> {
+        Ok(self.check_addresses(&Service::of(uri)?, addresses)?)
     }
 }
 

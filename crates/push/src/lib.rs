@@ -8,10 +8,9 @@
 //! | `guard` | where pushes may go |
 //! | `payload`, `request`, `keys` | what a push holds; its encryption and signature |
 //! | `queue` | the pushes that wait, and their limits |
-//! | `connector`, `client`, `sender` | connections; HTTP; the thread, retries and metrics |
+//! | `client`, `sender` | HTTP; the thread, retries and metrics |
 
 mod client;
-mod connector;
 mod guard;
 mod keys;
 mod payload;
@@ -20,9 +19,12 @@ mod request;
 mod sender;
 mod settings;
 
-pub use connector::{Connector, causes, certificate_advice};
 pub use guard::{BadEndpoint, Guard, Service};
 pub use keys::{are_browser_keys, public_key};
+pub use papo_https::{causes, certificate_advice};
 pub use payload::{MAX_PAYLOAD, is_page, payload};
 pub use sender::{Gone, Outcomes, Sender};
 pub use settings::PushSettings;
+
+/// Opens connections for hyper's client, to the addresses that a [`Guard`] admits.
+pub type Connector = papo_https::Connector<Guard>;

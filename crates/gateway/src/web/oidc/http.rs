@@ -6,14 +6,8 @@ use std::time::Duration;
 use axum::body::{Body, Bytes, to_bytes};
 use axum::http::header::{ACCEPT, CONTENT_TYPE, LOCATION, USER_AGENT, WWW_AUTHENTICATE};
 use axum::http::{HeaderName, Request, request, response};
-use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
-use hyper_util::client::legacy::Client;
-use hyper_util::rt::TokioExecutor;
 use openidconnect::url::Url;
-use papo_push::{Connector, causes, certificate_advice};
-use rustls::pki_types::CertificateDer;
-use rustls::pki_types::pem::PemObject;
-use rustls::{ClientConfig, RootCertStore};
+use papo_https::{Client, Options, Roots, certificate_advice};
 use serde_json::Value;
 use tokio::time::timeout;
 
@@ -25,22 +19,17 @@ use super::settings::is_protected;
 const TIMEOUT: Duration = Duration::from_secs(8);
 const MAX_ANSWER: usize = 1024 * 1024;
 
-pub(super) struct HttpClient(Client<HttpsConnector<Connector>, Body>);
+pub(super) struct HttpClient(Client<Body>);
 
 impl HttpClient {
     /// Trusts the system's certificate authorities, and those in the file `ca`.
     pub(super) fn new(ca: Option<&Path>) -> Result<Self, String> {
-        let mut roots = RootCertStore::empty();
-        roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+        let mut roots = Roots::of_system();
         if let Some(path) = ca {
-            add_authorities(&mut roots, path)
-                .map_err(|error| format!("oidc-ca: {}: {error}", path.display()))?;
+            roots.add_file(path).map_err(|error| format!("oidc-ca: {}: {error}", path.display()))?;
         }
-        let tls = ClientConfig::builder().with_root_certificates(roots).with_no_client_auth();
-        let builder = HttpsConnectorBuilder::new().with_tls_config(tls).https_or_http().enable_http1();
         // Logins are rare. A connection that has died meanwhile would fail one, and a code can be sent only once.
-        let mut client = Client::builder(TokioExecutor::new());
-        Ok(Self(client.pool_max_idle_per_host(0).build(builder.wrap_connector(Connector::new(None)))))
+        Ok(Self(Client::new(roots, &Options::default().idle_per_host(0))))
     }
 
     pub(super) async fn get(&self, address: &str) -> Result<Value, Failure> {
@@ -63,16 +52,14 @@ impl HttpClient {
         }
         let down = |detail: String| Cause::ProviderDown.because(format!("{address}: {detail}"));
         let exchange = async {
-            let response =
-                self.0.request(request.map(Body::from)).await.map_err(|error| match causes(&error) {
-                    // rustls's error is hidden in two layers of io::Error, which do not give it as their source.
-                    detail if detail.contains("invalid peer certificate") => {
-                        let advice =
-                            certificate_advice(&detail).unwrap_or("a private authority needs --oidc-ca");
-                        Cause::ProviderUntrusted.because(format!("{address}: {detail}; {advice}"))
-                    }
-                    detail => down(detail),
-                })?;
+            let response = self.0.send(request.map(Body::from), TIMEOUT).await.map_err(|error| {
+                let detail = error.to_string();
+                if !error.is_untrusted() {
+                    return down(detail);
+                }
+                let advice = certificate_advice(&detail).unwrap_or("a private authority needs --oidc-ca");
+                Cause::ProviderUntrusted.because(format!("{address}: {detail}; {advice}"))
+            })?;
             let (head, body) = response.into_parts();
             let body = to_bytes(Body::new(body), MAX_ANSWER).await.map_err(|error| {
                 down(format!(
@@ -134,12 +121,4 @@ impl Answer {
     fn header(&self, name: HeaderName) -> Option<&str> {
         self.head.headers.get(name)?.to_str().ok()
     }
-}
-
-fn add_authorities(roots: &mut RootCertStore, path: &Path) -> Result<(), Box<dyn std::error::Error>> {
-    let certificates: Vec<_> = CertificateDer::pem_file_iter(path)?.collect::<Result<_, _>>()?;
-    if certificates.is_empty() {
-        return Err("it has no certificate in PEM format".into());
-    }
-    Ok(certificates.into_iter().try_for_each(|certificate| roots.add(certificate))?)
 }

@@ -1,4 +1,4 @@
-//! HTTP to Slack's hosts, on the connections that push uses.
+//! HTTP to Slack's hosts.
 
 use std::collections::HashMap;
 use std::fs::File;
@@ -9,10 +9,7 @@ use std::time::Duration;
 use http::{HeaderValue, Request, Response, header};
 use http_body_util::{BodyExt, Empty};
 use hyper::body::{Body, Bytes, Incoming};
-use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
-use hyper_util::client::legacy::{self, connect::capture_connection};
-use hyper_util::rt::{TokioExecutor, TokioTimer};
-use papo_push::{Connector, causes};
+use papo_https::{Options, Roots};
 use papo_service::stage::note;
 use papo_service::{Failure, MessageReserve, span};
 use tokio::runtime::{self, Runtime};
@@ -50,7 +47,7 @@ impl From<Unavailable> for Setback {
 }
 
 pub(super) struct Client {
-    pool: legacy::Client<HttpsConnector<Connector>, Empty<Bytes>>,
+    pool: papo_https::Client<Empty<Bytes>>,
     runtime: Runtime,
     stand_in: Option<Url>,
     /// For each host, its failed downloads in a row, or why it was given up. A firewall may let only some hosts through.
@@ -63,16 +60,14 @@ pub(super) struct Client {
 
 impl Client {
     pub(super) fn new(stand_in: Option<Url>) -> Result<Self, Failure> {
-        let tls = HttpsConnectorBuilder::new().with_native_roots().map_err(|error| {
-            Failure::config(format!(
-                "{error}: to fetch from Slack, install ca-certificates or set SSL_CERT_FILE"
-            ))
-        })?;
-        let connector = tls.https_or_http().enable_http1().wrap_connector(Connector::new(None));
+        let roots = Roots::of_system();
+        if roots.is_empty() {
+            return Err(Failure::config(
+                "no certificate authority was found: to fetch from Slack, install ca-certificates or set SSL_CERT_FILE",
+            ));
+        }
         Ok(Self {
-            pool: legacy::Client::builder(TokioExecutor::new())
-                .pool_timer(TokioTimer::new())
-                .build(connector),
+            pool: papo_https::Client::new(roots, &Options::default()),
             runtime: runtime::Builder::new_current_thread().enable_all().build().map_err(Failure::failed)?,
             stand_in,
             health: Mutex::default(),
@@ -163,13 +158,12 @@ impl Client {
         if let Some(authorization) = wanted.authorization.filter(|_| hosts::needs_token(url)) {
             request = request.header(header::AUTHORIZATION, authorization);
         }
-        let mut request = request.body(Empty::new()).map_err(|_| Unavailable::Foreign)?;
-        let connection = capture_connection(&mut request);
-        match timeout(self.patience, self.pool.request(request)).await {
-            Ok(Ok(response)) => Ok(response),
-            Ok(Err(error)) if causes(&error).contains("invalid peer certificate") => Err(Untrusted),
-            _ if connection.connection_metadata().is_none() => Err(Unreachable),
-            _ => Err(Failing),
+        let request = request.body(Empty::new()).map_err(|_| Unavailable::Foreign)?;
+        match self.pool.send(request, self.patience).await {
+            Ok(response) => Ok(response),
+            Err(error) if error.is_untrusted() => Err(Untrusted),
+            Err(error) if error.was_connected() => Err(Failing),
+            Err(_) => Err(Unreachable),
         }
     }
 

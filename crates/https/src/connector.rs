@@ -1,6 +1,5 @@
-//! Outgoing connections: direct, or through the proxy that `HTTPS_PROXY` names. The gateway uses them for single sign-on, too.
+//! Outgoing connections: direct, or through the proxy that `HTTPS_PROXY` names.
 
-use std::error::Error;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::task::{Context, Poll};
@@ -16,41 +15,41 @@ use tokio::net::{TcpStream, lookup_host};
 use tokio::time::timeout;
 use tower::{BoxError, ServiceExt};
 
-use crate::{Guard, Service};
-
 /// For one of several addresses.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Returns an error with all its sources, in one line.
-pub fn causes(error: &(dyn Error + 'static)) -> String {
-    let chain = std::iter::successors(Some(error), |error| (*error).source());
-    chain.map(ToString::to_string).collect::<Vec<_>>().join(": ")
+/// Decides which addresses may be connected to.
+pub trait AddressGuard: Clone + Send + Sync + 'static {
+    /// Checks the addresses to which the host of `uri` resolves. Without a proxy, no others are connected to.
+    ///
+    /// # Errors
+    /// If one of them must not be connected to.
+    fn admit(&self, uri: &Uri, addresses: &[SocketAddr]) -> Result<(), BoxError>;
 }
 
-/// What to do about a refused certificate, where no file of authorities would help. `error` is the text of rustls.
-pub fn certificate_advice(error: &str) -> Option<&'static str> {
-    error.contains("CaUsedAsEndEntity").then_some(
-        "the server presents the certificate of an authority (CA:TRUE) as its own. Give it one with CA:FALSE, which may be \
-         self-signed: add `-addext basicConstraints=critical,CA:FALSE` to `openssl req -x509`",
-    )
+/// No guard.
+impl AddressGuard for () {
+    fn admit(&self, _: &Uri, _: &[SocketAddr]) -> Result<(), BoxError> {
+        Ok(())
+    }
 }
 
 /// Opens connections for hyper's client.
 #[derive(Clone)]
-pub struct Connector(Arc<(Option<Guard>, Matcher)>);
+#[non_exhaustive]
+pub struct Connector<G>(Arc<(Option<G>, Matcher)>);
 
-impl Connector {
+impl<G: AddressGuard> Connector<G> {
     /// Reads the variables that name a proxy. Only addresses that an operator has chosen may go without a `guard`.
-    pub fn new(guard: Option<Guard>) -> Self {
+    pub fn new(guard: Option<G>) -> Self {
         Self(Arc::new((guard, Matcher::from_env())))
     }
 
     async fn connect(self, uri: Uri) -> Result<TokioIo<TcpStream>, BoxError> {
         let (guard, proxies) = &*self.0;
-        let service = Service::of(&uri)?;
-        let check =
-            |found: &[SocketAddr]| guard.iter().try_for_each(|it| it.check_addresses(&service, found));
-        let lookup = async { lookup_host(service.to_string()).await.map(Vec::from_iter) };
+        let target = host_and_port(&uri)?;
+        let check = |found: &[SocketAddr]| guard.iter().try_for_each(|it| it.admit(&uri, found));
+        let lookup = async { lookup_host(target).await.map(Vec::from_iter) };
         let Some(proxy) = proxies.intercept(&uri).filter(|_| uri.scheme_str() == Some("https")) else {
             let addresses = lookup.await?;
             check(&addresses)?;
@@ -66,6 +65,20 @@ impl Connector {
         }
         Ok(tunnel.oneshot(uri).await?)
     }
+}
+
+fn host_and_port(uri: &Uri) -> Result<String, BoxError> {
+    const MALFORMED: &str = "it is not a plain URL";
+    let authority = uri.authority().filter(|it| !it.host().is_empty()).ok_or(MALFORMED)?;
+    if authority.as_str().contains('@') {
+        return Err("it has credentials".into());
+    }
+    let host = authority.host();
+    let default_port = if uri.scheme_str() == Some("http") { 80 } else { 443 };
+    // A port that is no number must not pass for an absent one.
+    let port =
+        if authority.as_str() == host { default_port } else { authority.port_u16().ok_or(MALFORMED)? };
+    Ok(format!("{host}:{port}"))
 }
 
 async fn connect_to_any(mut addresses: Vec<SocketAddr>) -> Result<TcpStream, BoxError> {
@@ -84,7 +97,7 @@ async fn connect_to_any(mut addresses: Vec<SocketAddr>) -> Result<TcpStream, Box
     Err(failure)
 }
 
-impl tower::Service<Uri> for Connector {
+impl<G: AddressGuard> tower::Service<Uri> for Connector<G> {
     type Response = TokioIo<TcpStream>;
     type Error = BoxError;
     type Future = BoxFuture<'static, Result<Self::Response, BoxError>>;
@@ -94,6 +107,31 @@ impl tower::Service<Uri> for Connector {
     }
 
     fn call(&mut self, uri: Uri) -> Self::Future {
-        Box::pin(self.clone().connect(uri))
+        let connector = self.clone();
+        Box::pin(async move {
+            let stream = connector.connect(uri).await?;
+            // Otherwise the end of each body can wait 40 ms for an acknowledgement.
+            let _gone = stream.inner().set_nodelay(true);
+            Ok(stream)
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_plain_host_and_port_are_resolved() {
+        for (uri, expected) in [
+            ("https://a.example/b", Some("a.example:443")),
+            ("http://a.example", Some("a.example:80")),
+            ("https://[2001:db8::1]:8443", Some("[2001:db8::1]:8443")),
+            ("https://ana@a.example:443", None),
+            ("https://a.example:99999", None),
+            ("/b", None),
+        ] {
+            assert_eq!(host_and_port(&Uri::from_static(uri)).ok().as_deref(), expected, "{uri}");
+        }
     }
 }

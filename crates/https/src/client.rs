@@ -1,0 +1,94 @@
+//! Sends requests over a pool of connections.
+
+use std::time::Duration;
+
+use http::{Request, Response};
+use hyper::body::{Body, Incoming};
+use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
+use hyper_util::client::legacy::{self, connect::capture_connection};
+use hyper_util::rt::{TokioExecutor, TokioTimer};
+use rustls::ClientConfig;
+use tokio::time::timeout;
+use tower::BoxError;
+
+use crate::{AddressGuard, Connector, Error, Roots};
+
+/// How a [`Client`] differs from hyper's defaults.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+#[must_use]
+pub struct Options(legacy::Builder);
+
+impl Default for Options {
+    fn default() -> Self {
+        let mut builder = legacy::Builder::new(TokioExecutor::new());
+        builder.pool_timer(TokioTimer::new());
+        Self(builder)
+    }
+}
+
+impl Options {
+    /// Keeps at most so many idle connections to each host.
+    pub fn idle_per_host(mut self, connections: usize) -> Self {
+        self.0.pool_max_idle_per_host(connections);
+        self
+    }
+
+    /// Closes a connection that has been idle for so long.
+    pub fn idle_timeout(mut self, time: Duration) -> Self {
+        self.0.pool_idle_timeout(time);
+        self
+    }
+
+    /// Limits the head of an answer. The limit must be at least 8 KiB.
+    pub fn max_head(mut self, bytes: usize) -> Self {
+        self.0.http1_max_buf_size(bytes);
+        self
+    }
+}
+
+/// Sends requests whose bodies have the type `B`. Clones share their connections.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Client<B, G = ()>(legacy::Client<HttpsConnector<Connector<G>>, B>);
+
+impl<B> Client<B>
+where
+    B: Body<Data: Send, Error: Into<BoxError>> + Send + Unpin + 'static,
+{
+    /// Returns a client for addresses that an operator has chosen.
+    pub fn new(roots: Roots, options: &Options) -> Self {
+        Self::guarded(roots, options, ())
+    }
+}
+
+impl<B, G: AddressGuard> Client<B, G>
+where
+    B: Body<Data: Send, Error: Into<BoxError>> + Send + Unpin + 'static,
+{
+    /// Returns a client that connects only where `guard` allows it.
+    pub fn guarded(roots: Roots, options: &Options, guard: G) -> Self {
+        let tls = ClientConfig::builder().with_root_certificates(roots.0).with_no_client_auth();
+        let https = HttpsConnectorBuilder::new().with_tls_config(tls).https_or_http().enable_http1();
+        Self(options.0.build(https.wrap_connector(Connector::new(Some(guard)))))
+    }
+
+    /// Sends a request. `patience` lasts from resolving the name to the head of the answer, so the caller must limit the body.
+    ///
+    /// # Errors
+    /// If there is no answer. A status of failure is an answer.
+    pub fn send(
+        &self,
+        mut request: Request<B>,
+        patience: Duration,
+    ) -> impl Future<Output = Result<Response<Incoming>, Error>> + use<B, G> {
+        let connection = capture_connection(&mut request);
+        let response = self.0.request(request);
+        async move {
+            match timeout(patience, response).await {
+                Ok(response) => response.map_err(Error::failed),
+                Err(_) => Err(Error::timed_out(patience, connection.connection_metadata().is_some())),
+            }
+        }
+    }
+}
