@@ -1,4 +1,4 @@
-//! Prepares the page for `src/web/files.rs`: joins its scripts and its styles, names both by their content, and compresses every file.
+//! Prepares the page for `src/routes/page/files.rs`: joins its scripts and its styles, names both by their content, and compresses every file.
 
 mod bundle;
 

@@ -8,14 +8,12 @@
 //! A gateway stores nothing. The page keeps its own positions and unsent messages, and can continue at any other
 //! gateway. Servidores manage accounts and permissions: for them a gateway is a client with its own key.
 
-mod backlog;
+mod admission;
 mod call_url;
-mod capacity;
-mod distribution;
-mod handover;
-pub mod people;
+mod feed;
+mod memory;
+mod routes;
 mod settings;
-mod web;
 
 use std::net::SocketAddr;
 use std::process::ExitCode;
@@ -26,8 +24,9 @@ use papo_service::{Boot, Failure};
 use papo_transport::listening_address;
 
 pub use crate::call_url::CallUrl;
-use crate::capacity::Capacity;
-use crate::people::People;
+pub use crate::feed::people;
+use crate::feed::people::People;
+use crate::memory::capacity::Capacity;
 pub use crate::settings::GatewaySettings;
 
 #[cfg(panic = "abort")]
@@ -44,15 +43,15 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
     let Boot { mut settings, shutdown, health, metrics, context, .. } = boot;
     settings.oidc.gateway_key = context.own_secret().map(ClientSecret::new);
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
-    let runtime = web::runtime()?;
+    let runtime = admission::turns::runtime()?;
     let people = People::start(&context, &chat, &metrics, runtime.handle())?;
     let capacity = capacity(&settings);
-    let (transfers, _connections) = web::Transfers::start(&context, &settings, capacity)?;
-    let admission = web::Admission::new(capacity, &metrics);
+    let (transfers, _connections) = routes::Transfers::start(&context, &settings, capacity)?;
+    let admission = memory::sessions::Admission::new(capacity, &metrics);
     let listener = std::net::TcpListener::bind(listening_address(settings.listen))
         .map_err(|error| Failure::config(format!("listen: cannot listen on {}: {error}", settings.listen)))?;
     let address: SocketAddr = listener.local_addr()?;
-    runtime.block_on(web::serve(listener, &settings, people, transfers, admission, &shutdown, || {
+    runtime.block_on(routes::serve(listener, &settings, people, transfers, admission, &shutdown, || {
         tracing::info!(page = %address, most_pages = capacity.pages, "listening");
         health.set_started();
         health.set_ready();

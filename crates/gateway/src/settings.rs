@@ -7,7 +7,7 @@ use papo_transport::HostPort;
 use papo_wire::request::Registration;
 
 use crate::CallUrl;
-use crate::web::OidcSettings;
+use crate::routes::OidcSettings;
 
 /// Serves the chat as a web page
 ///

@@ -1,0 +1,282 @@
+//! A WebSocket that has no buffers between messages.
+//!
+//! The buffers of tungstenite grow to the largest message and never shrink, and every page fetches something large. So it gets whole
+//! frames to read, and is dropped after each message. Texts are sent from where they are, which is often one place for all pages.
+
+use std::future::poll_fn;
+use std::io::{self, Cursor, ErrorKind, IoSlice, Read, Write};
+use std::mem::MaybeUninit;
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+
+use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt, ReadBuf};
+use tungstenite::protocol::frame::FrameHeader;
+use tungstenite::protocol::frame::coding::{Data, OpCode};
+use tungstenite::protocol::{CloseFrame, Role, WebSocketConfig, WebSocketContext};
+use tungstenite::{Error, Message, Utf8Bytes};
+
+use crate::memory::pool::Lease;
+
+/// The maximum size of a page's request in bytes: a message of 8 KiB, with escapes and keys.
+const REQUEST: usize = 64 * 1024;
+/// The most bytes of one read.
+const READ: usize = 2 * 1024;
+/// So much of a request is part of what every page may take.
+const FREE: usize = 2 * 1024;
+/// A byte is in the buffer of its frame, in that of its message, and in what is parsed from that.
+pub(crate) const COPIES: usize = 4;
+
+/// The server's end of a WebSocket.
+pub(crate) struct WebSocket<S> {
+    stream: S,
+    /// What has arrived of the next frames.
+    input: Vec<u8>,
+    /// What has yet to be written of control frames, and of a text's header.
+    output: Vec<u8>,
+    /// Present within a message, and during the closing handshake.
+    protocol: Option<Box<WebSocketContext>>,
+    /// The bytes in the frames of an unfinished message.
+    fragments: usize,
+    /// Counts a message from its first byte until the next one is awaited.
+    lease: Lease,
+    leased: usize,
+}
+
+impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
+    pub(crate) const fn new(stream: S, lease: Lease) -> Self {
+        Self { stream, input: Vec::new(), output: Vec::new(), protocol: None, fragments: 0, lease, leased: 0 }
+    }
+
+    /// Waits for a text or a binary message. Returns `None` if the connection is closed or broken. Cancelling it loses nothing.
+    pub(crate) fn receive(&mut self) -> impl Future<Output = Option<Message>> {
+        poll_fn(|context| self.poll_receive(context).map(Result::ok))
+    }
+
+    /// Sends a text, and waits until the stream is flushed.
+    pub(crate) async fn send(&mut self, text: Utf8Bytes) -> io::Result<()> {
+        let header = FrameHeader { opcode: OpCode::Data(Data::Text), ..FrameHeader::default() };
+        header.format(text.len() as u64, &mut self.output).map_err(io::Error::other)?;
+        let mut parts = [IoSlice::new(&self.output), IoSlice::new(text.as_bytes())];
+        let mut rest = &mut parts[..];
+        while !rest.is_empty() {
+            let written = nonzero(self.stream.write_vectored(rest).await?)?;
+            IoSlice::advance_slices(&mut rest, written);
+        }
+        self.output = Vec::new();
+        drop(text);
+        self.stream.flush().await
+    }
+
+    /// Begins the closing handshake if there is a reason, or else answers the other side's. Browsers report a failure without one.
+    pub(crate) async fn close(&mut self, reason: Option<CloseFrame>) -> io::Result<()> {
+        let begins = reason.is_some();
+        if begins {
+            let mut pipe = Pipe { input: &[], output: &mut self.output };
+            self.protocol.get_or_insert_with(protocol).close(&mut pipe, reason).map_err(io::Error::other)?;
+        }
+        poll_fn(|context| self.poll_output(context)).await?;
+        self.stream.flush().await?;
+        while begins && self.receive().await.is_some() {}
+        Ok(())
+    }
+
+    fn poll_receive(&mut self, context: &mut Context<'_>) -> Poll<Result<Message, Error>> {
+        loop {
+            self.charge();
+            // Nothing is read while a pong waits, so they cannot pile up.
+            ready!(self.poll_output(context))?;
+            ready!(Pin::new(&mut self.stream).poll_flush(context))?;
+            let Some(length) = whole_frame(&self.input)? else {
+                let mut space = [MaybeUninit::uninit(); READ];
+                let mut buffer = ReadBuf::uninit(&mut space);
+                ready!(Pin::new(&mut self.stream).poll_read(context, &mut buffer))?;
+                nonzero(buffer.filled().len())?;
+                self.input.extend_from_slice(buffer.filled());
+                continue;
+            };
+            if let Some(message) = self.take_frame(length)? {
+                return Poll::Ready(Ok(message));
+            }
+        }
+    }
+
+    /// Passes the first frame to tungstenite, and returns the message that it completes.
+    fn take_frame(&mut self, length: usize) -> Result<Option<Message>, Error> {
+        let protocol = self.protocol.get_or_insert_with(protocol);
+        let mut pipe = Pipe { input: &self.input[..length], output: &mut self.output };
+        let read = protocol.read(&mut pipe);
+        // This answers a ping or a Close.
+        protocol.flush(&mut pipe)?;
+        self.input = self.input[length..].to_vec();
+        let message = match read {
+            Ok(Message::Close(_)) => return Err(Error::ConnectionClosed),
+            Ok(Message::Ping(_) | Message::Pong(_)) => None,
+            Ok(message) => {
+                self.fragments = 0;
+                Some(message)
+            }
+            Err(Error::Io(error)) if error.kind() == ErrorKind::WouldBlock => {
+                self.fragments += length;
+                None
+            }
+            Err(error) => return Err(error),
+        };
+        if self.fragments == 0 && protocol.can_write() {
+            self.protocol = None;
+        }
+        Ok(message)
+    }
+
+    fn poll_output(&mut self, context: &mut Context<'_>) -> Poll<io::Result<()>> {
+        while !self.output.is_empty() {
+            let written = nonzero(ready!(Pin::new(&mut self.stream).poll_write(context, &self.output))?)?;
+            self.output.drain(..written);
+        }
+        Poll::Ready(Ok(()))
+    }
+
+    /// Counts what has arrived of further messages, and ends the count of the last one.
+    pub(crate) fn charge(&mut self) {
+        let bytes = (self.input.len() + self.fragments).saturating_sub(FREE) * COPIES;
+        if std::mem::replace(&mut self.leased, bytes) != bytes {
+            self.lease.set(bytes);
+        }
+    }
+}
+
+fn protocol() -> Box<WebSocketContext> {
+    let config = WebSocketConfig::default().read_buffer_size(256).max_message_size(Some(REQUEST));
+    Box::new(WebSocketContext::new(Role::Server, Some(config)))
+}
+
+/// Returns the length of the first frame, if all of it is there.
+fn whole_frame(input: &[u8]) -> Result<Option<usize>, Error> {
+    let mut cursor = Cursor::new(input);
+    let Some((_, payload)) = FrameHeader::parse(&mut cursor)? else { return Ok(None) };
+    if payload > REQUEST as u64 {
+        return Err(Error::Io(ErrorKind::InvalidData.into()));
+    }
+    Ok(Some((cursor.position() + payload) as usize).filter(|length| *length <= input.len()))
+}
+
+/// A stream that moves no byte has ended.
+fn nonzero(bytes: usize) -> io::Result<usize> {
+    if bytes == 0 { Err(ErrorKind::UnexpectedEof.into()) } else { Ok(bytes) }
+}
+
+/// What tungstenite takes for the connection.
+struct Pipe<'a> {
+    input: &'a [u8],
+    output: &'a mut Vec<u8>,
+}
+
+impl Read for Pipe<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if self.input.is_empty() { Err(ErrorKind::WouldBlock.into()) } else { self.input.read(buffer) }
+    }
+}
+
+impl Write for Pipe<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        Write::write(self.output, bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::IpAddr;
+    use std::sync::Arc;
+
+    use futures::FutureExt;
+    use proptest::collection::vec;
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+    use tokio::io::{AsyncReadExt, DuplexStream, duplex};
+
+    use super::*;
+    use crate::memory::pool::Budget;
+
+    fn connect() -> (DuplexStream, WebSocket<DuplexStream>) {
+        let (browser, server) = duplex(1 << 20);
+        let budget = Arc::new(Budget::new(1 << 30, Default::default()));
+        (browser, WebSocket::new(server, budget.lease(IpAddr::from([127, 0, 0, 1]).into())))
+    }
+
+    fn now<T>(future: impl Future<Output = io::Result<T>>) -> T {
+        future.now_or_never().expect("it need not wait").unwrap()
+    }
+
+    /// A frame of a browser, whose mask changes nothing.
+    fn frame(first_byte: u8, payload: &[u8]) -> Vec<u8> {
+        let mut bytes = Vec::new();
+        let header = FrameHeader { mask: Some([0; 4]), ..FrameHeader::default() };
+        header.format(payload.len() as u64, &mut bytes).unwrap();
+        [&[first_byte], &bytes[1..], payload].concat()
+    }
+
+    #[test]
+    fn large_messages_leave_nothing_behind() {
+        let ((mut browser, mut socket), text) = (connect(), "x".repeat(REQUEST));
+        now(browser.write_all(&frame(0x81, text.as_bytes())));
+        assert_eq!(socket.receive().now_or_never(), Some(Some(Message::text(&text))));
+        assert!(socket.leased > REQUEST);
+        now(socket.send(text.into()));
+        assert_eq!(socket.receive().now_or_never(), None);
+        assert_eq!((socket.input.capacity(), socket.output.capacity(), socket.leased), (0, 0, 0));
+        assert!(socket.protocol.is_none());
+    }
+
+    #[test]
+    fn a_longer_message_ends_the_connection() {
+        let long = vec![b'x'; REQUEST + 1];
+        for bytes in [&frame(0x81, &long)[..14], &[frame(0x01, &long[1..]), frame(0x80, b"x")].concat()] {
+            let (mut browser, mut socket) = connect();
+            now(browser.write_all(bytes));
+            assert_eq!(socket.receive().now_or_never(), Some(None));
+        }
+    }
+
+    fn piece() -> impl Strategy<Value = Vec<u8>> {
+        let fragmented = |text: String| {
+            let (first, last) = text.as_bytes().split_at(text.len() / 2);
+            [frame(0x01, first), frame(0x89, b"ping"), frame(0x80, last)].concat()
+        };
+        prop_oneof![
+            4 => "[aé]{0,300}".prop_map(|text| frame(0x81, text.as_bytes())),
+            4 => "[aé]{0,300}".prop_map(fragmented),
+            1 => Just(frame(0x88, b"\x03\xe8")),
+            1 => (any::<u8>(), vec(any::<u8>(), 0..3)).prop_map(|(first, rest)| frame(first & 0x8f, &rest)),
+            1 => vec(any::<u8>(), 0..20),
+        ]
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn any_bytes_are_read_and_answered_as_by_tungstenite(pieces in vec(piece(), 0..8), step in 1..500usize) {
+            let (bytes, mut answers, mut reference) = (pieces.concat(), Vec::new(), protocol());
+            reference.set_config(|config| config.max_frame_size = Some(REQUEST));
+            let mut pipe = Pipe { input: &bytes, output: &mut answers };
+            let all = std::iter::from_fn(|| reference.read(&mut pipe).ok());
+            let messages: Vec<_> = all.filter(|it| it.is_text() || it.is_binary()).collect();
+
+            let ((mut browser, mut socket), mut received, mut sent) = (connect(), Vec::new(), Vec::new());
+            'open: for chunk in bytes.chunks(step) {
+                now(browser.write_all(chunk));
+                while let Some(message) = socket.receive().now_or_never() {
+                    let Some(message) = message else { break 'open };
+                    received.push(message);
+                }
+            }
+            now(socket.close(None));
+            drop(socket);
+            now(browser.read_to_end(&mut sent));
+            prop_assert_eq!((received, sent), (messages, answers));
+        }
+    }
+}

@@ -1,0 +1,337 @@
+//! `POST /api/v1/SERVICE`: one request to the chat, and its reply.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use axum::Json;
+use axum::http::HeaderMap;
+use axum::http::request::Parts;
+use axum::response::{IntoResponse, Response};
+use papo_client::query::Audience;
+use papo_client::{Answer, Failure, Operation, Reason, Refusal, Service};
+use papo_wire::json::Bounds;
+use papo_wire::reply::Reply;
+use papo_wire::request::{Body, Registration, Request};
+use papo_wire::{json, text};
+use serde_json::{Map, Value};
+
+use super::sending::{self, Attempt};
+use super::{files, warnings};
+use crate::admission::visit::{Visit, Visitor};
+use crate::feed::people::People;
+use crate::routes::Web;
+use crate::routes::credentials::{bearer, owner, prove, succeeded};
+use crate::routes::refused::Refused;
+
+const IDEMPOTENCY_KEY: &str = "idempotency-key";
+pub(in crate::routes) const LOGIN: &str = "login";
+
+/// The services that people can request, by name. Those of operators, servidores and gateways are missing.
+pub(super) static OFFERED: LazyLock<BTreeMap<&str, Service>> = LazyLock::new(|| {
+    Service::all()
+        .filter(|service| service.is_for_people())
+        .map(|service| (service.as_str(), service))
+        .collect()
+});
+
+pub(in crate::routes) fn offered(name: &str) -> Option<Service> {
+    OFFERED.get(name).copied()
+}
+
+pub(super) async fn answer(
+    web: &Web,
+    visitor: Visitor,
+    service: Service,
+    head: &Parts,
+    body: &[u8],
+) -> Result<Response, Refused> {
+    let headers = &head.headers;
+    let data = data(headers, body);
+    let has_password = |data: &Map<_, _>| data.get("password").is_some_and(|it: &Value| !it.is_null());
+    let has_id = data.as_ref().is_ok_and(|data| data.get("request_id").is_some_and(Value::is_string));
+    let reply = if service.as_str() == LOGIN && data.as_ref().map_or(true, has_password) {
+        web.limits.admit_login(visitor.home)?;
+        Box::pin(log_in(web, service, data?)).await
+    } else {
+        let bearer = bearer(headers).map_err(|refused| match service.as_str() {
+            LOGIN => Refused::new(
+                Reason::PasswordRequired,
+                "A login needs `user` and `password`, or a bearer.",
+                "Um login pede `user` e `password`, ou um token.",
+            ),
+            _ => refused,
+        })?;
+        web.limits.admit_call(visitor.home, bearer)?;
+        let mut attempt = Attempt::new(service, data?, bearer)?;
+        let request = &attempt.request;
+        // Hashing a password costs as much as a login, and a code can be guessed like one.
+        if request.new.is_some() || request.password.is_some() || request.code.is_some() {
+            web.limits.admit_login(visitor.home)?;
+        }
+        match attempt.send(&web.people, bearer).await {
+            Err(refused) => Err(Box::pin(files::name_limit(web, bearer, refused)).await),
+            Ok(reply) => Ok((attempt.request, reply)),
+        }
+    };
+    match reply {
+        Ok((request, reply)) => {
+            let mut answer = json::reply(&reply);
+            sending::add_url(&mut answer, &Visit::new(web.exposure, headers, &head.uri).root());
+            // Parsed again, because the keys may be far larger than the body, and a request can wait for seconds.
+            warnings::add(&mut answer, head, &keys(body)?, Some(&request));
+            Ok(Json(answer).into_response())
+        }
+        Err(refused)
+            if refused.failure.reason == Reason::Unknown && has_id && !refused.failure.is_read_only() =>
+        {
+            Err(Refused::new(
+                Reason::Unknown,
+                "It is unknown whether the request took effect. Repeat it with the same Idempotency-Key.",
+                "Não se sabe se o pedido teve efeito. Repita-o com a mesma Idempotency-Key.",
+            ))
+        }
+        Err(refused) => Err(refused),
+    }
+}
+
+/// Returns the keys of a request, with its id, and without any session.
+pub(in crate::routes) fn data(headers: &HeaderMap, body: &[u8]) -> Result<Map<String, Value>, Refused> {
+    let mut data = keys(body)?;
+    data.remove("session");
+    if let Some(id) = idempotency_key(headers)? {
+        data.insert("request_id".to_owned(), id.into());
+    }
+    Ok(data)
+}
+
+/// Returns the keys of a body as they were given.
+pub(super) fn keys(body: &[u8]) -> Result<Map<String, Value>, Refused> {
+    // Windows' editors and PowerShell begin files with a byte order mark.
+    Ok(match body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii_end() {
+        [] => Map::new(),
+        // As a `Value`, because the errors of other types would quote the body.
+        body => match Bounds::REQUEST.parse(body) {
+            Ok(Value::Object(data)) => data,
+            Ok(_) => {
+                let english = "The body must be a JSON object.";
+                return Err(Refused::new(Reason::BadRequest, english, "O corpo deve ser um objeto JSON."));
+            }
+            Err(error) if error.is_data() => {
+                let most = Bounds::REQUEST.values;
+                return Err(Refused::new(
+                    Reason::BadRequest,
+                    format!("The body has too many values: the limit is {most}."),
+                    format!("O corpo tem valores demais: o máximo é {most}."),
+                ));
+            }
+            Err(error) => {
+                let (line, column) = (error.line(), error.column());
+                return Err(Refused::new(
+                    Reason::BadRequest,
+                    format!("The body is not valid JSON: {error}."),
+                    format!("O corpo não é JSON válido: há um erro na linha {line}, coluna {column}."),
+                ));
+            }
+        },
+    })
+}
+
+/// Returns the request id that the client has chosen in the header, if any.
+pub(in crate::routes) fn idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Refused> {
+    headers.get(IDEMPOTENCY_KEY).map(|key| request_id(key.as_bytes())).transpose()
+}
+
+/// The header's standard puts the key in quotes, but most clients do not. A key that cannot be an id is hashed, never cut.
+fn request_id(key: &[u8]) -> Result<String, Refused> {
+    let key = key.strip_prefix(b"\"").and_then(|key| key.strip_suffix(b"\"")).unwrap_or(key);
+    match str::from_utf8(key) {
+        Ok("") => {
+            let english = "The header Idempotency-Key is empty.";
+            Err(Refused::new(Reason::BadRequest, english, "O cabeçalho Idempotency-Key está vazio."))
+        }
+        Ok(key) if text::is_request_id(key) => Ok(key.to_owned()),
+        _ => Ok(blake3::hash(key).to_string()),
+    }
+}
+
+/// Returns a request whose only proof is the bearer.
+pub(in crate::routes) fn request(
+    service: Service,
+    mut data: Map<String, Value>,
+    bearer: &str,
+) -> Result<Request, Refused> {
+    data.insert("session".to_owned(), bearer.into());
+    let request = json::request(service, &data)?;
+    if request.body.needs_trust() {
+        return Err(Failure::new(service, Refusal::Denied.into()).into());
+    }
+    let sets_password = matches!(request.body, Body::Write(Operation::SetPassword(_)));
+    let new = request.new.filter(|_| sets_password);
+    // Here the password is needed besides the session, and does not replace it.
+    let password =
+        request.password.filter(|_| matches!(request.body, Body::Write(Operation::EnableSecondFactor(_))));
+    // Servidores treat a request without `register` as if registration were closed, and then administrators may not invite.
+    let register =
+        matches!(request.body, Body::Invitation { .. } | Body::Write(Operation::CreateInvitationLink(_)));
+    Ok(Request { password, invitation: None, register, new, ..request })
+}
+
+/// Logs in with a password. A bearer is ignored: it may be the expired session that this login replaces.
+async fn log_in(web: &Web, service: Service, data: Map<String, Value>) -> Result<(Request, Reply), Refused> {
+    let mut request = json::request(service, &data)?;
+    if web.registration != Registration::Open && request.invitation.is_none() {
+        if data.get("register") == Some(&Value::Bool(true)) {
+            return Err(Failure::new(service, Reason::InvitationRequired).into());
+        }
+        request.register = false;
+    }
+    // The parsed keys may be far larger than the body, and a login can wait for seconds.
+    drop(data);
+    succeeded(web.people.call(request.clone()).await).map(|reply| (request, reply))
+}
+
+pub(in crate::routes) async fn call(
+    people: &People,
+    request: Request,
+    bearer: &str,
+) -> Result<Reply, Refused> {
+    let (names_author, conversation) = (request.author.is_some(), sending::conversation(&request));
+    match call_proven(people, request, bearer).await {
+        // Servidores do not tell an invalid session from that of somebody else.
+        Err(refused) if names_author && refused.failure.reason == Reason::InvalidSession => {
+            prove(people, bearer, None).await?;
+            Err(Refused::new(
+                Refusal::Denied.into(),
+                "The body names another author than the bearer. Leave out `user`, `src` or `by`.",
+                "O corpo indica outro autor que não o dono do token. Omita `user`, `src` ou `by`.",
+            ))
+        }
+        Ok(mut reply) => {
+            // A servidor names no link if this repeats a request of long ago.
+            if let (Ok(Answer::Done(_, done)), Some(of)) = (&mut reply.answer, conversation)
+                && done.link.is_none()
+            {
+                done.link = sending::stored(people, bearer, of, reply.index).await.map(|it| it.link());
+            }
+            Ok(reply)
+        }
+        refused => refused,
+    }
+}
+
+/// Sends a request. The bearer is checked separately only where a servidor might not demand it.
+async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Result<Reply, Refused> {
+    let reply = match &request.body {
+        Body::Write(Operation::Login(_) | Operation::SetPassword(_)) => {
+            prove_before_setup(people, bearer, &request).await?;
+            // A retry finds the session ended, and needs the name to see that the new password is set.
+            if request.new.is_some() && request.author.is_none() {
+                request.author = owner(people, bearer).await?;
+            }
+            people.call(request).await
+        }
+        Body::Features | Body::Write(Operation::EnableSecondFactor(_)) => {
+            prove_before_setup(people, bearer, &request).await?;
+            people.call(request).await
+        }
+        Body::Write(Operation::CreateInvitationLink(link))
+            if link.guest_of.is_some() || link.guest_until.is_some() =>
+        {
+            // Older servidores ignore these keys, and would make a link for full members.
+            let features = Request { session: request.session.clone(), ..Request::new(Body::Features) };
+            match succeeded(people.call(features).await)?.answer {
+                Ok(Answer::Features(features)) if features.offers("guest") => people.call(request).await,
+                _ => return Err(Failure::new(request.service(), Reason::UpgradeUnfinished).into()),
+            }
+        }
+        Body::Write(_) | Body::Invitation { .. } => people.call(request).await,
+        // Without keys, servidores cannot tell a gateway from an operator's tool.
+        Body::Read(query) if query.handler().audience() == Audience::Backups => {
+            return Err(Failure::new(request.service(), Refusal::Denied.into()).into());
+        }
+        Body::Read(query) if query.handler().audience() == Audience::Authenticated => {
+            people.call(request).await
+        }
+        _ => {
+            let (proof, reply) =
+                tokio::join!(prove(people, bearer, request.author.clone()), people.call(request));
+            proof?;
+            reply
+        }
+    };
+    succeeded(reply)
+}
+
+/// Like [`prove`], but also accepts the session of somebody who has yet to turn on the second factor that the chat requires.
+async fn prove_before_setup(people: &People, bearer: &str, request: &Request) -> Result<(), Refused> {
+    match prove(people, bearer, request.author.clone()).await {
+        Err(refused) if refused.failure.reason != Refusal::SecondFactorRequired.into() => Err(refused),
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+
+    use super::*;
+
+    #[test]
+    fn only_the_services_of_people_are_offered() {
+        let mut missing: Vec<_> =
+            Service::all().map(Service::as_str).filter(|it| offered(it).is_none()).collect();
+        missing.sort_unstable();
+        assert_eq!(
+            missing,
+            [
+                "chunk",
+                "download",
+                "export",
+                "import",
+                "restore",
+                "save_markers",
+                "sso_email",
+                "sso_login",
+                "status"
+            ]
+        );
+    }
+
+    #[test]
+    fn every_key_becomes_an_id_of_its_own() {
+        let id = |key: &str| request_id(key.as_bytes()).ok();
+        assert_eq!([id("a-1"), id("\"a-1\"")], [Some("a-1".to_owned()), Some("a-1".to_owned())]);
+        assert_eq!([id(""), id("\"\"")], [None, None]);
+        let long = "k".repeat(200);
+        assert_ne!(id(&format!("{long}1")), id(&format!("{long}2")));
+    }
+
+    fn json() -> impl Strategy<Value = String> {
+        let key = "user|src|by|session|password|code|new|invitation|register|channel|message|dst|target|seen|request_id";
+        let value = r#""ana"|""|"\\ud800"|"\\u0000"|-1|7|1e99|0.5|null|true|\[\[\]\]|\{\}|\[|"#;
+        proptest::string::string_regex(&format!(r#"\{{("({key})":({value}),){{0,6}}"x":1\}}"#)).unwrap()
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn any_key_is_a_valid_id(key in prop::collection::vec(any::<u8>(), 3..100)) {
+            prop_assert!(text::is_request_id(&request_id(&key).unwrap()));
+        }
+
+        #[test]
+        fn no_body_replaces_the_bearer(body in json()) {
+            for service in OFFERED.values() {
+                match data(&HeaderMap::new(), body.as_bytes()).and_then(|data| request(*service, data, "mine")) {
+                    Ok(request) => {
+                        prop_assert_eq!(request.session.as_deref(), Some("mine"));
+                        prop_assert!(request.password.is_none() && request.invitation.is_none());
+                    }
+                    Err(refused) => prop_assert_eq!(refused.failure.reason, Reason::BadRequest),
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,255 @@
+//! `GET /api/v1/own_data`: a zip file with an account's settings, messages and files. It is made of the account's own reads.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::time::Duration;
+
+use axum::http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
+use axum::response::{IntoResponse, Response};
+use papo_client::operation::Login;
+use papo_client::query::{
+    Directory, Download, Limit, OwnMessagePage, OwnMessages, People, Person, Preferences, Query, QueryReply,
+    SavedMessages, Sidebar, Tokens,
+};
+use papo_client::{Answer, Reason, Refusal};
+use papo_core::chat::{FileId, FileInfo};
+use papo_core::log::Index;
+use papo_wire::request::{Body, Request};
+use serde_json::{Value, json};
+use tokio::time::{Instant, sleep};
+
+use super::Transfer;
+use super::caller::{Caller, may_pass, pause, unexpected};
+use super::headers::disposition;
+use super::zip_stream::ZipStream;
+use crate::routes::refused::Refused;
+
+/// After this many files the rest goes into another download, because a zip's directory stays in memory until its end.
+const FILES: usize = 5000;
+/// The most bytes that are kept of a file's name. File systems allow 255.
+const NAME_BYTES: usize = 120;
+
+/// Reads from the chat in the account's name.
+struct Reader {
+    caller: Caller,
+    /// The index that all reads reflect.
+    seen: Index,
+    /// How long a read is repeated while the chat is unavailable.
+    patience: Duration,
+}
+
+/// The path in the zip and the size of each file.
+type Files = BTreeMap<FileId, (String, u64)>;
+
+pub(super) async fn serve(transfer: &Transfer<'_>) -> Result<Response, Refused> {
+    let Transfer { transfers, caller, .. } = transfer;
+    let after = transfer.query().get("after").map_or(Ok(0), |after| after.parse()).map_err(|_| {
+        Refused::new(Reason::BadRequest, "`after` must be an index.", "`after` deve ser um índice.")
+    })?;
+    let login = caller.ask(Request::new(Body::Write(Login::default().into()))).await?;
+    let Ok(Answer::Done(_, done)) = login.answer else { return Err(unexpected()) };
+    let stall = 2 * transfers.stall;
+    let place = transfer.take_place(&transfers.zips, stall).await?;
+    let mut reader = Reader { caller: caller.clone(), seen: login.index, patience: Duration::ZERO };
+    // These come before the status, so that a refusal is not a broken body.
+    let first = reader.messages(after).await?;
+    let person = reader.person(&done.user.unwrap_or_default()).await?;
+    reader.patience = stall;
+    let name = disposition(&format!("papo-{}.zip", person.user), false);
+    let (zip, body) = ZipStream::new(transfer, stall);
+    tokio::spawn(async move {
+        let _place = place;
+        if let Err(error) = reader.write(zip, person, first).await {
+            tracing::debug!(%error, "the download of an account's data has ended early");
+        }
+    });
+    Ok(([(CONTENT_TYPE, "application/zip"), (CONTENT_DISPOSITION, &name)], body).into_response())
+}
+
+impl Reader {
+    async fn write(&self, mut zip: ZipStream, person: Person, mut page: OwnMessagePage) -> io::Result<()> {
+        let (mut files, mut missing) = (Files::new(), Vec::new());
+        write_json(&mut zip, "account.json", self.account(&person).await?).await?;
+        self.write_saved(&mut zip).await?;
+        if let Some(avatar) = person.avatar {
+            let info = self.caller.state(avatar).await?.info;
+            files.insert(avatar, (path(info.id, &info.name), info.size));
+        }
+        zip.begin("messages.jsonl", None)?;
+        loop {
+            for message in &page.messages {
+                let mut line = json!(message);
+                for (at, FileInfo { id, name, size, .. }) in message.files.iter().enumerate() {
+                    line["files"][at]["path"] = path(*id, name).into();
+                    files.insert(*id, (path(*id, name), *size));
+                }
+                zip.write(format!("{line}\n").as_bytes()).await?;
+            }
+            let Some(after) = page.next.filter(|_| files.len() < FILES) else { break };
+            page = self.messages(after).await?;
+        }
+        for (file, (path, size)) in files {
+            if !self.write_file(&mut zip, file, &path, size).await? {
+                missing.push(path);
+            }
+        }
+        if !missing.is_empty() {
+            write_json(&mut zip, "missing-files.json", missing.into()).await?;
+        }
+        if let Some(after) = page.next {
+            zip.begin("INCOMPLETE.txt", None)?;
+            let text = format!(
+                "There are more messages and files. Add the last line to the chat's address to download them.\n\
+                 Há mais mensagens e arquivos. Acrescente a última linha ao endereço do chat para baixá-los.\n\
+                 {}?after={after}\n",
+                super::OWN_DATA
+            );
+            zip.write(text.as_bytes()).await?;
+        }
+        zip.finish().await
+    }
+
+    async fn account(&self, person: &Person) -> Result<Value, Refused> {
+        let (
+            QueryReply::Directory(mut directory),
+            QueryReply::Preferences(preferences),
+            QueryReply::Sidebar(sidebar),
+        ) = (self.read(Directory {}).await?, self.read(Preferences {}).await?, self.read(Sidebar {}).await?)
+        else {
+            return Err(unexpected());
+        };
+        let QueryReply::Tokens(mut list) = self.read(Tokens { channel: None }).await? else {
+            return Err(unexpected());
+        };
+        directory.channels.retain(|channel| channel.joined);
+        list.tokens.retain(|token| token.user == person.user);
+        Ok(json!({
+            "profile": person,
+            "memberships": directory.channels,
+            "preferences": preferences,
+            "sidebar": sidebar,
+            "tokens": list.tokens,
+        }))
+    }
+
+    async fn write_saved(&self, zip: &mut ZipStream) -> io::Result<()> {
+        zip.begin("saved.jsonl", None)?;
+        let mut before = None;
+        loop {
+            let QueryReply::SavedMessages(page) =
+                self.read(SavedMessages { before, limit: Limit::default() }).await?
+            else {
+                return Err(unexpected().into());
+            };
+            for message in &page.messages {
+                zip.write(format!("{}\n", json!(message)).as_bytes()).await?;
+            }
+            before = page.next;
+            if before.is_none() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns false if the file has been deleted, or the account may no longer read it.
+    async fn write_file(&self, zip: &mut ZipStream, file: FileId, path: &str, size: u64) -> io::Result<bool> {
+        let mut bytes = match self.chunk(file, 0).await {
+            Err(refused) if refused.failure.reason == Refusal::NoSuchFile.into() => return Ok(false),
+            bytes => bytes?,
+        };
+        zip.begin(path, Some(size))?;
+        let mut offset = 0;
+        loop {
+            zip.write(&bytes).await?;
+            offset += bytes.len() as u64;
+            if offset == size {
+                return Ok(true);
+            } else if bytes.is_empty() {
+                return Err(unexpected().into());
+            }
+            bytes = self.chunk(file, offset).await?;
+        }
+    }
+
+    async fn person(&self, user: &str) -> Result<Person, Refused> {
+        let mut after = None;
+        loop {
+            let QueryReply::People(page) = self.read(People { after }).await? else {
+                return Err(unexpected());
+            };
+            if let Some(person) = page.people.into_iter().find(|person| person.user == user) {
+                return Ok(person);
+            }
+            after = Some(page.next.ok_or_else(unexpected)?);
+        }
+    }
+
+    async fn messages(&self, after: Index) -> Result<OwnMessagePage, Refused> {
+        match self.read(OwnMessages { after }).await? {
+            QueryReply::OwnMessages(page) => Ok(*page),
+            _ => Err(unexpected()),
+        }
+    }
+
+    async fn chunk(&self, file: FileId, offset: u64) -> Result<Vec<u8>, Refused> {
+        match self.read(Download { file, offset, backup: false }).await? {
+            QueryReply::Download(part) => Ok(part.data),
+            _ => Err(unexpected()),
+        }
+    }
+
+    async fn read(&self, query: impl Into<Query>) -> Result<QueryReply, Refused> {
+        let (request, began) =
+            (Request { seen: self.seen, ..Request::new(Body::read(query)) }, Instant::now());
+        loop {
+            match self.caller.ask(request.clone()).await.map(|reply| reply.answer) {
+                Ok(Ok(Answer::Read(reply))) => return Ok(reply),
+                Ok(_) => return Err(unexpected()),
+                Err(Refused { failure, .. }) if may_pass(&failure) && began.elapsed() < self.patience => {
+                    sleep(pause(&failure)).await;
+                }
+                Err(refused) => return Err(refused),
+            }
+        }
+    }
+}
+
+impl From<Refused> for io::Error {
+    fn from(refused: Refused) -> Self {
+        Self::other(refused.failure.reason.as_str())
+    }
+}
+
+async fn write_json(zip: &mut ZipStream, name: &str, value: Value) -> io::Result<()> {
+    zip.begin(name, None)?;
+    let text = format!("{value:#}\n");
+    // A slow client would keep the much larger value in memory.
+    drop(value);
+    zip.write(text.as_bytes()).await
+}
+
+/// Returns a path that every system can unpack, and that stays in its folder. A long name keeps its end, which has the extension.
+fn path(file: FileId, name: &str) -> String {
+    let name = name.replace(|letter: char| letter.is_control() || r#"/\:*?"<>|"#.contains(letter), "_");
+    let end = (name.len().saturating_sub(NAME_BYTES)..name.len()).find_map(|start| name.get(start..));
+    format!("files/{file}-{}", end.unwrap_or_default().trim_end_matches(['.', ' ']))
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+
+    use super::*;
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn any_name_stays_in_the_folder_and_keeps_its_extension(name in "(\\PC|[\\\\/:.\n\0]){0,250}") {
+            let path = path(FileId(1), &format!("{name}.pdf"));
+            let rest = path.strip_prefix("files/0000000000000001-").unwrap().strip_suffix(".pdf").unwrap();
+            prop_assert!(rest.len() < NAME_BYTES && !rest.contains(['/', '\\', ':', '\n', '\0']));
+        }
+    }
+}

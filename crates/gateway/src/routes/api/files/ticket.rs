@@ -1,0 +1,86 @@
+//! The right to send the bytes of one upload, as part of an address. Slack's SDK for Python sends them without a bearer.
+//!
+//! A gateway stores nothing, so the ticket carries the bearer. It is encrypted, because proxies and SDKs log addresses.
+
+use std::time::{Duration, SystemTime};
+
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use papo_client::Refusal;
+use papo_core::chat::FileId;
+use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
+use ring::rand::{SecureRandom, SystemRandom};
+use serde::{Deserialize, Serialize};
+
+use crate::routes::refused::Refused;
+
+const LIFETIME: Duration = Duration::from_hours(1);
+
+#[derive(Serialize, Deserialize)]
+pub(in crate::routes) struct Ticket {
+    pub(in crate::routes) bearer: String,
+    pub(in crate::routes) file: FileId,
+}
+
+#[derive(Debug)]
+pub(in crate::routes) struct TicketKey(LessSafeKey);
+
+impl TicketKey {
+    /// Derives it from the secret that all gateways share. Without keys, a ticket works only at the gateway that made it.
+    pub(super) fn new(secret: Option<&str>) -> Self {
+        let key = secret.map_or_else(random, |it| blake3::derive_key("papo upload ticket", it.as_bytes()));
+        Self(LessSafeKey::new(UnboundKey::new(&CHACHA20_POLY1305, &key).expect("it has 32 bytes")))
+    }
+
+    pub(in crate::routes) fn seal(&self, ticket: &Ticket, now: SystemTime) -> String {
+        let mut bytes = serde_json::to_vec(&(ticket, now + LIFETIME)).expect("the clock is past 1970");
+        let nonce = random();
+        self.0
+            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut bytes)
+            .expect("it is short");
+        BASE64_URL_SAFE_NO_PAD.encode([&nonce[..], &bytes].concat())
+    }
+
+    pub(super) fn open(&self, sealed: &str, now: SystemTime) -> Result<Ticket, Refused> {
+        self.decrypt(sealed).filter(|(_, end)| now < *end).map(|(ticket, _)| ticket).ok_or_else(|| {
+            Refused::new(
+                Refusal::NoSuchFile.into(),
+                "This address for an upload is wrong, or older than an hour. Ask for a new one.",
+                "Este endereço de envio está errado, ou tem mais de uma hora. Peça um novo.",
+            )
+        })
+    }
+
+    fn decrypt(&self, sealed: &str) -> Option<(Ticket, SystemTime)> {
+        let mut bytes = BASE64_URL_SAFE_NO_PAD.decode(sealed).ok()?;
+        let (nonce, rest) = bytes.split_first_chunk_mut::<NONCE_LEN>()?;
+        let json = self.0.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), rest).ok()?;
+        serde_json::from_slice(json).ok()
+    }
+}
+
+fn random<const N: usize>() -> [u8; N] {
+    let mut bytes = [0; N];
+    SystemRandom::new().fill(&mut bytes).expect("the system has random numbers");
+    bytes
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_ticket_opens_only_unchanged_in_time_and_with_the_same_secret() {
+        let (key, now) = (TicketKey::new(Some("shared")), SystemTime::UNIX_EPOCH);
+        let sealed = key.seal(&Ticket { bearer: "papo_1".to_owned(), file: FileId(7) }, now);
+        let opened = TicketKey::new(Some("shared")).open(&sealed, now).unwrap();
+        assert_eq!((opened.bearer.as_str(), opened.file), ("papo_1", FileId(7)));
+        assert!(key.open(&sealed, now + LIFETIME).is_err());
+        assert!([Some("other"), None].iter().all(|it| TicketKey::new(*it).open(&sealed, now).is_err()));
+        for at in 0..sealed.len() {
+            let other = if sealed[at..].starts_with('A') { "B" } else { "A" };
+            assert!(key.open(&[&sealed[..at], other, &sealed[at + 1..]].concat(), now).is_err());
+            assert!(key.open(&sealed[..at], now).is_err());
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! The HTTP API for programs: every service that a person can request (`calls`), their events (`events`), the bytes of files
+//! (`files`), and the description of it all (`openapi`). Only `files` reads cookies.
+
+mod call_room;
+pub(super) mod calls;
+mod event_schemas;
+mod event_source;
+mod events;
+pub(super) mod files;
+mod openapi;
+mod sending;
+mod streams;
+mod warnings;
+
+use axum::body::Body;
+use axum::http::Method;
+use axum::http::request::Parts;
+use axum::response::Response;
+use papo_wire::limits::REQUEST_BYTES;
+
+pub(super) use self::event_source::EventSource;
+pub(crate) use self::files::Transfers;
+pub(super) use self::streams::Streams;
+use super::Web;
+use super::language::Language;
+use super::refused::Refused;
+use crate::admission::body;
+use crate::admission::visit::Visitor;
+use crate::memory::pool::Lease;
+
+/// The only path that needs no bearer and changes something.
+pub(super) const LOGIN: &str = "/api/v1/login";
+const PREFIX: &str = "/api/v1/";
+
+/// Whether the path is for the bytes of a file.
+pub(super) fn is_transfer(path: &str) -> bool {
+    path == files::OWN_DATA
+        || path.starts_with(files::TICKETS)
+        || path.strip_prefix(files::PATH).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// Answers a request for a path below `/api/`.
+pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, body: Body) -> Response {
+    // The rarer kinds are boxed, because the state of every request is as large as that of the largest kind, and is copied often.
+    if is_transfer(head.uri.path()) {
+        return Box::pin(files::serve(web, visitor, head, body)).await;
+    }
+    // Read first even if the request is refused, or its connection could not be used again.
+    let answer = match body::read(body, REQUEST_BYTES, Lease::of(&head.extensions)).await {
+        Ok(body) => route(web, visitor, head, &body).await,
+        Err(unread) => Err(unread.into()),
+    };
+    answer.unwrap_or_else(|refused| refused.respond(Language::of(&head.headers)))
+}
+
+async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result<Response, Refused> {
+    let is_get = [Method::GET, Method::HEAD].contains(&head.method);
+    match head.uri.path().strip_prefix(PREFIX).unwrap_or_default() {
+        "openapi.json" if is_get => Ok(openapi::serve()),
+        "events" if is_get => Box::pin(events::open(web, visitor, head)).await,
+        "openapi.json" | "events" => Err(Refused::method("GET")),
+        call_room::NAME if head.method == Method::POST => {
+            Box::pin(call_room::answer(web, visitor, head, body)).await
+        }
+        call_room::NAME => Err(Refused::method("POST")),
+        name => match calls::offered(name) {
+            Some(service) if head.method == Method::POST => {
+                calls::answer(web, visitor, service, head, body).await
+            }
+            Some(_) => Err(Refused::method("POST")),
+            None => Err(Refused::unknown_service()),
+        },
+    }
+}

@@ -1,0 +1,424 @@
+//! `GET /api/v1/openapi.json`: the description of the API, made from the types of the operations and reads.
+
+use std::sync::LazyLock;
+
+use axum::http::header::CONTENT_TYPE;
+use axum::response::{IntoResponse, Response};
+use papo_client::{Service, Signal};
+use papo_core::chat::CHUNK_BYTES;
+use papo_wire::limits::REQUEST_BYTES;
+use papo_wire::schema;
+use serde_json::{Map, Value, json};
+
+use super::calls::{LOGIN, OFFERED};
+use super::files::{self, PART_BYTES};
+use super::{PREFIX, call_room, event_schemas};
+
+/// The statuses of failures, each with the name and the description of its response.
+const FAILURES: [(&str, &str, &str); 11] = [
+    ("400", "BadRequest", "The body is not a JSON object, or a key or a header is missing or not valid."),
+    (
+        "401",
+        "Unauthorized",
+        "The bearer is missing, revoked or expired, the password is wrong, or a `code` is missing, wrong or used.",
+    ),
+    ("403", "Forbidden", "The account may not do this."),
+    ("404", "NotFound", "There is no such channel, user, message or token, or the account may not see it."),
+    ("408", "Timeout", "The request took too long. It may have taken effect."),
+    ("409", "Conflict", "The state of the chat does not allow this: a name is taken, or a limit is reached."),
+    ("413", "TooLarge", "The body or the file is too large, or exceeds the account's quota."),
+    ("422", "KeyReused", "The Idempotency-Key was used for another request."),
+    ("429", "TooManyRequests", "Too many requests, streams, transfers or wrong codes. Nothing has happened."),
+    (
+        "503",
+        "Unavailable",
+        "The chat cannot answer now. Nothing has happened, unless `outcome` is `unknown`.",
+    ),
+    ("507", "NoRoom", "The chat has no room for the file."),
+];
+
+static DOCUMENT: LazyLock<String> = LazyLock::new(|| {
+    let mut document = document();
+    widen_integers(&mut document);
+    without_links(&document.to_string()).replace("`None`", "null")
+});
+
+pub(super) fn serve() -> Response {
+    ([(CONTENT_TYPE, "application/json")], DOCUMENT.as_str()).into_response()
+}
+
+/// Some generators take any other format for 32 bits, which the sizes of files exceed.
+fn widen_integers(value: &mut Value) {
+    let is_integer = value["type"] == "integer" || value["type"][0] == "integer";
+    if is_integer && value.get("format").is_none_or(|format| format == "uint64") {
+        value["format"] = "int64".into();
+    }
+    match value {
+        Value::Object(keys) => keys.values_mut().for_each(widen_integers),
+        Value::Array(items) => items.iter_mut().for_each(widen_integers),
+        _ => {}
+    }
+}
+
+/// Descriptions are Rust's documentation, whose links lead nowhere here.
+fn without_links(text: &str) -> String {
+    let mut parts = text.split("](crate::");
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        if let Some(start) = plain.rfind('[') {
+            plain.remove(start);
+        }
+        plain.push_str(part.split_once(')').map_or(part, |(_, rest)| rest));
+    }
+    plain
+}
+
+fn document() -> Value {
+    let mut paths: Map<_, _> = OFFERED
+        .iter()
+        .map(|(name, service)| (format!("{PREFIX}{name}"), json!({ "post": call(*service) })))
+        .collect();
+    paths.insert(format!("{PREFIX}events"), json!({ "get": events() }));
+    paths.insert(format!("{PREFIX}{}", call_room::NAME), json!({ "post": room() }));
+    paths.insert(files::PATH.to_owned(), json!({ "post": whole_file() }));
+    paths.insert(format!("{}/{{id}}", files::PATH), file());
+    paths.insert(files::OWN_DATA.to_owned(), json!({ "get": own_data() }));
+    paths.insert("/hooks/{token}".to_owned(), json!({ "post": hook() }));
+    let responses: Map<_, _> = FAILURES
+        .into_iter()
+        .map(|(status, name, description)| (name.to_owned(), failure(status, description)))
+        .collect();
+    let mut done = with_warnings(schema::operation_reply());
+    done["properties"]["url"] = json!({ "type": "string", "description": "The address of a new message." });
+    let mut failure = schema::failure();
+    failure["properties"]["received"] =
+        json!({ "type": "integer", "description": "Where the next part of the file must begin." });
+    let mut schemas = event_schemas::all();
+    schemas.extend([("Done".to_owned(), done), ("Failure".to_owned(), failure)]);
+    json!({
+        "openapi": "3.1.0",
+        "info": {
+            "title": "Papo",
+            "version": env!("CARGO_PKG_VERSION"),
+            "description": format!(
+                "Everything that a person can do in the chat. A JSON body has at most {REQUEST_BYTES} bytes, and an empty one \
+                 means `{{}}`. Failures are explained in English or Portuguese, as `Accept-Language` asks."
+            ),
+        },
+        // Relative to this document, because a proxy may serve the chat under a path.
+        "servers": [{ "url": "../.." }],
+        "security": [{ "bearer": [] }],
+        "paths": paths,
+        "components": {
+            "securitySchemes": {
+                "bearer": { "type": "http", "scheme": "bearer", "description": "A token, or the `session` of a login." },
+            },
+            "parameters": {
+                "IdempotencyKey": header(
+                    "Idempotency-Key",
+                    "For 24 hours, the account's requests with this key take effect once. Readers see it as `request_id`.",
+                ),
+            },
+            "schemas": schemas,
+            "responses": responses,
+        },
+    })
+}
+
+fn call(service: Service) -> Value {
+    let request = request(service);
+    let description = request["description"].as_str().unwrap_or_default();
+    let reply = schema::read_reply(service).map_or_else(|| reference("schemas", "Done"), with_warnings);
+    let meaning =
+        if service.is_write() { "It has taken effect, and is stored on a majority." } else { "The answer." };
+    let mut operation = json!({
+        "operationId": service.as_str(),
+        "summary": summary(description),
+        "description": description,
+        "tags": [if service.is_write() { "operations" } else { "reads" }],
+        "requestBody": {
+            "required": request["required"].is_array(),
+            "content": { "application/json": { "schema": request } },
+        },
+        "responses": responses(json!({ "description": meaning, "content": { "application/json": { "schema": reply } } })),
+    });
+    if service.is_write() {
+        operation["parameters"] = json!([reference("parameters", "IdempotencyKey")]);
+    }
+    if service.as_str() == LOGIN {
+        operation["security"] = json!([{}, { "bearer": [] }]);
+    }
+    operation
+}
+
+/// The keys of a request, with the proofs that it takes besides the bearer.
+pub(super) fn request(service: Service) -> Value {
+    let mut request = schema::request(service);
+    let secret = |what| json!({ "type": "string", "minLength": 1, "description": what });
+    if service.as_str() == "enable_second_factor" {
+        request["properties"]["password"] = secret("The present password.");
+        request["properties"]["code"] = secret("The 6 digits that the app makes of `secret`.");
+        request["required"] = json!(["secret", "password", "code"]);
+    } else if service.takes_a_code() {
+        request["properties"]["code"] =
+            secret("If the second factor is on: the app's 6 digits, or a recovery code.");
+    }
+    if ["publish", "message"].contains(&service.as_str()) {
+        let thread =
+            "Like `reply_to`, but without such a message the text is sent outside threads, with a warning.";
+        request["properties"]["thread"] =
+            json!({ "type": ["integer", "null"], "minimum": 0, "description": thread });
+        // A request may also name its colour.
+        request["properties"]["color"].as_object_mut().and_then(|color| color.remove("pattern"));
+    }
+    request
+}
+
+fn with_warnings(mut reply: Value) -> Value {
+    reply["properties"]["warnings"] = json!({ "type": "array", "items": { "type": "string" }, "description": "Sentences that name what was ignored." });
+    reply
+}
+
+/// The first sentence, on one line.
+fn summary(description: &str) -> String {
+    let line = description.split_whitespace().collect::<Vec<_>>().join(" ");
+    line.split(". ").next().unwrap_or_default().trim_end_matches('.').to_owned()
+}
+
+fn events() -> Value {
+    let description = format!(
+        "Server-Sent Events. The `data` of each is an `Event` in JSON.\n\n\
+         * `ready` comes first, with the account's name in `user`.\n\
+         * `message` is a `Record` of `publish` or `message`. Other records, such as `edit` and `react`, are named like their service. \
+         Each record arrives once, in the order of the log. With `whole_messages`, it also has `changed`, a list of \
+         `PresentMessage`, and `removed`, a list of indices.\n\
+         * `{}` are signals, which are not repeated after a reconnection.\n\
+         * `restored` says that the chat was restored from a backup: earlier records may be gone. The stream goes on after `upto`.\n\
+         * `closed` ends the stream of a bearer that is no longer valid.\n\n\
+         With `Accept: text/event-stream`, a stream that ends at once replaces 408, 429 and 503, so that an EventSource tries \
+         again. If the request had no `Last-Event-ID`, that stream has the event `waiting`.",
+        Signal::WIRE_NAMES.join("`, `")
+    );
+    // OpenAPI 3.1 cannot describe a stream. Some tools take this for the whole body, and others for each event.
+    let body = json!({ "oneOf": [reference("schemas", "Event"), { "type": "string" }] });
+    let stream = json!({ "text/event-stream": { "schema": body } });
+    json!({
+        "operationId": "events",
+        "summary": "Streams everything that the account receives",
+        "description": description,
+        "tags": ["events"],
+        "parameters": [
+            header("Last-Event-ID", "The id of the last event, from any gateway. Without it, the stream begins now."),
+            {
+                "name": "whole_messages", "in": "query", "schema": { "type": "boolean", "default": false },
+                "description": "Whether each record brings the messages that it has added, changed or removed, as they are now.",
+            },
+        ],
+        "responses": responses(json!({ "description": "The stream.", "content": stream })),
+    })
+}
+
+fn room() -> Value {
+    let content = |schema| json!({ "application/json": { "schema": schema } });
+    let keys = json!({ "status": { "type": "string", "const": "OK" }, "index": { "type": "integer" }, "url": { "type": "string" } });
+    let reply = json!({ "type": "object", "properties": keys, "required": ["status", "index", "url"] });
+    let mut responses =
+        responses(json!({ "description": "The room.", "content": content(with_warnings(reply)) }));
+    responses["404"] = failure("404", "The operator has set no meeting service.");
+    json!({
+        "operationId": call_room::NAME,
+        "summary": "Returns the address of a new room for a call",
+        "description": "Nothing is posted: send `url` in a message. Anybody who has the address can join.",
+        "tags": ["calls"],
+        "requestBody": { "required": false, "content": content(json!({ "type": "object" })) },
+        "responses": responses,
+    })
+}
+
+fn whole_file() -> Value {
+    let mut reply =
+        Service::parse("file").and_then(schema::read_reply).map(with_warnings).unwrap_or_default();
+    reply["properties"]["file"] =
+        json!({ "type": "string", "description": "The id, for `files` of a message." });
+    reply["required"].as_array_mut().expect("every reply has an index").push("file".into());
+    let mut responses = responses(
+        json!({ "description": "The file is stored on a majority.", "content": { "application/json": { "schema": reply } } }),
+    );
+    responses["415"] = failure("415", "The body is a multipart form.");
+    json!({
+        "operationId": "send_file",
+        "summary": "Uploads a file in one request",
+        "description": "The body is the file, of any length up to the limit in `storage`. A broken request cancels its upload, \
+            unless it has an Idempotency-Key: a retry then continues it.",
+        "tags": ["files"],
+        "parameters": [
+            query("name", true, "The file's name.", &json!({ "type": "string", "minLength": 1, "maxLength": 255 })),
+            query("thumbnail", false, "An earlier upload that is a small picture of this file.", &file_id()),
+            reference("parameters", "IdempotencyKey"),
+        ],
+        "requestBody": upload(),
+        "responses": responses,
+    })
+}
+
+fn file() -> Value {
+    let keys = json!({ "received": { "type": "integer" }, "complete": { "type": "boolean" } });
+    let progress = json!({ "type": "object", "properties": keys, "required": ["received", "complete"] });
+    let offset = json!({ "type": "integer", "minimum": 0, "multipleOf": CHUNK_BYTES });
+    let mut downloads = responses(json!({ "description": "The file.", "content": bytes("*/*") }));
+    downloads["206"] = json!({ "description": "The range.", "content": bytes("*/*") });
+    downloads["304"] = json!({ "description": "The client has the file, and may still read it." });
+    downloads["416"] = failure("416", "The range lies beyond the file.");
+    json!({
+        "parameters": [{ "name": "id", "in": "path", "required": true, "schema": file_id() }],
+        "get": {
+            "operationId": "get_file",
+            "summary": "Downloads a file",
+            "description": "For everybody who may read its message. Only pictures, audio and video have their own type.",
+            "tags": ["files"],
+            "parameters": [
+                query("download", false, "If present, browsers save the file instead of showing it.", &json!({ "type": "string" })),
+                header("Range", "One range, such as `bytes=0-1023`."),
+                header("If-None-Match", "The ETag of an earlier answer."),
+            ],
+            "responses": downloads,
+        },
+        "put": {
+            "operationId": "send_part",
+            "summary": "Stores a part of a file that `upload` has started",
+            "description": format!(
+                "Each part but the last has {PART_BYTES} bytes, and may be repeated at any gateway. A part beyond `received` gets 409, \
+                 with `received`."
+            ),
+            "tags": ["files"],
+            "parameters": [query("offset", true, "Where the part begins.", &offset)],
+            "requestBody": upload(),
+            "responses": responses(
+                json!({ "description": "The part is stored on a majority.", "content": { "application/json": { "schema": progress } } }),
+            ),
+        },
+    })
+}
+
+fn own_data() -> Value {
+    let index = json!({ "type": "integer", "minimum": 0 });
+    json!({
+        "operationId": "own_data",
+        "summary": "Downloads the account's profile, settings, messages and files",
+        "description": "A failure after the first byte breaks the transfer off, and leaves no valid zip file.",
+        "tags": ["files"],
+        "parameters": [query("after", false, "Only the messages after this index, and their files.", &index)],
+        "responses": responses(json!({ "description": "A zip file.", "content": bytes("application/zip") })),
+    })
+}
+
+fn file_id() -> Value {
+    json!({ "type": "string", "pattern": "^[0-9a-f]{16}$" })
+}
+
+fn bytes(media_type: &str) -> Value {
+    let content = json!({ "schema": { "type": "string", "format": "binary" } });
+    // Some generators return bytes only for this type.
+    json!({ "application/octet-stream": content, media_type: content })
+}
+
+fn upload() -> Value {
+    // With only the first form, the types for TypeScript would demand a string.
+    let schema = json!({ "anyOf": [{ "type": "string", "format": "binary" }, {}] });
+    json!({ "content": { "application/octet-stream": { "schema": schema } } })
+}
+
+fn query(name: &str, required: bool, description: &str, schema: &Value) -> Value {
+    json!({ "name": name, "in": "query", "required": required, "description": description, "schema": schema })
+}
+
+fn hook() -> Value {
+    let text = |description| json!({ "description": description, "content": { "text/plain": { "schema": { "type": "string" } } } });
+    let list = json!({ "type": "array", "items": { "type": "object" } });
+    let whole = json!({ "type": "string", "description": "In a form: the whole message as JSON, instead of the other keys." });
+    // One schema for both types: openapi-generator would import a class for the form, but not write it.
+    let keys = json!({ "text": { "type": "string" }, "attachments": list, "blocks": list, "payload": whole });
+    let payload = json!({ "type": "object", "properties": keys });
+    json!({
+        "operationId": "incoming_webhook",
+        "summary": "Posts a message in Slack's format to the channel of a hook",
+        "tags": ["webhooks"],
+        "security": [],
+        "parameters": [
+            { "name": "token", "in": "path", "required": true, "schema": { "type": "string", "pattern": "^hook_[0-9a-f]{40}$" } },
+            reference("parameters", "IdempotencyKey"),
+        ],
+        "requestBody": {
+            "required": true,
+            "content": { "application/json": { "schema": payload }, "application/x-www-form-urlencoded": { "schema": payload } },
+        },
+        "responses": {
+            "200": text("`ok`: the message is stored on a majority."),
+            "4XX": text("Why it is refused: 400 the payload, 404 the token, 410 an archived channel, 413 the size, 429 the rate."),
+            "503": text("The chat cannot store it now."),
+        },
+    })
+}
+
+fn responses(success: Value) -> Value {
+    let failures = FAILURES.into_iter().map(|(status, name, _)| (status, reference("responses", name)));
+    failures.chain([("200", success)]).collect()
+}
+
+fn failure(status: &str, description: &str) -> Value {
+    let content = json!({ "application/json": { "schema": reference("schemas", "Failure") } });
+    let mut response = json!({ "description": description, "content": content });
+    match status {
+        "401" => {
+            response["headers"] =
+                json!({ "WWW-Authenticate": { "required": true, "schema": { "type": "string" } } });
+        }
+        "408" | "429" | "503" => {
+            let seconds =
+                json!({ "required": true, "description": "Seconds.", "schema": { "type": "integer" } });
+            response["headers"] = json!({ "Retry-After": seconds });
+        }
+        _ => {}
+    }
+    response
+}
+
+fn header(name: &str, description: &str) -> Value {
+    json!({ "name": name, "in": "header", "description": description, "schema": { "type": "string", "minLength": 1 } })
+}
+
+pub(super) fn reference(kind: &str, name: &str) -> Value {
+    json!({ "$ref": format!("#/components/{kind}/{name}") })
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_client::Reason;
+
+    use super::*;
+    use crate::routes::status;
+
+    #[test]
+    fn every_service_has_a_summary_and_lists_every_status() {
+        let document = document();
+        for name in OFFERED.keys() {
+            let operation = &document["paths"][format!("{PREFIX}{name}")]["post"];
+            assert!(operation["summary"].as_str().is_some_and(|it| !it.is_empty()), "{name}");
+            for status in Reason::all().map(status::of) {
+                assert!(operation["responses"][status.as_str()].is_object(), "{name} lacks {status}");
+            }
+        }
+    }
+
+    #[test]
+    fn every_reference_leads_somewhere() {
+        let document: Value = serde_json::from_str(&DOCUMENT).unwrap();
+        for rust in ["::", "[`", "`None`", "`Some", "uint64"] {
+            assert_eq!(DOCUMENT.split('"').find(|text| text.contains(rust)), None);
+        }
+        for rest in DOCUMENT.split("\"$ref\":\"#").skip(1) {
+            let pointer = rest.split('"').next().unwrap();
+            assert!(document.pointer(pointer).is_some(), "{pointer}");
+        }
+    }
+}

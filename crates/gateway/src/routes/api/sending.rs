@@ -1,0 +1,130 @@
+//! What the API adds to sending and editing a message: the key `thread`, and the message's address.
+//!
+//! Earlier releases ignored `thread`, `also_to_channel`, the names of colours and the colour of an edit. So where the chat cannot
+//! honour one of them, the request goes on without it.
+
+use papo_client::operation::{ColorChange, ConversationRef, Extensions};
+use papo_client::{Answer, Operation, PageRange, Reason, Record, Refusal, Service};
+use papo_core::log::Index;
+use papo_wire::reply::Reply;
+use papo_wire::request::{Body, Conversation, Request};
+use serde_json::{Map, Value};
+
+use super::calls;
+use crate::feed::people::People;
+use crate::routes::refused::Refused;
+
+/// A request, and what it can do without.
+pub(super) struct Attempt {
+    /// After [`Attempt::send`], what the chat has taken.
+    pub(super) request: Request,
+    /// Whether its `reply_to` was given as `thread`.
+    has_thread: bool,
+    /// Whether its colour was written otherwise than as `#rrggbb`.
+    has_named_color: bool,
+}
+
+impl Attempt {
+    pub(super) fn new(service: Service, mut data: Map<String, Value>, bearer: &str) -> Result<Self, Refused> {
+        let color = data.get("color").and_then(Value::as_str);
+        let has_named_color = color.is_some_and(|color| color.len() != 7 || !color.starts_with('#'));
+        let is_message = matches!(service.as_str(), "publish" | "message");
+        let thread = data.get("thread").and_then(Value::as_f64).filter(|it| *it >= 1.0 && it.fract() == 0.0);
+        let thread = thread.filter(|_| is_message && data.get("reply_to").is_none_or(Value::is_null));
+        data.extend(thread.map(|thread| ("reply_to".to_owned(), (thread as Index).into())));
+        let request = calls::request(service, data, bearer)?;
+        Ok(Self { request, has_thread: thread.is_some(), has_named_color })
+    }
+
+    pub(super) async fn send(&mut self, people: &People, bearer: &str) -> Result<Reply, Refused> {
+        // Servidores would drop the colour too, but without a word.
+        if let Body::Write(Operation::EditMessage(edit)) = &mut self.request.body
+            && edit.color != ColorChange::Keep
+        {
+            let features = Request { seen: self.request.seen, ..proven(Body::Features, bearer) };
+            match people.call(features).await.answer {
+                Ok(Answer::Features(it)) if it.cluster_version < 3 => edit.color = ColorChange::Keep,
+                Err(failure) if failure.reason.is_worth_a_retry() => return Err(failure.into()),
+                _ => {}
+            }
+        }
+        loop {
+            let result = calls::call(people, self.request.clone(), bearer).await;
+            let reason = match &result {
+                Ok(reply) if self.missed_its_thread(people, bearer, reply.index).await => Reason::IdReused,
+                Ok(_) => return result,
+                Err(refused) => refused.failure.reason,
+            };
+            if !self.give_way(reason) {
+                return result;
+            }
+        }
+    }
+
+    /// Whether this repeats a request that went on without its thread. A servidor answers it like that one, without comparing them.
+    async fn missed_its_thread(&self, people: &People, bearer: &str, index: Index) -> bool {
+        let extensions = self.request.body.operation().and_then(Operation::extensions);
+        let is_reply = extensions.is_some_and(|it| it.reply_to.is_some());
+        let may_have = self.has_thread && is_reply && self.request.request_id.is_some();
+        let Some(conversation) = conversation(&self.request).filter(|_| may_have) else { return false };
+        stored(people, bearer, conversation, index).await.is_some_and(|record| record.thread().is_none())
+    }
+
+    /// Leaves out something that may have caused this refusal. Returns false if there is nothing.
+    fn give_way(&mut self, reason: Reason) -> bool {
+        const NO_THREAD: Reason = Reason::Refused(Refusal::NoSuchMessage);
+        let Body::Write(operation) = &mut self.request.body else { return false };
+        let Some(Extensions { reply_to, also_to_channel, color, .. }) = operation.extensions_mut() else {
+            return false;
+        };
+        // An id looks reused if its first attempt came before an upgrade.
+        match reason {
+            Reason::UpgradeUnfinished | Reason::IdReused if *also_to_channel => *also_to_channel = false,
+            NO_THREAD | Reason::UpgradeUnfinished | Reason::IdReused
+                if self.has_thread && reply_to.is_some() =>
+            {
+                (*reply_to, *also_to_channel) = (None, false);
+            }
+            // The thread was deleted while the reply was on its way, so the log remembers that refusal under this id.
+            NO_THREAD if self.has_thread => {
+                let id = self.request.request_id.take();
+                self.request.request_id = id.map(|id| blake3::hash(id.as_bytes()).to_string());
+                self.has_thread = false;
+            }
+            Reason::IdReused if self.has_named_color && color.is_some() => *color = None,
+            _ => return false,
+        }
+        true
+    }
+}
+
+/// Where its author finds the message that a request sends, if it sends one.
+pub(super) fn conversation(request: &Request) -> Option<Conversation> {
+    let message = request.body.operation().filter(|operation| operation.text().is_some())?;
+    Some(match message.handler().conversation()? {
+        ConversationRef::Channel(channel) => Conversation::Channel(channel.name()?.clone()),
+        ConversationRef::User(_) => Conversation::Inbox,
+    })
+}
+
+/// Reads a message from `history`, which servidores of every release have, and which keeps deleted messages.
+pub(super) async fn stored(people: &People, bearer: &str, of: Conversation, index: Index) -> Option<Record> {
+    let body = Body::history(of, PageRange::Before(index + 1), 1);
+    match people.call(Request { seen: index, ..proven(body, bearer) }).await.answer {
+        Ok(Answer::History(mut page)) => {
+            page.messages.pop().map(|it| it.record).filter(|it| it.index == index)
+        }
+        _ => None,
+    }
+}
+
+fn proven(body: Body, bearer: &str) -> Request {
+    Request { session: Some(bearer.to_owned()), ..Request::new(body) }
+}
+
+/// Gives an answer or a record that has a `link` the address of that message. `root` is the address of the page.
+pub(super) fn add_url(data: &mut Value, root: &str) {
+    if let Some(link) = data["link"].as_str() {
+        data["url"] = format!("{root}#/m/{link}").into();
+    }
+}

@@ -1,0 +1,64 @@
+//! The bearer of a request.
+
+use axum::http::HeaderMap;
+use axum::http::header::AUTHORIZATION;
+use papo_client::operation::Login;
+use papo_client::{Answer, PageRange, Reason};
+use papo_core::log::Name;
+use papo_wire::limits::SESSION_BYTES;
+use papo_wire::names;
+use papo_wire::reply::Reply;
+use papo_wire::request::{Body, Conversation, Request};
+
+use super::refused::Refused;
+use crate::feed::people::People;
+
+/// Returns the token or session in `Authorization`.
+pub(super) fn bearer(headers: &HeaderMap) -> Result<&str, Refused> {
+    let parts = headers.get(AUTHORIZATION).and_then(|header| header.to_str().ok()?.split_once(' '));
+    as_bearer(parts.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")).map(|(_, token)| token))
+}
+
+/// Checks the form of a token or session, wherever it was sent.
+pub(super) fn as_bearer(token: Option<&str>) -> Result<&str, Refused> {
+    match token.map(str::trim) {
+        None | Some("") => Err(Refused::new(
+            Reason::InvalidSession,
+            "This needs a token or a session, in the header `Authorization: Bearer TOKEN`.",
+            "Isto pede um token ou uma sessão, no cabeçalho `Authorization: Bearer TOKEN`.",
+        )),
+        // It would publish in the hook's channel, whichever the request names.
+        Some(token) if token.starts_with("hook_") => Err(Refused::new(
+            Reason::InvalidSession,
+            "The token of a webhook works only at /hooks/TOKEN.",
+            "O token de um webhook só funciona em /hooks/TOKEN.",
+        )),
+        Some(token) if token.len() > SESSION_BYTES => Err(Refused::invalid_bearer()),
+        Some(token) => Ok(token),
+    }
+}
+
+/// Checks that the bearer is valid, and that it is the author's if there is one. The reply has the chat's index and time.
+pub(super) async fn prove(people: &People, bearer: &str, author: Option<Name>) -> Result<Reply, Refused> {
+    // An empty page of one's private messages: servidores of every release demand a session for that.
+    let body = Body::history(Conversation::Inbox, PageRange::new(None, Some(1)), 1);
+    succeeded(people.call(Request { author, session: Some(bearer.to_owned()), ..Request::new(body) }).await)
+}
+
+/// Returns the name of the bearer's account.
+pub(super) async fn owner(people: &People, bearer: &str) -> Result<Option<Name>, Refused> {
+    let login = Request::new(Body::Write(Login::default().into()));
+    Ok(match succeeded(people.call(Request { session: Some(bearer.to_owned()), ..login }).await)?.answer {
+        Ok(Answer::Done(_, done)) => done.user.and_then(|user| names::refer(&user).ok()),
+        _ => None,
+    })
+}
+
+/// Turns a failure into an error.
+pub(super) fn succeeded(reply: Reply) -> Result<Reply, Refused> {
+    match reply.answer {
+        Ok(_) => Ok(reply),
+        Err(failure) if failure.reason == Reason::InvalidSession => Err(Refused::invalid_bearer()),
+        Err(failure) => Err(failure.into()),
+    }
+}

@@ -1,0 +1,27 @@
+//! How a browser gets its session cookie: with a password, a second factor, or single sign-on.
+
+pub(super) mod cookie;
+pub(super) mod oidc;
+mod second_factor;
+pub(super) mod sessions;
+
+use axum::Router;
+use axum::middleware::from_fn;
+use axum::routing::{get, post};
+
+use super::Web;
+use crate::admission::body;
+
+/// The path for logging in and out.
+pub(super) const SESSION: &str = "/session";
+
+pub(super) fn routes() -> Router<Web> {
+    Router::new()
+        .route(
+            SESSION,
+            get(sessions::renew).post(sessions::begin).put(sessions::change).delete(sessions::end),
+        )
+        .route(&format!("{SESSION}/{{service}}"), post(second_factor::serve))
+        .merge(oidc::routes())
+        .route_layer(from_fn(body::read_ahead))
+}

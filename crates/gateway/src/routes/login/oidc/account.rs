@@ -1,0 +1,155 @@
+//! The account of a person whom the provider has confirmed.
+
+use std::time::Duration;
+
+use papo_client::operation::{OperationReply, SetProfile, SingleSignOn, SsoEmail};
+use papo_client::{Answer, Operation, Reason, Refusal, Secret};
+use papo_core::log::Name;
+use papo_wire::request::{Body, Request};
+use serde::{Deserialize, Serialize};
+use tokio::time::timeout;
+
+use super::claims::Identity;
+use super::failure::{Cause, Failure};
+use super::provider::Provider;
+use crate::routes::login::cookie::Proof;
+use crate::routes::{Web, naming};
+
+/// How long a login waits for the display name to be stored.
+const GLANCE: Duration = Duration::from_secs(5);
+pub(super) const TAKEN: Reason = Reason::Refused(Refusal::UserExists);
+
+/// A session that the servidores have granted.
+pub(super) struct Entered {
+    pub(super) chat: String,
+    pub(super) proof: Proof,
+    pub(super) is_new: bool,
+}
+
+/// What the servidores are told about somebody who may log in.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Admitted {
+    pub(super) subject: String,
+    admin: Option<bool>,
+    /// Only a verified address.
+    email: Option<String>,
+}
+
+impl Admitted {
+    pub(super) fn new(provider: &Provider, identity: &Identity) -> Result<Self, Failure> {
+        Ok(Self {
+            subject: identity.subject.clone(),
+            admin: identity.admit(&provider.settings)?,
+            email: identity.verified_email(&provider.settings).map(str::to_owned),
+        })
+    }
+
+    fn login(&self, provider: &Provider) -> Operation {
+        let seconds = provider.settings.session_age.as_secs().try_into().expect("it is at most 30 days");
+        SingleSignOn::new(&provider.issuer, &self.subject, self.admin, seconds).into()
+    }
+
+    /// Claims the unused account with this address, or gives the address to the identity's account.
+    async fn tell_address(&self, web: &Web, provider: &Provider) -> Result<(), Failure> {
+        let Some(email) = self.email.as_deref() else { return Ok(()) };
+        let identity = SingleSignOn::identity_of(&provider.issuer, &self.subject);
+        let harmless = [Reason::UpgradeUnfinished, Reason::BadRequest];
+        match write(web, SsoEmail { identity, email: Some(email.into()) }.into(), any_name(), None, None)
+            .await
+        {
+            Err(why) if !harmless.contains(&why.reason) => Err(explain(&why)),
+            _ => Ok(()),
+        }
+    }
+
+    /// Gives the address to an account that has just got its identity. If that fails, the next login does it.
+    async fn add_address(&self, web: &Web, provider: &Provider) {
+        drop(timeout(GLANCE, self.tell_address(web, provider)).await);
+    }
+}
+
+/// Enters the identity's account, claims the one that waits for its address, or creates one under the first name that is free.
+pub(super) async fn enter(web: &Web, provider: &Provider, identity: &Identity) -> Result<Entered, Failure> {
+    let person = Admitted::new(provider, identity)?;
+    // A login that went on after a failure here would make a second account, for good.
+    person.tell_address(web, provider).await?;
+    for name in identity.user_names() {
+        let done = match write(web, person.login(provider), Some(name), None, None).await {
+            Err(why) if why.reason == TAKEN => continue,
+            other => other.map_err(|why| explain(&why))?,
+        };
+        let (Some(chat), Some(user), Some(token)) = (done.cluster, done.user, done.session) else {
+            return Err(Cause::Unavailable.because("the servidor's answer has no session"));
+        };
+        if let Some(name) = identity.display_name().filter(|name| done.registered && name.display != user) {
+            let profile = SetProfile { display_name: Some(name.display.into()), display_key: None };
+            if !matches!(
+                timeout(GLANCE, write(web, profile.into(), None, Some(&token), None)).await,
+                Ok(Ok(_))
+            ) {
+                tracing::warn!("a new account has not got its display name");
+            }
+        }
+        if done.registered {
+            person.add_address(web, provider).await;
+        }
+        return Ok(Entered { chat, proof: Proof { user, token }, is_new: done.registered });
+    }
+    Err(Cause::Unavailable.because("every name that was tried is taken"))
+}
+
+/// Makes the identity another way into the account of `session`.
+pub(super) async fn connect(
+    web: &Web,
+    provider: &Provider,
+    person: &Admitted,
+    session: &str,
+    code: Option<Secret>,
+) -> Result<(), papo_client::Failure> {
+    write(web, person.login(provider), any_name(), Some(session), code).await?;
+    person.add_address(web, provider).await;
+    Ok(())
+}
+
+/// Translates a refusal of the chat.
+pub(super) fn explain(why: &papo_client::Failure) -> Failure {
+    match why.reason {
+        _ if why.is_key_required() => {
+            Cause::Misconfigured.because("the servidores need a gateway's key: --keys gateways.yaml")
+        }
+        Reason::Refused(Refusal::Denied) => {
+            Cause::Removed.because("an administrator has removed this person from the chat")
+        }
+        Reason::UpgradeUnfinished => {
+            Cause::UpgradeUnfinished.because("the upgrade is unfinished: see `papo upgrade`")
+        }
+        Reason::InvalidSession => {
+            Cause::SessionEnded.because("the session has ended while its account was being connected")
+        }
+        Reason::RateLimited => Cause::RateLimited.because("the servidores refuse more requests"),
+        Reason::BadRequest => {
+            Cause::Misconfigured.because(format!("the servidores refuse the identity: {}", why.description))
+        }
+        reason => Cause::Unavailable.because(format!("the chat answers {}", reason.as_str())),
+    }
+}
+
+/// A gateway's requests need an author, even where the identity or the session decides.
+fn any_name() -> Option<Name> {
+    naming::numbered(None, "").next()
+}
+
+async fn write(
+    web: &Web,
+    operation: Operation,
+    author: Option<Name>,
+    session: Option<&str>,
+    code: Option<Secret>,
+) -> Result<OperationReply, papo_client::Failure> {
+    let request =
+        Request { author, code, session: session.map(str::to_owned), ..Request::new(Body::Write(operation)) };
+    match web.people.call(request).await.answer? {
+        Answer::Done(_, done) => Ok(done),
+        _ => Err(papo_client::Failure::new(None, Reason::Unavailable)),
+    }
+}

@@ -1,0 +1,224 @@
+//! The code flow with the provider.
+//!
+//! Nothing of the provider is cached. Each step of a login fetches its metadata and keys, so a new key works at once, and a person
+//! is never sent to a provider that is down.
+
+use axum::http::Request;
+use axum::http::header::{AUTHORIZATION, CONTENT_TYPE};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use openidconnect::core::{
+    CoreAuthPrompt, CoreAuthenticationFlow, CoreClient, CoreJsonWebKey, CoreJsonWebKeySet,
+};
+use openidconnect::url::{Url, form_urlencoded};
+use openidconnect::{
+    AuthUrl, ClientId, ClientSecret, CsrfToken, IssuerUrl, JsonWebKey, PkceCodeChallenge, Scope,
+};
+use serde_json::Value;
+
+use super::attempt::Attempt;
+use super::claims::{Claims, Identity};
+use super::discovery::{DISCOVERY, Discovery};
+use super::failure::{Cause, Failure};
+use super::http::HttpClient;
+use super::settings::OidcSettings;
+use super::token::{self, Token, uses_secret};
+use super::{json, keys};
+
+/// An OpenID Connect provider.
+pub(in crate::routes) struct Provider {
+    pub(super) settings: OidcSettings,
+    pub(super) issuer: IssuerUrl,
+    client_id: ClientId,
+    http: HttpClient,
+}
+
+impl Provider {
+    /// Returns `None` if no provider is configured. Reads the files that the settings name, and connects to nothing.
+    pub(super) fn new(settings: &OidcSettings) -> Result<Option<Self>, String> {
+        let (Some(issuer), Some(client_id)) = (settings.issuer.clone(), settings.client_id.clone()) else {
+            return Ok(None);
+        };
+        settings.secret()?;
+        let http = HttpClient::new(settings.ca.as_deref())?;
+        Ok(Some(Self { settings: settings.clone(), issuer, client_id: ClientId::new(client_id), http }))
+    }
+
+    /// Fails if it is clear already that no login can succeed.
+    pub(super) async fn check(&self) -> Result<Discovery, Failure> {
+        let discovery = self.discover().await?;
+        discovery.address("authorization_endpoint")?;
+        discovery.address("token_endpoint")?;
+        let (algorithms, has_secret) = (discovery.algorithms(), self.secret()?.is_some());
+        if algorithms.iter().copied().all(uses_secret) {
+            self.secret_key()?;
+        } else if let Err(failure) = self.public_keys(&discovery).await {
+            if !has_secret || !algorithms.iter().copied().any(uses_secret) {
+                return Err(failure);
+            }
+            tracing::warn!(
+                detail = failure.to_string(),
+                "only ID tokens that are signed with the client secret can be checked"
+            );
+        }
+        Ok(discovery)
+    }
+
+    /// Returns the address at which the person logs in.
+    pub(super) async fn login_address(&self, attempt: &Attempt) -> Result<Url, Failure> {
+        let discovery = self.check().await?;
+        let scopes = self.scopes(&discovery);
+        let client =
+            CoreClient::new(self.client_id.clone(), self.issuer.clone(), CoreJsonWebKeySet::default())
+                .set_auth_uri(AuthUrl::from_url(discovery.address("authorization_endpoint")?))
+                .set_redirect_uri(attempt.page.callback());
+        let (state, nonce) = (CsrfToken::new(attempt.state()), attempt.nonce());
+        let mut request = client
+            .authorize_url(CoreAuthenticationFlow::AuthorizationCode, move || state, move || nonce)
+            .set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&attempt.verifier()))
+            .add_scopes(scopes);
+        if attempt.connects.is_some() {
+            // The provider may still remember somebody else, and not every one obeys: see `confirmation`.
+            request = request.add_prompt(CoreAuthPrompt::Login);
+        }
+        Ok(request.url().0)
+    }
+
+    /// Redeems the code that the browser has brought back.
+    pub(super) async fn identify(&self, attempt: &Attempt, code: String) -> Result<Identity, Failure> {
+        let discovery = self.discover().await?;
+        let tokens =
+            self.redeem(&discovery, attempt, &code).await.map_err(|why| why.at("the token endpoint"))?;
+        let text = tokens["id_token"].as_str().ok_or_else(|| {
+            Cause::Misconfigured.because(
+                "the token endpoint has sent no ID token (id_token): allow this client the scope openid",
+            )
+        })?;
+        let verified = self.verify(&discovery, text, &discovery.algorithms()).await.and_then(|claims| {
+            let subject = token::subject(&claims, &self.client_id, &attempt.nonce())?;
+            Ok(Identity { subject, claims: vec![Claims(claims)] })
+        });
+        let mut identity = verified.map_err(|why| why.at("the ID token"))?;
+        match self.userinfo(&discovery, &tokens, &identity.subject).await {
+            Ok(more) => identity.claims.extend(more),
+            Err(failure) if identity.is_complete(&self.settings) => {
+                tracing::info!(
+                    detail = failure.to_string(),
+                    "no userinfo: the ID token's claims are used alone"
+                );
+            }
+            Err(failure) => return Err(failure.at("userinfo, which is needed for the name or the groups")),
+        }
+        Ok(identity)
+    }
+
+    async fn discover(&self) -> Result<Discovery, Failure> {
+        let base = self.issuer.url().as_str();
+        let address = format!("{}/.well-known/openid-configuration", base.strip_suffix('/').unwrap_or(base));
+        Discovery::new(self.http.get(&address).await.map_err(|why| why.at(DISCOVERY))?, &self.issuer)
+    }
+
+    /// Returns the answer of the token endpoint. The library's request would refuse it over members such as `expires_in`.
+    async fn redeem(&self, discovery: &Discovery, attempt: &Attempt, code: &str) -> Result<Value, Failure> {
+        let methods = discovery.words("token_endpoint_auth_methods_supported");
+        let needs_body = methods.contains(&"client_secret_post") && !methods.contains(&"client_secret_basic");
+        let mut request = Request::post(discovery.address("token_endpoint")?.as_str())
+            .header(CONTENT_TYPE, "application/x-www-form-urlencoded");
+        let (verifier, callback, secret) = (attempt.verifier(), attempt.page.callback(), self.secret()?);
+        let mut form = vec![
+            ("grant_type", "authorization_code"),
+            ("code", code),
+            ("code_verifier", verifier.secret().as_str()),
+            ("redirect_uri", callback.as_str()),
+        ];
+        match secret.as_deref() {
+            Some(secret) if !needs_body => {
+                let escape =
+                    |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
+                let pair = [self.client_id.as_str(), secret].map(escape).join(":");
+                request = request.header(AUTHORIZATION, format!("Basic {}", BASE64_STANDARD.encode(pair)));
+            }
+            secret => {
+                form.push(("client_id", self.client_id.as_str()));
+                form.extend(secret.map(|secret| ("client_secret", secret)));
+            }
+        }
+        let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(form).finish();
+        let answer = self.http.send(request, body).await?;
+        let tokens = answer.json()?;
+        // Some providers refuse with the status 200.
+        if !tokens["id_token"].is_string() && !tokens["error"].is_null() {
+            return Err(answer.refusal());
+        }
+        Ok(tokens)
+    }
+
+    /// Returns `None` if the provider has no such endpoint. The claims must be about `subject`.
+    async fn userinfo(
+        &self,
+        discovery: &Discovery,
+        tokens: &Value,
+        subject: &str,
+    ) -> Result<Option<Claims>, Failure> {
+        if !discovery.has("userinfo_endpoint") {
+            return Ok(None);
+        }
+        let bearer = json::id(&tokens["access_token"])
+            .ok_or_else(|| Cause::Misconfigured.because("the token endpoint has sent no access_token"))?;
+        let request = Request::get(discovery.address("userinfo_endpoint")?.as_str())
+            .header(AUTHORIZATION, format!("Bearer {bearer}"));
+        let answer = self.http.send(request, String::new()).await?;
+        let claims = match answer.jwt() {
+            Some(text) => {
+                let announced = discovery.words("userinfo_signing_alg_values_supported");
+                self.verify(discovery, text, &[announced, discovery.algorithms(), vec!["RS256"]].concat())
+                    .await?
+            }
+            None => answer.json()?,
+        };
+        if json::id(&claims["sub"]).as_deref() != Some(subject) {
+            let detail = format!("its subject (sub) is {}, but the ID token's is {subject:?}", claims["sub"]);
+            return Err(Cause::Misconfigured.because(detail));
+        }
+        Ok(Some(Claims(claims)))
+    }
+
+    /// Returns the claims of a token that the provider has signed for this client.
+    async fn verify(&self, discovery: &Discovery, text: &str, algorithms: &[&str]) -> Result<Value, Failure> {
+        let token = Token::parse(text, algorithms)?;
+        let keys =
+            if token.needs_secret { vec![self.secret_key()?] } else { self.public_keys(discovery).await? };
+        token.verify(&keys, &self.issuer, &self.client_id)
+    }
+
+    async fn public_keys(&self, discovery: &Discovery) -> Result<Vec<CoreJsonWebKey>, Failure> {
+        let set = self.http.get(discovery.address("jwks_uri")?.as_str()).await;
+        set.and_then(|set| keys::read(&set).map_err(|detail| Cause::Misconfigured.because(detail)))
+            .map_err(|why| why.at("the key set (jwks_uri)"))
+    }
+
+    fn secret_key(&self) -> Result<CoreJsonWebKey, Failure> {
+        self.secret()?.map(|secret| CoreJsonWebKey::new_symmetric(secret.into_bytes())).ok_or_else(|| {
+            Cause::Misconfigured.because(
+                "the provider uses no signing key but the client secret, and the gateway has none: set PAPO_OIDC_CLIENT_SECRET, or give this client a key there (in Authentik: Signing Key)",
+            )
+        })
+    }
+
+    fn secret(&self) -> Result<Option<String>, Failure> {
+        let secret = self.settings.secret().map_err(|detail| Cause::Misconfigured.because(detail))?;
+        Ok(secret.map(ClientSecret::into_secret))
+    }
+
+    /// Some providers name groups only under the scope `groups`, and others refuse that scope.
+    fn scopes(&self, discovery: &Discovery) -> Vec<Scope> {
+        let mut names: Vec<_> =
+            self.settings.scopes.iter().flat_map(|list| list.split_whitespace()).collect();
+        if names.is_empty() {
+            let has_groups = discovery.words("scopes_supported").contains(&"groups");
+            names.extend(["profile", "email"]);
+            names.extend((has_groups && self.settings.needs_groups()).then_some("groups"));
+        }
+        names.into_iter().filter(|name| *name != "openid").map(|name| Scope::new(name.to_owned())).collect()
+    }
+}

@@ -1,0 +1,306 @@
+//! Logging in and out. The browser gets a cookie that proves the session. The page cannot read it.
+
+use std::time::Duration;
+
+use axum::extract::{Query, State};
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
+use papo_client::operation::{Logout, OperationReply};
+use papo_client::{
+    Answer, Ask, Failure, Reason, Refusal, RequestId, RequestOutcome, Saved, Secret, Service, json,
+};
+use papo_wire::request::Registration;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use tokio::time::timeout;
+
+use super::cookie::{Cookies, OwnCookies, Proof};
+use crate::admission::visit::Visitor;
+use crate::feed::people::Person;
+use crate::routes::Web;
+
+/// How long a browser without a cookie waits for the chat's id. It can show the login form without it.
+const GLANCE: Duration = Duration::from_secs(2);
+
+/// The body of a login request.
+#[derive(Deserialize)]
+pub(super) struct Login {
+    user: String,
+    password: Secret,
+    #[serde(default)]
+    register: bool,
+    invitation: Option<Secret>,
+    code: Option<Secret>,
+    request_id: String,
+}
+
+/// The body of a request to change the password.
+#[derive(Deserialize)]
+pub(super) struct Change {
+    password: Secret,
+    /// The present password. Pages of release 2ec15c8 do not send it.
+    current: Option<Secret>,
+    code: Option<Secret>,
+}
+
+/// Selects the sessions to end.
+#[derive(Deserialize)]
+pub(super) struct Which {
+    /// Present to end all sessions of the user instead of only this one.
+    all: Option<String>,
+}
+
+/// Why a request for a session failed.
+pub(in crate::routes) struct Refused(pub(super) Failure);
+
+/// A session that a cookie has proven.
+struct Resumed {
+    person: Person,
+    /// With the renewed token.
+    proof: Proof,
+    done: OperationReply,
+}
+
+/// Returns the browser's user, and renews the session.
+pub(super) async fn renew(
+    State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
+    headers: HeaderMap,
+) -> Result<Response, Refused> {
+    let cookies = Cookies::read(&headers);
+    let (chat, forget) = if cookies.is_empty() {
+        (timeout(GLANCE, chat_id(&web)).await.ok().and_then(Result::ok), HeaderMap::new())
+    } else {
+        match enter(&web, &cookies).await? {
+            (own, Some(Resumed { proof, done, .. })) => {
+                return Ok(welcome(&web, visitor, &own, &proof, &done));
+            }
+            (own, None) => (Some(own.chat.clone()), own.forget()),
+        }
+    };
+    let registration: &str = web.registration.into();
+    let mut body = json!({ "registration": registration, "reason": Reason::InvalidSession.as_str() });
+    if let Some(chat) = chat {
+        body["chat"] = chat.into();
+    }
+    Ok((StatusCode::UNAUTHORIZED, forget, Json(body)).into_response())
+}
+
+/// Logs a user in with a password, or registers a new user.
+pub(super) async fn begin(
+    State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
+    headers: HeaderMap,
+    Json(login): Json<Login>,
+) -> Result<Response, Refused> {
+    let Login { user, password, register, invitation, code, request_id } = login;
+    if register && invitation.is_none() && web.registration != Registration::Open {
+        return Err(Refused(Failure::new(Service::parse("login"), Reason::InvitationRequired)));
+    }
+    let cookies = Cookies::read(&headers);
+    // Checked first, because an invitation that resets a password ends that session.
+    let is_older_valid = resume(&web, cookies.of_older_gateway()).await?.is_some();
+    let register = register || invitation.is_some();
+    let id = RequestId::from(request_id.as_str());
+    let done = if code.is_some() {
+        let keys = json!({
+            "user": user, "password": password, "invitation": invitation, "register": register, "code": code, "request_id": id.as_str(),
+        });
+        call_with_code(&web, "login", keys).await?
+    } else {
+        let ask =
+            Ask::Login { user: user.clone(), saved: None, password: Some(password), invitation, register };
+        settle(&mut web.people.join(false), id, ask).await?
+    };
+    let proof =
+        Proof { user: done.user.clone().unwrap_or(user), token: done.session.clone().unwrap_or_default() };
+    let own = cookies.own(done.cluster.clone().ok_or_else(Refused::unavailable)?, is_older_valid);
+    Ok(welcome(&web, visitor, &own, &proof, &done))
+}
+
+/// Changes the user's password. This ends the user's other sessions.
+pub(super) async fn change(
+    State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
+    headers: HeaderMap,
+    Json(Change { password, current, code }): Json<Change>,
+) -> Result<Response, Refused> {
+    let (own, resumed) = enter(&web, &Cookies::read(&headers)).await?;
+    let Resumed { mut person, proof: Proof { user, token }, .. } = resumed.ok_or_else(Refused::no_session)?;
+    if current.is_some() {
+        let ask = Ask::Login {
+            user: user.clone(),
+            saved: None,
+            password: current,
+            invitation: None,
+            register: false,
+        };
+        match settle(&mut web.people.join(false), RequestId::random(), ask).await {
+            Err(Refused(why)) if why.reason != Refusal::CodeRequired.into() => return Err(Refused(why)),
+            // Only a right password is asked for a code.
+            _ => {}
+        }
+    }
+    let done = if code.is_some() {
+        call_with_code(
+            &web,
+            "password",
+            json!({ "user": user, "session": token, "new": password, "code": code }),
+        )
+        .await?
+    } else {
+        settle(&mut person, RequestId::random(), Ask::SetPassword(password)).await?
+    };
+    let proof = Proof { user, token: done.session.clone().unwrap_or_default() };
+    Ok(welcome(&web, visitor, &own, &proof, &done))
+}
+
+/// Ends the session.
+pub(super) async fn end(
+    State(web): State<Web>,
+    Query(Which { all }): Query<Which>,
+    headers: HeaderMap,
+) -> Result<Response, Refused> {
+    let cookies = Cookies::read(&headers);
+    if cookies.is_empty() {
+        return Ok(StatusCode::NO_CONTENT.into_response());
+    }
+    let (own, resumed) = enter(&web, &cookies).await?;
+    if let Some(Resumed { mut person, .. }) = resumed {
+        let logout = Logout { all: all.is_some(), session_id: 0 };
+        match settle(&mut person, RequestId::random(), logout.into()).await {
+            Err(Refused(why)) if why.reason != Reason::InvalidSession => return Err(Refused(why)),
+            // The session has ended, now or just before.
+            _ => {}
+        }
+    }
+    Ok((StatusCode::NO_CONTENT, own.forget()).into_response())
+}
+
+/// Returns the proof that a WebSocket logs in with. Asks the chat only if the cookies differ.
+pub(in crate::routes) async fn proof(web: &Web, cookies: &Cookies) -> Result<Proof, Refused> {
+    match cookies.only() {
+        Some(proof) => Ok(proof.clone()),
+        None if cookies.is_empty() => Err(Refused::no_session()),
+        None => enter(web, cookies).await?.1.map(|resumed| resumed.proof).ok_or_else(Refused::no_session),
+    }
+}
+
+/// Returns this chat's cookies, and the proof of its session if that is valid.
+pub(super) async fn present(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Proof>), Failure> {
+    let (own, resumed) = enter(web, cookies).await.map_err(|Refused(why)| why)?;
+    Ok((own, resumed.map(|resumed| resumed.proof)))
+}
+
+/// Finds this chat's cookies, and resumes the session that they prove.
+async fn enter(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Resumed>), Refused> {
+    let chat = chat_id(web).await?;
+    // This gateway writes both cookies alike. So if an older one has changed its cookie, that is the later login.
+    if let Some(resumed) = resume(web, cookies.of_older_gateway()).await? {
+        return Ok((cookies.own(chat, true), Some(resumed)));
+    }
+    let resumed = resume(web, cookies.of(&chat)).await?;
+    Ok((cookies.own(chat, false), resumed))
+}
+
+/// Returns `None` if there is no proof, or if this chat does not accept it.
+async fn resume(web: &Web, proof: Option<&Proof>) -> Result<Option<Resumed>, Refused> {
+    let Some(mut proof) = proof.cloned() else { return Ok(None) };
+    let mut person = web.people.join(false);
+    match settle(&mut person, RequestId::random(), proof.ask(Saved::default())).await {
+        Ok(done) => {
+            proof.token = done.session.clone().unwrap_or(proof.token);
+            Ok(Some(Resumed { person, proof, done }))
+        }
+        Err(Refused(why)) if why.reason.is_worth_a_retry() => Err(Refused(why)),
+        // The servidor refuses a name without a valid session as taken, which means here that the session is invalid.
+        Err(_) => Ok(None),
+    }
+}
+
+/// Asks each time, because a restore from a backup changes the id while the gateway runs.
+async fn chat_id(web: &Web) -> Result<String, Refused> {
+    match answer(&mut web.people.join(false), RequestId::random(), Ask::Status).await? {
+        Answer::Status(status) if !status.cluster.is_empty() => Ok(status.cluster),
+        _ => Err(Refused::unavailable()),
+    }
+}
+
+impl Proof {
+    /// Returns the request that resumes this session at `positions`.
+    pub(in crate::routes) fn ask(&self, positions: Saved) -> Ask {
+        let saved = Saved { token: self.token.clone(), ..positions };
+        Ask::Login {
+            user: self.user.clone(),
+            saved: Some(saved),
+            password: None,
+            invitation: None,
+            register: false,
+        }
+    }
+}
+
+/// Sends a write that an [`Ask`] cannot express.
+async fn call_with_code(web: &Web, service: &str, keys: Value) -> Result<OperationReply, Refused> {
+    let (service, keys) = Service::parse(service).zip(keys.as_object()).expect("a service and its keys");
+    let request = papo_wire::json::request(service, keys).map_err(|bad| Refused(Failure::from(&bad)))?;
+    match web.people.call(request).await.answer.map_err(Refused)? {
+        Answer::Done(_, done) => Ok(done),
+        _ => Err(Refused::unavailable()),
+    }
+}
+
+async fn settle(person: &mut Person, id: RequestId, ask: Ask) -> Result<OperationReply, Refused> {
+    match answer(person, id, ask).await? {
+        Answer::Done(_, done) => Ok(done),
+        _ => Err(Refused::unavailable()),
+    }
+}
+
+async fn answer(person: &mut Person, id: RequestId, ask: Ask) -> Result<Answer, Refused> {
+    match person.settle(id, ask).await.ok_or_else(Refused::unavailable)?.outcome {
+        RequestOutcome::Stored(answer) => Ok(answer),
+        RequestOutcome::Refused(why) | RequestOutcome::Unknown(why) | RequestOutcome::Failed(why) => {
+            Err(Refused(why))
+        }
+    }
+}
+
+fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &OperationReply) -> Response {
+    let registration: &str = web.registration.into();
+    let mut body = json!({
+        "user": proof.user, "admin": done.admin, "guest": done.guest, "second_factor_required": done.second_factor_required,
+        "registration": registration, "chat": own.chat,
+    });
+    if let Some(url) = &web.call_url {
+        body["call_url"] = url.template().into();
+    }
+    (own.store(proof, visitor.is_secure), Json(body)).into_response()
+}
+
+impl Refused {
+    fn unavailable() -> Self {
+        Self(Failure::new(None, Reason::Unavailable))
+    }
+
+    fn no_session() -> Self {
+        Self(Failure::new(Service::parse("login"), Reason::InvalidSession))
+    }
+}
+
+impl IntoResponse for Refused {
+    fn into_response(self) -> Response {
+        let status = match self.0.reason {
+            Reason::InvalidSession
+            | Reason::WrongPassword
+            | Reason::Refused(Refusal::CodeRequired | Refusal::WrongCode | Refusal::CodeUsed) => {
+                StatusCode::UNAUTHORIZED
+            }
+            Reason::RateLimited | Reason::Refused(Refusal::TooManyCodes) => StatusCode::TOO_MANY_REQUESTS,
+            reason if reason.is_worth_a_retry() => StatusCode::SERVICE_UNAVAILABLE,
+            _ => StatusCode::BAD_REQUEST,
+        };
+        (status, Json(Value::Object(json::failure_keys(&self.0)))).into_response()
+    }
+}

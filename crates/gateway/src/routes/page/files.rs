@@ -1,0 +1,142 @@
+//! The page's files, which the build script has joined, compressed and embedded in the program.
+
+use axum::http::header::{
+    ACCEPT_ENCODING, CACHE_CONTROL, CONNECTION, CONTENT_ENCODING, CONTENT_TYPE, ETAG, IF_NONE_MATCH, VARY,
+};
+use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, Version};
+use axum::response::{IntoResponse, Response};
+
+/// Sorted by path.
+static FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+
+const INDEX: &str = "index.html";
+/// The folder of the files that are named by their content. A version in the query would not do: a gateway of an earlier release would
+/// ignore it, and answer with other content.
+const ASSETS: &str = "assets/";
+
+const NOT_FOUND: &str = "Esta página não existe. Se um proxy serve o Papo sob um caminho, ele precisa remover esse caminho (docs/proxies.md).\n\
+                         There is no such page. If a proxy serves Papo under a path, it must strip that path (docs/proxies.md).\n";
+
+/// A response that never changes while the program runs.
+pub(super) struct File {
+    pub(super) path: &'static str,
+    pub(super) media_type: &'static str,
+    pub(super) hash: &'static str,
+    pub(super) plain: &'static [u8],
+    pub(super) gzip: &'static [u8],
+}
+
+impl File {
+    /// Answers with the content, unless the browser has it.
+    pub(super) fn respond(&self, headers: &HeaderMap) -> Response {
+        let is_compressed = self.gzip.len() < self.plain.len() && accepts_gzip(headers);
+        // A strong tag would promise the same bytes in both encodings.
+        let tag = format!("{}\"{}\"", if is_compressed { "W/" } else { "" }, self.hash);
+        let about = [(CACHE_CONTROL, self.caching()), (VARY, "accept-encoding"), (ETAG, &tag)];
+        if is_known(headers, self.hash) {
+            return (StatusCode::NOT_MODIFIED, about).into_response();
+        }
+        let encoding = is_compressed.then_some([(CONTENT_ENCODING, "gzip")]);
+        let body = if is_compressed { self.gzip } else { self.plain };
+        (about, [(CONTENT_TYPE, self.media_type)], encoding, body).into_response()
+    }
+
+    fn caching(&self) -> &'static str {
+        if self.path.starts_with(ASSETS) {
+            "public, max-age=31536000, immutable"
+        } else if self.media_type.starts_with("image/") || self.path.ends_with(".webmanifest") {
+            // Installed apps remember these addresses, and an icon of last week breaks nothing.
+            "public, max-age=604800"
+        } else {
+            // Without `private`, some CDNs replace `no-cache` with a lifetime of hours.
+            "private, no-cache"
+        }
+    }
+}
+
+/// Tells open pages which version they would get by reloading: a hash of all files.
+pub(super) async fn version(http: Version) -> Response {
+    ([(CACHE_CONTROL, "no-store")], close(http), env!("PAGE_VERSION")).into_response()
+}
+
+/// Serves the file at the request's path.
+pub(super) async fn serve(uri: Uri, http: Version, headers: HeaderMap) -> Response {
+    let path = uri.path().trim_start_matches('/');
+    let path = if path.is_empty() { INDEX } else { path };
+    match FILES.binary_search_by_key(&path, |file| file.path) {
+        Ok(found) => FILES[found].respond(&headers),
+        // A gateway of another release may have the asset. The guard forbids caching this answer.
+        Err(_) => (StatusCode::NOT_FOUND, close(http).filter(|_| path.starts_with(ASSETS)), NOT_FOUND)
+            .into_response(),
+    }
+}
+
+/// Closes the connection, so that a balancer passes the next request to another gateway.
+fn close(http: Version) -> Option<[(HeaderName, &'static str); 1]> {
+    (http < Version::HTTP_2).then_some([(CONNECTION, "close")])
+}
+
+/// Reads `Accept-Encoding` (RFC 9110, 12.5.3).
+fn accepts_gzip(headers: &HeaderMap) -> bool {
+    let weight_of = |coding: &str| {
+        entries(headers, ACCEPT_ENCODING).find_map(|entry| {
+            let (name, weight) = entry.split_once(';').unwrap_or((entry, "q=1"));
+            let weight: f32 = weight.split_once('=')?.1.trim().parse().ok()?;
+            name.trim().eq_ignore_ascii_case(coding).then_some(weight)
+        })
+    };
+    let gzip = weight_of("gzip").or_else(|| weight_of("*"));
+    gzip > Some(0.0) && gzip >= weight_of("identity")
+}
+
+/// The entries of a header that is a list.
+fn entries(headers: &HeaderMap, name: HeaderName) -> impl Iterator<Item = &str> {
+    let lists = headers.get_all(name).into_iter().filter_map(|list| list.to_str().ok());
+    lists.flat_map(|list| list.split(',')).map(str::trim)
+}
+
+/// Compares weakly (RFC 9110, 13.1.2). Proxies that compress make a tag weak, or append the encoding to it.
+pub(in crate::routes) fn is_known(headers: &HeaderMap, hash: &str) -> bool {
+    entries(headers, IF_NONE_MATCH).any(|tag| {
+        tag == "*" || tag.trim_start_matches("W/").trim_matches('"').split('-').next() == Some(hash)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::admission::forwarded::tests::headers;
+
+    #[test]
+    fn a_tag_is_recognized_after_a_proxy_has_changed_it() {
+        let file = File { path: "a", media_type: "text/plain", hash: "ab12", plain: b"", gzip: b"" };
+        let status = |tags| file.respond(&headers(&format!("if-none-match: {tags}"))).status();
+        for tags in [r#""ab12""#, r#"W/"ab12""#, r#""ab12-gzip""#, r#""cd34", W/"ab12""#, "*"] {
+            assert_eq!(status(tags), StatusCode::NOT_MODIFIED, "{tags}");
+        }
+        for tags in [r#""ab123""#, r#"W/"cd34""#, r#""""#] {
+            assert_eq!(status(tags), StatusCode::OK, "{tags}");
+        }
+    }
+
+    #[test]
+    fn only_a_client_that_accepts_gzip_gets_it() {
+        let accepts = |codings| accepts_gzip(&headers(&format!("accept-encoding: {codings}")));
+        for codings in ["gzip", "br, GZIP ; q=0.5", "*", "*;q=0, gzip", "identity, gzip"] {
+            assert!(accepts(codings), "{codings}");
+        }
+        for codings in ["br", "gzipped", "gzip;q=0", "*, gzip;q=0.0", "gzip;q=0.5, identity", "gzip;q=much"] {
+            assert!(!accepts(codings), "{codings}");
+        }
+        assert!(!accepts_gzip(&HeaderMap::new()));
+    }
+
+    proptest::proptest! {
+        #![proptest_config(papo_fuzz::cases(500))]
+
+        #[test]
+        fn fuzz_a_refusal_of_gzip_stands(others in "(br|identity|q=|NaN|inf|[-*,;=. 0-9]){0,12}") {
+            assert!(!accepts_gzip(&headers(&format!("accept-encoding: {others},gzip;q=0"))));
+        }
+    }
+}

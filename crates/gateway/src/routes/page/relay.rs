@@ -1,0 +1,116 @@
+//! Everything that happens to requests and events between one page and its session.
+
+use std::collections::HashSet;
+
+use papo_client::query::Query;
+use papo_client::{Ask, Event, Operation, RequestId};
+use tokio::time::Instant;
+use tungstenite::Utf8Bytes;
+
+use super::compatibility::{Filter, Filtered, Understands};
+use super::counts::{Counts, Due};
+use super::presence::Presence;
+use super::rendering::{Rendering, Style};
+use crate::feed::lookups::Found;
+
+/// The bytes that a session keeps for each channel that it follows, if half of them have had a message lately.
+const CHANNEL: usize = 180;
+
+/// The state of one page's connection, without the connection itself.
+pub(super) struct Relay {
+    presence: Presence,
+    /// `None` for a page that counts by itself.
+    counts: Option<Counts>,
+    filter: Filter,
+    rendering: Rendering,
+    style: Style,
+    /// The unanswered requests that mark something as read.
+    markers: HashSet<RequestId>,
+    channels: usize,
+}
+
+impl Relay {
+    pub(super) fn new(understands: Understands, rendering: Rendering) -> Self {
+        let has_changes = understands.changes();
+        Self {
+            style: Style {
+                has_trees: understands.event("tree"),
+                has_files: understands.files(),
+                has_changes,
+            },
+            counts: has_changes.then(Counts::new),
+            presence: Presence::default(),
+            filter: Filter::new(understands),
+            rendering,
+            markers: HashSet::new(),
+            channels: 0,
+        }
+    }
+
+    /// The bytes that differ from page to page, here and in the session.
+    pub(super) fn size(&self) -> usize {
+        let counts = self.counts.as_ref().map_or(0, Counts::size);
+        self.channels * CHANNEL + counts + self.presence.size() + self.filter.size()
+    }
+
+    /// Notes a request of the page. Returns whether the session should get it.
+    pub(super) fn asked(&mut self, id: &RequestId, ask: &Ask) -> bool {
+        if let (Some(counts), Ask::Read(Query::Unread(_))) = (&mut self.counts, ask) {
+            counts.refresh();
+            return false;
+        }
+        if matches!(ask, Ask::Read(Query::MarkRead(_)) | Ask::Do(Operation::MarkAsRead(_))) {
+            self.markers.insert(id.clone());
+        }
+        self.presence.asked(ask);
+        self.filter.asked(id, ask);
+        true
+    }
+
+    /// Whether the chat may not know yet of something that the user has read.
+    pub(super) fn awaits_markers(&self) -> bool {
+        !self.markers.is_empty()
+    }
+
+    /// When to call [`Relay::count`].
+    pub(super) fn counts_due(&self) -> Option<Instant> {
+        self.counts.as_ref()?.due()
+    }
+
+    /// Returns the counts that have changed, or the request for all of them.
+    pub(super) fn count(&mut self) -> Option<Due> {
+        self.counts.as_mut()?.elapsed()
+    }
+
+    /// Returns the request that keeps the page's user online, if the page has made one.
+    pub(super) fn repeat_presence(&mut self, has_room: bool) -> Option<(RequestId, Ask)> {
+        self.presence.repeat(has_room)
+    }
+
+    /// Decides what to do with an event of the session.
+    pub(super) fn filter(&mut self, event: Event, found: &Found) -> Filtered {
+        if let Some(counts) = &mut self.counts {
+            counts.hear(&event, found);
+        }
+        match &event {
+            Event::Answered(answered) => drop(self.markers.remove(&answered.request)),
+            Event::Following { .. } => self.channels += 1,
+            Event::Unfollowed { .. } => self.channels = self.channels.saturating_sub(1),
+            _ => {}
+        }
+        if matches!(&event, Event::Answered(answered) if !self.presence.answered(answered)) {
+            return Filtered::Replace(Vec::new());
+        }
+        self.filter.filter(event)
+    }
+
+    /// Returns an event as JSON text for this page.
+    pub(super) fn text(&self, event: &Event) -> Utf8Bytes {
+        self.text_with(event, &Found::default())
+    }
+
+    /// The same with the messages that it has changed.
+    pub(super) fn text_with(&self, event: &Event, found: &Found) -> Utf8Bytes {
+        self.rendering.text(event, found, self.style)
+    }
+}

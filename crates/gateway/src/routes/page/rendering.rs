@@ -1,0 +1,113 @@
+//! Encodes events for pages. A message often goes to thousands of pages, so it is parsed and encoded only once.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError, Weak};
+
+use papo_client::{Event, Record, json};
+use tungstenite::Utf8Bytes;
+
+use super::{links, tree};
+use crate::feed::lookups::Found;
+
+/// The most records in the cache. Each page sends all that it has queued, so the latest record alone would not do.
+const CACHED: usize = 1024;
+
+/// What a page needs in its events.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Style {
+    pub(super) has_trees: bool,
+    pub(super) has_files: bool,
+    pub(super) has_changes: bool,
+}
+
+/// Caches the records that are on their way to pages, by index. Clones share the cache.
+#[derive(Clone, Debug, Default)]
+pub(in crate::routes) struct Rendering {
+    cache: Arc<Mutex<BTreeMap<u64, Rendered>>>,
+}
+
+#[derive(Debug, Default)]
+struct Rendered {
+    record: Weak<Record>,
+    texts: BTreeMap<Style, Utf8Bytes>,
+}
+
+impl Rendering {
+    /// Returns the event as JSON text.
+    pub(super) fn text(&self, event: &Event, found: &Found, style: Style) -> Utf8Bytes {
+        let Event::Message(shown) = event else { return render(event, found, style) };
+        let (mut cache, mut uncached) =
+            (self.cache.lock().unwrap_or_else(PoisonError::into_inner), Rendered::default());
+        let rendered = if shown.missed || shown.own.is_some() {
+            &mut uncached
+        } else {
+            entry(&mut cache, &shown.record)
+        };
+        rendered.texts.entry(style).or_insert_with(|| render(event, found, style)).clone()
+    }
+}
+
+fn entry<'a>(cache: &'a mut BTreeMap<u64, Rendered>, record: &Arc<Record>) -> &'a mut Rendered {
+    // The index is not enough: after a restore it belongs to another record.
+    if cache.get(&record.index).is_none_or(|rendered| rendered.record.as_ptr() != Arc::as_ptr(record)) {
+        while cache.len() >= CACHED || cache.values().next().is_some_and(|it| it.record.strong_count() == 0) {
+            cache.pop_first();
+        }
+        cache.insert(record.index, Rendered { record: Arc::downgrade(record), ..Rendered::default() });
+    }
+    cache.entry(record.index).or_default()
+}
+
+fn render(event: &Event, found: &Found, style: Style) -> Utf8Bytes {
+    let mut object = json::event(event);
+    if let (true, Event::Message(shown), Some(keys)) = (style.has_changes, event, object.as_object_mut()) {
+        // The whole message has them.
+        keys.retain(|key, _| !["text", "message", "files"].contains(&key.as_str()));
+        found.changes(&shown.record).add_to(&mut object);
+    }
+    if !style.has_files {
+        links::replace_files(&mut object);
+    }
+    if style.has_trees {
+        return tree::with_trees(&object).into();
+    }
+    object.to_string().into()
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_client::operation::SendToChannel;
+    use papo_client::{ConversationName, Shown};
+    use papo_core::clock::{Lamport, WallTime};
+
+    use super::*;
+
+    const TREES: Style = Style { has_trees: true, has_files: true, has_changes: false };
+
+    fn message(index: u64, text: &str) -> Event {
+        let record = Record {
+            index,
+            time: WallTime::UNIX_EPOCH,
+            clock: Lamport::default(),
+            from: "ana".to_owned(),
+            operation: SendToChannel::new("geral".into(), text.into()).into(),
+            request_id: None,
+        };
+        let to = ConversationName::Channel("geral".to_owned());
+        Event::Message(Shown { record: Arc::new(record), to, missed: false, own: None })
+    }
+
+    #[test]
+    fn pages_share_the_encoding_of_all_messages_on_their_way() {
+        let (rendering, queue) = (Rendering::default(), [message(1, "um"), message(2, "dois")]);
+        let page = |style| queue.each_ref().map(|event| rendering.text(event, &Found::default(), style));
+        let [first, old, second] = [TREES, Style::default(), TREES].map(page);
+        assert_eq!(first.each_ref().map(|text| text.as_ptr()), second.each_ref().map(|text| text.as_ptr()));
+        assert!(first[0].contains("tree") && !old[0].contains("tree"));
+
+        assert!(rendering.text(&message(2, "restaurada"), &Found::default(), TREES).contains("restaurada"));
+        drop(queue);
+        rendering.text(&message(3, "três"), &Found::default(), TREES);
+        assert_eq!(rendering.cache.lock().expect("nobody panicked").len(), 1);
+    }
+}

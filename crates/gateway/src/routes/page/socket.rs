@@ -1,0 +1,404 @@
+//! The WebSocket of one page. It receives requests and sends events, each as a JSON object ([`papo_client::json`]).
+//!
+//! The page's first object is `resume`, with the latest `positions` it received, or none. Positions are sent from time
+//! to time, not after every message. So after a reconnection a page may receive messages again, which it recognizes by
+//! their index. `resume` also says what the page [`Understands`].
+//!
+//! A page that understands `changed` needs no rules about messages:
+//!
+//! * Each record comes with its [`Changes`](crate::feed::changes::Changes), and without its own text and files.
+//! * The gateway asks for `unread` itself, and the page gets the answer. After that, `counts` has the conversations whose counts
+//!   have changed, each with its `index`. If the page asks for `unread`, a new answer follows, but not under the page's request id.
+//! * An empty `counts` comes first. Without it, a page of release 2a59ace asks for `unread` after every record.
+
+use std::convert::Infallible;
+use std::hash::{BuildHasher, RandomState};
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Extension;
+use axum::body::Body;
+use axum::extract::{Request, State};
+use axum::http::header::SEC_WEBSOCKET_KEY;
+use axum::response::{IntoResponse, Response};
+use hyper::upgrade::{OnUpgrade, Upgraded};
+use hyper_util::rt::TokioIo;
+use papo_client::query::Unread;
+use papo_client::{Ask, Event, RequestId, RequestOutcome, Saved, json};
+use papo_service::Bucket;
+use papo_wire::json::Bounds;
+use papo_wire::names;
+use serde::Deserialize;
+use serde_json::json;
+use tokio::time::{Instant, sleep_until, timeout};
+use tungstenite::handshake::server::create_response_with_body;
+use tungstenite::protocol::CloseFrame;
+use tungstenite::{Message, Utf8Bytes};
+
+use super::compatibility::{Filtered, Understands};
+use super::counts::Due;
+use super::relay::Relay;
+use super::tree;
+use crate::admission::limits::Place;
+use crate::admission::meter::Meter;
+use crate::admission::problems::Problem;
+use crate::admission::visit::Visitor;
+use crate::admission::websocket::{COPIES, WebSocket};
+use crate::feed::arrivals::Turn;
+use crate::feed::backlog::Held;
+use crate::feed::lookups::{Found, Lookahead, Upcoming};
+use crate::feed::people::Person;
+use crate::memory::capacity::USUAL_STATE;
+use crate::memory::pool::Lease;
+use crate::memory::sessions::Admitted;
+use crate::routes::Web;
+use crate::routes::login::cookie::{Cookies, Proof};
+use crate::routes::login::sessions;
+
+/// How long a page may take to send `resume`.
+const FIRST_WORD: Duration = Duration::from_secs(10);
+/// How long a page may take to answer a Close.
+const CLOSING: Duration = Duration::from_secs(2);
+/// The time between two repetitions of `presence`.
+const TICK: Duration = Duration::from_secs(10);
+/// The number of ticks without a message after which a ping is sent. Reverse proxies close connections that are silent
+/// for a minute.
+const PING: u32 = 2;
+const PING_EVENT: &str = r#"{"event":"ping"}"#;
+/// The bytes of one parsed value of a request, such as a name in a list, besides its text.
+const VALUE: usize = 72;
+
+/// WebSocket close codes.
+mod code {
+    /// The gateway is stopping, or full. The page continues at another one.
+    pub(super) const GOING_AWAY: u16 = 1001;
+    /// The page sent an invalid message.
+    pub(super) const MALFORMED: u16 = 1007;
+    /// The session is invalid. The user must log in again.
+    pub(super) const NO_SESSION: u16 = 4401;
+    /// The page reads too slowly or sent nothing. It should reconnect.
+    pub(super) const TOO_SLOW: u16 = 4408;
+}
+
+/// Why the gateway closes a connection, or `None` if the page has closed it.
+type End = Option<(u16, &'static str)>;
+
+const LOG_IN_AGAIN: End = Some((code::NO_SESSION, "log in again"));
+
+type Socket = WebSocket<TokioIo<Upgraded>>;
+
+#[derive(Deserialize)]
+struct Resume {
+    positions: Option<String>,
+    #[serde(default)]
+    understands: Understands,
+}
+
+impl Resume {
+    /// The page's positions. Without valid ones, the page starts with new messages.
+    fn positions(&self) -> Saved {
+        self.positions
+            .as_deref()
+            .and_then(|positions| serde_json::from_str(positions).ok())
+            .unwrap_or_default()
+    }
+}
+
+/// Opens a WebSocket for a browser that has a session.
+pub(super) async fn open(
+    State(web): State<Web>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(meter): Extension<Arc<Meter>>,
+    mut request: Request,
+) -> Response {
+    let upgrade = request.extensions_mut().remove::<OnUpgrade>();
+    let (response, headers) = (create_response_with_body(&request, Body::empty), request.headers());
+    // First, so that a probe learns why a WebSocket was refused.
+    let (admitted, place) = match take_place(&web, visitor) {
+        Ok(places) => places,
+        Err(problem) => {
+            web.problems.report(problem, headers);
+            return problem.into_response();
+        }
+    };
+    let (Some(upgrade), Ok(response)) = (upgrade, response) else {
+        // A proxy that drops the upgrade still passes the key. Other requests are probes.
+        if headers.contains_key(SEC_WEBSOCKET_KEY) {
+            web.problems.report(Problem::WebsocketRequired, headers);
+        }
+        return Problem::WebsocketRequired.into_response();
+    };
+    let proof = match sessions::proof(&web, &Cookies::read(headers)).await {
+        Ok(proof) => proof,
+        Err(refused) => return refused.into_response(),
+    };
+    tokio::spawn(async move {
+        let _place = place;
+        let Ok(stream) = upgrade.await else { return };
+        meter.start();
+        let [requests, answers] = [(); 2].map(|()| web.admission.budget.lease(visitor.home));
+        let mut socket = WebSocket::new(TokioIo::new(stream), requests.clone());
+        tokio::select! {
+            () = serve(&mut socket, &web, &proof, admitted, &answers) => {}
+            () = requests.revoked() => {}
+            () = answers.revoked() => {}
+        }
+    });
+    response
+}
+
+fn take_place(web: &Web, visitor: Visitor) -> Result<(Admitted, Place), Problem> {
+    let admitted = web.admission.admit_page().ok_or(Problem::GatewayFull)?;
+    Ok((admitted, web.limits.take_place(visitor.home).ok_or(Problem::TooManyPages)?))
+}
+
+async fn serve(socket: &mut Socket, web: &Web, proof: &Proof, mut admitted: Admitted, answers: &Lease) {
+    let page = match timeout(FIRST_WORD, socket.receive()).await {
+        Ok(Some(Message::Text(text))) => {
+            // The place of a page that waits has room for usual positions.
+            socket.charge();
+            answers.set(text.len().saturating_sub(USUAL_STATE));
+            let turn = await_turn(socket, web).await;
+            answers.set(0);
+            turn.and_then(|turn| Page::resume(web, proof, &text, answers.clone(), turn))
+        }
+        Ok(_) => Err(None),
+        Err(_) => Err(Some((code::TOO_SLOW, "nothing was said"))),
+    };
+    let end = match page {
+        Ok(mut page) => {
+            let Err(end) = page.converse(socket, web, &mut admitted).await;
+            if end.is_none() {
+                let _late = timeout(CLOSING, page.await_markers()).await;
+            }
+            end
+        }
+        Err(end) => end,
+    };
+    let reason = end.map(|(code, reason)| CloseFrame { code: code.into(), reason: reason.into() });
+    let _gone = timeout(CLOSING, socket.close(reason)).await;
+}
+
+/// Pings keep the page waiting, and reveal that it has gone. Reading would take the requests that follow `resume`.
+async fn await_turn(socket: &mut Socket, web: &Web) -> Result<Option<Turn>, End> {
+    let mut turn = pin!(web.admission.arrivals.wait());
+    loop {
+        if let Ok(turn) = timeout(CLOSING, &mut turn).await {
+            return Ok(turn);
+        }
+        if *web.stopping.borrow() {
+            return Err(Some((code::GOING_AWAY, "come back")));
+        }
+        // A page that reads nothing must not sit on its turn.
+        let ping = timeout(CLOSING, socket.send(Utf8Bytes::from_static(PING_EVENT)));
+        ping.await.ok().and_then(Result::ok).ok_or(None)?;
+    }
+}
+
+/// A page that has sent `resume`.
+///
+/// Its task is as large as everything that it holds while it waits. So events, which are large, are handled without waiting.
+struct Page {
+    person: Person,
+    events: Lookahead,
+    relay: Relay,
+    /// The id of the login, until that has succeeded.
+    login: Option<RequestId>,
+    /// Held until the page has caught up.
+    turn: Option<Turn>,
+    unsent: Vec<Utf8Bytes>,
+    /// This page's part of `unsent`, if that is a message that other pages get too.
+    share: Option<Held>,
+    next_tick: Instant,
+    /// The number of ticks since the last message.
+    silence: u32,
+}
+
+impl Page {
+    fn resume(
+        web: &Web,
+        proof: &Proof,
+        text: &str,
+        answers: Lease,
+        turn: Option<Turn>,
+    ) -> Result<Box<Self>, End> {
+        let resume = Bounds::REQUEST.parse(text.as_bytes()).and_then(Resume::deserialize);
+        let resume = resume.map_err(|_| Some((code::MALFORMED, "resume first")))?;
+        let positions = resume.positions();
+        // Another user has logged in in this browser, and the page does not know yet.
+        if !positions.user.is_empty() && names::key(&positions.user) != names::key(&proof.user) {
+            return Err(LOG_IN_AGAIN);
+        }
+        let lookups = resume.understands.changes().then(|| web.lookups.clone());
+        let first =
+            lookups.is_some().then(|| Utf8Bytes::from_static(r#"{"event":"counts","conversations":[]}"#));
+        let (person, login) = (web.people.join(true), RequestId::random());
+        person.backlog.watch(move |bytes| {
+            answers.set(bytes);
+            answers.is_scarce()
+        });
+        person.backlog.await_answer(login.clone(), (text.len() * COPIES).saturating_sub(USUAL_STATE), None);
+        person.ask(login.clone(), proof.ask(positions));
+        Ok(Box::new(Self {
+            person,
+            events: Lookahead::new(lookups, proof.token.clone()),
+            relay: Relay::new(resume.understands, web.rendering.clone()),
+            login: Some(login),
+            turn,
+            unsent: first.into_iter().collect(),
+            next_tick: Instant::now() + TICK,
+            share: None,
+            silence: 0,
+        }))
+    }
+
+    async fn converse(
+        &mut self,
+        socket: &mut Socket,
+        web: &Web,
+        admitted: &mut Admitted,
+    ) -> Result<Infallible, End> {
+        // Created once per connection, not once per message.
+        let mut stopping = pin!(async { drop(web.stopping.clone().wait_for(|stopping| *stopping).await) });
+        let mut timer = pin!(sleep_until(self.next_tick));
+        let mut requests = Bucket::default();
+        loop {
+            let share = self.share.take();
+            for text in std::mem::take(&mut self.unsent) {
+                let bytes = text.len();
+                let mut sending = pin!(socket.send(text));
+                if share.is_some()
+                    && let Some(sent) = web.admission.fan_out.send(bytes, &mut sending).await
+                {
+                    sent.map_err(|_| None)?;
+                } else {
+                    let _held = self.person.backlog.hold(bytes);
+                    sending.await.map_err(|_| None)?;
+                }
+                self.silence = 0;
+            }
+            drop(share);
+            let due = self.relay.counts_due().map_or(self.next_tick, |due| due.min(self.next_tick));
+            if due != timer.deadline() {
+                timer.as_mut().reset(due);
+            }
+            let may_ask = self.login.is_none() && self.person.backlog.may_ask();
+            let request = tokio::select! {
+                next = self.events.next(&mut self.person) => {
+                    self.hear(next.ok_or(Some((code::TOO_SLOW, "too much has happened")))?, admitted)?;
+                    continue;
+                }
+                // The page's requests wait until it is logged in.
+                message = socket.receive(), if may_ask => match message.ok_or(None)? {
+                    Message::Text(text) => text,
+                    _ => return Err(Some((code::MALFORMED, "only text"))),
+                },
+                () = &mut timer => {
+                    if due == self.next_tick { self.tick(web, admitted)? } else { self.count() }
+                    continue;
+                }
+                () = &mut stopping => return Err(Some((code::GOING_AWAY, "come back"))),
+            };
+            web.limits.admit_request(&mut requests).await;
+            self.unsent.extend(take(&self.person, &mut self.relay, &request).map(Utf8Bytes::from));
+        }
+    }
+
+    fn hear(&mut self, next: Upcoming, admitted: &mut Admitted) -> Result<(), End> {
+        let Upcoming { event, found, held } = next;
+        match &event {
+            Event::Answered(answered) if self.login.take_if(|id| *id == answered.request).is_some() => {
+                return match answered.outcome {
+                    RequestOutcome::Stored(_) => Ok(()),
+                    RequestOutcome::Refused(_) => Err(LOG_IN_AGAIN),
+                    _ => Err(Some((code::TOO_SLOW, "nobody answers"))),
+                };
+            }
+            Event::CaughtUp { .. } => self.turn = None,
+            Event::Message(shown) if !shown.missed => self.share = Some(held),
+            Event::SessionRejected(_) => return Err(LOG_IN_AGAIN),
+            _ => {}
+        }
+        let may_grow = matches!(event, Event::CaughtUp { .. } | Event::Answered(_));
+        match self.relay.filter(event, &found) {
+            Filtered::Send(event) => self.unsent.push(self.relay.text_with(&event, &found)),
+            Filtered::Replace(events) => {
+                self.unsent.extend(events.iter().map(|event| self.relay.text(event)));
+            }
+            Filtered::Ask(id, ask) => self.person.ask(id, ask),
+        }
+        if may_grow { self.measure(admitted) } else { Ok(()) }
+    }
+
+    fn count(&mut self) {
+        match self.relay.count() {
+            Some(Due::Send(counts)) => self.unsent.push(counts.into()),
+            Some(Due::Ask(id)) => self.person.ask(id, Ask::Read(Unread {}.into())),
+            None => {}
+        }
+    }
+
+    fn tick(&mut self, web: &Web, admitted: &mut Admitted) -> Result<(), End> {
+        self.next_tick = Instant::now() + TICK;
+        let permit = Arc::clone(&web.admission.repetitions).try_acquire_owned().ok();
+        if let Some((id, ask)) = self.relay.repeat_presence(permit.is_some()) {
+            if permit.is_none() {
+                // Otherwise pages that tick together would do so for ever, and the same ones would find no room.
+                self.next_tick -= Duration::from_millis(RandomState::new().hash_one(&id) % 3000);
+            }
+            self.person.backlog.await_answer(id.clone(), 0, permit);
+            self.person.ask(id, ask);
+        }
+        self.silence += 1;
+        if self.silence >= PING {
+            self.unsent.push(Utf8Bytes::from_static(PING_EVENT));
+        }
+        self.measure(admitted)
+    }
+
+    fn measure(&self, admitted: &mut Admitted) -> Result<(), End> {
+        if admitted.resize(self.relay.size()) { Ok(()) } else { Err(Some((code::GOING_AWAY, "no room"))) }
+    }
+
+    /// A page that is being closed sends its last markers, and the end of its session would drop them.
+    async fn await_markers(&mut self) {
+        while self.relay.awaits_markers()
+            && let Some(event) = self.person.next().await
+        {
+            self.relay.filter(event, &Found::default());
+        }
+    }
+}
+
+/// Sends a page's request to the chat. Returns the gateway's own answer to `preview`, or an error event.
+fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<String> {
+    match json::ask(text) {
+        Ok((id, ask)) => {
+            if relay.asked(&id, &ask) {
+                let bytes =
+                    size_of::<papo_wire::request::Request>() + text.len() + text.split(',').count() * VALUE;
+                person.backlog.await_answer(id.clone(), bytes, None);
+                person.ask(id, ask);
+            }
+            None
+        }
+        Err(mistake) => {
+            let keys =
+                Bounds { keys: Some(&["request_id", "service", "text", "mentions"]), ..Bounds::REQUEST };
+            // A request that exceeds the bounds still has an id.
+            let id = Bounds { keys: Some(&["request_id"]), ..Bounds::REQUEST };
+            let request =
+                keys.parse(text.as_bytes()).or_else(|_| id.parse(text.as_bytes())).unwrap_or_default();
+            let answer = if request["service"] == "preview" {
+                tree::preview(&request)
+            } else {
+                Err(mistake.to_string())
+            };
+            let error = |text| {
+                json!({ "event": "error", "request_id": request["request_id"], "text": text }).to_string()
+            };
+            Some(answer.unwrap_or_else(error))
+        }
+    }
+}

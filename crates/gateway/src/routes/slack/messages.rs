@@ -1,0 +1,144 @@
+//! `chat.postMessage`, `chat.update`, `chat.delete` and `reactions.add`.
+
+use papo_client::{Failure, Reason, Refusal};
+use papo_markup::OMISSION;
+use papo_slack::PayloadError;
+use papo_wire::names;
+use serde_json::{Value, json};
+
+use super::call::Call;
+use super::error::Error;
+use super::ids::{Conversation, Timestamp};
+use super::uploads;
+use crate::routes::refused::Refused;
+
+pub(super) async fn post(call: &Call<'_>) -> Result<Value, Error> {
+    let conversation = Conversation::parse(call.arguments.require("channel")?);
+    call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    send(call, conversation, &[]).await
+}
+
+/// Sends the call's message with these files, or else with those that it links. A message is worth more than its place in a thread
+/// or a linked file, so it goes without what the chat refuses, and the answer warns of that.
+pub(super) async fn send(
+    call: &Call<'_>,
+    conversation: Conversation<'_>,
+    files: &[String],
+) -> Result<Value, Error> {
+    let (arguments, mut warnings) = (&call.arguments, Vec::new());
+    let (service, mut data) = match conversation {
+        Conversation::Channel(name) => ("publish", json!({ "channel": name })),
+        Conversation::Person(name) => ("message", json!({ "dst": name })),
+    };
+    if let Some(message) = &arguments.message {
+        (data["message"], data["color"]) = (json!(message.text), json!(message.color));
+    }
+    data["files"] = if files.is_empty() { json!(uploads::linked(call).await?) } else { json!(files) };
+    data["also_to_channel"] = arguments.is_set("reply_broadcast").into();
+    if let Some(ts) = arguments.get("thread_ts") {
+        match find(call, conversation, ts).await? {
+            Some(root) => data["reply_to"] = root["index"].clone(),
+            None => warnings.push("thread_not_found"),
+        }
+    }
+    let sent = loop {
+        let refused = match call.write(service, data.clone(), warnings.len()).await {
+            Ok(sent) => break sent,
+            Err(refused) => refused,
+        };
+        let (key, warning) = match refused.failure.reason {
+            Reason::Refused(Refusal::NoSuchMessage) => ("reply_to", "thread_not_found"),
+            Reason::Refused(Refusal::NoSuchFile) if files.is_empty() => ("files", "files_not_attached"),
+            Reason::UpgradeUnfinished => ("also_to_channel", "reply_not_broadcast"),
+            _ => return Err(refused.into()),
+        };
+        if data[key].take().is_null() {
+            return Err(refused.into());
+        }
+        warnings.push(warning);
+    };
+    let mut answer = describe(conversation, &sent, data["message"].as_str().unwrap_or_default());
+    if !data["reply_to"].is_null() {
+        answer["message"]["thread_ts"] = arguments.get("thread_ts").into();
+    }
+    if !warnings.is_empty() {
+        (answer["warning"], answer["response_metadata"]) =
+            (warnings.join(",").into(), json!({ "warnings": warnings }));
+    }
+    Ok(answer)
+}
+
+pub(super) async fn update(call: &Call<'_>) -> Result<Value, Error> {
+    let message = call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    let (conversation, target) = target(call, "ts").await?;
+    // An empty colour removes the bar, and none keeps it.
+    let color = message.color.as_deref().or_else(|| call.arguments.has_attachments.then_some(""));
+    // Attachments with nothing but a colour leave the text as it is.
+    let text = target["message"].as_str().filter(|_| message.text == OMISSION).unwrap_or(&message.text);
+    let edit = json!({ "target": target["index"], "message": text, "color": color });
+    call.write("edit", edit, 0).await.map_err(Error::naming(Refusal::Denied, "cant_update_message"))?;
+    let mut answer = describe(conversation, &target, text);
+    answer["text"] = text.into();
+    Ok(answer)
+}
+
+pub(super) async fn delete(call: &Call<'_>) -> Result<Value, Error> {
+    let (conversation, target) = target(call, "ts").await?;
+    let delete = json!({ "target": target["index"] });
+    call.write("delete", delete, 0).await.map_err(Error::naming(Refusal::Denied, "cant_delete_message"))?;
+    Ok(json!({ "channel": conversation.to_string(), "ts": ts_of(&target) }))
+}
+
+pub(super) async fn react(call: &Call<'_>) -> Result<Value, Error> {
+    let emoji = format!(":{}:", call.arguments.require("name")?.trim_matches(':'));
+    let (_, target) = target(call, "timestamp").await?;
+    let react = json!({ "target": target["index"], "emoji": emoji });
+    call.write("react", react, 0).await.map_err(Error::naming(Reason::BadRequest, "invalid_name"))?;
+    Ok(json!({}))
+}
+
+fn describe(conversation: Conversation<'_>, message: &Value, text: &str) -> Value {
+    let ts = ts_of(message);
+    json!({ "channel": conversation.to_string(), "ts": ts, "message": { "type": "message", "ts": ts, "text": text } })
+}
+
+/// It is empty if the chat has confirmed a message, but could not tell its link. Tools then post again instead of replying or updating.
+fn ts_of(message: &Value) -> String {
+    Timestamp::of(message).map(|ts| ts.to_string()).unwrap_or_default()
+}
+
+/// Returns the message that `channel` and the argument `key` name.
+async fn target<'a>(call: &'a Call<'_>, key: &str) -> Result<(Conversation<'a>, Value), Error> {
+    let conversation = Conversation::parse(call.arguments.require("channel")?);
+    let found = find(call, conversation, call.arguments.require(key)?).await?;
+    Ok((conversation, found.ok_or_else(|| Failure::new(None, Refusal::NoSuchMessage.into()))?))
+}
+
+async fn find(call: &Call<'_>, conversation: Conversation<'_>, ts: &str) -> Result<Option<Value>, Refused> {
+    let Some(ts) = Timestamp::parse(ts) else { return Ok(None) };
+    if let Some(found) = look_up(call, conversation, ts).await? {
+        return Ok(Some(found));
+    }
+    // The servidor may have been behind, or the channel may have been renamed.
+    call.log_in().await?;
+    let Conversation::Channel(name) = conversation else { return look_up(call, conversation, ts).await };
+    let about = call.ask("about", json!({ "channel": name })).await?;
+    look_up(call, Conversation::Channel(about["channel"].as_str().unwrap_or(name)), ts).await
+}
+
+/// Finds nothing if two messages share the time, rather than change the wrong one.
+async fn look_up(
+    call: &Call<'_>,
+    conversation: Conversation<'_>,
+    ts: Timestamp,
+) -> Result<Option<Value>, Refused> {
+    let (key, name) = match conversation {
+        Conversation::Channel(name) => ("channel", names::key(name)),
+        Conversation::Person(name) => ("with", names::key(name)),
+    };
+    let reply = call.ask("lookup", json!({ "links": [ts.link()] })).await?;
+    let mut found = reply["messages"].as_array().into_iter().flatten().filter(|message| {
+        Timestamp::of(message) == Some(ts) && message[key].as_str().is_some_and(|it| names::key(it) == name)
+    });
+    Ok(found.next().filter(|_| found.next().is_none()).cloned())
+}

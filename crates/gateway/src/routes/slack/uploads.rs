@@ -1,0 +1,85 @@
+//! The first and the last step of an upload. The bytes come in between, to the address of a [`Ticket`].
+
+use std::time::SystemTime;
+
+use papo_client::{Failure, Reason, Refusal};
+use papo_core::chat::FileId;
+use serde_json::{Value, json};
+
+use super::call::Call;
+use super::error::Error;
+use super::ids::Conversation;
+use super::messages;
+use crate::routes::api::files::{PATH, TICKETS, Ticket};
+use crate::routes::refused::Refused;
+
+pub(super) async fn start(call: &Call<'_>) -> Result<Value, Error> {
+    let name = call.arguments.require("filename")?;
+    let size: u64 = call.arguments.require("length")?.parse().map_err(|_| Error::bad_argument("length"))?;
+    let started = call.write("upload", json!({ "name": name, "size": size }), 0).await?;
+    let file = started["file"].as_str().and_then(|id| id.parse().ok());
+    let file = file.ok_or_else(|| Failure::new(None, Reason::Internal))?;
+    let ticket = Ticket { bearer: call.token.clone(), file };
+    let sealed = call.web.transfers.ticket_key.seal(&ticket, SystemTime::now());
+    Ok(json!({ "file_id": file, "upload_url": call.address(&format!("{TICKETS}{sealed}")) }))
+}
+
+/// Sends the files, if a conversation is named. Otherwise they wait for a message that links them.
+pub(super) async fn complete(call: &Call<'_>) -> Result<Value, Error> {
+    let arguments = &call.arguments;
+    if arguments.files.is_empty() {
+        return Err(Error::bad_argument("files"));
+    }
+    if arguments.get("channels").is_some_and(|list| list.contains(',')) {
+        return Err(Error::new(
+            "invalid_arguments",
+            "A file belongs to one message, so `channels` may name only one. Upload it once for each.",
+            "Um arquivo pertence a uma mensagem, então `channels` só pode ter um canal. Envie-o uma vez para cada um.",
+        ));
+    }
+    let mut files = Vec::new();
+    for id in &arguments.files {
+        files.push(
+            describe(call, id.parse().map_err(|_| Failure::new(None, Refusal::NoSuchFile.into()))?).await?,
+        );
+    }
+    let mut answer = match ["channel_id", "channels", "channel"].iter().find_map(|key| arguments.get(key)) {
+        Some(channel) => messages::send(call, Conversation::parse(channel), &arguments.files).await?,
+        None => json!({}),
+    };
+    answer["files"] = files.into();
+    Ok(answer)
+}
+
+/// Returns the complete files that the call's message links. Slack shares such a file with the message's readers.
+pub(super) async fn linked(call: &Call<'_>) -> Result<Vec<FileId>, Refused> {
+    let mut complete = Vec::new();
+    for file in &call.arguments.linked {
+        match describe(call, *file).await {
+            Ok(_) => complete.push(*file),
+            Err(refused) if matches!(refused.failure.reason, Reason::Refused(_)) => {}
+            Err(refused) => return Err(refused),
+        }
+    }
+    Ok(complete)
+}
+
+async fn describe(call: &Call<'_>, id: FileId) -> Result<Value, Refused> {
+    let file = call.ask("file", json!({ "file": id })).await?;
+    if file["complete"] != true {
+        return Err(Failure::new(None, Refusal::IncompleteFile.into()).into());
+    }
+    // A tool may reach the gateway under a name that browsers do not know, so the servidores' `--page-url` comes first.
+    let public = file["url"].as_str().filter(|url| url.starts_with("http"));
+    let url = public.map_or_else(|| call.address(&format!("{PATH}/{id}")), str::to_owned);
+    Ok(json!({
+        "id": id,
+        "name": file["name"],
+        "title": file["name"],
+        "size": file["size"],
+        "mimetype": file["type"].as_str().unwrap_or("application/octet-stream"),
+        "permalink": url,
+        "url_private": url,
+        "url_private_download": url,
+    }))
+}
