@@ -60,7 +60,10 @@ impl Side {
         let record = self.chat.records().next_back().filter(|it| it.index > before.state.last_applied())?;
         // An import refuses two accounts or two channels with one name, as other tests show.
         let is_theirs = |name: &str| names(&other.chat).iter().any(|(theirs, _)| *theirs == name);
-        if names(&self.chat).difference(&names(&before)).any(|(name, _)| is_theirs(name)) {
+        // Nobody has a session for a name that a restore has only reserved.
+        let is_reserved = self.chat.user(&record.from).is_none()
+            && self.chat.state.has_account(&samples::name(&record.from));
+        if is_reserved || names(&self.chat).difference(&names(&before)).any(|(name, _)| is_theirs(name)) {
             self.chat = before;
             return None;
         }
