@@ -1,9 +1,11 @@
-//! The gateway: serves the chat to browsers.
+//! The gateway: serves the chat to browsers and to programs.
 //!
-//! * [`people`]: the connected people. Each connection has its own session, and all sessions share one client. This
-//!   module knows nothing about browsers, so other kinds of connections can use it.
-//! * `web`: serves the page, handles logins, and exchanges requests and events over WebSockets. Programs use its
-//!   HTTP API.
+//! | layer | job | uses |
+//! |---|---|---|
+//! | `routes` | answers each path: the page, logins, the API, Slack's API, hooks and SCIM | all below |
+//! | `feed` | brings what happens in the chat to pages and bots. Its [`people`] share one client | `memory` |
+//! | `admission` | accepts connections, applies limits, and reads bodies | `memory` |
+//! | `memory` | rations the memory | |
 //!
 //! A gateway stores nothing. The page keeps its own positions and unsent messages, and can continue at any other
 //! gateway. Servidores manage accounts and permissions: for them a gateway is a client with its own key.
@@ -17,16 +19,18 @@ mod settings;
 
 use std::net::SocketAddr;
 use std::process::ExitCode;
+use std::sync::Arc;
 
 use openidconnect::ClientSecret;
 use papo_client::ClientSettings;
 use papo_service::{Boot, Failure};
 use papo_transport::listening_address;
 
+use crate::admission::WebServer;
 pub use crate::call_url::CallUrl;
 pub use crate::feed::people;
 use crate::feed::people::People;
-use crate::memory::capacity::Capacity;
+use crate::memory::{Capacity, Memory};
 pub use crate::settings::GatewaySettings;
 
 #[cfg(panic = "abort")]
@@ -43,19 +47,24 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
     let Boot { mut settings, shutdown, health, metrics, context, .. } = boot;
     settings.oidc.gateway_key = context.own_secret().map(ClientSecret::new);
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
-    let runtime = admission::turns::runtime()?;
+    let runtime = admission::runtime()?;
     let people = People::start(&context, &chat, &metrics, runtime.handle())?;
     let capacity = capacity(&settings);
-    let (transfers, _connections) = routes::Transfers::start(&context, &settings, capacity)?;
-    let admission = memory::sessions::Admission::new(capacity, &metrics);
+    let (transfers, _connections) = routes::Transfers::start(&context, &settings)?;
+    let memory = Arc::new(Memory::new(capacity, &metrics));
     let listener = std::net::TcpListener::bind(listening_address(settings.listen))
         .map_err(|error| Failure::config(format!("listen: cannot listen on {}: {error}", settings.listen)))?;
     let address: SocketAddr = listener.local_addr()?;
-    runtime.block_on(routes::serve(listener, &settings, people, transfers, admission, &shutdown, || {
+    let listening = || {
         tracing::info!(page = %address, most_pages = capacity.pages, "listening");
         health.set_started();
         health.set_ready();
-    }))
+    };
+    runtime.block_on(async {
+        let server = WebServer::new(&settings, Arc::clone(&memory), &shutdown);
+        let router = routes::router(&settings, memory, &server, people, transfers)?;
+        server.serve(listener, &settings, router, listening).await
+    })
 }
 
 fn capacity(settings: &GatewaySettings) -> Capacity {

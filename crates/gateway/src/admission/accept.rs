@@ -12,29 +12,29 @@ use tower::Layer;
 
 use super::limits::{Limits, Place};
 use super::meter::{Meter, Metered};
-use crate::memory::buffers;
+use crate::memory::Tables;
 
 /// Closes connections of addresses that have too many, and those for which there is no memory.
 #[derive(Clone)]
-pub(crate) struct LimitedAcceptor {
-    pub(crate) limits: Arc<Limits>,
+pub(super) struct LimitedAcceptor {
+    pub(super) limits: Arc<Limits>,
     /// All connections come from the address of the proxy, so only pages are counted, by the address that the proxy names.
-    pub(crate) behind_proxy: bool,
+    pub(super) behind_proxy: bool,
 }
 
 impl<S> Accept<TcpStream, S> for LimitedAcceptor {
     type Stream = Metered;
     /// The service holds the place until the connection ends, or becomes a WebSocket.
-    type Service = AddExtension<AddExtension<S, Option<Arc<Place>>>, Arc<Meter>>;
+    type Service = AddExtension<AddExtension<AddExtension<S, Option<Arc<Place>>>, Arc<Meter>>, Arc<Tables>>;
     type Future = Ready<io::Result<(Self::Stream, Self::Service)>>;
 
     fn accept(&self, stream: TcpStream, service: S) -> Self::Future {
         // Otherwise an event would wait until the one before it is acknowledged.
         let _gone = stream.set_nodelay(true);
-        buffers::limit_unsent(&stream, buffers::UNSENT);
         ready(self.place(&stream).map(|place| {
             let meter = Arc::<Meter>::default();
             let service = Extension(Arc::clone(&meter)).layer(Extension(place).layer(service));
+            let service = Extension(Arc::<Tables>::default()).layer(service);
             (Metered::new(stream, meter), service)
         }))
     }

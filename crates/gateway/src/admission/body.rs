@@ -1,7 +1,6 @@
-//! Reads the body of a request, within its own limit and the gateway's [budget](super::budget).
+//! Reads the body of a request, within its own limit and its [`Lease`].
 
 use std::panic::UnwindSafe;
-use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::{Body, Bytes, HttpBody};
@@ -15,7 +14,7 @@ use papo_service::contain_panic;
 use tokio::time::timeout;
 
 use super::problems::Problem;
-use crate::memory::pool::Lease;
+use crate::memory::{Lease, Memory};
 
 /// The most bytes of a body that the page sends. The API and hooks have their own limits.
 const PAGE_BODY: usize = 16 * 1024;
@@ -77,16 +76,16 @@ async fn collect(body: &mut Body, most: usize, lease: &Lease) -> Result<Bytes, U
 
 /// Parses on another thread, because a large payload would hold up all other connections. Each may take megabytes, so they take turns.
 pub(crate) async fn parse_in_turn<T: Send + 'static>(
-    parsing: &Arc<tokio::sync::Semaphore>,
+    memory: &Memory,
     parse: impl FnOnce() -> T + UnwindSafe + Send + 'static,
 ) -> Result<T, Failure> {
-    let turn = Arc::clone(parsing).acquire_owned().await.expect("nobody closes it");
+    let turn = memory.parsing.take(1).await;
     // The thread keeps the turn, because it goes on even if the sender leaves.
     let parsed = tokio::task::spawn_blocking(move || (contain_panic("payload", parse), turn)).await;
     parsed.ok().and_then(|(parsed, _)| parsed).ok_or_else(|| Failure::new(None, Reason::Internal))
 }
 
-/// Middleware that reads the body of a page's request before axum's extractors do, which know no budget.
+/// Middleware that reads the body of a page's request before axum's extractors do, which know no lease.
 pub(crate) async fn read_ahead(request: Request, next: Next) -> Response {
     let (head, body) = request.into_parts();
     match read(body, PAGE_BODY, Lease::of(&head.extensions)).await {

@@ -1,4 +1,4 @@
-//! Limits for each address and for the whole process. Servidores enforce the limits for accounts.
+//! Limits for each address and for the whole process. Servidores enforce the rates of accounts.
 
 use std::hash::{BuildHasher, RandomState};
 use std::net::SocketAddr;
@@ -12,7 +12,8 @@ use papo_transport::{Home, Share, Shares};
 use tokio::time::sleep;
 
 use crate::GatewaySettings;
-use crate::memory::sessions::Room;
+use crate::memory::figures::REFUSING;
+use crate::memory::{self, Memory, Permit};
 
 /// In how many seconds an address regains all its logins. A whole office may share one address, and arrive together. Somebody
 /// who guesses passwords soon has only this slow rate.
@@ -28,16 +29,15 @@ const BURST: u32 = 5;
 /// How many times more requests for files are allowed than others. One screen may show a hundred pictures.
 const FILES: u32 = 5;
 
-/// How many connections beyond the limit may wait for their refusal: a quarter of it, within these bounds.
-const REFUSING: (usize, usize) = (64, 256);
-
 /// The limits and their state.
 #[derive(Debug)]
 pub(crate) struct Limits {
-    room: Arc<Room>,
+    memory: Arc<Memory>,
     /// It does not count WebSockets.
     server: Handle<SocketAddr>,
     shares: Mutex<Shares>,
+    /// The event streams of each account.
+    streams: memory::Shares<String>,
     clock: Clock,
     logins: Option<Mutex<Buckets<Home>>>,
     calls: Rates,
@@ -61,7 +61,7 @@ pub(crate) struct Place {
 
 impl Limits {
     /// Limits the connections to `server`, and those of each address.
-    pub(crate) fn new(settings: &GatewaySettings, room: Arc<Room>, server: Handle<SocketAddr>) -> Self {
+    pub(crate) fn new(settings: &GatewaySettings, memory: Arc<Memory>, server: Handle<SocketAddr>) -> Self {
         let per_address = settings.connections_per_address as usize;
         let limit = |rate| RateLimit::new(rate, rate * BURST);
         let rates = |factor| Rates {
@@ -69,9 +69,10 @@ impl Limits {
             by_address: limit(settings.requests_per_address * factor).map(Buckets::new).map(Mutex::new),
         };
         Self {
-            room,
+            memory,
             server,
             shares: Mutex::new(Shares::new(Share::of_clients(per_address))),
+            streams: memory::Shares::new(settings.streams_per_account as usize),
             clock: Clock::start(),
             logins: login_limit(settings.logins_per_address).map(Buckets::new).map(Mutex::new),
             calls: rates(1),
@@ -82,12 +83,12 @@ impl Limits {
 
     /// Whether there are more connections than allowed.
     pub(crate) fn is_full(&self) -> bool {
-        self.server.connection_count() > self.room.connections()
+        self.server.connection_count() > self.memory.connections()
     }
 
     /// Whether there is not even room to tell a further client to retry later.
     pub(crate) fn is_overrun(&self) -> bool {
-        let most = self.room.connections();
+        let most = self.memory.connections();
         self.server.connection_count() > most + (most / 4).clamp(REFUSING.0, REFUSING.1)
     }
 
@@ -95,6 +96,17 @@ impl Limits {
     pub(crate) fn take_place(self: &Arc<Self>, home: Home) -> Option<Place> {
         let has_room = lock(&self.shares).connect(home);
         has_room.then(|| Place { home, limits: Arc::clone(self) })
+    }
+
+    /// Counts an event stream of this account until the result is dropped.
+    pub(crate) fn admit_stream(&self, user: &str) -> Result<Permit, Failure> {
+        let streams = self.streams.of(user.to_owned());
+        streams.try_take(1).ok_or_else(|| {
+            let most = streams.size();
+            let english = format!("This account has {most} open event streams already. Close one first.");
+            let portuguese = format!("Esta conta já tem {most} fluxos de eventos abertos. Feche um antes.");
+            Failure::explained(None, Reason::RateLimited, portuguese).in_english(english)
+        })
     }
 
     /// Counts a request of a page, and waits while the page is too fast.

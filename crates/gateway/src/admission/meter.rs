@@ -1,7 +1,7 @@
 //! Keeps what a connection leaves in buffers small, in hyper's and in the kernel's.
 //!
 //! The kernel takes up to 64 KiB for a reader that has stalled, whatever its limit is, and that counts as the container's memory. So
-//! flushing a page's connection waits until the kernel has sent nearly everything. Until then the text counts in the page's backlog.
+//! flushing a page's connection waits until the kernel has sent nearly everything. Until then the text counts in the page's lease.
 
 use std::io::{self, ErrorKind, IoSlice};
 use std::pin::Pin;
@@ -14,19 +14,12 @@ use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use tokio::io::{AsyncRead, AsyncWrite, Interest, ReadBuf};
 use tokio::net::TcpStream;
 
-use crate::memory::buffers;
-use crate::memory::http2::Tables;
-
-/// About so many bytes may wait in the kernel for a page without being counted.
-pub(crate) const UNSENT: usize = 2 * 1024;
-/// The most bytes of one read. hyper doubles a connection's buffer whenever a read fills it, so this keeps that at 16 KiB.
-const READ: usize = 15 * 1024;
+use crate::memory::figures::{HTTP_UNSENT, READ, UNSENT};
 
 /// What the requests of one connection share with it.
 #[derive(Debug, Default)]
 pub(crate) struct Meter {
     is_page: AtomicBool,
-    pub(crate) tables: Arc<Tables>,
 }
 
 impl Meter {
@@ -45,14 +38,15 @@ pub(crate) struct Metered {
 }
 
 impl Metered {
-    pub(crate) const fn new(stream: TcpStream, meter: Arc<Meter>) -> Self {
+    pub(super) fn new(stream: TcpStream, meter: Arc<Meter>) -> Self {
+        limit_unsent(&stream, HTTP_UNSENT);
         Self { stream, meter, unchecked: None }
     }
 
     fn count(&mut self, written: usize) -> usize {
         if self.meter.is_page.load(Ordering::Relaxed) {
             if self.unchecked.is_none() {
-                buffers::limit_unsent(&self.stream, UNSENT);
+                limit_unsent(&self.stream, UNSENT);
             }
             *self.unchecked.get_or_insert(0) += written;
         }
@@ -129,6 +123,15 @@ impl AsyncWrite for Metered {
         Pin::new(&mut self.stream).poll_shutdown(cx)
     }
 }
+
+/// Limits what waits in the kernel. That counts as the container's memory, and would make a slow reader look like a stalled one.
+#[cfg(target_os = "linux")]
+fn limit_unsent(stream: &TcpStream, bytes: usize) {
+    let _unsupported = socket2::SockRef::from(stream).set_tcp_notsent_lowat(bytes as u32);
+}
+
+#[cfg(not(target_os = "linux"))]
+fn limit_unsent(_: &TcpStream, _: usize) {}
 
 #[cfg(all(test, target_os = "linux"))]
 mod tests {

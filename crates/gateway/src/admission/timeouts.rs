@@ -7,7 +7,7 @@ use axum_server::Server;
 
 /// The time limits of HTTP connections. WebSockets have their own.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Timeouts {
+pub(super) struct Timeouts {
     /// How long a new connection may take to send its first request.
     first_request: Duration,
     /// How long an HTTP/1 connection may take to send a further request.
@@ -17,7 +17,7 @@ pub(crate) struct Timeouts {
 }
 
 impl Timeouts {
-    pub(crate) const fn new(behind_proxy: bool) -> Self {
+    pub(super) const fn new(behind_proxy: bool) -> Self {
         // A load balancer answers 502 if it reuses a connection just as the gateway closes it. Google's keeps them longest: 600 s.
         let idle = if behind_proxy { 650 } else { 10 };
         Self {
@@ -27,7 +27,7 @@ impl Timeouts {
         }
     }
 
-    pub(crate) fn apply(self, mut server: Server<SocketAddr>) -> Server<SocketAddr> {
+    pub(super) fn apply(self, mut server: Server<SocketAddr>) -> Server<SocketAddr> {
         server.http_builder().http1().header_read_timeout(self.idle);
         server.http_builder().http2().keep_alive_interval(self.ping).keep_alive_timeout(self.ping);
         server.first_request_timeout(self.first_request)

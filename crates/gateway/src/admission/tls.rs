@@ -12,7 +12,7 @@ use crate::GatewaySettings;
 const LOOK: Duration = Duration::from_secs(10);
 
 /// Returns the TLS acceptor, or `None` if no certificate is configured.
-pub(crate) async fn certificate(settings: &GatewaySettings) -> Result<Option<RustlsAcceptor>, Failure> {
+pub(super) async fn certificate(settings: &GatewaySettings) -> Result<Option<RustlsAcceptor>, Failure> {
     let (Some(chain), Some(key)) = (settings.certificate.clone(), settings.certificate_key.clone()) else {
         return Ok(None);
     };

@@ -22,7 +22,7 @@ pub(crate) fn runtime() -> io::Result<Runtime> {
 }
 
 /// Makes the server accept only a few connections in each turn, because a new connection is read without waiting for an event.
-pub(crate) fn accept_in_turns<S: Service<SocketAddr, Future: Send>>(
+pub(super) fn accept_in_turns<S: Service<SocketAddr, Future: Send>>(
     make_service: S,
 ) -> impl Service<SocketAddr, Response = S::Response, Error = S::Error, Future: Send> {
     let mut accepted = 0;

@@ -15,16 +15,13 @@ use tungstenite::protocol::frame::coding::{Data, OpCode};
 use tungstenite::protocol::{CloseFrame, Role, WebSocketConfig, WebSocketContext};
 use tungstenite::{Error, Message, Utf8Bytes};
 
-use crate::memory::pool::Lease;
+use crate::memory::figures::{COPIES, FREE_INPUT};
+use crate::memory::{Held, Lease};
 
 /// The maximum size of a page's request in bytes: a message of 8 KiB, with escapes and keys.
 const REQUEST: usize = 64 * 1024;
 /// The most bytes of one read.
 const READ: usize = 2 * 1024;
-/// So much of a request is part of what every page may take.
-const FREE: usize = 2 * 1024;
-/// A byte is in the buffer of its frame, in that of its message, and in what is parsed from that.
-pub(crate) const COPIES: usize = 4;
 
 /// The server's end of a WebSocket.
 pub(crate) struct WebSocket<S> {
@@ -38,13 +35,19 @@ pub(crate) struct WebSocket<S> {
     /// The bytes in the frames of an unfinished message.
     fragments: usize,
     /// Counts a message from its first byte until the next one is awaited.
-    lease: Lease,
-    leased: usize,
+    held: Held,
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
-    pub(crate) const fn new(stream: S, lease: Lease) -> Self {
-        Self { stream, input: Vec::new(), output: Vec::new(), protocol: None, fragments: 0, lease, leased: 0 }
+    pub(crate) fn new(stream: S, lease: &Lease) -> Self {
+        Self {
+            stream,
+            input: Vec::new(),
+            output: Vec::new(),
+            protocol: None,
+            fragments: 0,
+            held: lease.hold(0),
+        }
     }
 
     /// Waits for a text or a binary message. Returns `None` if the connection is closed or broken. Cancelling it loses nothing.
@@ -137,10 +140,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
 
     /// Counts what has arrived of further messages, and ends the count of the last one.
     pub(crate) fn charge(&mut self) {
-        let bytes = (self.input.len() + self.fragments).saturating_sub(FREE) * COPIES;
-        if std::mem::replace(&mut self.leased, bytes) != bytes {
-            self.lease.set(bytes);
-        }
+        let bytes = (self.input.len() + self.fragments).saturating_sub(FREE_INPUT) * COPIES;
+        self.held.resize(bytes);
     }
 }
 
@@ -188,9 +189,6 @@ impl Write for Pipe<'_> {
 
 #[cfg(test)]
 mod tests {
-    use std::net::IpAddr;
-    use std::sync::Arc;
-
     use futures::FutureExt;
     use proptest::collection::vec;
     use proptest::prelude::*;
@@ -198,12 +196,10 @@ mod tests {
     use tokio::io::{AsyncReadExt, DuplexStream, duplex};
 
     use super::*;
-    use crate::memory::pool::Budget;
 
     fn connect() -> (DuplexStream, WebSocket<DuplexStream>) {
         let (browser, server) = duplex(1 << 20);
-        let budget = Arc::new(Budget::new(1 << 30, Default::default()));
-        (browser, WebSocket::new(server, budget.lease(IpAddr::from([127, 0, 0, 1]).into())))
+        (browser, WebSocket::new(server, &Lease::unlimited()))
     }
 
     fn now<T>(future: impl Future<Output = io::Result<T>>) -> T {
@@ -223,10 +219,10 @@ mod tests {
         let ((mut browser, mut socket), text) = (connect(), "x".repeat(REQUEST));
         now(browser.write_all(&frame(0x81, text.as_bytes())));
         assert_eq!(socket.receive().now_or_never(), Some(Some(Message::text(&text))));
-        assert!(socket.leased > REQUEST);
+        assert!(socket.held.bytes() > REQUEST);
         now(socket.send(text.into()));
         assert_eq!(socket.receive().now_or_never(), None);
-        assert_eq!((socket.input.capacity(), socket.output.capacity(), socket.leased), (0, 0, 0));
+        assert_eq!((socket.input.capacity(), socket.output.capacity(), socket.held.bytes()), (0, 0, 0));
         assert!(socket.protocol.is_none());
     }
 

@@ -1,11 +1,29 @@
 //! What a record has done to messages, so that its receiver needs no rule of editing, reacting or pinning.
 
-use papo_client::query::{LookupReply, PresentMessage};
+use papo_client::query::{LookedUp, LookupReply, PresentMessage};
 use papo_client::{Record, posted_message};
+use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name};
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value;
+
+/// Messages that were looked up, with the index and the time that all of them reflect.
+pub(super) struct Read {
+    pub(super) reply: LookupReply,
+    pub(super) index: Index,
+    pub(super) time: WallTime,
+    /// Whether it may reach other people than the one whose session has read it.
+    pub(super) is_shared: bool,
+}
+
+impl Read {
+    /// Nobody may see a revision from after they lost access. For a receiver's own read, the servidor has checked that. For a shared
+    /// one, the only proof of access is the record itself. So a later revision waits for its own record, which brings it.
+    const fn may_show(&self, found: &LookedUp, record: &Record) -> bool {
+        !self.is_shared || found.revision <= record.index
+    }
+}
 
 /// The keys that a record gains.
 #[derive(Debug, Default, Serialize, JsonSchema)]
@@ -23,23 +41,20 @@ pub(crate) struct Changes {
 }
 
 impl Changes {
-    /// `reply_for` returns the lookup that has asked for a message.
-    ///
-    /// A message is left out if its revision is after `known`. A later record has changed it again, and brings it.
-    pub(crate) fn of<'a>(
-        record: &Record,
-        known: Index,
-        reply_for: impl Fn(Index) -> Option<&'a LookupReply>,
-    ) -> Self {
+    /// `read_for` returns the read that has asked for a message.
+    pub(super) fn of<'a>(record: &Record, read_for: impl Fn(Index) -> Option<&'a Read>) -> Self {
         // Without its text, a later record has edited or deleted it.
         let posted = posted_message(record).filter(|message| message.message.is_some());
         let mut changes = Self { changed: posted.into_iter().collect(), ..Self::default() };
         for index in record.changed_messages() {
-            let reply = reply_for(index);
-            let with = if let Some(found) = reply.and_then(|it| it.message(index)) {
-                changes.changed.extend((found.revision <= known).then(|| found.message.clone()));
+            let Some(read) = read_for(index) else {
+                changes.stale = true;
+                continue;
+            };
+            let with = if let Some(found) = read.reply.message(index) {
+                changes.changed.extend(read.may_show(found, record).then(|| found.message.clone()));
                 &found.with
-            } else if let Some(gone) = reply.and_then(|it| it.removal(index)) {
+            } else if let Some(gone) = read.reply.removal(index) {
                 changes.removed.push(index);
                 &gone.with
             } else {
@@ -63,8 +78,7 @@ impl Changes {
 #[cfg(test)]
 mod tests {
     use papo_client::operation::Pin;
-    use papo_client::query::LookedUp;
-    use papo_core::clock::{Lamport, WallTime};
+    use papo_core::clock::Lamport;
     use serde_json::json;
 
     use super::*;
@@ -75,14 +89,17 @@ mod tests {
         let (time, clock, from) = (WallTime::UNIX_EPOCH, Lamport::default(), "ana".to_owned());
         let pin =
             Record { index: 9, time, clock, from, operation: Pin::new(5, false).into(), request_id: None };
-        let changes = |revision| {
+        let read = |revision, is_shared| {
             let message = PresentMessage { index: 5, ..PresentMessage::default() };
             let found = LookedUp { message, revision, with: Some("bia".to_owned()), ..LookedUp::default() };
             let reply = LookupReply { messages: vec![found], ..LookupReply::default() };
-            json!(Changes::of(&pin, pin.index, |_| Some(&reply)))
+            let read = Read { reply, index: revision, time, is_shared };
+            json!(Changes::of(&pin, |_| Some(&read)))
         };
+        assert_eq!(read(10, false)["changed"][0]["index"], 5, "the receiver's own read proves access");
+        let changes = |revision| read(revision, true);
         assert_eq!((changes(9)["changed"][0]["index"].as_u64(), changes(9).get("with")), (Some(5), None));
         assert_eq!(changes(10), json!({ "changed": [], "removed": [] }));
-        assert_eq!(json!(Changes::of(&pin, pin.index, |_| None))["stale"], true);
+        assert_eq!(json!(Changes::of(&pin, |_| None))["stale"], true);
     }
 }

@@ -16,9 +16,8 @@ use tokio::sync::oneshot;
 
 use super::backlog::Backlog;
 use super::handover::WebThread;
+use crate::memory::figures::BATCH;
 
-/// The bytes of one batch of events. The client's thread is at most two batches ahead.
-const BATCH: usize = 512 * 1024;
 /// A channel's name and index in the positions of a session.
 const POSITION: usize = 100;
 

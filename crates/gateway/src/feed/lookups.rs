@@ -1,7 +1,7 @@
-//! Reads the messages that records change, once for all pages of the gateway.
+//! Reads the messages that records change.
 //!
-//! The page that meets a record first reads with its own session, and the others share the reply. That is safe because a page gets
-//! a message only with one of its records, and only if it shows nothing later than that record (see [`Changes::of`]).
+//! The page that meets a record first reads with its own session, and the other pages share the reply. A bot reads alone, because it is
+//! promised each message as it is now, however old the record is. [`Changes::of`] keeps both from seeing too much.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
@@ -9,34 +9,22 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
-use papo_client::query::{Lookup, LookupReply, QueryReply};
+use papo_client::query::{Lookup, QueryReply};
 use papo_client::{Answer, Event, Record};
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
 use papo_wire::request::{Body, Request};
-use tokio::time::{Instant, sleep_until, timeout};
+use tokio::time::{Instant, timeout};
 
-use super::backlog::Held;
-use super::changes::Changes;
-use super::people::{People, Person};
+use super::changes::Read;
+use super::people::People;
+use super::{Changes, Upcoming};
+use crate::memory::figures::MOST_KEPT;
 
-/// The most events that share one read. Each concerns at most two messages.
-const BATCH: usize = Lookup::MAX_TARGETS / 2;
-/// The shortest time between two reads of one page. They count against its account's limit of requests.
-const PAUSE: Duration = Duration::from_millis(10);
 /// How long a page's events wait for a read. After that, the page fetches what it shows itself.
 const PATIENCE: Duration = Duration::from_secs(2);
 /// How long a read is kept at least, for sessions that get its record late.
 const KEPT: Duration = Duration::from_secs(2);
-/// The most messages whose reads are kept.
-const MOST_KEPT: usize = 1024;
-
-/// A reply, with the index and the time that it reflects.
-struct Read {
-    reply: LookupReply,
-    index: Index,
-    time: WallTime,
-}
 
 type Reading = Shared<BoxFuture<'static, Option<Arc<Read>>>>;
 
@@ -62,18 +50,18 @@ impl Slot {
 
 /// The reads of one gateway. Clones share them.
 #[derive(Clone)]
-pub(crate) struct Lookups {
+pub(super) struct Lookups {
     people: People,
     slots: Arc<Mutex<HashMap<Index, Slot>>>,
 }
 
 impl Lookups {
-    pub(crate) fn new(people: People) -> Self {
+    pub(super) fn new(people: People) -> Self {
         Self { people, slots: Arc::default() }
     }
 
     /// Gives each event the reads that it needs. Returns whether that took a new one.
-    fn assign(&self, session: &str, events: &mut VecDeque<Upcoming>) -> bool {
+    pub(super) fn assign(&self, session: &str, events: &mut VecDeque<Upcoming>) -> bool {
         let mut slots = self.slots.lock().unwrap_or_else(PoisonError::into_inner);
         let mut missing = HashMap::new();
         for upcoming in events.iter_mut() {
@@ -86,7 +74,8 @@ impl Lookups {
             }
         }
         let Some(seen) = missing.values().map(|record| record.index).max() else { return false };
-        let (reading, began) = (self.read(session, missing.keys().copied().collect(), seen), Instant::now());
+        let reading = self.read_shared(session, missing.keys().copied().collect(), seen);
+        let began = Instant::now();
         slots.retain(|_, slot| slot.began + KEPT > began || slot.record.strong_count() > 0);
         while slots.len() + missing.len() > MOST_KEPT
             && let Some(oldest) = slots.values().map(|slot| slot.began).min()
@@ -109,21 +98,41 @@ impl Lookups {
         true
     }
 
-    fn read(&self, session: &str, targets: Vec<Index>, seen: Index) -> Reading {
+    fn read_shared(&self, session: &str, targets: Vec<Index>, seen: Index) -> Reading {
+        let lookups = self.clone();
+        let session = session.to_owned();
+        let reading = async move {
+            let read = timeout(PATIENCE, lookups.read(&session, targets, seen)).await.ok()??;
+            Some(Arc::new(Read { is_shared: true, ..read }))
+        };
+        reading.boxed().shared()
+    }
+
+    /// Reads any number of messages with one session, as they are at `seen` or later. Returns `None` if a request fails.
+    pub(super) async fn read(&self, session: &str, mut wanted: Vec<Index>, seen: Index) -> Option<Read> {
+        let mut read = self.read_part(session, &mut wanted, seen).await?;
+        while !wanted.is_empty() {
+            let part = self.read_part(session, &mut wanted, read.index).await?.reply;
+            read.reply.messages.extend(part.messages);
+            read.reply.removed.extend(part.removed);
+        }
+        Some(read)
+    }
+
+    /// Takes from `wanted` what fits into one reply.
+    async fn read_part(&self, session: &str, wanted: &mut Vec<Index>, seen: Index) -> Option<Read> {
+        let targets = wanted.split_off(wanted.len().saturating_sub(Lookup::MAX_TARGETS));
         let body = Body::read(Lookup::of(targets));
         let reply =
-            self.people.call(Request { session: Some(session.to_owned()), seen, ..Request::new(body) });
-        let read = timeout(PATIENCE, reply).map(|reply| {
-            let reply = reply.ok()?;
-            let Ok(Answer::Read(QueryReply::Lookup(found))) = reply.answer else { return None };
-            Some(Arc::new(Read { reply: *found, index: reply.index, time: reply.time }))
-        });
-        read.boxed().shared()
+            self.people.call(Request { session: Some(session.to_owned()), seen, ..Request::new(body) }).await;
+        let Ok(Answer::Read(QueryReply::Lookup(mut found))) = reply.answer else { return None };
+        wanted.append(&mut found.rest);
+        Some(Read { reply: *found, index: reply.index, time: reply.time, is_shared: false })
     }
 }
 
 /// Missed records cause no read: they may be of weeks, and of conversations that the page has not opened.
-fn record_to_look_up(event: &Event) -> Option<&Arc<Record>> {
+pub(super) fn record_to_look_up(event: &Event) -> Option<&Arc<Record>> {
     let Event::Message(shown) = event else { return None };
     (!shown.missed && shown.record.changed_messages().next().is_some()).then_some(&shown.record)
 }
@@ -140,80 +149,26 @@ pub(crate) struct Found {
 }
 
 impl Found {
-    fn reply_for(&self, target: Index) -> Option<&LookupReply> {
+    /// Waits until its reads have ended.
+    pub(super) async fn wait(&self) {
+        for (_, reading) in &self.readings {
+            reading.clone().await;
+        }
+    }
+
+    fn read_for(&self, target: Index) -> Option<&Read> {
         let (_, reading) = self.readings.iter().find(|(index, _)| *index == target)?;
-        Some(&reading.peek()?.as_ref()?.reply)
+        reading.peek()?.as_deref()
     }
 
     pub(crate) fn changes(&self, record: &Record) -> Changes {
-        Changes::of(record, record.index, |target| self.reply_for(target))
+        Changes::of(record, |target| self.read_for(target))
     }
 
     /// Whether the user took part in a reply's thread, if that is known.
     pub(crate) fn is_follower(&self, user: &str, reply: Index) -> Option<bool> {
-        let read = self.reply_for(reply)?;
+        let read = &self.read_for(reply)?.reply;
         let found = read.message(reply).map(|found| found.followers.iter().any(|follower| follower == user));
         found.or(read.removal(reply).map(|_| false))
-    }
-}
-
-/// An event on its way to a page.
-pub(crate) struct Upcoming {
-    pub(crate) event: Event,
-    pub(crate) held: Held,
-    pub(crate) found: Found,
-}
-
-/// The events of one page, in their order, each after its reads.
-pub(crate) struct Lookahead {
-    /// `None` for a page that applies records itself.
-    lookups: Option<Lookups>,
-    session: String,
-    queue: VecDeque<Upcoming>,
-    is_assigned: bool,
-    next_read: Instant,
-}
-
-impl Lookahead {
-    pub(crate) fn new(lookups: Option<Lookups>, session: String) -> Self {
-        Self { lookups, session, queue: VecDeque::new(), is_assigned: false, next_read: Instant::now() }
-    }
-
-    /// Like [`Person::next`]. Cancelling it loses no event.
-    pub(crate) async fn next(&mut self, person: &mut Person) -> Option<Upcoming> {
-        let upcoming = |(event, held)| Upcoming { event, held, found: Found::default() };
-        if self.queue.is_empty() {
-            let first = upcoming(person.next_held().await?);
-            if self.lookups.is_none() || record_to_look_up(&first.event).is_none() {
-                return Some(self.pass(first));
-            }
-            (self.queue, self.is_assigned) = ([first].into(), false);
-        }
-        if let Some(lookups) = self.lookups.as_ref().filter(|_| !self.is_assigned) {
-            if self.next_read > Instant::now() {
-                sleep_until(self.next_read).await;
-            }
-            self.queue.extend(std::iter::from_fn(|| person.next_now()).take(BATCH - 1).map(upcoming));
-            self.is_assigned = true;
-            if lookups.assign(&self.session, &mut self.queue) {
-                self.next_read = Instant::now() + PAUSE;
-            }
-        }
-        for (_, reading) in &self.queue.front()?.found.readings {
-            reading.clone().await;
-        }
-        let next = self.queue.pop_front()?;
-        if self.queue.is_empty() {
-            self.queue.shrink_to_fit();
-        }
-        Some(self.pass(next))
-    }
-
-    /// The session is renewed from time to time.
-    fn pass(&mut self, next: Upcoming) -> Upcoming {
-        if let Event::Progress(saved) = &next.event {
-            self.session.clone_from(&saved.token);
-        }
-        next
     }
 }

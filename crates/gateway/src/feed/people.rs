@@ -20,9 +20,10 @@ use prometheus_client::metrics::gauge::Gauge;
 use tokio::runtime;
 use tokio::sync::oneshot;
 
-use super::backlog::{Backlog, Held};
+use super::backlog::Backlog;
 use super::distribution::{Backlogs, Distribution};
 use super::handover::{self, WebThread};
+use crate::memory::{Held, Lease};
 
 /// Long intervals, since there are many sessions. The next message of a topic, or its tip, reveals missed messages earlier.
 const TIMING: Timing = Timing {
@@ -76,11 +77,16 @@ impl People {
 
     /// Opens a session. With `progress` it also reports its positions.
     pub fn join(&self, progress: bool) -> Person {
+        self.join_within(Lease::unlimited(), progress)
+    }
+
+    /// The same for a connection whose open requests and unread events count in `lease`.
+    pub(crate) fn join_within(&self, lease: Lease, progress: bool) -> Person {
         let options = SessionOptions { timing: TIMING, progress, from_now: true };
         // Locked before the session is opened, so that its first events find it.
         let mut present = lock(&self.present);
         let session = self.client.open_lean(options);
-        let backlog = Arc::default();
+        let backlog = Arc::new(Backlog::new(lease));
         present.insert(session, Arc::clone(&backlog));
         self.connected.inc();
         Person { session, backlog, people: self.clone() }

@@ -1,35 +1,9 @@
 //! How many pages, connections and transfers fit into a gateway's memory.
 
-const KIB: u64 = 1024;
-const MIB: u64 = 1024 * KIB;
-
-/// What a gateway needs however few use it: the program, its threads' heaps, the chunks of files on their way, and [`RESERVE`].
-const FIXED: u64 = 40 * MIB;
-/// The part of that for requests in progress and spare connections. A large gateway needs more.
-const RESERVE: u64 = 20 * MIB;
-/// An event stream or another HTTP connection with full buffers, with its share of the spare connections and of the requests.
-const STREAM: u64 = 78 * KIB;
-/// What it needs besides if the gateway itself ends TLS.
-const STREAM_TLS: u64 = 16 * KIB;
-/// A connection between two requests.
-const SPARE: u64 = 40 * KIB;
-/// An open page without any conversation, with its socket in the kernel.
-const PAGE: u64 = 10 * KIB;
-const PAGE_TLS: u64 = 10 * KIB;
-/// What a page needs besides for twenty conversations, and for the people whose presence it shows.
-pub(crate) const USUAL_STATE: usize = 10_000;
-/// One thread serves all pages and streams, so more memory does not make room for more.
-const MOST_SESSIONS: u64 = 10_000;
-/// The buffers of one transfer, here and in the kernel.
-const TRANSFER: u64 = 160 * KIB;
-/// Transfers get at most one part in this many of the memory that is not fixed.
-const TRANSFER_SHARE: u64 = 8;
-/// What requests in progress may hold, for each connection.
-const REQUEST: usize = 8 * 1024;
-/// What they may hold in any gateway: a few of the largest bodies.
-const LEAST_REQUESTS: usize = 8 * 1024 * 1024;
-/// How many downloads may run for each upload. Previews get as many places as uploads.
-const DOWNLOADS: usize = 4;
+use super::figures::{
+    DOWNLOADS, FIXED, LEAST_REQUESTS, MOST_SESSION_BYTES, MOST_SESSIONS, PAGE, PAGE_TLS,
+    REQUEST_BYTES_PER_CONNECTION, RESERVE, SPARE, STREAM, STREAM_TLS, TRANSFER, TRANSFER_SHARE, USUAL_STATE,
+};
 
 /// The limits of one gateway.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,10 +34,10 @@ impl Capacity {
         let streams = (room / stream).clamp(8, MOST_SESSIONS);
         // Open pages still fetch pictures, and a page that is turned away has to load before it can say why.
         let spare = (streams / 4).max(64);
-        let reserve = (streams + spare) * REQUEST as u64 + spare * SPARE;
+        let reserve = (streams + spare) * REQUEST_BYTES_PER_CONNECTION as u64 + spare * SPARE;
         let usual = page + USUAL_STATE as u64;
         let session_bytes =
-            (room - reserve.saturating_sub(RESERVE)).clamp(streams * usual, isize::MAX as u64);
+            (room - reserve.saturating_sub(RESERVE)).clamp(streams * usual, MOST_SESSION_BYTES);
         let uploads = uploads as usize;
         Self {
             pages: (session_bytes / usual).min(MOST_SESSIONS) as usize,
@@ -89,7 +63,7 @@ impl Capacity {
 
     /// The bytes that all requests in progress may hold together.
     pub(crate) fn request_bytes(self) -> usize {
-        (self.connections * REQUEST).max(LEAST_REQUESTS)
+        (self.connections * REQUEST_BYTES_PER_CONNECTION).max(LEAST_REQUESTS)
     }
 
     /// Applies the operator's own limit, if there is one.
@@ -108,6 +82,7 @@ impl Capacity {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::memory::figures::MIB;
 
     #[test]
     fn everything_at_once_fits_the_memory() {

@@ -21,7 +21,7 @@ use super::{Web, api, scim, slack};
 use crate::admission::forwarded::Forwarded;
 use crate::admission::problems::{Problem, RETRY_SECONDS};
 use crate::admission::visit::{Visit, Visitor};
-use crate::memory::charge::Charge;
+use crate::memory::Charge;
 
 /// The page may only load its own files, and other sites may not embed it. The hashes are those of the scripts in `index.html`.
 const POLICY: &str = concat!(
@@ -93,7 +93,7 @@ pub(super) async fn check(
         Some(program) => program_refusal(&web, &request, &visit).map(|refused| program.respond(refused)),
         None => refusal(&web, &request, &visit, visitor.home),
     };
-    let charge = Charge::begin(&web.admission, web.exposure.proxy_hops.is_some(), visitor.home, &mut request);
+    let charge = Charge::begin(&web.memory, web.exposure.proxy_hops.is_some(), visitor.home, &mut request);
     let mut response = if let Some(mut refusal) = refusal {
         // Otherwise the idle connections of those who were turned away would keep the gateway full.
         if refusal.status() == StatusCode::SERVICE_UNAVAILABLE && request.version() < Version::HTTP_2 {
@@ -160,7 +160,7 @@ fn program_refusal(web: &Web, request: &Request, visit: &Visit<'_>) -> Option<Re
             "Páginas de outros sites não podem entrar aqui. Não envie o cabeçalho Origin.",
         ))
     } else if web.limits.is_full() {
-        web.admission.count_refusal();
+        web.memory.count_refusal();
         web.problems.report(Problem::GatewayFull, request.headers());
         Some(Refused::gateway_full())
     } else {
@@ -189,7 +189,7 @@ fn refusal(web: &Web, request: &Request, visit: &Visit<'_>, home: Home) -> Optio
     } else if is_guarded && visit.may_be_rebound() {
         refuse(Problem::UnknownHost)
     } else if web.limits.is_full() {
-        web.admission.count_refusal();
+        web.memory.count_refusal();
         refuse(Problem::GatewayFull).map(|json| if is_guarded { json } else { full_page() })
     } else if is_session && method != Method::GET && !web.limits.admits_login(home) {
         Some(

@@ -25,38 +25,28 @@ mod scim;
 mod slack;
 mod status;
 
-use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
-use std::time::Duration;
 
 use axum::extract::{Request, State};
 use axum::response::Response;
 use axum::routing::any;
 use axum::{Extension, Router};
-use axum_server::Handle;
-use papo_service::{Failure, Shutdown};
+use papo_service::Failure;
 use papo_wire::request::Registration;
-use tokio::sync::{Semaphore, watch};
+use tokio::sync::watch;
 
-use self::api::Streams;
 pub(crate) use self::api::Transfers;
 use self::login::oidc;
 pub(crate) use self::login::oidc::OidcSettings;
 use self::page::Rendering;
-use crate::admission::accept::LimitedAcceptor;
+use crate::admission::WebServer;
 use crate::admission::limits::Limits;
 use crate::admission::problems::ProblemLog;
-use crate::admission::timeouts::Timeouts;
 use crate::admission::visit::{Exposure, Visitor};
-use crate::admission::{tls, turns};
-use crate::feed::lookups::Lookups;
+use crate::feed::Feed;
 use crate::feed::people::People;
-use crate::memory::buffers;
-use crate::memory::sessions::Admission;
+use crate::memory::Memory;
 use crate::{CallUrl, GatewaySettings};
-
-/// How long open requests may take after a shutdown was requested.
-const GRACE: Duration = Duration::from_secs(3);
 
 /// The state shared by all requests.
 type Web = Arc<Shared>;
@@ -67,77 +57,47 @@ struct Shared {
     call_url: Option<Arc<CallUrl>>,
     exposure: Exposure,
     problems: Arc<ProblemLog>,
-    admission: Arc<Admission>,
+    memory: Arc<Memory>,
     limits: Arc<Limits>,
-    streams: Arc<Streams>,
     transfers: Arc<Transfers>,
     wrong_tokens: Arc<hooks::WrongTokens>,
-    /// The turn to parse the payload of a hook.
-    parsing: Arc<Semaphore>,
-    lookups: Lookups,
+    feed: Arc<Feed>,
     rendering: Rendering,
     oidc: Option<Arc<oidc::Provider>>,
     /// Becomes true when the process must stop.
     stopping: watch::Receiver<bool>,
 }
 
-/// Serves browsers until a shutdown is requested. Calls `listening` once they can connect.
-pub(crate) async fn serve(
-    listener: TcpListener,
+/// Returns all routes. Call it within the web server's runtime.
+pub(crate) fn router(
     settings: &GatewaySettings,
+    memory: Arc<Memory>,
+    server: &WebServer,
     people: People,
     transfers: Transfers,
-    admission: Admission,
-    shutdown: &Shutdown,
-    listening: impl FnOnce(),
-) -> Result<(), Failure> {
-    let handle = Handle::new();
-    let (stop, stopping) = watch::channel(false);
-    shutdown.on_request({
-        let handle = handle.clone();
-        move || {
-            stop.send_replace(true);
-            handle.graceful_shutdown(Some(GRACE));
-        }
-    });
+) -> Result<Router, Failure> {
     let web = Arc::new(Shared {
-        lookups: Lookups::new(people.clone()),
+        feed: Arc::new(Feed::new(people.clone(), &memory)),
         people,
         registration: settings.registration(),
         call_url: settings.call_url.clone().map(Arc::new),
         exposure: settings.into(),
         problems: Arc::default(),
-        limits: Arc::new(Limits::new(settings, Arc::clone(&admission.room), handle.clone())),
-        admission: Arc::new(admission),
-        streams: Arc::new(Streams::new(settings.streams_per_account)),
+        limits: Arc::clone(&server.limits),
+        memory,
         transfers: Arc::new(transfers),
         wrong_tokens: Arc::new(hooks::WrongTokens::new()),
-        parsing: Arc::new(Semaphore::new(1)),
         rendering: Rendering::default(),
         oidc: oidc::start(&settings.oidc)?,
-        stopping,
+        stopping: server.stopping.clone(),
     });
-    let acceptor = LimitedAcceptor { limits: Arc::clone(&web.limits), behind_proxy: settings.behind_proxy };
-    let service = turns::accept_in_turns(router(web).into_make_service_with_connect_info::<SocketAddr>());
-    let server = Timeouts::new(settings.behind_proxy).apply(axum_server::from_tcp(listener)?.handle(handle));
-    let server = buffers::limit(server);
-    let certificate = tls::certificate(settings).await?;
-    listening();
-    match certificate {
-        Some(certificate) => server.acceptor(certificate.acceptor(acceptor)).serve(service).await?,
-        None => server.acceptor(acceptor).serve(service).await?,
-    }
-    Ok(())
-}
-
-fn router(web: Web) -> Router {
-    page::routes()
+    let router = page::routes()
         .merge(login::routes())
         .route("/api/{*rest}", any(serve_api))
         .route(scim::ROUTE, any(scim::serve))
         .merge(hooks::routes())
-        .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check))
-        .with_state(web)
+        .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check));
+    Ok(router.with_state(web))
 }
 
 /// Papo's API and Slack's share one prefix.

@@ -136,6 +136,34 @@ fn a_bot_gets_whole_messages_only_if_it_asks_and_also_of_what_it_has_missed() {
 }
 
 #[test]
+fn a_bot_gets_a_later_revision_with_an_old_record_only_while_it_has_access() {
+    let cluster = small_cluster();
+    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let [ana, bia] = ["ana", "bia"].map(|user| gateway.session(user));
+    let write = |service, mut keys: Value| {
+        keys["channel"] = json!("cofre");
+        gateway.call(&ana, service, &keys).ok()["index"].take()
+    };
+    write("channel", json!({ "private": true }));
+    write("invite", json!({ "user": "bia" }));
+    let target = write("publish", json!({ "message": "primeira" }));
+    let mut plain = gateway.events(&bia, None).expect("it opens");
+    plain.event("ready");
+    let resume =
+        || gateway.events_with("?whole_messages=true", &bia, Some(&plain.last_id)).expect("it opens");
+    write("react", json!({ "target": target, "emoji": "🎉" }));
+    write("edit", json!({ "target": target, "message": "segunda" }));
+    assert_eq!(resume().event("react")["changed"][0]["message"], "segunda");
+
+    write("remove", json!({ "user": "bia" }));
+    write("edit", json!({ "target": target, "message": "segredo" }));
+    let direct =
+        gateway.call(&ana, "message", &json!({ "dst": "bia", "message": "oi" })).ok()["index"].take();
+    gateway.call(&ana, "react", &json!({ "target": direct, "emoji": "🎉" })).ok();
+    assert_eq!(resume().event("react")["changed"][0]["index"], direct, "the channel's reaction is left out");
+}
+
+#[test]
 fn what_a_page_has_read_just_before_it_closes_is_read() {
     let cluster = small_cluster();
     let gateway = Gateway::start(&cluster, "gateway", &[]);

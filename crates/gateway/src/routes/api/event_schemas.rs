@@ -7,7 +7,7 @@ use papo_wire::schema;
 use serde_json::{Map, Value, json};
 
 use super::openapi::reference;
-use crate::feed::changes::Changes;
+use crate::feed::Changes;
 
 /// One named schema for each `service`, their union `Event`, and what they refer to.
 pub(super) fn all() -> Map<String, Value> {

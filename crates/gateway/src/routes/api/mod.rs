@@ -9,7 +9,6 @@ mod events;
 pub(super) mod files;
 mod openapi;
 mod sending;
-mod streams;
 mod warnings;
 
 use axum::body::Body;
@@ -20,13 +19,12 @@ use papo_wire::limits::REQUEST_BYTES;
 
 pub(super) use self::event_source::EventSource;
 pub(crate) use self::files::Transfers;
-pub(super) use self::streams::Streams;
 use super::Web;
 use super::language::Language;
 use super::refused::Refused;
 use crate::admission::body;
 use crate::admission::visit::Visitor;
-use crate::memory::pool::Lease;
+use crate::memory::Lease;
 
 /// The only path that needs no bearer and changes something.
 pub(super) const LOGIN: &str = "/api/v1/login";

@@ -23,7 +23,7 @@ use super::language::Language;
 use super::{Web, status};
 use crate::admission::body::{self, NO_MEMORY, Unread};
 use crate::admission::visit::Visitor;
-use crate::memory::pool::Lease;
+use crate::memory::Lease;
 
 const PATH: &str = "/hooks";
 /// The hexadecimal digits of a token.
@@ -118,7 +118,7 @@ async fn deliver(
 ) -> Result<(), Refused> {
     let head = headers.clone();
     let message =
-        body::parse_in_turn(&web.parsing, move || read(&head, &body)).await.map_err(Refused::Chat)??;
+        body::parse_in_turn(&web.memory, move || read(&head, &body)).await.map_err(Refused::Chat)??;
     let request = publication(token, headers, message);
     match web.people.call(request).await.answer {
         Ok(_) => {

@@ -10,7 +10,7 @@ use papo_core::log::{Index, Name};
 use serde::Serialize;
 use tokio::time::Instant;
 
-use crate::feed::lookups::Found;
+use crate::feed::Found;
 
 /// How long changes are collected. A message reaches all its pages before their counts do.
 const COLLECTING: Duration = Duration::from_millis(150);

@@ -9,6 +9,7 @@ mod bundle;
 mod compatibility;
 mod counts;
 mod emoji;
+mod fan_out;
 pub(super) mod files;
 mod highlight;
 mod links;

@@ -11,7 +11,7 @@ use super::compatibility::{Filter, Filtered, Understands};
 use super::counts::{Counts, Due};
 use super::presence::Presence;
 use super::rendering::{Rendering, Style};
-use crate::feed::lookups::Found;
+use crate::feed::Found;
 
 /// The bytes that a session keeps for each channel that it follows, if half of them have had a message lately.
 const CHANNEL: usize = 180;

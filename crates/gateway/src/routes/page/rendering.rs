@@ -7,10 +7,8 @@ use papo_client::{Event, Record, json};
 use tungstenite::Utf8Bytes;
 
 use super::{links, tree};
-use crate::feed::lookups::Found;
-
-/// The most records in the cache. Each page sends all that it has queued, so the latest record alone would not do.
-const CACHED: usize = 1024;
+use crate::feed::Found;
+use crate::memory::figures::CACHED;
 
 /// What a page needs in its events.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,7 +6,7 @@
 //!
 //! A page that understands `changed` needs no rules about messages:
 //!
-//! * Each record comes with its [`Changes`](crate::feed::changes::Changes), and without its own text and files.
+//! * Each record comes with its [`Changes`](crate::feed::Changes), and without its own text and files.
 //! * The gateway asks for `unread` itself, and the page gets the answer. After that, `counts` has the conversations whose counts
 //!   have changed, each with its `index`. If the page asks for `unread`, a new answer follows, but not under the page's request id.
 //! * An empty `counts` comes first. Without it, a page of release 2a59ace asks for `unread` after every record.
@@ -39,19 +39,16 @@ use tungstenite::{Message, Utf8Bytes};
 use super::compatibility::{Filtered, Understands};
 use super::counts::Due;
 use super::relay::Relay;
-use super::tree;
+use super::{fan_out, tree};
 use crate::admission::limits::Place;
 use crate::admission::meter::Meter;
 use crate::admission::problems::Problem;
 use crate::admission::visit::Visitor;
-use crate::admission::websocket::{COPIES, WebSocket};
-use crate::feed::arrivals::Turn;
-use crate::feed::backlog::Held;
-use crate::feed::lookups::{Found, Lookahead, Upcoming};
+use crate::admission::websocket::WebSocket;
 use crate::feed::people::Person;
-use crate::memory::capacity::USUAL_STATE;
-use crate::memory::pool::Lease;
-use crate::memory::sessions::Admitted;
+use crate::feed::{Found, Lookahead, Turn, Upcoming};
+use crate::memory::figures::{COPIES, USUAL_STATE};
+use crate::memory::{Admitted, Held, Lease};
 use crate::routes::Web;
 use crate::routes::login::cookie::{Cookies, Proof};
 use crate::routes::login::sessions;
@@ -115,7 +112,7 @@ pub(super) async fn open(
     let upgrade = request.extensions_mut().remove::<OnUpgrade>();
     let (response, headers) = (create_response_with_body(&request, Body::empty), request.headers());
     // First, so that a probe learns why a WebSocket was refused.
-    let (admitted, place) = match take_place(&web, visitor) {
+    let (admitted, lease, place) = match take_place(&web, visitor) {
         Ok(places) => places,
         Err(problem) => {
             web.problems.report(problem, headers);
@@ -137,31 +134,29 @@ pub(super) async fn open(
         let _place = place;
         let Ok(stream) = upgrade.await else { return };
         meter.start();
-        let [requests, answers] = [(); 2].map(|()| web.admission.budget.lease(visitor.home));
-        let mut socket = WebSocket::new(TokioIo::new(stream), requests.clone());
+        let mut socket = WebSocket::new(TokioIo::new(stream), &lease);
         tokio::select! {
-            () = serve(&mut socket, &web, &proof, admitted, &answers) => {}
-            () = requests.revoked() => {}
-            () = answers.revoked() => {}
+            () = serve(&mut socket, &web, &proof, admitted, &lease) => {}
+            () = lease.revoked() => {}
         }
     });
     response
 }
 
-fn take_place(web: &Web, visitor: Visitor) -> Result<(Admitted, Place), Problem> {
-    let admitted = web.admission.admit_page().ok_or(Problem::GatewayFull)?;
-    Ok((admitted, web.limits.take_place(visitor.home).ok_or(Problem::TooManyPages)?))
+fn take_place(web: &Web, visitor: Visitor) -> Result<(Admitted, Lease, Place), Problem> {
+    let (admitted, lease) = web.memory.admit_page(visitor.home).ok_or(Problem::GatewayFull)?;
+    Ok((admitted, lease, web.limits.take_place(visitor.home).ok_or(Problem::TooManyPages)?))
 }
 
-async fn serve(socket: &mut Socket, web: &Web, proof: &Proof, mut admitted: Admitted, answers: &Lease) {
+async fn serve(socket: &mut Socket, web: &Web, proof: &Proof, mut admitted: Admitted, lease: &Lease) {
     let page = match timeout(FIRST_WORD, socket.receive()).await {
         Ok(Some(Message::Text(text))) => {
             // The place of a page that waits has room for usual positions.
             socket.charge();
-            answers.set(text.len().saturating_sub(USUAL_STATE));
+            let waiting = lease.hold(text.len().saturating_sub(USUAL_STATE));
             let turn = await_turn(socket, web).await;
-            answers.set(0);
-            turn.and_then(|turn| Page::resume(web, proof, &text, answers.clone(), turn))
+            drop(waiting);
+            turn.and_then(|turn| Page::resume(web, proof, &text, lease.clone(), turn))
         }
         Ok(_) => Err(None),
         Err(_) => Err(Some((code::TOO_SLOW, "nothing was said"))),
@@ -182,7 +177,7 @@ async fn serve(socket: &mut Socket, web: &Web, proof: &Proof, mut admitted: Admi
 
 /// Pings keep the page waiting, and reveal that it has gone. Reading would take the requests that follow `resume`.
 async fn await_turn(socket: &mut Socket, web: &Web) -> Result<Option<Turn>, End> {
-    let mut turn = pin!(web.admission.arrivals.wait());
+    let mut turn = pin!(web.feed.arrivals.wait());
     loop {
         if let Ok(turn) = timeout(CLOSING, &mut turn).await {
             return Ok(turn);
@@ -220,7 +215,7 @@ impl Page {
         web: &Web,
         proof: &Proof,
         text: &str,
-        answers: Lease,
+        lease: Lease,
         turn: Option<Turn>,
     ) -> Result<Box<Self>, End> {
         let resume = Bounds::REQUEST.parse(text.as_bytes()).and_then(Resume::deserialize);
@@ -230,19 +225,15 @@ impl Page {
         if !positions.user.is_empty() && names::key(&positions.user) != names::key(&proof.user) {
             return Err(LOG_IN_AGAIN);
         }
-        let lookups = resume.understands.changes().then(|| web.lookups.clone());
-        let first =
-            lookups.is_some().then(|| Utf8Bytes::from_static(r#"{"event":"counts","conversations":[]}"#));
-        let (person, login) = (web.people.join(true), RequestId::random());
-        person.backlog.watch(move |bytes| {
-            answers.set(bytes);
-            answers.is_scarce()
-        });
+        let has_changes = resume.understands.changes();
+        let first = has_changes.then(|| Utf8Bytes::from_static(r#"{"event":"counts","conversations":[]}"#));
+        let person = web.people.join_within(lease, true);
+        let login = RequestId::random();
         person.backlog.await_answer(login.clone(), (text.len() * COPIES).saturating_sub(USUAL_STATE), None);
         person.ask(login.clone(), proof.ask(positions));
         Ok(Box::new(Self {
             person,
-            events: Lookahead::new(lookups, proof.token.clone()),
+            events: Lookahead::new(&web.feed, proof.token.clone(), has_changes),
             relay: Relay::new(resume.understands, web.rendering.clone()),
             login: Some(login),
             turn,
@@ -269,7 +260,7 @@ impl Page {
                 let bytes = text.len();
                 let mut sending = pin!(socket.send(text));
                 if share.is_some()
-                    && let Some(sent) = web.admission.fan_out.send(bytes, &mut sending).await
+                    && let Some(sent) = fan_out::send(&web.memory.copies, bytes, &mut sending).await
                 {
                     sent.map_err(|_| None)?;
                 } else {
@@ -341,7 +332,7 @@ impl Page {
 
     fn tick(&mut self, web: &Web, admitted: &mut Admitted) -> Result<(), End> {
         self.next_tick = Instant::now() + TICK;
-        let permit = Arc::clone(&web.admission.repetitions).try_acquire_owned().ok();
+        let permit = web.memory.repetitions.try_take(1);
         if let Some((id, ask)) = self.relay.repeat_presence(permit.is_some()) {
             if permit.is_none() {
                 // Otherwise pages that tick together would do so for ever, and the same ones would find no room.

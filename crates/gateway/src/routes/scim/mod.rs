@@ -32,7 +32,7 @@ use super::refused::Refused;
 use super::{Web, credentials};
 use crate::admission::body;
 use crate::admission::visit::{Visit, Visitor};
-use crate::memory::pool::Lease;
+use crate::memory::Lease;
 
 /// The beginning of every path here.
 pub(super) const PATH: &str = "/scim/";

@@ -96,7 +96,7 @@ async fn token_in(web: &Web, body: Bytes, media_type: String) -> Result<Option<S
         return Ok(field.map(|token| percent_decode(token).decode_utf8_lossy().into_owned()));
     }
     let mut arguments =
-        body::parse_in_turn(&web.parsing, move || papo_slack::arguments(&body, &media_type)).await??;
+        body::parse_in_turn(&web.memory, move || papo_slack::arguments(&body, &media_type)).await??;
     Ok(arguments.remove("token").and_then(scalar))
 }
 
@@ -122,7 +122,7 @@ impl<'a> Call<'a> {
         let query = head.uri.query().filter(|it| it.contains('=')).unwrap_or_default().to_owned();
         let media_type = media_type.to_owned();
         let arguments =
-            body::parse_in_turn(&web.parsing, move || Arguments::parse(&query, &body, &media_type)).await??;
+            body::parse_in_turn(&web.memory, move || Arguments::parse(&query, &body, &media_type)).await??;
         Ok(Self { web, head, token, arguments })
     }
 

@@ -23,7 +23,7 @@ use super::language::Language;
 use super::refused::Refused;
 use crate::admission::body;
 use crate::admission::visit::Visitor;
-use crate::memory::pool::Lease;
+use crate::memory::Lease;
 
 /// The most bytes of a body, as for a hook.
 const BODY: usize = 1024 * 1024;

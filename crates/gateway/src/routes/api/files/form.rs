@@ -14,7 +14,7 @@ use tokio::task::yield_now;
 use tokio::time::timeout;
 
 use super::refusals;
-use crate::memory::pool::Lease;
+use crate::memory::Lease;
 use crate::routes::refused::Refused;
 
 /// How much of a form is read in search of its file. The parser would keep a part's head in memory, however long it is.

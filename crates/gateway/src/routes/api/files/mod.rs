@@ -1,6 +1,6 @@
 //! `/api/v1/files`: the bytes of files, for programs with a bearer and for pages with their cookie.
 //!
-//! Files are streamed, so memory depends neither on their size nor on the number of clients. Each transfer takes a place (`places`)
+//! Files are streamed, so memory depends neither on their size nor on the number of clients. Each transfer takes a place ([`Places`])
 //! with a small buffer, and all share a few chunks on their way to the chat (`pipeline`) or from it (`pump`).
 
 mod caller;
@@ -9,7 +9,6 @@ mod form;
 mod headers;
 mod own_data;
 mod pipeline;
-mod places;
 mod pump;
 mod refusals;
 mod source;
@@ -17,7 +16,6 @@ mod ticket;
 mod upload;
 mod zip_stream;
 
-use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
 use axum::body::{Body, HttpBody};
@@ -29,10 +27,8 @@ use papo_client::{Client, ClientSettings, Events, Handle, Reason, Refusal, Start
 use papo_core::chat::FileId;
 use papo_transport::ZmqContext;
 use papo_wire::limits::SESSION_BYTES;
-use tokio::sync::Semaphore;
 
 use self::caller::Caller;
-use self::places::{Place, Places};
 pub(in crate::routes) use self::refusals::name_limit;
 pub(in crate::routes) use self::ticket::Ticket;
 use self::ticket::TicketKey;
@@ -40,8 +36,7 @@ pub(super) use self::upload::PART_BYTES;
 use crate::GatewaySettings;
 use crate::admission::body;
 use crate::admission::visit::{Visit, Visitor};
-use crate::memory::capacity::Capacity;
-use crate::memory::pool::Lease;
+use crate::memory::{Lease, Memory, Place, Places};
 use crate::routes::Web;
 use crate::routes::credentials::bearer;
 use crate::routes::language::Language;
@@ -55,15 +50,9 @@ pub(super) const OWN_DATA: &str = "/api/v1/own_data";
 /// The beginning of the path to which the holder of a [`Ticket`] sends a file.
 pub(in crate::routes) const TICKETS: &str = "/api/upload/";
 
-/// Chunks on their way to the chat. Messages wait behind them in the log, so they are few.
-const CHUNKS_UP: usize = 8;
-/// Chunks that were requested from the chat, and that clients have not taken yet.
-const CHUNKS_DOWN: usize = 32;
 /// A transfer gets its widest window only while each chunk takes less than this. On a slow line, the last chunks of that window
 /// would time out and be sent twice.
 const QUICK: Duration = Duration::from_millis(100);
-/// Downloads of an account's data at once. Each holds a chunk or a page, and the names of its files.
-const ZIPS: usize = 4;
 /// How many sessions among a browser's cookies are tried. It has one for each chat on the same host.
 const COOKIES: usize = 8;
 
@@ -72,13 +61,6 @@ const COOKIES: usize = 8;
 pub(crate) struct Transfers {
     up: Handle,
     down: Handle,
-    chunks_up: Arc<Semaphore>,
-    chunks_down: Arc<Semaphore>,
-    uploads: Places,
-    downloads: Places,
-    /// Small downloads, so that no picture waits for other people's videos.
-    previews: Places,
-    zips: Places,
     /// How long a client may send nothing.
     stall: Duration,
     pub(in crate::routes) ticket_key: TicketKey,
@@ -90,7 +72,6 @@ impl Transfers {
     pub(crate) fn start(
         context: &ZmqContext,
         settings: &GatewaySettings,
-        capacity: Capacity,
     ) -> Result<(Self, [Events; 2]), StartError> {
         let brokers = ClientSettings::new(&settings.broker, &[]);
         let (up, up_events) = Client::start(context, &brokers)?;
@@ -98,12 +79,6 @@ impl Transfers {
         let transfers = Self {
             up,
             down,
-            chunks_up: Arc::new(Semaphore::new(CHUNKS_UP)),
-            chunks_down: Arc::new(Semaphore::new(CHUNKS_DOWN)),
-            uploads: Places::new(capacity.uploads),
-            downloads: Places::new(capacity.downloads),
-            previews: Places::new(capacity.previews),
-            zips: Places::new(ZIPS),
             stall: settings.transfer_timeout,
             ticket_key: TicketKey::new(context.own_secret().as_deref()),
         };
@@ -114,6 +89,7 @@ impl Transfers {
 /// One request, with the way to the chat in its sender's name.
 struct Transfer<'a> {
     transfers: &'a Transfers,
+    memory: &'a Memory,
     visitor: Visitor,
     head: &'a Parts,
     caller: Caller,
@@ -122,7 +98,8 @@ struct Transfer<'a> {
 impl Transfer<'_> {
     /// Waits for a place. That covers the transfer's memory, so from then on no other request can displace it.
     async fn take_place(&self, places: &Places, patience: Duration) -> Result<Place, Refused> {
-        let place = places.take(self.caller.bearer(), self.visitor.home, patience).await?;
+        let place = places.take(self.caller.bearer(), self.visitor.home, patience).await;
+        let place = place.ok_or_else(refusals::too_many_transfers)?;
         Lease::of(&self.head.extensions).set(0);
         Ok(place)
     }
@@ -162,7 +139,7 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &mut Body) -> Re
     };
     let caller = identify(web, visitor, head, is_upload).await?;
     let caller = if is_upload { caller.for_upload() } else { caller };
-    let transfer = Transfer { transfers: &web.transfers, visitor, head, caller };
+    let transfer = Transfer { transfers: &web.transfers, memory: &web.memory, visitor, head, caller };
     let file = id.map(|id| id.parse::<FileId>().map_err(|_| refusals::refused(Refusal::NoSuchFile)));
     let answer = match file.transpose()? {
         None if is_own_data => own_data::serve(&transfer).await,
@@ -189,7 +166,7 @@ async fn redeem(
     let ticket = web.transfers.ticket_key.open(sealed, SystemTime::now())?;
     web.limits.admit_transfer(visitor.home, &ticket.bearer)?;
     let caller = Caller::new(&web.transfers.up, &ticket.bearer).for_upload();
-    let transfer = Transfer { transfers: &web.transfers, visitor, head, caller };
+    let transfer = Transfer { transfers: &web.transfers, memory: &web.memory, visitor, head, caller };
     match upload::announced(&transfer, ticket.file, body).await {
         Err(refused) => Err(refusals::explain(&transfer.caller, refused).await),
         answer => answer,

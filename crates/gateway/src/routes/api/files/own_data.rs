@@ -49,7 +49,7 @@ pub(super) async fn serve(transfer: &Transfer<'_>) -> Result<Response, Refused> 
     let login = caller.ask(Request::new(Body::Write(Login::default().into()))).await?;
     let Ok(Answer::Done(_, done)) = login.answer else { return Err(unexpected()) };
     let stall = 2 * transfers.stall;
-    let place = transfer.take_place(&transfers.zips, stall).await?;
+    let place = transfer.take_place(&transfer.memory.zips, stall).await?;
     let mut reader = Reader { caller: caller.clone(), seen: login.index, patience: Duration::ZERO };
     // These come before the status, so that a refusal is not a broken body.
     let first = reader.messages(after).await?;

@@ -19,7 +19,8 @@ use tokio::time::{Instant, sleep};
 
 use super::caller::{Caller, pause};
 use super::source::{Chunk, Source};
-use super::{CHUNKS_UP, QUICK, refusals};
+use super::{QUICK, refusals};
+use crate::memory::figures::CHUNKS_UP;
 use crate::routes::credentials::succeeded;
 use crate::routes::refused::Refused;
 

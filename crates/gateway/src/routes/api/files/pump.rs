@@ -6,7 +6,6 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 use std::pin::pin;
-use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::{Body, Bytes};
@@ -15,13 +14,12 @@ use axum_server::ConnectionShutdown;
 use futures::{StreamExt, stream};
 use papo_core::chat::{CHUNK_BYTES, FileId};
 use tokio::sync::mpsc::{Permit, Sender, channel};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout_at};
 
 use super::caller::{Caller, may_pass, pause, unexpected};
-use super::places::acquire;
-use super::{CHUNKS_DOWN, QUICK, Transfer};
+use super::{QUICK, Transfer};
+use crate::memory::{self, Pool};
 use crate::routes::refused::Refused;
 
 /// The bytes that a client gets at a time.
@@ -33,14 +31,14 @@ const AHEAD: usize = 8;
 /// The largest download that counts as a preview.
 const PREVIEW_BYTES: u64 = 1024 * 1024;
 
-type Fetch = JoinHandle<(Result<Vec<u8>, Refused>, OwnedSemaphorePermit)>;
+type Fetch = JoinHandle<(Result<Vec<u8>, Refused>, memory::Permit)>;
 
 struct Pump {
     caller: Caller,
     file: FileId,
     /// What is left to send.
     range: Range<u64>,
-    memory: Arc<Semaphore>,
+    memory: Pool,
     frames: Sender<Bytes>,
     stall: Duration,
     /// When the client last took a frame.
@@ -51,18 +49,18 @@ struct Pump {
 
 /// Returns the bytes in `range`. Waits for the first, so that a chat that cannot give any causes a status, not a broken body.
 pub(super) async fn start(transfer: &Transfer<'_>, file: FileId, range: Range<u64>) -> Result<Body, Refused> {
-    let Transfer { transfers, head, caller, .. } = transfer;
+    let Transfer { transfers, memory, head, caller, .. } = transfer;
     // The buffers of a slow reader hide its progress for a long time.
     let stall = 2 * transfers.stall;
     let length = range.end - range.start;
-    let places = if length <= PREVIEW_BYTES { &transfers.previews } else { &transfers.downloads };
+    let places = if length <= PREVIEW_BYTES { &memory.previews } else { &memory.downloads };
     let place = transfer.take_place(places, stall).await?;
     let (frames, mut receiver) = channel(1);
     let pump = Pump {
         caller: caller.clone(),
         file,
         range,
-        memory: Arc::clone(&transfers.chunks_down),
+        memory: memory.chunks_down.clone(),
         frames,
         stall,
         moved: Instant::now(),
@@ -93,7 +91,7 @@ impl Pump {
             let fetch = match ahead.pop_front() {
                 Some(fetch) => fetch,
                 None if self.room().await.is_none() => break,
-                None => self.fetch(self.range.start, acquire(&self.memory).await),
+                None => self.fetch(self.range.start, self.memory.take(1).await),
             };
             // Only a client that waits for the chat gains from more chunks.
             window = AHEAD.min(window + usize::from(!fetch.is_finished()));
@@ -131,28 +129,25 @@ impl Pump {
     /// Keeps `window` chunks from `start` on their way, as long as that leaves half of the memory to others.
     fn fetch_ahead(&self, ahead: &mut VecDeque<Fetch>, start: u64, window: usize) {
         for offset in (start..self.range.end).step_by(CHUNK_BYTES).take(window).skip(ahead.len()) {
-            let is_spare = |_: &_| self.memory.available_permits() >= CHUNKS_DOWN / 2;
-            let Some(memory) = Arc::clone(&self.memory).try_acquire_owned().ok().filter(is_spare) else {
-                break;
-            };
+            let Some(memory) = self.memory.try_take(1).filter(|_| !self.memory.is_scarce()) else { break };
             ahead.push_back(self.fetch(offset, memory));
         }
     }
 
     /// The task holds the memory until the reply has arrived, even if nobody wants that any more.
-    fn fetch(&self, offset: u64, memory: OwnedSemaphorePermit) -> Fetch {
+    fn fetch(&self, offset: u64, memory: memory::Permit) -> Fetch {
         let (caller, file) = (self.caller.clone(), self.file);
         tokio::spawn(async move { (caller.read(file, offset).await, memory) })
     }
 
     /// Passes bytes to the client, until others need their memory.
     async fn send(&mut self, bytes: &[u8], ahead: &mut VecDeque<Fetch>) {
-        let memory = Arc::clone(&self.memory);
+        let memory = self.memory.clone();
         let mut needed = pin!(async {
             sleep(LEASE).await;
             // A few paused videos would otherwise keep all other downloads from fetching ahead.
             ahead.truncate(1);
-            while memory.available_permits() > 0 {
+            while !memory.is_full() {
                 sleep(LEASE).await;
             }
         });

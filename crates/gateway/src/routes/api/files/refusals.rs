@@ -104,6 +104,14 @@ pub(super) fn of_retry(refused: Refused) -> Refused {
     }
 }
 
+pub(super) fn too_many_transfers() -> Refused {
+    Refused::new(
+        Reason::RateLimited,
+        "Too many files are being transferred at once. Try again.",
+        "Há arquivos demais sendo transferidos ao mesmo tempo. Tente de novo.",
+    )
+}
+
 pub(super) fn not_logged_in() -> Refused {
     Refused::new(
         Reason::InvalidSession,

@@ -6,12 +6,11 @@ use std::time::Duration;
 use axum::body::{Body, Bytes};
 use http_body_util::BodyExt;
 use papo_core::chat::CHUNK_BYTES;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
-use super::places::acquire;
 use super::refusals;
 use crate::admission::body::Unread;
+use crate::memory::{Permit, Pool};
 use crate::routes::refused::Refused;
 
 /// A piece of a file, which counts as on its way to the chat until it is dropped.
@@ -19,7 +18,7 @@ pub(super) struct Chunk {
     pub(super) offset: u64,
     pub(super) bytes: Arc<[u8]>,
     pub(super) is_last: bool,
-    _memory: OwnedSemaphorePermit,
+    _memory: Permit,
 }
 
 /// Where a body lies in its file.
@@ -39,11 +38,11 @@ pub(super) struct Source<'a> {
     rest: Bytes,
     span: Span,
     stall: Duration,
-    memory: &'a Arc<Semaphore>,
+    memory: &'a Pool,
 }
 
 impl<'a> Source<'a> {
-    pub(super) fn new(body: &'a mut Body, span: Span, stall: Duration, memory: &'a Arc<Semaphore>) -> Self {
+    pub(super) fn new(body: &'a mut Body, span: Span, stall: Duration, memory: &'a Pool) -> Self {
         Self { body: Some(body), rest: Bytes::new(), span, stall, memory }
     }
 
@@ -77,7 +76,7 @@ impl<'a> Source<'a> {
             None => is_short,
         };
         self.span.offset = end;
-        let memory = acquire(self.memory).await;
+        let memory = self.memory.take(1).await;
         Ok(Some(Chunk { offset, bytes: bytes.into(), is_last, _memory: memory }))
     }
 
@@ -109,8 +108,7 @@ mod tests {
     async fn cut(length: u64, size: Option<u64>, limit: Option<u64>) -> Result<Vec<(u64, bool)>, u16> {
         let sent: Vec<u8> = (0..length).map(|at| (at % 251) as u8).collect();
         let frames: Vec<_> = sent.chunks(100_000).map(|it| Ok::<_, Infallible>(it.to_vec())).collect();
-        let (mut body, memory) =
-            (Body::from_stream(futures::stream::iter(frames)), Arc::new(Semaphore::new(1)));
+        let (mut body, memory) = (Body::from_stream(futures::stream::iter(frames)), Pool::new(1));
         let mut source = Source::new(&mut body, Span { offset: 0, size, limit }, Duration::MAX, &memory);
         let (mut chunks, mut read) = (Vec::new(), Vec::new());
         while let Some(chunk) = source.next().await.map_err(|refused| refused.status.as_u16())? {

@@ -149,11 +149,11 @@ impl Transfer<'_> {
         body: &mut Body,
         span: Span,
     ) -> Result<(Progress, u64), Refused> {
-        let Self { transfers, head, caller, .. } = self;
+        let Self { transfers, memory, head, caller, .. } = self;
         // A waiting stream would fill the window of its connection, and block the uploads that it waits for.
         let patience = if head.version < Version::HTTP_2 { 2 * transfers.stall } else { Duration::ZERO };
-        let _place = self.take_place(&transfers.uploads, patience).await?;
-        let mut source = Source::new(body, span, transfers.stall, &transfers.chunks_up);
+        let _place = self.take_place(&memory.uploads, patience).await?;
+        let mut source = Source::new(body, span, transfers.stall, &memory.chunks_up);
         let progress = Pipeline::new(caller, file, progress).run(&mut source).await?;
         Ok((progress, source.offset()))
     }
