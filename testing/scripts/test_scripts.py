@@ -57,6 +57,7 @@ class ChangedStories(unittest.TestCase):
     def test_an_operation_concerns_the_upgrade_and_a_read_does_not(self):
         self.assertIn("upgrade", stories_for("crates/core/src/chat/messages/operations/pin.rs"))
         self.assertNotIn("upgrade", stories_for("crates/core/src/chat/messages/reads/lookup.rs"))
+
     def test_the_https_client_concerns_single_sign_on(self):
         self.assertIn("testing/web/stories/sso.mjs", stories_for("crates/https/src/client.rs"))
 
