@@ -48,16 +48,15 @@ fn hears(stream: &mut TcpStream, what: &[u8]) {
 
 fn hears_nothing(stream: &mut TcpStream) {
     stream.set_read_timeout(Some(A_WHILE)).expect("a span");
-    let error = stream.read(&mut [0]).expect_err("nothing may arrive, and nobody may hang up");
+    let error = stream.read_exact(&mut [0]).expect_err("nothing may arrive, and nobody may hang up");
     assert!(matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut), "{error}");
     stream.set_read_timeout(Some(PATIENCE)).expect("a span");
 }
 
 fn hears_the_end(stream: &mut TcpStream) {
-    match stream.read(&mut [0]) {
-        Ok(read) => assert_eq!(read, 0, "nothing but the end arrives"),
-        Err(error) => assert_eq!(error.kind(), ErrorKind::ConnectionReset, "{error}"),
-    }
+    // Unlike `read`, this goes on after a signal, such as that of another test's child.
+    let error = stream.read_exact(&mut [0]).expect_err("nothing but the end arrives");
+    assert!(matches!(error.kind(), ErrorKind::UnexpectedEof | ErrorKind::ConnectionReset), "{error}");
 }
 
 #[test]
