@@ -5,7 +5,8 @@ mod fork;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::{ChatState, FileId, HistoryDigest, Outcome};
+use papo_core::chat::consequences::Ruling;
+use papo_core::chat::{ApplyResult, ChatState, FileId, HistoryDigest, Outcome};
 use papo_core::clock::WallTime;
 use papo_core::log::{Blob, Entry, ErasableData, Index};
 
@@ -222,10 +223,10 @@ impl<'a> Replay<'a> {
         while let Some(entry) = self.later.take() {
             let future = future.get_or_insert_with(|| chat.clone());
             let (withdrawal, result) = (future.withdrawal(&entry), future.apply(&entry));
-            // A message that was written later does not come back, whatever was done to it.
-            let target = entry.payload.operation().and_then(|operation| operation.handler().target_entry());
-            let is_undone = target.is_none_or(|target| target <= index);
-            if is_undone && result.outcome == Outcome::Done && result.retry_of.is_none() {
+            if result.outcome == Outcome::Done
+                && result.retry_of.is_none()
+                && !concerns_only_later(&entry, &result, index)
+            {
                 self.report.withdrawals.extend(withdrawal.map(|what| (entry.time, what)));
             }
             for _ in result.erasures().filter(|erased| self.blanks.remove(erased.index())) {
@@ -260,4 +261,14 @@ impl<'a> Replay<'a> {
         self.report.damage.extend(self.lost.values().filter_map(|(.., damage)| damage.clone()));
         Ok(files)
     }
+}
+
+/// Whether an entry only changes a message, or replaces a text, that was written after the entry `last`. Neither comes back.
+fn concerns_only_later(entry: &Entry, result: &ApplyResult, last: Index) -> bool {
+    let Some(operation) = entry.payload.operation() else { return false };
+    let effects = operation.consequences().effects(&entry.author);
+    let only_replaces =
+        matches!(&effects.decisions[..], [only] if only.ruling == Ruling::Set && !effects.is_confidential);
+    let oldest_erased = result.erasures().map(|erased| erased.index()).min().filter(|_| only_replaces);
+    oldest_erased.or(operation.handler().target_entry()).is_some_and(|index| index > last)
 }

@@ -65,9 +65,13 @@ fn a_restore_to_an_earlier_time_names_the_texts_files_owners_and_links_that_retu
         world.chat.must("bia", "edit", json!({"target": target, "message": "outro"}));
         world.chat.must("bia", "delete", json!({"target": target}));
     }
+    for text in ["fora", "de volta"] {
+        world.chat.must("bia", "set_status", json!({"text": text}));
+    }
+    world.chat.must("ana", "retention", json!({"days": 0}));
     world.chat.must("ana", "transfer", json!({"channel": "geral", "user": "caio"}));
     let grant = world.chat.state.invitation_link_grant(&link, world.chat.time).unwrap();
-    world.chat.must("nova", "login", json!({"grant": grant}));
+    world.chat.must("nova", "login", json!({"hash": "$argon2id$x", "grant": grant}));
     world.settle();
 
     let named: Vec<_> =
@@ -78,6 +82,7 @@ fn a_restore_to_an_earlier_time_names_the_texts_files_owners_and_links_that_retu
             format!("the file {file} was removed from message {said} in #geral"),
             format!("the text of message {said} in #geral was replaced"),
             format!("message {said} in #geral was deleted"),
+            "the chat stopped erasing old messages".to_owned(),
             "#geral was handed over to caio".to_owned(),
             format!("nova used up a place of the invitation link {}", json!(grant)["id"]),
         ]

@@ -14,6 +14,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::scratch::Table;
 
+/// How many revocations of one thing are remembered. Each single sign-on of a member may repeat one.
+const KEPT_LOSSES: usize = 16;
+
 /// When a record was first written.
 pub(crate) type Moment = (WallTime, Lamport);
 
@@ -31,13 +34,19 @@ pub(crate) struct Stamp {
 
 /// The newest decision of each kind about one thing. The last one alone would not do: an import may replace it, and repeating
 /// that import must leave out the same records.
-#[derive(Clone, Copy, Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 struct History {
     granted: Option<Stamp>,
-    revoked: Option<Stamp>,
+    /// The oldest first.
+    losses: Vec<Loss>,
     set: Option<Stamp>,
     ended: Option<Stamp>,
-    /// The first grant after `revoked`.
+}
+
+/// A revocation, and the first grant after it.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+struct Loss {
+    revoked: Stamp,
     regained: Option<Stamp>,
 }
 
@@ -47,27 +56,30 @@ impl History {
             // The chat has decided this knowing all earlier decisions, also those of a clock that ran ahead.
             stamp.moment = self.rivals(None).map(|it| it.moment).fold(stamp.moment, Moment::max);
         }
+        let earlier = self.losses.partition_point(|loss| loss.revoked.moment <= stamp.moment);
         let newest = match ruling {
-            Ruling::Grant => &mut self.granted,
-            Ruling::Revoke => &mut self.revoked,
+            Ruling::Revoke => {
+                let regained = self.granted.filter(|granted| granted.moment > stamp.moment);
+                self.losses.insert(earlier, Loss { revoked: stamp, regained });
+                self.losses.drain(..self.losses.len().saturating_sub(KEPT_LOSSES));
+                return;
+            }
+            Ruling::Grant => {
+                if let Some(loss) = self.losses[..earlier].last_mut() {
+                    loss.regained = loss.regained.filter(|it| it.moment <= stamp.moment).or(Some(stamp));
+                }
+                &mut self.granted
+            }
             Ruling::End => &mut self.ended,
             _ => &mut self.set,
         };
-        if newest.is_some_and(|newest| newest.moment > stamp.moment) {
-            return;
-        }
-        *newest = Some(stamp);
-        if ruling == Ruling::Revoke {
-            self.regained = self.granted.filter(|granted| granted.moment > stamp.moment);
-        } else if ruling == Ruling::Grant && self.revoked.is_some_and(|it| it.moment <= stamp.moment) {
-            self.regained.get_or_insert(stamp);
-        }
+        *newest = newest.filter(|it| it.moment > stamp.moment).or(Some(stamp));
     }
 
     /// The decisions that contradict this ruling, or all for `None`.
     fn rivals(&self, ruling: Option<Ruling>) -> impl Iterator<Item = Stamp> + use<> {
         let granted = self.granted.filter(|_| ruling != Some(Ruling::Grant));
-        let revoked = self.revoked.filter(|_| ruling != Some(Ruling::Revoke));
+        let revoked = self.losses.last().map(|loss| loss.revoked).filter(|_| ruling != Some(Ruling::Revoke));
         [granted, revoked, self.set].into_iter().flatten()
     }
 }
@@ -122,6 +134,13 @@ impl Decisions {
         Ok(self.history(thing)?.is_some())
     }
 
+    /// Whether the thing is granted. What an import has granted after `moment` does not count, since it may be this same import.
+    pub(crate) fn is_held(&self, thing: &Thing, moment: Moment) -> Result<bool, Failure> {
+        let History { granted, losses, .. } = self.history(thing)?.unwrap_or_default();
+        let is_regained = losses.last().is_none_or(|loss| loss.regained.is_some());
+        Ok(is_regained && granted.is_some_and(|stamp| !stamp.is_imported || !self.is_newer(stamp, moment)))
+    }
+
     /// Whether the chat has ended the thing, unknown to the source.
     pub(crate) fn has_ended(&self, thing: &Thing) -> Result<bool, Failure> {
         Ok(self.history(thing)?.and_then(|it| it.ended).is_some_and(|stamp| self.is_unknown(stamp)))
@@ -147,9 +166,16 @@ impl Decisions {
                 return Ok(Some(decision.thing.clone()));
             }
         }
+        let is_lost = |loss: &Loss| self.is_unknown(loss.revoked) && loss.regained.is_none_or(is_newer);
         for right in &effects.required {
-            let History { revoked, regained, .. } = history(right)?;
-            if revoked.is_some_and(|stamp| self.is_unknown(stamp)) && regained.is_none_or(is_newer) {
+            if history(right)?.losses.last().is_some_and(is_lost) {
+                return Ok(Some(right.clone()));
+            }
+        }
+        for right in &effects.authority {
+            let History { losses, ended, .. } = history(right)?;
+            let mut all = losses.into_iter().chain(ended.map(|revoked| Loss { revoked, regained: None }));
+            if all.rfind(|loss| loss.revoked.moment <= moment).as_ref().is_some_and(is_lost) {
                 return Ok(Some(right.clone()));
             }
         }
@@ -173,7 +199,7 @@ impl Decisions {
 
     fn history(&self, thing: &Thing) -> Result<Option<History>, Failure> {
         if is_frequent(thing) {
-            Ok(self.frequent.get(thing).copied())
+            Ok(self.frequent.get(thing).cloned())
         } else {
             self.others.get_value(&key(thing))
         }

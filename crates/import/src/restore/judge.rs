@@ -1,17 +1,17 @@
 //! Holds each record that the chat lacks against the chat's own [decisions](crate::here::decisions).
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{HashMap, HashSet};
 
 use papo_core::chat::Operation;
 use papo_core::chat::consequences::{Effects, Matter, Ruling, Thing};
 use papo_core::log::{Index, NameKind, NameRef};
 use papo_service::Failure;
-use papo_wire::timestamp;
 
+use super::report::Report;
 use super::verdict::Verdict;
 use crate::backup::read::Saved;
 use crate::here::decisions::{Stamp, account};
-use crate::here::{Found, Here, is_deleted};
+use crate::here::{Found, Here};
 use crate::named::Meaning;
 use crate::scratch::Table;
 
@@ -21,7 +21,7 @@ pub(super) struct Case<'a> {
     pub(super) meaning: &'a Meaning,
     /// The ids here of those of its users and channels that the chat has.
     pub(super) ids: HashMap<(NameKind, Index), Index>,
-    /// Whether it is in a deleted channel that comes back.
+    /// Whether the chat has had it, in a deleted channel that comes back.
     pub(super) is_returning: bool,
 }
 
@@ -34,9 +34,9 @@ pub(super) struct Judge {
     first_shared: Option<Index>,
     /// For the records that do not arrive as they are.
     verdicts: HashMap<Index, Verdict>,
-    /// By the thing and the service, how many records are left out, and a description of the last.
-    report: BTreeMap<(String, &'static str), (u64, String)>,
-    detached_replies: u64,
+    /// The memberships and roles whose last grant is left out.
+    denied: HashSet<Thing>,
+    pub(super) report: Report,
 }
 
 impl Judge {
@@ -76,7 +76,7 @@ impl Judge {
         let mut verdict = Verdict::default();
         if let Some(root) = root {
             verdict.leaves_thread = self.has_ended(&Matter::Existence.of_entry(root), case, here)?;
-            self.detached_replies += u64::from(verdict.leaves_thread);
+            self.report.detached_replies += u64::from(verdict.leaves_thread);
         }
         if operation.text().is_some_and(|text| text.as_str().is_some())
             && let Some(thing) = self.objection(&case.meaning.effects, case, here)?
@@ -107,12 +107,16 @@ impl Judge {
 
     fn judge_decision(&mut self, case: &Case<'_>, here: &mut Here) -> Result<Verdict, Failure> {
         let Case { saved, meaning, .. } = case;
-        let mut effects = meaning.effects.clone();
-        // The channel's history is repeated as it was, whatever has become of its people since.
-        effects.required.retain(|right| !case.is_returning || right.channel.is_some());
-        let objection = self.objection(&effects, case, here)?.or_else(|| self.newer_founder(case, here));
+        let effects = &meaning.effects;
+        let objection = self.objection_to_decision(case, here)?;
         let stamp = Stamp { moment: (saved.old.time, saved.old.clock), index: 0, is_imported: true };
         for decision in &effects.decisions {
+            if decision.ruling == Ruling::Grant
+                && matches!(decision.thing.matter, Matter::Membership | Matter::Role)
+            {
+                self.denied.remove(&decision.thing);
+                self.denied.extend(objection.as_ref().map(|_| decision.thing.clone()));
+            }
             let Some(thing) = self.translate(&decision.thing, case)? else { continue };
             if objection.is_none() && here.decisions.has_any(&thing)? {
                 here.decisions.add(&thing, decision.ruling, stamp)?;
@@ -125,6 +129,9 @@ impl Judge {
             self.tell(&thing, case, here)?;
             return Ok(Verdict { is_left_out: true, ..Verdict::default() });
         }
+        if meaning.makes_a_channel() && self.first_shared.is_some() && !case.is_returning {
+            self.report.add_channel(case);
+        }
         let Some(target) = saved.old.operation.handler().target_entry() else {
             return Ok(Verdict::default());
         };
@@ -133,9 +140,38 @@ impl Judge {
         Ok(Verdict { leaves_thread, ..Verdict::default() })
     }
 
+    fn objection_to_decision(&mut self, case: &Case<'_>, here: &Here) -> Result<Option<Thing>, Failure> {
+        let old = &case.saved.old;
+        let mut effects = case.meaning.effects.clone();
+        if case.is_returning {
+            // The channel's history is repeated as it was, whatever has become of its people since.
+            effects.required.retain(|right| right.channel.is_some());
+            effects.authority.clear();
+        }
+        match self.objection(&effects, case, here)? {
+            // Without its first login, an account's messages would belong to whoever takes the name.
+            Some(thing) if thing.matter == Matter::InvitationLink && effects.introduced.is_some() => {
+                self.report.add_uninvited(case)
+            }
+            Some(thing) => return Ok(Some(thing)),
+            None => {}
+        }
+        for right in effects.required.iter().chain(&effects.authority).filter(|it| self.denied.contains(it)) {
+            let held =
+                self.translate(right, case)?.map(|it| here.decisions.is_held(&it, (old.time, old.clock)));
+            if held.transpose()? != Some(true) {
+                return Ok(Some(right.clone()));
+            }
+        }
+        Ok(self.newer_founder(case, here))
+    }
+
     fn objection(&self, effects: &Effects, case: &Case<'_>, here: &Here) -> Result<Option<Thing>, Failure> {
         let old = &case.saved.old;
-        let things = || effects.decisions.iter().map(|it| &it.thing).chain(&effects.required);
+        // A removal holds even if the chat has deleted its author.
+        let decided =
+            || effects.decisions.iter().map(|it| &it.thing).filter(|it| it.matter != Matter::Moderation);
+        let things = || decided().chain(&effects.required);
         let introduced = effects.introduced.filter(|(origin, _)| origin.kind() == NameKind::User);
         let users = things().filter_map(|thing| thing.user).chain(introduced.map(|(_, user)| user));
         for user in users.filter(|_| !case.is_returning) {
@@ -157,9 +193,8 @@ impl Judge {
 
     /// Bots and first visitors make public channels before a first restore, and those get the backup's owner. Later ones keep theirs.
     fn newer_founder(&self, Case { saved, meaning, ids, .. }: &Case<'_>, here: &Here) -> Option<Thing> {
-        let channel = meaning
-            .channel()
-            .filter(|it| meaning.makes_a_channel() && ids.contains_key(&(it.kind, it.id)))?;
+        let sets_owner = meaning.makes_a_channel() || meaning.decision(Matter::Owner).is_some();
+        let channel = meaning.channel().filter(|it| sets_owner && ids.contains_key(&(it.kind, it.id)))?;
         let founded = here.channel(&channel.name)?.founded?;
         let is_newer = here.decisions.is_newer(founded, (saved.old.time, saved.old.clock));
         (is_newer && founded.index > self.first_shared?)
@@ -199,59 +234,13 @@ impl Judge {
     }
 
     /// Puts a record into the report, under the thing whose decision has kept it out.
-    fn tell(
-        &mut self,
-        thing: &Thing,
-        Case { saved, meaning, ids, .. }: &Case<'_>,
-        here: &Here,
-    ) -> Result<(), Failure> {
-        // Either side may have erased a name.
-        let name = |kind, id: Option<Index>| {
-            let ours = ids.get(&(kind, id?)).and_then(|id| here.names.get(&(kind, *id)));
-            Some(ours.filter(|name| !is_deleted(name)).unwrap_or(&meaning.find(kind, id?)?.name))
-        };
-        let entry = thing.entry.map(|entry| self.index_here(entry)).transpose()?;
-        let channel = name(NameKind::Channel, thing.channel).or(meaning.channel().map(|it| &it.name));
-        let words = [
-            Some(thing.matter.to_string()),
-            thing.key.clone(),
-            name(NameKind::User, thing.user).map(|user| format!("of {user}")),
-            entry.map(|here| {
-                here.map_or_else(|| "of a message".to_owned(), |index| format!("at index {index}"))
-            }),
-            channel.map(|channel| format!("in #{channel}")),
-        ];
-        let what = words.into_iter().flatten().collect::<Vec<_>>().join(" ");
-        let (count, last) = self.report.entry((what, saved.old.operation.wire_name())).or_default();
-        *count += 1;
-        *last = format!(
-            "by {} at {}",
-            saved.old.author.as_deref().unwrap_or("an operator"),
-            timestamp::format(saved.old.time)
-        );
+    fn tell(&mut self, thing: &Thing, case: &Case<'_>, here: &Here) -> Result<(), Failure> {
+        let copy = thing.entry.map(|entry| self.copy(entry)).transpose()?.flatten();
+        let is_gone = copy.is_some_and(|copy| copy.has_expired) || self.has_ended(thing, case, here)?;
+        // Both sides have ended the same thing, so nothing is missing.
+        if !is_gone || case.meaning.ended(thing.matter) != Some(thing) {
+            self.report.add(thing, is_gone, copy.map_or(0, |copy| copy.index), case, here);
+        }
         Ok(())
-    }
-
-    /// Names what is left out or changed.
-    pub(super) fn notes(&self) -> Vec<String> {
-        let mut notes = Vec::new();
-        if !self.report.is_empty() {
-            notes.push(
-                "These records of the backup are left out, because this chat has decided otherwise:"
-                    .to_owned(),
-            );
-        }
-        for ((what, service), (count, last)) in &self.report {
-            let earlier = if *count > 1 { format!(", and {} earlier", count - 1) } else { String::new() };
-            // Names from the backup must not steer the terminal.
-            notes.push(format!("  {what}: `{service}` {last}{earlier}").replace(char::is_control, "�"));
-        }
-        if self.detached_replies > 0 {
-            let count = self.detached_replies;
-            notes.push(format!(
-                "Replies that stand by themselves, because the start of their thread is deleted here: {count}"
-            ));
-        }
-        notes
     }
 }

@@ -6,6 +6,7 @@
 pub(crate) mod comeback;
 mod deleted;
 mod judge;
+mod report;
 mod survey;
 #[cfg(test)]
 mod tests;
@@ -24,6 +25,7 @@ use papo_wire::reply::Reason;
 use papo_wire::request::Request;
 
 use crate::backup::attachments::Pieces;
+use crate::backup::downloads::files_in;
 use crate::backup::read::{Inspection, Saved};
 use crate::chat::Chat;
 use crate::here::Here;
@@ -147,6 +149,11 @@ impl<'a> Restore<'a> {
             }
             if let Operation::SetRetention(setting) = &mut saved.old.operation {
                 setting.replaced |= scope.no_retention;
+            }
+            let is_withheld =
+                self.survey.judge.verdict(saved.index).is_some_and(|it| it.is_left_out || it.is_erased);
+            if is_withheld && !files_in(&saved.old.operation).is_empty() {
+                uploads.withheld.insert(saved.index);
             }
             let leaving = self.leaving_after(&saved);
             let Saved { place, index: in_backup, .. } = saved;
@@ -375,7 +382,7 @@ impl<'a> Restore<'a> {
     /// What the operator should know afterwards.
     pub(crate) fn notes(&self) -> Vec<String> {
         let mut notes: Vec<String> = self.files.iter().chain(self.survey.names.changed()).cloned().collect();
-        notes.extend(self.survey.judge.notes());
+        notes.extend(self.survey.judge.report.lines());
         let is_locked_out = |party: &Party| {
             party.is_pending
                 && !party.is_settled()

@@ -255,10 +255,15 @@ impl Survey {
             Some((id, self.parties.get(&id)?.id_here(it.kind, meaning, here)?))
         };
         let ids = meaning.named.iter().filter_map(id_here).collect();
-        let is_returning = comeback.deletion(saved).is_some();
+        let is_returning = comeback.was_here(saved)?;
         let is_admitted = self.judge.admits(&Case { saved, meaning, ids, is_returning }, here)?;
         if let Some(user) = deleted_account(meaning) {
             self.party(user).is_spared = !is_admitted;
+        }
+        if let Some((Origin::Alias, alias)) = meaning.effects.introduced.filter(|_| !is_admitted) {
+            // A later rename may return to this name without introducing it, so it can still clash.
+            self.add_introduction(saved, meaning, None, here);
+            self.party((NameKind::Channel, alias)).is_pending = true;
         }
         Ok(is_admitted)
     }

@@ -1,5 +1,6 @@
 //! Sends the files of a backup to the chat, each just before its message.
 
+use std::collections::HashSet;
 use std::iter::Peekable;
 
 use papo_core::chat::operation::{CancelUpload, StartUpload, UploadChunk};
@@ -29,12 +30,24 @@ pub(super) struct Uploads<'a> {
     present: u64,
     /// Files of restored messages that were not restored.
     left_out: u64,
+    /// The records whose files a decision of the chat keeps out.
+    pub(super) withheld: HashSet<Index>,
 }
 
 impl<'a> Uploads<'a> {
     pub(super) fn new(source: &'a Source, pieces: Option<Pieces>, is_partial: bool, seen: Index) -> Self {
         let (pieces, taken) = (pieces.map(Iterator::peekable), FileCount::default());
-        Self { source, pieces, is_partial, seen, unsent: Vec::new(), taken, present: 0, left_out: 0 }
+        Self {
+            source,
+            pieces,
+            is_partial,
+            seen,
+            unsent: Vec::new(),
+            taken,
+            present: 0,
+            left_out: 0,
+            withheld: HashSet::new(),
+        }
     }
 
     /// Uploads the files of the record that had this index. Those of earlier records are skipped: the chat has their messages,
@@ -42,7 +55,7 @@ impl<'a> Uploads<'a> {
     pub(super) fn prepare(&mut self, chat: &mut dyn Chat, index: Index, of: &Import) -> Result<(), Failure> {
         while let Some(mut header) = self.next_file(index)? {
             if header.index < index {
-                self.present += 1;
+                self.skip(&header);
                 continue;
             }
             header.thumbnail = header.thumbnail.filter(|id| self.is_unsent(*id));
@@ -73,8 +86,8 @@ impl<'a> Uploads<'a> {
 
     /// Reads the rest, in which damage may still show. Returns a summary if there were files.
     pub(super) fn finish(mut self) -> Result<Option<String>, Failure> {
-        while self.next_file(Index::MAX)?.is_some() {
-            self.present += 1;
+        while let Some(header) = self.next_file(Index::MAX)? {
+            self.skip(&header);
         }
         let Self { taken: FileCount { files, bytes }, present, left_out, .. } = self;
         let summary = format!(
@@ -82,6 +95,14 @@ impl<'a> Uploads<'a> {
             mebibytes(bytes)
         );
         Ok((files + present + left_out > 0).then_some(summary))
+    }
+
+    fn skip(&mut self, file: &Header) {
+        if self.withheld.contains(&file.index) {
+            self.left_out += 1;
+        } else {
+            self.present += 1;
+        }
     }
 
     fn is_unsent(&self, file: FileId) -> bool {

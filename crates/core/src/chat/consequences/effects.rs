@@ -87,6 +87,8 @@ pub struct Effects {
     pub decisions: Vec<Decision>,
     /// See [`Effects::requires`].
     pub required: Vec<Thing>,
+    /// See [`Effects::allowed_by`].
+    pub authority: Vec<Thing>,
     /// See [`Effects::yields_to`].
     pub outdated_by: Vec<Thing>,
     /// See [`Effects::introduces`].
@@ -159,6 +161,22 @@ impl Effects {
     pub fn requires(mut self, right: Thing) -> Self {
         self.required.push(right);
         self
+    }
+
+    /// The author gives access by this right. An import leaves the operation out if the chat had revoked the right by then.
+    pub fn allowed_by(mut self, right: Thing) -> Self {
+        self.authority.push(right);
+        self
+    }
+
+    /// The same for an author who opens a channel to somebody. Call it last.
+    pub fn allowed_in(self, channel: &NameRef, author: &NameRef) -> Self {
+        let effects = self
+            .allowed_by(Matter::Activation.of_user(author))
+            .allowed_by(Matter::Admission.of_user(author).in_channel(channel));
+        effects
+            .clone()
+            .or_if_private(effects.allowed_by(Matter::Membership.of_user(author).in_channel(channel)))
     }
 
     /// An import leaves the operation out if the chat has a newer decision about a thing that the operation does not decide.

@@ -67,6 +67,9 @@ pub enum Matter {
     /// Whether somebody is not banned from a channel.
     #[strum(to_string = "admission")]
     Admission,
+    /// That somebody has removed others from a channel.
+    #[strum(to_string = "later moderating")]
+    Moderation,
     /// Who owns a channel.
     #[strum(to_string = "owner")]
     Owner,
@@ -173,6 +176,7 @@ impl Matter {
             | Self::Token
             | Self::Membership
             | Self::Admission
+            | Self::Moderation
             | Self::Title
             | Self::Subject
             | Self::Archiving

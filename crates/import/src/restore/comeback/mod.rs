@@ -143,6 +143,11 @@ impl Comeback {
             .or_else(|| self.sequel.users.values().find(|it| it.name == name))
     }
 
+    /// Whether the chat has had that record in a channel that it has deleted.
+    pub(crate) fn was_here(&self, saved: &Saved) -> Result<bool, Failure> {
+        self.sequel.was_here(saved.index)
+    }
+
     /// The index here at which a record's channel was last deleted.
     pub(crate) fn deletion(&self, saved: &Saved) -> Option<Index> {
         let meaning = (!self.sequel.deletions.is_empty()).then(|| saved.meaning(self.has_ids))?;

@@ -5,10 +5,10 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use papo_core::chat::consequences::{Matter, Origin, Thing};
+use papo_core::chat::consequences::{Matter, Origin, Ruling, Thing};
 use papo_core::chat::operation::{DeleteMessage, EditMessage, Field, Join, TransferChannel};
 use papo_core::chat::{FileId, Operation, Provenance};
-use papo_core::clock::Lamport;
+use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Index, NameKind};
 use papo_service::Failure;
 
@@ -55,6 +55,8 @@ pub(super) struct Sequel {
     /// The files that were removed from their messages.
     pub(super) detached: HashSet<Thing>,
     withdrawn: Table,
+    /// The records of the backup that have a remnant here.
+    matched: Table,
 }
 
 impl Sequel {
@@ -70,6 +72,14 @@ impl Sequel {
         let mut hooks = Vec::new();
         for mut saved in read::records(source)? {
             let meaning = saved.meaning(has_ids);
+            if meaning.origin().is_some()
+                && let Some(login) =
+                    here.records.find_saved(&saved)?.and_then(|it| here.logins.get(&it.index))
+                && has_ids
+            {
+                // No remnant may show who this is, if each side has added them to a channel by itself.
+                reader.users.insert(login.user.id, meaning.last_user().clone());
+            }
             let Some(channel) = meaning.channel().filter(|it| channels.by_id.contains_key(&it.id)) else {
                 continue;
             };
@@ -107,6 +117,10 @@ impl Sequel {
             }
         }
         Ok(sequel)
+    }
+
+    pub(super) fn was_here(&self, index: Index) -> Result<bool, Failure> {
+        Ok(index >= BEYOND || self.matched.get(&index.to_be_bytes())?.is_some())
     }
 
     pub(super) fn withdrawn(&self, message: Index) -> Result<Option<Withdrawn>, Failure> {
@@ -147,11 +161,16 @@ struct Reader {
     /// By the ids here, until their deletion.
     courses: BTreeMap<Index, Course>,
     added: HashSet<Id>,
+    /// By the channel and the user, when the backup has last ended a membership.
+    departures: HashMap<(Index, Index), WallTime>,
 }
 
 impl Reader {
     fn note_saved(&mut self, saved: &Saved, channel: &Named, meaning: &Meaning) -> Result<(), Failure> {
         let named = &meaning.named;
+        if meaning.decision(Matter::Membership).is_some_and(|it| it.ruling == Ruling::Revoke) {
+            self.departures.insert((channel.id, meaning.last_user().id), saved.old.time);
+        }
         if let Some(message) = meaning.ended(Matter::Existence).and_then(|thing| thing.entry) {
             self.sequel.withdraw(message, Withdrawn::Deleted)?;
         }
@@ -200,6 +219,7 @@ impl Reader {
 
     /// Learns from a remnant that the backup has at `index`.
     fn note_match(&mut self, here: &Saved, named: &[Named], index: Index) -> Result<(), Failure> {
+        self.sequel.matched.set(&index.to_be_bytes(), 0)?;
         self.indices.set(&here.index.to_be_bytes(), index)?;
         let theirs = self.first_named.get(&index).filter(|theirs| theirs.len() == named.len());
         for (theirs, ours) in
@@ -304,7 +324,10 @@ impl Reader {
         }
         let theirs = |ours: Named| match (ours.kind, self.users.get(&ours.id)) {
             (NameKind::Channel, _) => channel.clone(),
-            (NameKind::User, Some(theirs)) => theirs.clone(),
+            (NameKind::User, Some(theirs)) => {
+                self.sequel.users.entry(theirs.id).or_insert(ours);
+                theirs.clone()
+            }
             (NameKind::User, None) => {
                 self.sequel.users.insert(BEYOND + ours.id, ours.clone());
                 Named { id: BEYOND + ours.id, ..ours }
@@ -318,6 +341,13 @@ impl Reader {
             *name = theirs.name.as_str().into();
         }
         here.provenance.get_or_insert_default().ids = named.iter().map(|it| it.id).collect();
+        // The backup's chat may have gone on by itself, and its newer removal must not be followed by an older invitation.
+        let meaning = here.meaning(true);
+        let admits = meaning.decision(Matter::Membership).is_some_and(|it| it.ruling == Ruling::Grant);
+        let departure = self.departures.get(&(channel.id, meaning.last_user().id));
+        if admits && after == Index::MAX && departure.is_some_and(|time| *time > here.old.time) {
+            return Ok(());
+        }
         self.sequel.after.entry(after).or_default().push(here);
         Ok(())
     }

@@ -25,6 +25,14 @@ fn merge(chat: &mut MemoryChat, from: &mut MemoryChat) -> String {
     report
 }
 
+fn names(report: &str, record: &str, cause: &str) -> bool {
+    report.lines().any(|line| line.contains(record) && line.contains(cause))
+}
+
+fn reads(chat: &mut MemoryChat, user: &str, channel: &str) -> bool {
+    chat.ask(user, "messages", json!({"channel": channel})).is_ok()
+}
+
 fn texts(chat: &MemoryChat) -> Vec<String> {
     chat.messages().into_iter().filter_map(|it| Some(chat.record(it)?.text()?.to_owned())).collect()
 }
@@ -41,9 +49,9 @@ fn an_older_backup_neither_lets_a_removed_member_in_nor_erases_an_edit() {
     let report = merge(&mut chat, &mut original);
     assert!(chat.ask("dora", "messages", json!({"channel": "cofre"})).is_err());
     assert_eq!(texts(&chat), ["novo"]);
-    assert!(report.contains("membership of dora in #cofre: `invite` by bia at 20"), "{report}");
+    assert!(names(&report, "`invite` by bia at 20", "membership of dora in #cofre"), "{report}");
     assert!(
-        report.contains(&format!("text at index {} in #cofre: `edit` by caio", chat.messages()[0])),
+        names(&report, "`edit` by caio", &format!("text of entry {} in #cofre", chat.messages()[0])),
         "{report}"
     );
 }
@@ -83,7 +91,7 @@ fn a_channel_comes_back_without_the_messages_that_were_all_deleted_later() {
         let report = bring_back(&mut chat, &backup, "cofre").expect("it returns");
         assert_eq!(texts(&chat), ["resposta"]);
         assert!(chat.records().all(|it| !json!(it.operation).to_string().contains("segredo")));
-        assert!(report.contains("deletion of all messages of caio in #cofre: `publish`"), "{report}");
+        assert!(names(&report, "`publish`", "deletion of all messages of caio in #cofre"), "{report}");
     }
 }
 
@@ -126,7 +134,10 @@ fn an_older_backup_deletes_only_the_accounts_that_nobody_has_used_since() {
     chat.must("caio", "publish", json!({"channel": "geral", "message": "oi"}));
     let report = merge(&mut chat, &mut original);
     assert_eq!(chat.state.users().collect::<Vec<_>>(), ["ana", "bia", "caio"]);
-    assert!(report.contains("existence of caio: `forget` by ana"), "{report}");
+    assert!(
+        report.contains("Repeat those") && names(&report, "`forget` by ana", "later activity of caio"),
+        "{report}"
+    );
 }
 
 #[test]
@@ -136,6 +147,7 @@ fn a_public_channel_that_both_have_made_keeps_its_newer_owner() {
         side.must(owner, "channel", json!({"channel": "obras"}));
         side.must(owner, "publish", json!({"channel": "obras", "message": owner}));
     }
+    original.must("bia", "transfer", json!({"channel": "obras", "user": "ana"}));
     merge(&mut chat, &mut original);
     assert_eq!(Facts::of(&mut chat).get("#obras", "owner"), "caio");
     assert_eq!(texts(&chat).len(), 3);
@@ -164,4 +176,81 @@ fn the_link_and_the_token_of_somebody_who_is_deactivated_here_do_not_arrive() {
     let before = Facts::of(&mut chat);
     merge(&mut chat, &mut later);
     assert_eq!(Facts::of(&mut chat), before);
+}
+
+#[test]
+fn somebody_who_has_lost_a_right_here_gives_no_access_with_it() {
+    let mut chat = team();
+    chat.invite("dora", false);
+    chat.must("ana", "role", json!({"user": "caio", "admin": true}));
+    let (mut chat, mut later) = parted(chat);
+    chat.must("ana", "role", json!({"user": "caio", "admin": false}));
+    chat.must("bia", "remove", json!({"channel": "cofre", "user": "caio"}));
+    for (author, service, user) in [
+        ("caio", "role", "caio"),
+        ("caio", "role", "bia"),
+        ("bia", "role", "caio"),
+        ("caio", "transfer", "caio"),
+        ("caio", "hook", "alertas"),
+        ("caio", "invite", "dora"),
+        ("dora", "join", "dora"),
+        ("caio", "invite", "ana"),
+        ("ana", "leave", "ana"),
+    ] {
+        later.must(author, service, json!({"channel": "cofre", "user": user, "name": user, "admin": true}));
+    }
+    let before = Facts::of(&mut chat);
+    merge(&mut chat, &mut later);
+    assert_eq!(Facts::of(&mut chat), before);
+}
+
+#[test]
+fn what_somebody_gave_before_losing_a_right_arrives() {
+    let (mut original, mut chat) = parted(team());
+    original.must("bia", "invite", json!({"channel": "cofre", "user": "dora"}));
+    chat.must("ana", "deactivate", json!({"user": "bia"}));
+    merge(&mut chat, &mut original);
+    assert!(reads(&mut chat, "dora", "cofre"));
+}
+
+#[test]
+fn a_merge_neither_bans_whom_no_side_bans_nor_takes_the_last_member() {
+    let (mut original, mut chat) = parted(team());
+    for service in ["remove", "invite"] {
+        original.must("caio", service, json!({"channel": "geral", "user": "bia"}));
+    }
+    original.must("bia", "leave", json!({"channel": "cofre"}));
+    chat.must("bia", "leave", json!({"channel": "geral"}));
+    chat.must("bia", "remove", json!({"channel": "cofre", "user": "caio"}));
+    merge(&mut chat, &mut original);
+    chat.must("bia", "join", json!({"channel": "geral"}));
+    assert!(reads(&mut chat, "bia", "cofre"));
+}
+
+#[test]
+fn a_channel_that_comes_back_admits_nobody_against_the_rule() {
+    let (mut chat, mut later) = parted(team());
+    chat.must("bia", "invite", json!({"channel": "cofre", "user": "dora"}));
+    chat.must("ana", "guest", json!({"user": "caio"}));
+    later.must("bia", "remove", json!({"channel": "cofre", "user": "dora"}));
+    later.must("caio", "join", json!({"channel": "geral"}));
+    delete(&mut chat, "bia", "cofre");
+    delete(&mut chat, "ana", "geral");
+    merge(&mut chat, &mut later);
+    assert!(reads(&mut chat, "bia", "cofre") && reads(&mut chat, "bia", "geral"));
+    assert!(!reads(&mut chat, "dora", "cofre") && !reads(&mut chat, "caio", "geral"));
+}
+
+#[test]
+fn the_report_names_new_channels_and_those_who_used_a_revoked_link() {
+    let mut chat = team();
+    let made = chat.must("ana", "invitation_link", json!({}));
+    let link = chat.state.invitation_link_at(made).expect("it is open");
+    let grant = json!(chat.state.invitation_link_grant(&link, chat.time));
+    let (mut chat, mut later) = parted(chat);
+    chat.must("ana", "revoke_invitation", json!({"id": grant["id"]}));
+    later.must("eva", "login", json!({"hash": "$argon2id$x", "grant": grant}));
+    later.must("eva", "channel", json!({"channel": "obras"}));
+    let report = merge(&mut chat, &mut later);
+    assert!(names(&report, "had revoked", "eva") && names(&report, "new here", "#obras"), "{report}");
 }

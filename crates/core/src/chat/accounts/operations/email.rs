@@ -71,12 +71,14 @@ impl Consequences for SetEmail {
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.user.as_ref().unwrap_or(author);
         let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
-        Effects::new().sets(Matter::Email.of_user(user)).to(address)
+        let effects = Effects::new().sets(Matter::Email.of_user(user)).to(address);
+        // An address decides who gets an account.
+        if user == author { effects } else { effects.allowed_by(Matter::Role.of_user(author)) }
     }
 
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let user = self.user.as_ref().map_or(scene.context.author, |user| scene.id(user));
-        let had_one = scene.chat.email(user).is_some();
+        let had_one = scene.chat.has_had_email(user);
         had_one.then(|| {
             format!(
                 "the e-mail address of {} was replaced or removed",

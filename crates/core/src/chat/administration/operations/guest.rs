@@ -69,13 +69,13 @@ impl OperationHandler for SetGuest {
 }
 
 impl Consequences for SetGuest {
-    fn effects(&self, _: &NameRef) -> Effects {
+    fn effects(&self, author: &NameRef) -> Effects {
         let membership = Matter::FullMembership.of_user(&self.user);
         let effects = Effects::new()
             .switches(membership.clone(), self.remove)
             .also(Ruling::Revoke, Matter::GuestDate.of_user(&self.user));
         if self.remove {
-            effects.requires(membership)
+            effects.requires(membership).allowed_by(Matter::Role.of_user(author))
         } else {
             effects.revokes(Matter::Role.of_user(&self.user))
         }

@@ -45,10 +45,11 @@ impl OperationHandler for Reactivate {
 }
 
 impl Consequences for Reactivate {
-    fn effects(&self, _: &NameRef) -> Effects {
+    fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .grants(Matter::Activation.of_user(&self.user))
             .requires(Matter::Activation.of_user(&self.user))
+            .allowed_by(Matter::Role.of_user(author))
     }
 
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -67,11 +69,12 @@ impl OperationHandler for Ban {
 }
 
 impl Consequences for Ban {
-    fn effects(&self, _: &NameRef) -> Effects {
+    fn effects(&self, author: &NameRef) -> Effects {
         let Some(channel) = &self.channel else { return Effects::new().with_deactivation(&self.user) };
         Effects::new()
-            .revokes(Matter::Admission.of_user(&self.user).in_channel(channel))
             .revokes(Matter::Membership.of_user(&self.user).in_channel(channel))
+            .revokes(Matter::Admission.of_user(&self.user).in_channel(channel))
+            .also(Ruling::Set, Matter::Moderation.of_user(author).in_channel(channel))
     }
 
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {

@@ -64,9 +64,9 @@ impl OperationHandler for SetRole {
 }
 
 impl Consequences for SetRole {
-    fn effects(&self, _: &NameRef) -> Effects {
+    fn effects(&self, author: &NameRef) -> Effects {
         if self.admin {
-            Effects::new().with_appointment(&self.user)
+            Effects::new().with_appointment(&self.user).allowed_by(Matter::Role.of_user(author))
         } else {
             Effects::new().revokes(Matter::Role.of_user(&self.user))
         }

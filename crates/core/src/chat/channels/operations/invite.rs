@@ -52,10 +52,11 @@ impl OperationHandler for InviteToChannel {
 }
 
 impl Consequences for InviteToChannel {
-    fn effects(&self, _: &NameRef) -> Effects {
+    fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))
             .grants(Matter::Admission.of_user(&self.user).in_channel(&self.channel))
+            .allowed_in(&self.channel, author)
     }
 
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {

@@ -57,7 +57,9 @@ impl Consequences for Leave {
     fn effects(&self, author: &NameRef) -> Effects {
         let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
         let effects = Effects::new().revokes(membership.clone());
-        effects.clone().or_if_private(effects.requires(membership))
+        // Somebody who has removed others since may be the last who can read the channel.
+        let moderation = Matter::Moderation.of_user(author).in_channel(&self.channel);
+        effects.clone().or_if_private(effects.requires(membership).yields_to(moderation))
     }
 
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {

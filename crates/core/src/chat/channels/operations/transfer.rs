@@ -53,13 +53,14 @@ impl OperationHandler for TransferChannel {
 }
 
 impl Consequences for TransferChannel {
-    fn effects(&self, _: &NameRef) -> Effects {
+    fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .sets(Matter::Owner.of_channel(&self.channel))
             .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))
             .grants(Matter::Admission.of_user(&self.user).in_channel(&self.channel))
             .requires(Matter::Activation.of_user(&self.user))
             .requires(Matter::FullMembership.of_user(&self.user))
+            .allowed_in(&self.channel, author)
     }
 
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {

@@ -128,6 +128,9 @@ impl Consequences for Login {
         if self.grant.is_some_and(|grant| grant.is_admin()) {
             effects = effects.with_appointment(author);
         }
+        if let Some(grant) = self.grant.filter(|grant| !grant.is_named()) {
+            effects = effects.allowed_by(Matter::InvitationLink.of_key(&grant.id));
+        }
         if let Some(link) = self.grant.and_then(|grant| grant.guest_link()) {
             effects = effects
                 .revokes(Matter::FullMembership.of_user(author))

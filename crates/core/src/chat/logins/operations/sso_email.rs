@@ -77,8 +77,11 @@ impl Consequences for SsoEmail {
     }
 
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let claims = !scene.chat.is_known_identity(&self.identity);
-        claims.then(|| format!("{} claimed their account by single sign-on", scene.author()))
+        if !scene.chat.is_known_identity(&self.identity) {
+            return Some(format!("{} claimed their account by single sign-on", scene.author()));
+        }
+        let had_one = scene.chat.has_had_email(scene.context.author);
+        had_one.then(|| format!("the e-mail address of {} was replaced", scene.author()))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {

@@ -77,8 +77,8 @@ impl OperationHandler for CreateHook {
 }
 
 impl Consequences for CreateHook {
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().introduces(Origin::Hook, &self.name).confidential()
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().introduces(Origin::Hook, &self.name).confidential().allowed_in(&self.channel, author)
     }
 
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {

@@ -93,7 +93,8 @@ impl Consequences for CreateToken {
         match &self.bot {
             Some(bot) => effects
                 .requires(Matter::Activation.of_user(bot))
-                .requires(Matter::FullMembership.of_user(author)),
+                .requires(Matter::FullMembership.of_user(author))
+                .allowed_by(Matter::Role.of_user(author)),
             None => effects,
         }
     }

@@ -95,7 +95,11 @@ impl Consequences for SetRetention {
             .channel
             .as_ref()
             .map_or_else(|| "the chat".to_owned(), |it| format!("#{}", scene.channel(it)));
-        (self.days > 0).then(|| format!("{place} began to erase messages after {} days", self.days))
+        Some(match self.days {
+            // The earlier age would erase what somebody has decided to keep.
+            0 => format!("{place} stopped erasing old messages"),
+            days => format!("{place} began to erase messages after {days} days"),
+        })
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
