@@ -24,6 +24,8 @@ use crate::{backup, s3};
 /// written if it is damaged, or if somebody else has one of its accounts here. People log in with their passwords as
 /// before. A name with private data and no password needs `papo invite NAME`.
 ///
+/// Where the chat and the backup disagree, the newer decision wins. The records that are left out are named.
+///
 /// Deleted channels come back, and are named. Members who were removed from them after the backup, revoked hooks, and
 /// texts that were deleted or edited do not. With --channel, nothing else is restored.
 ///

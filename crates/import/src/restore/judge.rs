@@ -151,7 +151,7 @@ impl Judge {
         match self.objection(&effects, case, here)? {
             // Without its first login, an account's messages would belong to whoever takes the name.
             Some(thing) if thing.matter == Matter::InvitationLink && effects.introduced.is_some() => {
-                self.report.add_uninvited(case)
+                self.report.add_uninvited(case);
             }
             Some(thing) => return Ok(Some(thing)),
             None => {}

@@ -249,9 +249,9 @@ fn part_and_merge(seed: u64) -> BTreeSet<&'static str> {
     let mut original = team();
     for _ in 0..60 {
         if random.bool() {
-            original.act(random)
+            original.act(random);
         } else {
-            original.act_as_reader(random)
+            original.act_as_reader(random);
         }
         finish_deletions(&mut original);
     }
