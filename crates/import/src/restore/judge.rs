@@ -163,6 +163,17 @@ impl Judge {
                 return Ok(Some(right.clone()));
             }
         }
+        // A deleted account acts through a stand-in, whose private conversations do not have the chat's messages.
+        let pinned = case.meaning.decision(Matter::Pin).and_then(|it| it.thing.entry);
+        if let Some(message) = pinned.filter(|_| case.meaning.channel().is_none())
+            && self.index_here(message)?.is_some()
+        {
+            for user in &case.meaning.named {
+                if self.has_ended(&account(user.id), case, here)? {
+                    return Ok(Some(account(user.id)));
+                }
+            }
+        }
         Ok(self.newer_founder(case, here))
     }
 

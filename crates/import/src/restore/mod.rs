@@ -145,6 +145,7 @@ impl<'a> Restore<'a> {
             stage.advance();
             let here = self.here.records.find_saved(&saved)?.map(|found| found.index);
             if here.is_none() && !self.comeback.amend(&mut saved)? {
+                self.skipped(saved.index)?;
                 continue;
             }
             if let Operation::SetRetention(setting) = &mut saved.old.operation {
@@ -162,8 +163,7 @@ impl<'a> Restore<'a> {
             } else if let Some(waiting) = self.translate(saved) {
                 outbox.push_logged(waiting);
             } else {
-                // A read marker may end at this record.
-                self.survey.arrived(in_backup, self.latest.max(1))?;
+                self.skipped(in_backup)?;
                 tallies[place.file].obsolete.update(|count| count + 1);
             }
             leaving.into_iter().for_each(|waiting| outbox.push_logged(waiting));
@@ -189,6 +189,11 @@ impl<'a> Restore<'a> {
         tallies[place.file].count(place, Ok(new > self.here.last));
         self.latest = self.latest.max(new);
         self.survey.arrived(old, new)
+    }
+
+    /// A read marker may end at a record that is left out. It then ends at the last one that has arrived.
+    fn skipped(&mut self, index: Index) -> Result<(), Failure> {
+        self.survey.arrived(index, self.latest.max(1))
     }
 
     /// Sends records with their files, and counts them.
@@ -239,12 +244,14 @@ impl<'a> Restore<'a> {
                 // It had left already, or this is the retry of a deletion.
                 Err(refused) if is_gone(&import.operation, refused.reason) => {}
                 // Later records rely on this one: private messages must not go to a stranger's channel of that name.
-                Err(refused) if import.changes_state() || refused.reason.is_worth_a_retry() => {
+                Err(refused)
+                    if import.changes_state() && !is_limit(refused.reason)
+                        || refused.reason.is_worth_a_retry() =>
+                {
                     return Err(stopped(place, &refused));
                 }
                 Err(_) if is_optional(&import.operation) => {
-                    // A read marker may end at this edit.
-                    self.survey.arrived(original.index, self.latest)?;
+                    self.skipped(original.index)?;
                     tallies[place.file].obsolete.update(|count| count + 1);
                 }
                 Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
@@ -426,6 +433,14 @@ impl<'a> Restore<'a> {
 fn awaits_deletion(party: &Party) -> bool {
     (party.is_deleted_here() || party.is_deleted && !party.has_deletion && !party.is_spared)
         && party.name.display != Name::DELETED_USER
+}
+
+/// Whether the chat and the backup together exceed a limit. Repeating the import would not help, and no access depends on it.
+const fn is_limit(reason: Reason) -> bool {
+    matches!(
+        reason,
+        Reason::Refused(Refusal::TooManyNames | Refusal::TooManySections | Refusal::TooManyArranged)
+    )
 }
 
 fn is_gone(operation: &Operation, reason: Reason) -> bool {

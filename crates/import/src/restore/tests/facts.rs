@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_core::chat::views::{List, Rows};
-use papo_core::log::NameKind;
+use papo_core::log::{Name, NameKind};
 use papo_fuzz::samples::name;
 
 use super::*;
@@ -129,6 +129,12 @@ impl Facts {
         let subject = &record.link();
         let is_deleted = chat.tables.get(List::Revisions, index) == Some(0);
         self.set(subject, "text", json!((!is_deleted).then(|| record.text().unwrap_or_default())));
+        let people = [json!(record.from), json!(record.operation.fields())["dst"].take()];
+        self.set(
+            subject,
+            "orphaned",
+            json!(people[1].is_string() && people.contains(&json!(Name::DELETED_USER))),
+        );
         for file in record.files() {
             self.set(subject, &format!("file {}", file.id), json!(true));
         }

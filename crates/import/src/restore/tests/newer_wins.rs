@@ -254,3 +254,30 @@ fn the_report_names_new_channels_and_those_who_used_a_revoked_link() {
     let report = merge(&mut chat, &mut later);
     assert!(names(&report, "had revoked", "eva") && names(&report, "new here", "#obras"), "{report}");
 }
+
+#[test]
+fn a_channel_comes_back_although_a_read_marker_ends_at_a_mark() {
+    let (mut chat, mut later) = parted(team());
+    let target = later.messages()[0];
+    let upto = later.must("bia", "mark_unread", json!({"target": target}));
+    later.ask("bia", "read", json!({"channel": "cofre", "upto": upto})).expect("hers");
+    delete(&mut chat, "bia", "cofre");
+    merge(&mut chat, &mut later);
+    assert_eq!(texts(&chat), ["segredo"]);
+}
+
+#[test]
+fn too_many_names_for_one_channel_do_not_hold_up_later_messages() {
+    let (mut chat, mut later) = parted(team());
+    for number in 0..10 {
+        chat.must("bia", "rename", json!({"channel": "cofre", "title": format!("aqui{number}")}));
+        later.must("bia", "rename", json!({"channel": "cofre", "title": format!("ali{number}")}));
+    }
+    later.must("bia", "publish", json!({"channel": "cofre", "message": "depois"}));
+    let backup = stream(exported(&mut later));
+    let tallies = [("backup", Tally::default())].into();
+    let inspection = backup::verify(&backup).expect("it is whole");
+    take_all(&mut chat, &backup, &inspection, &Scope::default(), &tallies).expect("it goes on");
+    assert_eq!(tallies["backup"].failed.get(), 1);
+    assert_eq!(texts(&chat), ["segredo", "depois"]);
+}

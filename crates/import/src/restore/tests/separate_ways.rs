@@ -116,7 +116,9 @@ impl Side {
         let pairs = OPPOSITES.into_iter().filter(|(one, other)| [*one, *other].contains(&service));
         let services: Vec<_> = pairs.flat_map(<[_; 2]>::from).chain([service]).collect();
         let service = random.choice(services).expect("there is one");
-        if service != "forget" {
+        // The names of both sides must fit into one channel.
+        let renames = self.own_records().filter(|it| it.operation.wire_name() == "rename").count();
+        if service != "forget" && (service != "rename" || renames < 6) {
             self.attempt(&[&record.from, "ana"], service, &keys);
         }
     }
@@ -238,6 +240,7 @@ fn decided_by(record: &Record, before: &Facts, after: &Facts) -> BTreeSet<(Strin
         "saved" => service == "save",
         "status" => service == "set_status",
         "member" => true,
+        "orphaned" => false,
         _ => before.get(subject, "channel") == after.get(subject, "channel"),
     });
     changed
@@ -299,7 +302,8 @@ fn part_and_merge(seed: u64) -> BTreeSet<&'static str> {
             |facts: &Facts| ["user", "channel", "text"].iter().any(|key| !facts.get(subject, key).is_null());
         let is_hidden =
             property == "status" && [&facts, &merged].iter().any(|it| it.get(subject, "removed") == true);
-        let is_plain = !is_hidden && PLAIN_PROPERTIES.split(' ').any(|it| it == property);
+        let is_orphaned = property == "pinned" && before.get(subject, "orphaned") == true;
+        let is_plain = !is_hidden && !is_orphaned && PLAIN_PROPERTIES.split(' ').any(|it| it == property);
         assert!(
             !(is_plain && [&before, &facts, &merged].into_iter().all(exists)),
             "the backup's newer {property} of {subject} is lost"
