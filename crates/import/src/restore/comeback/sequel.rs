@@ -161,15 +161,17 @@ struct Reader {
     /// By the ids here, until their deletion.
     courses: BTreeMap<Index, Course>,
     added: HashSet<Id>,
-    /// By the channel and the user, when the backup has last ended a membership.
+    /// By the channel and the user, when the backup has ended a membership that nothing has granted again.
     departures: HashMap<(Index, Index), WallTime>,
 }
 
 impl Reader {
     fn note_saved(&mut self, saved: &Saved, channel: &Named, meaning: &Meaning) -> Result<(), Failure> {
         let named = &meaning.named;
-        if meaning.decision(Matter::Membership).is_some_and(|it| it.ruling == Ruling::Revoke) {
-            self.departures.insert((channel.id, meaning.last_user().id), saved.old.time);
+        if let Some(decision) = meaning.decision(Matter::Membership) {
+            let member = (channel.id, meaning.last_user().id);
+            self.departures.remove(&member);
+            self.departures.extend((decision.ruling == Ruling::Revoke).then_some((member, saved.old.time)));
         }
         if let Some(message) = meaning.ended(Matter::Existence).and_then(|thing| thing.entry) {
             self.sequel.withdraw(message, Withdrawn::Deleted)?;
@@ -341,15 +343,30 @@ impl Reader {
             *name = theirs.name.as_str().into();
         }
         here.provenance.get_or_insert_default().ids = named.iter().map(|it| it.id).collect();
-        // The backup's chat may have gone on by itself, and its newer removal must not be followed by an older invitation.
-        let meaning = here.meaning(true);
-        let admits = meaning.decision(Matter::Membership).is_some_and(|it| it.ruling == Ruling::Grant);
-        let departure = self.departures.get(&(channel.id, meaning.last_user().id));
-        if admits && after == Index::MAX && departure.is_some_and(|time| *time > here.old.time) {
-            return Ok(());
+        if after != Index::MAX || self.fits_departures(&here, channel.id) {
+            self.sequel.after.entry(after).or_default().push(here);
         }
-        self.sequel.after.entry(after).or_default().push(here);
         Ok(())
+    }
+
+    /// The backup's chat may have gone on by itself. No older invitation may follow its removal, and nobody can leave twice.
+    fn fits_departures(&mut self, later: &Saved, channel: Index) -> bool {
+        let meaning = later.meaning(true);
+        let member = (channel, meaning.last_user().id);
+        let Some((decision, departed)) =
+            meaning.decision(Matter::Membership).zip(self.departures.get(&member))
+        else {
+            return true;
+        };
+        if decision.ruling == Ruling::Revoke {
+            // A ban still has an effect.
+            return meaning.decision(Matter::Admission).is_some();
+        }
+        let is_newer = later.old.time >= *departed;
+        if is_newer {
+            self.departures.remove(&member);
+        }
+        is_newer
     }
 }
 

@@ -281,3 +281,28 @@ fn too_many_names_for_one_channel_do_not_hold_up_later_messages() {
     assert_eq!(tallies["backup"].failed.get(), 1);
     assert_eq!(texts(&chat), ["segredo", "depois"]);
 }
+
+#[test]
+fn a_pin_and_a_reaction_that_were_taken_back_later_stay_away() {
+    let (mut original, mut chat) = parted(team());
+    for service in ["pin", "react"] {
+        for (side, remove) in [(&mut original, false), (&mut chat, true)] {
+            let target = side.messages()[0];
+            side.must("bia", service, json!({"target": target, "emoji": "👍", "remove": remove}));
+        }
+    }
+    let before = Facts::of(&mut chat);
+    merge(&mut chat, &mut original);
+    assert_eq!(Facts::of(&mut chat), before);
+}
+
+#[test]
+fn a_channel_comes_back_once_without_a_member_who_has_left_it_on_both_sides() {
+    let (mut original, mut chat) = parted(team());
+    for side in [&mut original, &mut chat] {
+        side.must("caio", "leave", json!({"channel": "cofre"}));
+    }
+    delete(&mut chat, "bia", "cofre");
+    merge(&mut chat, &mut original);
+    assert!(reads(&mut chat, "bia", "cofre") && !reads(&mut chat, "caio", "cofre"));
+}
