@@ -1,11 +1,11 @@
 //! The users and channels that a record names, and what it decides about them.
 
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-
 use papo_core::chat::Operation;
 use papo_core::chat::consequences::{Decision, Effects, Matter, Origin, Ruling, Thing};
 use papo_core::chat::operation::Field;
 use papo_core::log::{Index, NameKind, NameRef};
+
+use crate::scratch::hash;
 
 /// A user or a channel that a record names.
 #[derive(Clone, Debug)]
@@ -103,5 +103,5 @@ impl Meaning {
 }
 
 pub(crate) fn id_of_name(name: &str) -> Index {
-    BuildHasherDefault::<DefaultHasher>::new().hash_one(name)
+    hash(name)
 }

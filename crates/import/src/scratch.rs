@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 use std::fs::File;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 
 use papo_service::{Failure, MessageReserve};
 use rusqlite::types::{FromSql, ToSql};
@@ -29,6 +30,11 @@ pub(crate) fn spare_bytes(file: &File, reserve: MessageReserve) -> u64 {
     rustix::fs::fstatvfs(file).map_or(0, |disk| {
         (disk.f_bavail * disk.f_frsize).saturating_sub(reserve.of(disk.f_blocks * disk.f_frsize))
     })
+}
+
+/// A number that stands for a value during one import. It may differ in another build, so no chat may store it.
+pub(crate) fn hash(value: impl Hash) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
 }
 
 /// Numbers by key, in a file without a name, or in memory if no folder is writable. Keys that are used together should begin

@@ -4,7 +4,6 @@
 //! is newer, whatever the clocks have said.
 
 use std::collections::HashMap;
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use papo_core::chat::consequences::{Effects, Matter, Ruling, Thing};
 use papo_core::clock::{Lamport, WallTime};
@@ -12,7 +11,7 @@ use papo_core::log::{Index, NameRef};
 use papo_service::Failure;
 use serde::{Deserialize, Serialize};
 
-use crate::scratch::Table;
+use crate::scratch::{Table, hash};
 
 /// How many revocations of one thing are remembered. Each single sign-on of a member may repeat one.
 const KEPT_LOSSES: usize = 16;
@@ -217,6 +216,5 @@ const fn is_frequent(thing: &Thing) -> bool {
 
 /// The key begins with the entry, because most things are of messages, and come in about their order.
 fn key(thing: &Thing) -> [u8; 16] {
-    let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one(thing);
-    (u128::from(thing.entry.or(thing.user).unwrap_or(0)) << 64 | u128::from(hash)).to_be_bytes()
+    (u128::from(thing.entry.or(thing.user).unwrap_or(0)) << 64 | u128::from(hash(thing))).to_be_bytes()
 }

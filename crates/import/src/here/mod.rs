@@ -139,8 +139,8 @@ impl Here {
     pub(crate) fn id_of(&self, kind: NameKind, name: &str) -> Option<Index> {
         match kind {
             NameKind::User if is_deleted(name) => None,
-            NameKind::User => self.users.get(&names::key(name)).map(|user| user.id),
-            NameKind::Channel => self.channels.get(&names::key(name)).map(|channel| channel.id),
+            NameKind::User => self.user(name).map(|user| user.id),
+            NameKind::Channel => self.channel(name).map(|channel| channel.id),
         }
     }
 

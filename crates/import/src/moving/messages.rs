@@ -20,7 +20,8 @@ use super::writer::waiting;
 use super::{Job, Run};
 use crate::here::Found;
 use crate::id::Id;
-use crate::send::{Follows, Import, Order, Outbox, Waiting, hash};
+use crate::scratch::hash;
+use crate::send::{Follows, Import, Order, Outbox, Waiting};
 use crate::stopped;
 
 /// How many messages are prepared while a batch is on its way.

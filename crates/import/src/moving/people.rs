@@ -84,7 +84,7 @@ impl Run<'_> {
                     Some(Link { name, since, is_made: false })
                 }
                 (_, None) if !self.here.moved.marks.contains_key(&id) => {
-                    let namesake = self.here.users.get(&names::key(&person.name)).map(|user| &user.name);
+                    let namesake = self.here.user(&person.name).map(|user| &user.name);
                     let address = person.email.as_ref().map(|email| email.to_ascii_lowercase());
                     if let Some(other) = address.and_then(|it| by_address.get(&it).copied()).or(namesake) {
                         let what = "people who get a new account, although one here has their name or address \

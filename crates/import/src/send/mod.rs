@@ -4,6 +4,6 @@ mod outbox;
 mod record;
 mod sender;
 
-pub(crate) use outbox::{Follows, Order, Outbox, hash};
+pub(crate) use outbox::{Follows, Order, Outbox};
 pub(crate) use record::{Import, Original, Waiting, introduction, request, reservation_of, send_upload};
 pub(crate) use sender::{Sender, Sent};

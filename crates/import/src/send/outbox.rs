@@ -4,7 +4,6 @@
 //! unless they must [follow](Follows) it.
 
 use std::collections::{HashSet, VecDeque};
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 
 use papo_core::chat::Operation;
 use papo_core::chat::operation::Field;
@@ -12,6 +11,7 @@ use papo_core::log::NameKind;
 use papo_wire::limits::REQUEST_BYTES;
 
 use super::{Import, Waiting};
+use crate::scratch::hash;
 
 /// The look-ahead ends at this many records for each one in flight, or at this many bytes.
 const LOOK_AHEAD: usize = 4;
@@ -135,11 +135,6 @@ impl Outbox {
         let order = Order { number: waiting.original.index, references, follows };
         self.push(waiting, order, ());
     }
-}
-
-/// Makes a key or a number for an [`Order`].
-pub(crate) fn hash(value: impl Hash) -> u64 {
-    BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
 }
 
 /// Hashes of the users and channels that a record refers to. A collision only makes a record wait.
