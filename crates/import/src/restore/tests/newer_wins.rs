@@ -306,3 +306,20 @@ fn a_channel_comes_back_once_without_a_member_who_has_left_it_on_both_sides() {
     merge(&mut chat, &mut original);
     assert!(reads(&mut chat, "bia", "cofre") && !reads(&mut chat, "caio", "cofre"));
 }
+
+#[test]
+fn hundreds_of_disputed_edits_are_judged_and_named_one_by_one() {
+    let mut original = team();
+    for _ in 1..600 {
+        original.must("caio", "publish", json!({"channel": "cofre", "message": "oi"}));
+    }
+    let (mut original, mut chat) = parted(original);
+    for (side, text, step) in [(&mut original, "velho", 1), (&mut chat, "novo", 2)] {
+        for target in side.messages().into_iter().step_by(step) {
+            side.must("caio", "edit", json!({"target": target, "message": text}));
+        }
+    }
+    let report = merge(&mut chat, &mut original);
+    assert_eq!(texts(&chat), ["novo", "velho"].repeat(300));
+    assert_eq!(report.matches("`edit` by caio").count(), 300);
+}

@@ -147,3 +147,21 @@ fn whoever_has_left_a_conversation_there_gets_nothing_new_from_a_partial_export(
     chat.claim("bia").finds("depois", &["depois"; 3]);
     chat.claim("dora").finds("depois", &[]);
 }
+
+#[test]
+fn a_later_export_undoes_no_newer_decision_about_what_it_brings_first() {
+    let chat = Chat::start();
+    let mut slack = Workspace::of(&["ana", "bia"]);
+    slack.say("geral", "ana", "um");
+    chat.import(slack.zip(), &[]);
+    let ana = chat.claim("ana");
+    ana.must("pin", &json!({"target": ana.message("geral", "um")["index"], "remove": true}));
+    chat.operate("role ana admin");
+    ana.must("delete_messages", &json!({"user": "bia"}));
+
+    let mut slack = Workspace::of(&["ana", "bia"]);
+    slack.say("geral", "ana", "um")["pinned_to"] = json!(["CGERAL"]);
+    slack.say("geral", "bia", "spam");
+    slack.say("geral", "ana", "dois");
+    chat.import(slack.zip(), &[]).adds(&[("messages", 1), ("pins", 0)]);
+}
