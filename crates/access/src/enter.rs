@@ -102,7 +102,7 @@ impl Received {
 
     /// Returns what the request's invitation allows, if it is valid for the author's name. An invitation
     /// without a name is not valid for a name that is in use.
-    fn invitation_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
+    pub(crate) fn invitation_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
         let author = self.author();
         let single = chat.invitation_grant(self.invitation.as_ref()?.reveal(), &author, now);
         single
@@ -176,8 +176,7 @@ impl Received {
         let is_hashed = self.hash().is_some_and(|hash| hash.is_some());
         let next = if is_hashed { Step::Order } else { Step::Hash(new.clone()) };
         if self.proof(chat, at.now).is_some() {
-            let confirms = self.password.is_some() && self.user_with_second_factor(chat).is_some();
-            let check = if confirms { self.confirm_password(chat, at)? } else { None };
+            let check = self.check_present_password(chat, at, self.is_guarded(chat))?;
             return check.map_or_else(|| self.after_code(chat, at, next), Ok);
         }
         let known = self.known_password(chat).ok_or(Reason::InvalidSession)?;

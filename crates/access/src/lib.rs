@@ -4,10 +4,13 @@
 //! and keys. It does no I/O, so the real servidor and the simulated one share it.
 
 mod enter;
+mod identity;
 mod imports;
+mod invitations;
 mod keys;
 mod media;
 mod mentions;
+mod passwords;
 mod prelude;
 mod second_factor;
 mod serve;

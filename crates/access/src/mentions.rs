@@ -69,7 +69,9 @@ impl<'a> Readers<'a> {
     /// The channel whose members a [`Crowd`] means, where that works.
     fn crowd(&self) -> Option<Index> {
         let ConversationId::Channel(channel) = self.of else { return None };
-        (!self.is_thread).then_some(channel)
+        // An edit must not let somebody announce what they may not post.
+        let may_post = self.author.is_none_or(|author| self.chat.may_post(author, channel));
+        (!self.is_thread && may_post).then_some(channel)
     }
 
     /// The name of an account comes first, because nobody else can take it.

@@ -7,9 +7,9 @@ use papo_core::replica::WriteRequest;
 use papo_wire::Secret;
 use papo_wire::request::Body;
 
-use crate::Received;
+use crate::{Received, Step};
 
-/// The use of a code, or a note for the audit trail.
+/// A write that comes first, such as the use of a code, or a note for the audit trail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prelude {
     pub(crate) author: Option<Index>,
@@ -18,6 +18,19 @@ pub struct Prelude {
     pub(crate) subject: Secret,
     /// The answer to the request once this is written, if it does not go on.
     pub refusal: Option<Refusal>,
+}
+
+impl Prelude {
+    /// A write that follows from the present state. A request may have several, and a retry finds those that are done.
+    pub(crate) fn step(
+        chat: &ChatState,
+        author: Option<Index>,
+        operation: Operation,
+        refusal: Option<Refusal>,
+    ) -> Step {
+        let subject = chat.last_applied().to_string().into();
+        Step::Prelude(Box::new(Self { author, operation, subject, refusal }))
+    }
 }
 
 impl Received {

@@ -2,8 +2,8 @@
 
 use papo_core::chat::operation::UseCode;
 use papo_core::chat::query::Query;
-use papo_core::chat::{ChatState, Operation, Refusal};
-use papo_core::log::{Index, NameKind};
+use papo_core::chat::{ChatState, Operation, Refusal, SessionKind};
+use papo_core::log::{Index, NameKind, NameRef};
 use papo_wire::reply::Reason;
 use papo_wire::request::Body;
 
@@ -54,14 +54,37 @@ impl Received {
         Ok(Step::Order)
     }
 
-    /// Refuses most requests of a user who lacks a required second factor. Tokens are no passwords, and go on.
+    pub(crate) fn disable_second_factor(
+        &self,
+        chat: &ChatState,
+        at: &Moment,
+        user: Option<&NameRef>,
+    ) -> Result<Step, Reason> {
+        let user = self.whose(chat, user);
+        let is_own = user == self.authenticated_user;
+        if !is_own {
+            self.require_right_to_invite(chat, user)?;
+        }
+        if let Some(check) = self.check_present_password(chat, at, false)? {
+            return Ok(check);
+        }
+        let has_no_code = is_own && user.is_some_and(|user| chat.has_just_used_last_code(user, at.now));
+        if has_no_code && self.password.is_some() {
+            Ok(Step::Order)
+        } else {
+            self.after_code(chat, at, Step::Order)
+        }
+    }
+
+    /// Refuses most requests of a user who lacks a required second factor. Tokens and single sign-on are no passwords, and go on.
     pub(crate) fn limit_without_second_factor(&self, chat: &ChatState, user: Index) -> Result<(), Reason> {
         let is_allowed = matches!(
             self.body,
             Body::Read(Query::SecondFactor(_))
                 | Body::Write(Operation::EnableSecondFactor(_) | Operation::Logout(_))
         );
-        if is_allowed || self.has_token() || !chat.needs_second_factor(user) {
+        let is_exempt = self.has_token() || self.session_kind(chat) == SessionKind::SignOn;
+        if is_allowed || is_exempt || !chat.needs_second_factor(user) {
             Ok(())
         } else {
             Err(Refusal::SecondFactorRequired.into())

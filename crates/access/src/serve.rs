@@ -5,15 +5,14 @@ use std::time::Duration;
 use papo_core::chat::operation::{OperationHandler, OperationReply, Requester};
 use papo_core::chat::query::{Audience, Query};
 use papo_core::chat::{
-    CHUNK_BYTES, ChatState, INVITATION_LIFETIME, Invitation, Operation, Outcome, Password, Refusal,
-    RequestKey, SessionClaims,
+    CHUNK_BYTES, ChatState, Operation, Outcome, Password, Refusal, RequestKey, SessionClaims, SessionKind,
 };
 use papo_core::clock::WallTime;
 use papo_core::log::{Entry, Index, Name, NameKind, RequestId, Salt};
 use papo_core::replica::{Answer as Verdict, ClientRequest, WriteRequest};
 use papo_wire::Secret;
 use papo_wire::reply::{Answer, Features, Reason};
-use papo_wire::request::{Body, Registration, Sender};
+use papo_wire::request::{Body, Sender};
 
 use crate::mentions::uncalled;
 use crate::{EarlierImport, IsOnline, Prelude, Received, find_mentions};
@@ -115,8 +114,14 @@ impl Received {
             Body::Write(Operation::SetPassword(_) | Operation::SingleSignOn(_) | Operation::SsoEmail(_)) => {
                 false
             }
+            Body::Write(Operation::SsoClaims(_) | Operation::AcceptInvitation(_)) => false,
+            _ if self.concerns_identity() => false,
             // They may need a code.
-            Body::Write(Operation::EnableSecondFactor(_) | Operation::DisableSecondFactor(_)) => false,
+            Body::Write(
+                Operation::EnableSecondFactor(_)
+                | Operation::DisableSecondFactor(_)
+                | Operation::DropPassword(_),
+            ) => false,
             Body::Write(Operation::CreateToken(_)) => {
                 now.is_some_and(|now| self.prove(chat, now).is_ok())
                     && self.user_with_second_factor(chat).is_none()
@@ -182,30 +187,48 @@ impl Received {
     /// Returns why the request is refused.
     pub fn step(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         match &self.body {
-            Body::Write(Operation::Login(_)) => return self.enter(chat, at),
+            Body::Write(Operation::Login(_)) => {
+                let next = self.enter(chat, at)?;
+                return self.within_password_rules(chat, at, next);
+            }
             Body::Write(Operation::SingleSignOn(_)) => return self.sign_on(chat, at),
-            Body::Write(Operation::SetPassword(_)) => return self.change_password(chat, at),
+            Body::Write(Operation::SetPassword(_)) => {
+                let next = self.change_password(chat, at)?;
+                return self.within_password_rules(chat, at, next);
+            }
+            Body::Write(Operation::SsoClaims(_)) => return self.weigh_claims(chat, at),
             Body::Write(Operation::SsoEmail(told)) => {
-                let Some(user) = chat.account_for(told) else { return Ok(Step::Answer(self.done(chat, at))) };
+                let Some(user) = chat.account_to_tell(told)? else {
+                    return Ok(Step::Answer(self.done(chat, at)));
+                };
                 self.author = Some(chat.account_name(user));
             }
-            // The first attempt deleted the account, so a retry has no valid session.
-            Body::Write(Operation::DeleteAccount(_)) if self.is_of_deleted_account(chat) => {
-                return Ok(Step::Answer(self.done(chat, at)));
+            // The first attempt deleted the account, so a retry has no valid session, and names nobody who exists.
+            Body::Write(Operation::DeleteAccount(deletion)) if self.is_of_deleted_account(chat) => {
+                let is_repeated = self.whose(chat, deletion.user.as_ref()).is_none();
+                return if is_repeated {
+                    Ok(Step::Answer(self.done(chat, at)))
+                } else {
+                    Err(Reason::InvalidSession)
+                };
             }
             _ => self.prove(chat, at.now)?,
         }
         Ok(match &self.body {
             Body::Write(Operation::EnableSecondFactor(_)) => self.enable_second_factor(chat, at)?,
-            Body::Write(Operation::CreateToken(_) | Operation::DisableSecondFactor(_)) => {
-                self.after_code(chat, at, Step::Order)?
+            Body::Write(Operation::CreateToken(_)) => self.after_code(chat, at, Step::Order)?,
+            Body::Write(Operation::DisableSecondFactor(it)) => {
+                self.disable_second_factor(chat, at, it.user.as_ref())?
             }
+            Body::Write(Operation::DropPassword(_)) => self.drop_password(chat, at)?,
+            Body::Write(Operation::AcceptInvitation(_)) => self.accept_invitation(chat)?,
+            Body::Write(_) if self.concerns_identity() => self.identity_step(chat, at)?,
             Body::Write(operation) => operation.handler().target_entry().map_or(Step::Order, Step::LookUp),
             Body::Import { .. } | Body::Restore(_) => self.import_step(chat)?,
             Body::Read(query) => {
                 let query = query.clone();
-                if self.service().is_live() && self.service().since_version() > chat.cluster_version() {
-                    return Err(Reason::UpgradeUnfinished);
+                if self.service().is_live() {
+                    self.require_version(chat)?;
                 }
                 if query.handler().audience() == Audience::Tools && self.access.sender == Sender::Client {
                     return Err(Refusal::Denied.into());
@@ -214,25 +237,24 @@ impl Received {
                 self.proof(chat, at.now);
                 Step::Query(query)
             }
-            Body::Invitation { user, is_admin } => {
-                if let Some(note) = self.audit_note(chat, at.random) {
-                    return Ok(Step::Prelude(Box::new(note)));
-                }
-                let invitation = Invitation {
-                    id: at.random,
-                    until: at.now.plus(INVITATION_LIFETIME),
-                    is_admin: *is_admin,
-                    user: user.as_ref().map(|user| user.key.clone()),
-                };
-                let invitation = chat
-                    .sign_invitation_by(self.authenticated_user, &invitation)
-                    .ok_or(Reason::Unavailable)?;
-                Step::Answer(Answer::Invitation(invitation.into()))
-            }
+            Body::Invitation { user, is_admin } => self.invite(chat, at, user.as_ref(), *is_admin)?,
             &Body::Export { after, limit } => Step::Records { after, limit },
             Body::Features => Step::Answer(Answer::Features(Features::at(chat.cluster_version()))),
             Body::Status => Step::Status,
         })
+    }
+
+    pub(crate) fn require_version(&self, chat: &ChatState) -> Result<(), Reason> {
+        if self.service().since_version() > chat.cluster_version() {
+            Err(Reason::UpgradeUnfinished)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Whether the log has an earlier attempt of this user's write.
+    pub(crate) fn is_retry(&self, chat: &ChatState) -> bool {
+        self.request_id.clone().is_some_and(|id| self.earlier_verdict(chat, &RequestId::Client(id)).is_some())
     }
 
     /// Checks whether the write may be ordered, given the entry that it refers to.
@@ -307,7 +329,10 @@ impl Received {
             done.session = self.next_session(chat, at);
             // A request with a token that is not valid may have been proven by its password.
             let keeps_token = self.has_token() && done.session == self.session;
+            let is_signed_on =
+                done.session.as_deref().is_some_and(|it| chat.session_kind(it) == SessionKind::SignOn);
             if !keeps_token
+                && !is_signed_on
                 && chat.id_of(NameKind::User, &author).is_some_and(|it| chat.needs_second_factor(it))
             {
                 (done.second_factor_required, done.inbox) = (true, None);
@@ -322,20 +347,27 @@ impl Received {
         done
     }
 
-    /// A login extends the session of its request, which keeps its id. A token stays as it is. So does the session of somebody
-    /// without a password: the provider of single sign-on must be asked again in time.
+    /// A login extends the session of its request, which keeps its id. A token stays as it is. So does a session from
+    /// single sign-on: the provider must be asked again in time.
     fn next_session(&self, chat: &ChatState, at: &Moment) -> Option<String> {
         let author = self.author();
         let before = self.session.as_deref().and_then(|session| chat.verify_session(session, at.now));
         let id = before.filter(|session| chat.owns(&author, session)).map(|session| session.id());
         let is_limited = chat.is_without_password(chat.id_of(NameKind::User, &author)?);
+        let is_kept = self.has_token() || self.session_kind(chat) == SessionKind::SignOn;
+        // All servidores must treat a session alike, and those of earlier releases know no kinds.
+        let new_id =
+            |kind: SessionKind| if chat.cluster_version() >= 4 { kind.id(at.random) } else { at.random };
         match &self.body {
-            Body::Write(Operation::SingleSignOn(login)) if is_limited => {
+            Body::Write(Operation::SingleSignOn(login)) => {
                 let until = at.now.plus(Duration::from_secs(login.session_seconds.into()));
-                chat.sign_session_until(&author, at.now, at.random, until)
+                chat.sign_session_until(&author, at.now, new_id(SessionKind::SignOn), until)
             }
-            _ if is_limited || id.is_some() && self.has_token() => id.and(self.session.clone()),
-            _ => chat.sign_session(&author, at.now, id.unwrap_or(at.random)),
+            _ if is_limited || id.is_some() && is_kept => id.and(self.session.clone()),
+            _ => {
+                let kind = if self.is_from_page(chat) { SessionKind::Page } else { SessionKind::Program };
+                chat.sign_session(&author, at.now, id.unwrap_or_else(|| new_id(kind)))
+            }
         }
     }
 
@@ -364,6 +396,13 @@ impl Received {
         let is_trusted = self.access.sender != Sender::Client;
         match &self.body {
             Body::Status | Body::Features => false,
+            // The login form needs them.
+            Body::Read(Query::LoginRules(_))
+                if self.session.is_none()
+                    && (self.access.sender >= Sender::Trusted || self.access.is_gateway) =>
+            {
+                false
+            }
             Body::Invitation { .. } => self.access.sender != Sender::Operator,
             _ if !is_trusted || self.has_hook() => true,
             Body::Read(_) if self.session.as_deref().is_some_and(|session| chat.is_restricted(session)) => {
@@ -399,24 +438,7 @@ impl Received {
             let session = self.proof(chat, now).ok_or(Reason::InvalidSession)?;
             self.limit_token()?;
             self.limit_without_second_factor(chat, session.user())?;
-            if let Body::Invitation { is_admin, user } = &self.body {
-                // Only operators invite administrators, or let somebody else take the name of one.
-                let is_open = self.access.registration != Registration::Closed;
-                let is_other_admin = user.as_ref().is_some_and(|user| {
-                    user.key != self.author().key
-                        && chat.id_of(NameKind::User, user).is_some_and(|it| chat.is_safe_from_admins(it))
-                });
-                // A password would outlast the decision of a provider of single sign-on.
-                let is_own = user.as_ref().is_some_and(|user| user.key == self.author().key);
-                let is_escape = is_own && chat.is_without_password(session.user());
-                if *is_admin || is_other_admin || is_escape || !is_open || !chat.is_admin(&self.author()) {
-                    return Err(Refusal::Denied.into());
-                }
-            }
-            let is_link = matches!(self.body, Body::Write(Operation::CreateInvitationLink(_)));
-            if is_link && self.access.registration == Registration::Closed {
-                return Err(Refusal::Denied.into());
-            }
+            self.limit_inviting(chat, session.user())?;
             if let Body::Write(operation) = &mut self.body {
                 operation.handler_mut().use_session(&session);
             }

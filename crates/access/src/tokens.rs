@@ -24,6 +24,7 @@ impl Received {
                 matches!(
                     operation,
                     Operation::SetPassword(_)
+                        | Operation::DropPassword(_)
                         | Operation::CreateToken(_)
                         | Operation::Subscribe(_)
                         | Operation::EnableSecondFactor(_)

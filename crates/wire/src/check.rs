@@ -2,7 +2,7 @@
 
 use papo_core::chat::operation::{
     CreateInvitationLink, Field, InvalidKey, Login, React, SetNotifyLevel, SetProfile, SetRetention,
-    SingleSignOn, StartUpload, SubscribeFields, UploadChunk,
+    SingleSignOn, SsoClaims, StartUpload, SubscribeFields, UploadChunk,
 };
 use papo_core::chat::query::Query;
 use papo_core::chat::{Attachment, CHUNK_BYTES, MAX_FILES, Operation, PasswordHash, Subscription};
@@ -145,7 +145,8 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
             let label = token.name.as_str().unwrap_or_default().trim();
             let is_valid =
                 (1..=NAME_LETTERS).contains(&label.chars().count()) && !label.contains(char::is_control);
-            token.name = is_valid.then(|| label.into()).ok_or(BadPart::Key("name"))?;
+            token.name =
+                is_valid.then(|| label.replace(is_harmful, "_").into()).ok_or(BadPart::Key("name"))?;
         }
         Operation::SingleSignOn(login) if origin != Origin::Backup => {
             let required = |key, text: &Option<Text>| {
@@ -166,6 +167,7 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         }
         Operation::SetRetention(setting) => setting.replaced &= origin == Origin::Backup,
         Operation::SetProfile(profile) => *profile = self::profile(profile, origin)?,
+        Operation::SsoClaims(said) => claims(said, origin)?,
         Operation::SetDisplayName(it) => {
             let own =
                 profile(&SetProfile { display_name: it.display_name.take(), display_key: None }, origin)?;
@@ -247,14 +249,27 @@ fn attachments(files: &mut Vec<Attachment>, origin: Origin) -> Result<bool, BadP
     Ok(!files.is_empty())
 }
 
+/// Whether a character would break its line, or turn the rest of it around.
+fn is_harmful(c: char) -> bool {
+    c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+}
+
+/// Administrators decide by these texts, which the person may have chosen.
+fn claims(said: &mut SsoClaims, origin: Origin) -> Result<(), BadPart> {
+    for text in [&mut said.email, &mut said.user_name] {
+        text.take_if(|text| text.as_str().is_some_and(|text| text.contains(is_harmful)));
+    }
+    let own = profile(&SetProfile { display_name: said.display_name.take(), display_key: None }, origin)?;
+    (said.display_name, said.display_key) = (own.display_name, own.display_key);
+    Ok(())
+}
+
 /// Replaces the characters of the name that would break a line, or disguise its ending by turning it around.
 fn upload(upload: &mut StartUpload, origin: Origin) -> Result<(), BadPart> {
     let name = upload.name.as_str().unwrap_or_default();
     if name.trim().is_empty() || name.chars().count() > FILE_NAME_CHARS {
         return Err(BadPart::FileName);
     }
-    let is_harmful =
-        |c: char| c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let (thumbnail, id) = (upload.thumbnail, upload.id.filter(|_| origin == Origin::Backup));
     *upload = StartUpload { thumbnail, id, ..StartUpload::new(&name.replace(is_harmful, "_"), upload.size) };
     Ok(())

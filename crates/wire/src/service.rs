@@ -73,12 +73,15 @@ impl Service {
 
     /// Whether a servidor may have to check or hash a password, which takes long on purpose.
     pub fn may_hash(self) -> bool {
-        matches!(self.0, "login" | "password" | "enable_second_factor")
+        matches!(
+            self.0,
+            "login" | "password" | "enable_second_factor" | "disable_second_factor" | "drop_password"
+        )
     }
 
     /// Whether it may need a code of the second factor.
     pub fn takes_a_code(self) -> bool {
-        self.may_hash() || matches!(self.0, "sso_login" | "token" | "disable_second_factor")
+        self.may_hash() || matches!(self.0, "sso_login" | "token")
     }
 
     /// Whether the service may change the replicated state. If such a request is not answered, it may or may not have taken effect.

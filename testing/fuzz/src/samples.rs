@@ -74,6 +74,10 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "external_id": "00u1", "attributes": "{}", "step": 58_740_148, "action": "invitation", "source": "07".repeat(16),
             "secret": if service == "enable_second_factor" { "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ" } else { text },
         }),
+        json!({
+            "other": "eva", "same": true, "admit": true, "verified": true, "doubt": "unverified", "traces": "A07", "state": "inactive",
+            "guarded": true, "off": false, "key": service, "replaces": 2,
+        }),
     ];
     let fields: Value =
         added[..version as usize].iter().filter_map(Value::as_object).flat_map(Clone::clone).collect();
@@ -95,7 +99,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
     let channel = channel.or_else(|| (service == "about").then_some(user));
     let keys = json!({
         "channel": channel, "with": channel.is_none().then_some(user), "users": [user], "person": user,
-        "since": if service == "audit" { json!("2025-11-03T21:14:07.123456Z") } else { json!(index) },
+        "since": if service.starts_with("audit") { json!("2025-11-03T21:14:07.123456Z") } else { json!(index) },
         "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
         "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
@@ -186,6 +190,27 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             "index": index, "timestamp": time, "action": "retention", "by": user, "source": "person", "user": user, "channels": [channel],
             "days": 30, "until": time, "id": 7, "server": "servidor-1", "version": 3,
         }]}),
+        "audit_trail" => json!({"next": index, "events": [{
+            "index": index, "timestamp": time, "action": "keep_account", "by": user, "source": "person", "user": user, "channels": [""],
+            "by_number": 2, "user_number": 3, "channel_number": 4, "other": user,
+        }]}),
+        "login_rules" => json!({"guarded": true, "off": true, "without_sign_on": 2}),
+        "refused_logins" => json!({"logins": [{
+            "identity": "07", "timestamp": time, "reason": "unverified", "account": user, "email": "ana@example.org", "verified": false,
+            "user_name": text, "display_name": text,
+        }]}),
+        "named_invitations" => {
+            json!({"invitations": [{"id": 7, "user": user, "by": user, "admin": true, "until": time}], "next": index})
+        }
+        "notices" => {
+            json!({"notices": [{"timestamp": time, "kind": "admin_left", "by": user, "user": user, "number": index}]})
+        }
+        "doubles" => {
+            json!({"doubles": [{"user": user, "other": text, "reason": "name", "confirmed": true}], "total": 1})
+        }
+        "directory_match" => {
+            json!({"doubt": "deactivated", "managed": true, "disposable": true, "twin": user})
+        }
         "custom_emoji" => json!({
             "emoji": [{"index": index, "name": text, "file": FILE, "user": user, "may_remove": true}], "next": index, "total": 2, "may_add": true,
         }),
@@ -366,9 +391,23 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         "delete_messages",
     ];
     let administered = administered.chain(of_accounts.into_iter().filter(|_| version >= 3));
+    let of_identities = [
+        "sso_claims",
+        "connect_login",
+        "dismiss_login",
+        "directory_status",
+        "twin",
+        "keep_account",
+        "end_sessions",
+        "password_rules",
+        "drop_password",
+        "accept_invitation",
+    ];
+    let administered = administered.chain(of_identities.into_iter().filter(|_| version >= 4));
     let restored = restored.chain(administered.map(|service| {
         // Bia stays an administrator, so that Ana is not the last one.
-        let user = if of_accounts.contains(&service) { "eva" } else { "bia" };
+        let user =
+            if of_accounts.contains(&service) || of_identities.contains(&service) { "eva" } else { "bia" };
         let (operation, clock) = (operation(service, "Geral", user, "segredo"), Lamport::new(5));
         let step =
             RestoreStep::Record { operation, time: TIME, clock, is_authenticated: true, is_tracked: false };
@@ -426,7 +465,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         lamport: Lamport::new(number.into()),
         salt: Salt([number; 16]),
     };
-    all.into_iter().chain(last).zip(1..).map(write_request).collect()
+    all.into_iter().chain(last).zip((1..=u8::MAX).cycle()).map(write_request).collect()
 }
 
 /// Returns a log with every payload and every operation of a cluster version. Imported texts are erased already.

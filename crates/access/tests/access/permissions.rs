@@ -61,7 +61,7 @@ pub(crate) fn team() -> (MemoryChat, Value) {
         "notice": chat.must("olga", "publish", json!({"channel": "avisos", "message": "feriado"})),
         "upload": ask(chat, "mara", "upload", json!({"name": "b.gif", "size": 3})).unwrap()["file"],
         "invitation": chat.ask("ana", "invitations", json!({})).unwrap()["invitations"][0]["id"],
-        "secret": SECRET, "code": CODE, "password": PASSWORD,
+        "secret": SECRET, "code": CODE, "password": PASSWORD, "guests_link": link["invitation"],
     });
     (chat.clone(), values)
 }
@@ -89,6 +89,8 @@ fn each_kind_of_account_may_request_what_the_table_says() {
     chat.must("ana", "deactivate", json!({"user": "dora"}));
     let [bot, token] = [Some("robo"), None]
         .map(|bot| ask(&mut chat, "ana", "token", json!({"name": "x", "bot": bot})).unwrap()["token"].take());
+    chat.must("mara", "sso_login", json!({"identity": "of mara"}));
+    send(&mut chat, OPERATOR, "sso_claims", json!({"user": "eva", "identity": "refused"})).unwrap_err();
     let mut demanding = chat.clone();
     send(&mut demanding, OPERATOR, "require_second_factor", json!({})).unwrap();
     let none = Value::Null;

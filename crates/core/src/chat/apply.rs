@@ -97,6 +97,8 @@ impl ChatState {
                 if let Some(user) = newcomer {
                     self.add_to_directory(user, entry);
                 }
+                self.note_history(context.author);
+                self.expire_in_logins();
                 self.note_changed_people(entry);
                 self.accepted(entry, context, erases, result)
             }
@@ -168,6 +170,7 @@ impl ChatState {
             Payload::RemoveDesiredMember { name } => self.cluster.remove_desired_member(name)?,
             Payload::SessionKey(key) => {
                 self.set_session_key(key);
+                self.end_named_invitations();
                 for user in self.subscribers().collect::<Vec<_>>() {
                     self.end_subscriptions(user, None);
                 }
@@ -245,6 +248,9 @@ impl ChatState {
             changes.push(Change::Imported { micros: time.as_micros(), clock: clock.get() });
         }
         let conversation = operation.handler().conversation().map(|conversation| conversation.id(index));
+        if let Some(ConversationId::User(recipient)) = conversation {
+            self.note_history(recipient);
+        }
         let timelines = conversation.map(|conversation| Timeline::of(context.author, conversation));
         let view_update =
             Some(ViewUpdate { index, timelines: timelines.unwrap_or_default(), erases, changes });

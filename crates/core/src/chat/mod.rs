@@ -68,7 +68,9 @@ pub mod views;
 mod tests;
 
 pub use accounts::credentials::{Password, PasswordHash, SESSION_LIFETIME};
+pub use accounts::identify::{Candidate, Claims, Doubt, Identification, identify};
 pub use accounts::sessions::{INVITATION_PREFIX, Invitation, SessionClaims};
+pub use accounts::traces::Trace;
 pub use apply::ApplyResult;
 pub use attention::live::{Live, Signal};
 pub use attention::notification::{
@@ -81,12 +83,15 @@ pub use channels::rights::Rights;
 pub use channels::topic::{BadTopic, ConversationTopic};
 pub use cluster::desired_members::DesiredMembers;
 pub use cluster::fork::{Fork, ForkStep};
-pub use consequences::AuditAction;
+pub use consequences::{AuditAction, LaterAction};
 pub use files::{
     AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
     FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,
 };
 pub use logins::invitations::{INVITATION_LIFETIME, InvitationGrant};
+pub use logins::passwords::check_new_password;
+pub use logins::session_kind::{PAGE_LOGIN, SessionKind};
+pub use logins::sign_on::SignOnStep;
 pub use logins::totp::Totp;
 pub use messages::authored::BulkDeletion;
 pub use messages::reactions::ReactionGroup;

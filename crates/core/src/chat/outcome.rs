@@ -210,6 +210,30 @@ refusals! {
     /// The session cannot end: without it, a name that has no password could never be proven again.
     NoPassword = 11, "no_password", "Este nome não tem senha: sem a sessão, ninguém mais entraria com ele. Dê-lhe uma senha antes.",
         "This name has no password: without the session, nobody could log in with it again. Give it a password first.";
+    /// The new password is too easy to guess.
+    WeakPassword = 58, "weak_password", "Escolha uma senha de 8 caracteres ou mais, que não seja o seu nome, uma sequência ou uma senha comum.",
+        "Choose a password of 8 or more characters that is not your name, a sequence or a common password.";
+    /// The chat accepts no passwords.
+    PasswordsOff = 59, "passwords_off", "As senhas estão desligadas neste chat. Entre pelo login único, ou use um token.",
+        "Passwords are turned off in this chat. Use single sign-on, or a token.";
+    /// The author would be locked out.
+    NoSignOn = 60, "no_sign_on", "Conecte antes a sua conta ao login único.",
+        "Connect your account to single sign-on first.";
+    /// No refused login has that identity.
+    NoSuchLogin = 61, "no_such_login", "Este login recusado não está mais na lista.",
+        "This refused login is no longer in the list.";
+    /// The account must be active for that.
+    AccountDeactivated = 62, "account_deactivated", "Esta conta está desativada. Reative-a antes.",
+        "This account is deactivated. Reactivate it first.";
+    /// The person seems to have an account with a password.
+    ConnectFirst = 63, "connect_first", "Parece que você já tem uma conta. Entre com a senha dela e conecte este login, ou peça isso a um administrador.",
+        "You seem to have an account already. Log in with its password and connect this login, or ask an administrator to.";
+    /// An account waits for the person, but nothing proves that it is theirs.
+    AddressUnverified = 64, "address_unverified", "Confirme o seu e-mail no provedor, ou peça a um administrador que conecte este login à sua conta.",
+        "Verify your e-mail address at the provider, or ask an administrator to connect this login to your account.";
+    /// Only an administrator can say who the person is.
+    AskAdministrator = 65, "ask_administrator", "Um administrador precisa decidir qual conta é a sua.",
+        "An administrator must decide which account is yours.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

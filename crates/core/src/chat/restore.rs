@@ -77,7 +77,7 @@ impl ChatState {
         match entry.payload.operation_mut()? {
             Operation::DeleteChannel(_) => {}
             operation if operation.is_upload() => return None,
-            Operation::AuditNote(_) => return None,
+            Operation::AuditNote(_) | Operation::NoteInvitation(_) => return None,
             Operation::CreateInvitationLink(link) => {
                 let gone =
                     link.guest_of.iter_mut().flat_map(|channels| channels.extract_if(.., |it| is_gone(it)));
@@ -103,7 +103,9 @@ impl ChatState {
     /// Returns what is left of an accepted operation that is not [exported](ChatState::exported) because its channel is deleted:
     /// who did what, without any text. An import that brings the channel back learns from it what followed its backup.
     pub fn remnant(&self, entry: &Entry) -> Option<(Record, Provenance)> {
-        entry.payload.operation().filter(|it| !it.is_upload() && !matches!(it, Operation::AuditNote(_)))?;
+        entry.payload.operation().filter(|it| {
+            !it.is_upload() && !matches!(it, Operation::AuditNote(_) | Operation::NoteInvitation(_))
+        })?;
         let (mut record, provenance) = self.with_provenance(entry)?;
         // The disks may not have erased them yet.
         record.operation.texts().into_iter().for_each(|text| *text = Text::Erased([0; 16]));

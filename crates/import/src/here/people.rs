@@ -26,6 +26,9 @@ pub(crate) struct User {
     pub(crate) email: Option<String>,
     pub(crate) picture_set_at: Option<Index>,
     pub(crate) has_had_display_name: bool,
+    /// See [`papo_core::chat::Candidate::with_traces`].
+    pub(crate) erased_traces: String,
+    pub(crate) claimed_traces: String,
 }
 
 /// A record that gives an account its name.
@@ -68,6 +71,8 @@ impl User {
             Matter::FullMembership => self.is_guest = Some(!is_granted),
             Matter::Activation => self.is_deactivated = Some(!is_granted),
             Matter::Email => self.email = decision.value.as_deref().map(str::to_ascii_lowercase),
+            Matter::Traces => self.erased_traces = decision.value.clone().unwrap_or_default(),
+            Matter::Claims => self.claimed_traces = decision.value.clone().unwrap_or_default(),
             Matter::DisplayName => self.has_had_display_name = true,
             Matter::Picture => self.picture_set_at = Some(index),
             // Only `Decisions` needs the other matters.

@@ -4,6 +4,7 @@
 //! is the memory, since each record has a request id made of its id in the other chat, and outlasts its own deletion. A check
 //! takes the same steps with a [writer] that sends nothing.
 
+mod acquaintances;
 mod conversations;
 mod files;
 mod input;

@@ -16,6 +16,7 @@ use papo_wire::check::{self, Origin};
 use papo_wire::names;
 
 use super::Run;
+use super::acquaintances::{Acquaintance, Acquaintances, shared_addresses};
 use super::report::Kind;
 use super::writer::{act, mark};
 use crate::here::{Link, User};
@@ -36,11 +37,15 @@ pub(super) type People = [Option<Resident>];
 
 impl Run<'_> {
     pub(super) fn import_people(&mut self) -> Result<Vec<Option<Resident>>, Failure> {
-        let (job, links) = (self.job, self.choose_accounts()?);
+        let job = self.job;
+        let shared = shared_addresses(&job.export.contents.people);
+        let mut mapped = self.mapped_accounts()?;
+        let doubtful = self.recognise(&mut mapped, &shared);
+        let links = self.choose_accounts(mapped);
         let last = self.here.last;
         let new = links.iter().flatten().filter(|link| link.is_made && link.since > last);
         self.writer.reserve(&new.map(|link| &link.name).collect::<Vec<_>>())?;
-        let (mut people, shared) = (Vec::new(), shared_addresses(&job.export.contents.people));
+        let mut people = Vec::new();
         let mut stage = Stage::new("making accounts", "people").with_total(links.len() as u64);
         for (person, link) in job.export.contents.people.iter().zip(links) {
             stage.advance();
@@ -48,6 +53,7 @@ impl Run<'_> {
                 self.report.notes.left_out.add("people whose account was deleted here", "");
             }
             let mut person = person.clone();
+            person.is_deactivated |= doubtful.contains(&people.len());
             if person.email.take_if(|email| shared.contains(&email.to_ascii_lowercase())).is_some() {
                 let what = "e-mail addresses that several people have, so that each needs an invitation";
                 self.report.notes.left_out.list(what, &person.name);
@@ -57,11 +63,51 @@ impl Run<'_> {
         self.writer.flush().map(|()| people)
     }
 
+    /// Adds the people who have an account here to `mapped`. Returns those who may have one, and so get no second active one.
+    fn recognise(
+        &mut self,
+        mapped: &mut HashMap<PersonId, Name>,
+        shared: &HashSet<String>,
+    ) -> HashSet<PersonId> {
+        let (job, here) = (self.job, &self.here);
+        let people = &job.export.contents.people;
+        let link = |person: &Person| here.moved.links.get(&job.id("person", &person.key));
+        let taken = people.iter().filter_map(link).map(|link| &link.name).chain(mapped.values());
+        let acquaintances = Acquaintances::new(here, &taken.map(|name| name.key.clone()).collect());
+        let mut doubtful = HashSet::new();
+        for (position, person) in people.iter().enumerate() {
+            let is_new =
+                link(person).is_none() && !here.moved.marks.contains_key(&job.id("person", &person.key));
+            // An import that has stopped may have made the account, but not completed it.
+            let is_incomplete = link(person)
+                .filter(|link| link.is_made)
+                .and_then(|link| here.users.get(&link.name.key))
+                .is_some_and(|user| user.email.is_none() && !user.is_claimed);
+            let is_shared = person.email.as_ref().is_some_and(|it| shared.contains(&it.to_ascii_lowercase()));
+            if is_shared || mapped.contains_key(&position) || !is_new && !is_incomplete {
+                continue;
+            }
+            match acquaintances.find(person) {
+                Some(Acquaintance::Same(user)) if is_new => {
+                    let what = "people who get the account that has their address here";
+                    self.report.notes.changed.list(what, &format!("{} → {}", person.name, user.name));
+                    mapped.insert(position, Name { display: user.name.clone(), key: names::key(&user.name) });
+                }
+                Some(Acquaintance::Same(user) | Acquaintance::Doubtful(user)) => {
+                    let what = "people whose new account is deactivated, because one here may be theirs";
+                    self.report.warnings.list(what, &format!("{} ({})", person.name, user.name));
+                    doubtful.insert(position);
+                }
+                None => {}
+            }
+        }
+        doubtful
+    }
+
     /// Writes nothing, so that a wrong table changes nothing.
-    fn choose_accounts(&mut self) -> Result<Vec<Option<Link>>, Failure> {
+    fn choose_accounts(&mut self, mut mapped: HashMap<PersonId, Name>) -> Vec<Option<Link>> {
         let (job, since) = (self.job, self.here.last + 1);
         let people = &job.export.contents.people;
-        let mut mapped = self.mapped_accounts()?;
         // An account `all` would get every `@all`.
         let crowds: Vec<_> =
             people.iter().map(|it| names::key(&it.name)).filter(|it| Crowd::of(it).is_some()).collect();
@@ -96,7 +142,7 @@ impl Run<'_> {
                 (_, link) => link.cloned(),
             };
         }
-        Ok(links)
+        links
     }
 
     fn mapped_accounts(&mut self) -> Result<HashMap<PersonId, Name>, Failure> {
@@ -225,12 +271,4 @@ impl Run<'_> {
             _ => {}
         }
     }
-}
-
-/// Single sign-on could not tell whose account such an address opens.
-fn shared_addresses(people: &[Person]) -> HashSet<String> {
-    let active =
-        people.iter().filter(|it| !it.is_deactivated && !matches!(it.role, Role::Bot | Role::Outsider));
-    let (mut seen, addresses) = (HashSet::new(), active.filter_map(|it| it.email.as_deref()));
-    addresses.map(str::to_ascii_lowercase).filter(|address| !seen.insert(address.clone())).collect()
 }

@@ -81,7 +81,7 @@ impl<B> ClientRequests<B> {
                 .chat()
                 .due_reminders(replica.agreed_time(now))
                 .map(|(user, it)| (Some((user, it.target)), it.into()));
-            let guests = replica.chat().ended_guests(replica.confirmed_time(now)).map(|it| (None, it.into()));
+            let guests = replica.chat().due_deactivations(replica.confirmed_time(now)).map(|it| (None, it));
             let due: Vec<(_, Operation)> = guests.chain(reminders).take(REMINDERS_AT_ONCE).collect();
             for (reminder, operation) in due {
                 let user = reminder.map(|(user, _)| user);

@@ -97,6 +97,13 @@ impl Failure {
 
     /// Creates a failure with the description of its reason.
     pub fn new(service: impl Into<Option<Service>>, reason: Reason) -> Self {
+        let service = service.into();
+        if reason == Reason::PasswordRequired
+            && service.is_some_and(|it| it.may_hash() && it.as_str() != "login")
+        {
+            let english = Cow::Borrowed("This needs your present password.");
+            return Self { english, ..Self::explained(service, reason, "Isso pede a sua senha atual.") };
+        }
         Self::explained(service, reason, reason.description())
     }
 

@@ -75,6 +75,8 @@ impl Body {
                     | Operation::RequireSecondFactor(_)
                     | Operation::AuditNote(_)
             )
+// Later operations need the key unless somebody decides otherwise.
+|| operation.handler().since_version() >= 4
             || operation.clone().fields_mut().iter().any(is_private)
     }
 }

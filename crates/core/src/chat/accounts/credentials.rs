@@ -188,6 +188,13 @@ impl Accounts {
         self.by_user.insert(user, Account { state, valid_from: index, role, ..Account::default() });
     }
 
+    /// Leaves an account that has a password only its other ways in. Its sessions go on.
+    pub(in crate::chat) fn remove_password(&mut self, user: Index) {
+        if let Some(Account { state: state @ AccountState::Password(_), .. }) = self.by_user.get_mut(&user) {
+            *state = AccountState::Passwordless;
+        }
+    }
+
     /// Makes the name one that nobody has registered.
     pub(in crate::chat) fn remove(&mut self, user: Index) {
         self.by_user.remove(&user);
@@ -219,9 +226,9 @@ impl Accounts {
     }
 
     /// Ends all sessions of the user.
-    pub(in crate::chat) fn end_all(&mut self, context: ApplyContext) {
-        if let Some(account) = self.by_user.get_mut(&context.author) {
-            account.valid_from = context.index;
+    pub(in crate::chat) fn end_all(&mut self, user: Index, index: Index) {
+        if let Some(account) = self.by_user.get_mut(&user) {
+            account.valid_from = index;
             account.revoked_sessions.clear();
             account.spared = None;
         }

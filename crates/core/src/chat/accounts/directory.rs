@@ -96,11 +96,26 @@ impl ChatState {
         self.accounts.directory.people.insert(id(last.map_or(0, |(last, _)| last.number + 1)), user);
     }
 
-    pub(super) fn remove_from_directory(&mut self, user: Index) {
-        let Directory { entries, emails, provisioned, with_password, unlisted, shielded, .. } =
-            &mut self.accounts.directory;
+    /// Erases what the directory has said about a person, and hides them from it while they are deactivated.
+    pub(in crate::chat) fn unlist(&mut self, user: Index) {
+        self.erase_directory_texts(user);
+        self.accounts.directory.unlisted.insert(user);
+        self.note(Change::Account { user });
+    }
+
+    fn erase_directory_texts(&mut self, user: Index) {
+        let Directory { entries, emails, .. } = &mut self.accounts.directory;
         let texts = entries.remove(&user).map(|[first, ..]| first).into_iter().chain(emails.remove(&user));
         self.erasures.extend(texts.map(|text| ErasableData::Text(text.set)));
+    }
+
+    pub(super) fn person_id(&self, user: Index) -> Option<PersonId> {
+        self.accounts.directory.people.iter().find_map(|(id, person)| (*person == user).then_some(*id))
+    }
+
+    pub(super) fn remove_from_directory(&mut self, user: Index) {
+        self.erase_directory_texts(user);
+        let Directory { provisioned, with_password, unlisted, shielded, .. } = &mut self.accounts.directory;
         for set in [provisioned, with_password, unlisted, shielded] {
             set.remove(&user);
         }
@@ -155,7 +170,7 @@ impl ChatState {
         if is_taken { Err(Refusal::UserNameTaken) } else { Ok(()) }
     }
 
-    pub(super) fn email(&self, user: Index) -> Option<&str> {
+    pub(in crate::chat) fn email(&self, user: Index) -> Option<&str> {
         shown(self.accounts.directory.emails.get(&user)?)
     }
 
@@ -187,11 +202,9 @@ impl ChatState {
         self.accounts.directory.emails.contains_key(&user)
     }
 
-    /// The account that the owner of this address can claim. An active one comes first.
-    pub(in crate::chat) fn claimable_by_email(&self, email: &str) -> Option<Index> {
-        let fitting =
-            self.accounts.unclaimed.iter().copied().filter(|user| is_same_address(email, self.email(*user)));
-        fitting.filter(|user| self.is_claimable(*user)).min_by_key(|user| self.is_removed(*user))
+    /// The entry that last set or erased the user's address.
+    pub(super) fn email_set_at(&self, user: Index) -> Option<Index> {
+        Some(self.accounts.directory.emails.get(&user)?.set)
     }
 
     /// Whether the user was imported or provisioned, and has not logged in here yet.

@@ -3,17 +3,24 @@
 //! **Keeps** their names, passwords, roles, display names and entries in a company's directory, and the key that signs sessions.
 //!
 //! **Uses** no other subject, except to show a person. The read `people` asks `channels`, `files`, `attention` and `logins`, and
-//! [`ChatState::label`] asks `channels` whom a guest may see.
+//! [`ChatState::label`] asks `channels` whom a guest may see. To tell who somebody is, it asks `logins` for their single sign-on, and
+//! `channels` whether they are a guest.
 
 pub(super) mod bots;
+mod candidates;
 pub(super) mod credentials;
 mod directory;
+pub(super) mod identify;
+pub(super) mod listings;
+pub(super) mod notices;
 pub(super) mod operations;
 mod profiles;
 pub(super) mod reads;
 mod recent_people;
 pub(super) mod roles;
 pub(super) mod sessions;
+pub(super) mod traces;
+pub(super) mod twins;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,10 +29,14 @@ use serde::{Deserialize, Serialize};
 use self::bots::Bot;
 use self::credentials::{Account, AccountState};
 use self::directory::Directory;
+use self::listings::Listings;
+use self::notices::StoredNotices;
 use self::profiles::Profiles;
 use self::recent_people::RecentPeople;
 use self::roles::OPERATOR;
 use self::sessions::SessionKey;
+use self::traces::Traces;
+use self::twins::Twins;
 use super::names::Names;
 use super::operation::ApplyContext;
 use super::snapshot::Texts;
@@ -43,6 +54,12 @@ pub(super) struct Accounts {
     /// The users who were imported from another system or provisioned, and have not logged in here yet.
     unclaimed: BTreeSet<Index>,
     directory: Directory,
+    listings: Listings,
+    traces: Traces,
+    twins: Twins,
+    /// The deleted accounts whose people are still recognised, each with whether it was deactivated or a guest's.
+    departed: BTreeMap<Index, bool>,
+    notices: StoredNotices,
     bots: BTreeMap<Index, Bot>,
     /// The people who have registered the name of former hooks.
     named_by_hooks: BTreeSet<Index>,
@@ -56,6 +73,7 @@ impl Accounts {
         self.names.load(NameKind::User, texts)?;
         self.load_passwords(texts)?;
         self.profiles.load(texts)?;
+        self.traces.load(texts)?;
         self.directory.load(texts)
     }
 }
@@ -132,6 +150,10 @@ impl ChatState {
     pub(super) fn forget_user_in_accounts(&mut self, user: Index, index: Index) {
         self.remove_from_directory(user);
         self.remove_display_name(user);
+        self.set_claimed_traces(user, index, None);
+        self.accounts.listings.remove(user);
+        self.accounts.twins.remove(user);
+        self.accounts.notices.remove(&user);
         self.accounts.bots.remove(&user);
         self.accounts.named_by_hooks.remove(&user);
         self.accounts.unclaimed.remove(&user);

@@ -39,6 +39,12 @@ impl ChatState {
         self.accounts.is_admin(user) || self.is_shielded(user)
     }
 
+    /// Whether the roles let `author` decide who gets into an account, as an invitation for its name does.
+    pub fn may_give_away(&self, author: Index, user: Index) -> bool {
+        author == OPERATOR
+            || self.accounts.is_admin(author) && (user == author || !self.is_safe_from_admins(user))
+    }
+
     /// Returns the id of the account, if the author administers the chat.
     pub(in crate::chat) fn require_managed(
         &self,

@@ -1,8 +1,11 @@
 //! What deactivating an account ends.
 
-use crate::chat::ChatState;
 use crate::chat::accounts::credentials::AccountState;
+use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::operation::{ApplyContext, Deactivate};
 use crate::chat::views::Change;
+use crate::chat::{ChatState, Operation, Refusal};
+use crate::clock::WallTime;
 use crate::log::Index;
 
 impl ChatState {
@@ -16,6 +19,37 @@ impl ChatState {
         self.remove_second_factor(user);
         self.note(Change::Person { user });
         self.note(Change::Barred { user });
+    }
+
+    /// Only an operator can deactivate the last administrator.
+    pub(super) fn require_dispensable(&self, context: ApplyContext, user: Index) -> Result<(), Refusal> {
+        if !context.is_restored && context.author != OPERATOR && self.is_last_admin(user) {
+            return Err(Refusal::LastAdmin);
+        }
+        Ok(())
+    }
+
+    /// The deactivation of a twin that must precede that of `user`, if one is left. The author's own account stays.
+    ///
+    /// Each twin gets an entry of its own, because applying cannot compare addresses.
+    pub fn twin_to_deactivate(&self, author: Option<Index>, user: Index) -> Option<Deactivate> {
+        let author = author.unwrap_or(OPERATOR);
+        if !self.administers(author) || author != OPERATOR && self.is_last_admin(user) {
+            return None;
+        }
+        let twin = self.active_twins(user).find(|twin| *twin != author && !self.is_last_admin(*twin))?;
+        Some(Deactivate { user: self.account_name(twin).into() })
+    }
+
+    /// The writes that deactivate the guests whose date has come, each after their twins.
+    pub fn due_deactivations(&self, now: WallTime) -> impl Iterator<Item = Operation> {
+        self.ended_guests(now).map(|end| {
+            let guest = end.user.name().and_then(|name| self.user_names().find(name));
+            let twin = guest
+                .filter(|_| self.cluster_version() >= 4)
+                .and_then(|guest| self.twin_to_deactivate(None, guest));
+            twin.map_or_else(|| end.into(), Operation::from)
+        })
     }
 
     /// Applies the rules of inheritance to what was orphaned before they were in force.

@@ -103,7 +103,7 @@ impl ChatState {
     }
 
     /// Makes somebody else a member, ends their ban, and lets their devices know.
-    pub(super) fn admit(&mut self, user: Index, channel: Index, index: Index) {
+    pub(in crate::chat) fn admit(&mut self, user: Index, channel: Index, index: Index) {
         self.add_member(user, channel);
         self.channels.private_topics.notify(ConversationId::User(user), index);
         if let Some(access) = self.channels.access.get_mut(&channel) {

@@ -102,7 +102,7 @@ impl ChatState {
     }
 
     /// Whether somebody who may write in that channel may do more than react and reply.
-    pub(super) fn may_post(&self, user: Index, channel: Index) -> bool {
+    pub fn may_post(&self, user: Index, channel: Index) -> bool {
         self.posters(channel).is_none_or(|posters| {
             posters.contains(&user) || self.is_hook(user) || self.may_moderate(user, channel)
         })

@@ -4,11 +4,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
+use super::Action;
 use crate::chat::Timeline;
 use crate::chat::views::{List, Row, RowKind, Rows, RowsMut};
 use crate::log::Index;
 
-/// What was done. The views store its position, so add new ones at the end.
+/// What was done. This list is released, so new words go into [`LaterAction`](super::LaterAction).
 #[derive(
     Clone,
     Copy,
@@ -92,7 +93,7 @@ impl AuditAction {
 /// What the trail keeps of an entry, because the entry alone would not tell it later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Act {
-    pub(in crate::chat) action: AuditAction,
+    pub(in crate::chat) action: Action,
     /// To whom it was done, and where; 0 for none.
     pub(in crate::chat) user: Index,
     pub(in crate::chat) channel: Index,
@@ -102,8 +103,8 @@ pub struct Act {
 }
 
 impl Act {
-    pub(in crate::chat) const fn new(action: AuditAction) -> Self {
-        Self { action, user: 0, channel: 0, is_private: false, deleted: None }
+    pub(in crate::chat) fn new(action: impl Into<Action>) -> Self {
+        Self { action: action.into(), user: 0, channel: 0, is_private: false, deleted: None }
     }
 
     pub(in crate::chat) fn index(mut self, rows: &mut dyn RowsMut, at: Index) {
@@ -114,14 +115,14 @@ impl Act {
                 _ => return,
             }
         }
-        rows.put(List::Acts, Row::new(at, self.user << 8 | self.action as u64));
+        rows.put(List::Acts, Row::new(at, self.user << 8 | u64::from(self.action.code())));
         if self.channel != 0 {
             rows.put(List::ActChannels, Row::new(at, 2 * self.channel + u64::from(self.is_private)));
         }
     }
 
     pub(in crate::chat) fn read(rows: &dyn Rows, row: &Row) -> Option<Self> {
-        let action = *AuditAction::ALL.get(usize::from(row.value as u8))?;
+        let action = Action::from_code(row.value as u8)?;
         let place = rows.get(List::ActChannels, row.index).unwrap_or(0);
         Some(Self {
             action,
@@ -160,6 +161,8 @@ pub struct AuditDetails {
     pub created: Option<u64>,
     /// The id of the one that it ends.
     pub revoked: Option<u64>,
+    /// The second account of a pair.
+    pub other: Option<Index>,
     /// The message that it changes.
     pub message: Option<Index>,
     /// Whether it leaves somebody an administrator.

@@ -4,11 +4,14 @@
 
 mod audit;
 mod effects;
+mod later_action;
 mod scene;
 mod thing;
 
 pub use audit::{Act, AuditAction, AuditDetails, AuditSource};
 pub use effects::{Decision, Effects, Origin, Ruling};
+pub(super) use later_action::Action;
+pub use later_action::LaterAction;
 pub use scene::Scene;
 pub use thing::{Matter, Thing};
 

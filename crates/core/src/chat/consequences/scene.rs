@@ -1,6 +1,6 @@
 //! The chat just before an operation is applied, with what operations need to describe themselves.
 
-use super::{Act, AuditAction};
+use super::{Act, Action, AuditAction};
 use crate::chat::operation::{ApplyContext, Field};
 use crate::chat::{ChatState, Operation};
 use crate::log::{Index, Name, NameKind, NameRef};
@@ -55,7 +55,7 @@ impl<'a> Scene<'a> {
     }
 
     /// An act on the first user and the first channel that the operation names.
-    pub(in crate::chat) fn act(self, action: AuditAction) -> Act {
+    pub(in crate::chat) fn act(self, action: impl Into<Action>) -> Act {
         let mut act = Act::new(action);
         for (kind, name) in self.operation.clone().fields_mut().into_iter().filter_map(Field::into_name).rev()
         {
@@ -69,7 +69,7 @@ impl<'a> Scene<'a> {
     }
 
     /// The same, but on the author if the operation names no user.
-    pub(in crate::chat) fn own_act(self, action: AuditAction) -> Act {
+    pub(in crate::chat) fn own_act(self, action: impl Into<Action>) -> Act {
         let act = self.act(action);
         if act.user == 0 { Act { user: self.context.author, ..act } } else { act }
     }

@@ -142,6 +142,33 @@ pub enum Matter {
     /// One property of a conversation in a sidebar.
     #[strum(to_string = "place in the sidebar")]
     Placement,
+    /// What the company's directory has last said about a person's access.
+    #[strum(to_string = "status in the directory")]
+    DirectoryStatus,
+    /// The hashes by which a person is still recognised.
+    #[strum(to_string = "trace of an erased address")]
+    Traces,
+    /// The hashes of what a provider has last said about a person.
+    #[strum(to_string = "claims of the provider")]
+    Claims,
+    /// Whether two accounts belong to one person.
+    #[strum(to_string = "second account")]
+    Twin,
+    /// A refused single sign-on, by its identity.
+    #[strum(to_string = "refused login")]
+    RefusedLogin,
+    /// That all sessions and tokens of an account were ended.
+    #[strum(to_string = "end of all sessions")]
+    Devices,
+    /// That somebody has dismissed their notices.
+    #[strum(to_string = "notices")]
+    Notices,
+    /// Whether the rules for passwords hold for programs too.
+    #[strum(to_string = "rules for passwords")]
+    PasswordGuard,
+    /// Whether passwords are turned off.
+    #[strum(to_string = "turning off of passwords")]
+    PasswordBan,
 }
 
 impl Matter {
@@ -162,6 +189,11 @@ impl Matter {
             | Self::WorkingHours
             | Self::SectionName
             | Self::SectionOrder
+            | Self::DirectoryStatus
+            | Self::Traces
+            | Self::Claims
+            | Self::Twin
+            | Self::Devices
             | Self::Placement => true,
             Self::Existence
             | Self::SecondFactorRule
@@ -192,6 +224,10 @@ impl Matter {
             | Self::AllRead
             | Self::NotifyLevel
             | Self::Pause
+            | Self::RefusedLogin
+            | Self::Notices
+            | Self::PasswordGuard
+            | Self::PasswordBan
             | Self::Subscription => false,
         }
     }

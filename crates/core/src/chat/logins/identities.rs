@@ -4,15 +4,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::chat::ChatState;
-use crate::chat::operation::SsoEmail;
-use crate::log::{Index, Name};
+use crate::chat::accounts::credentials::AccountState;
+use crate::chat::accounts::identify::{Claims, Source};
+use crate::chat::accounts::notices::NoticeKind;
+use crate::chat::operation::ApplyContext;
+use crate::chat::operation::invalid::{InvalidKey, require};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Index, Name, NameRef};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Identities {
     accounts: BTreeMap<String, Index>,
     /// The values of `accounts`.
     users: BTreeSet<Index>,
+    /// The account that a disconnected identity has opened last.
+    former: BTreeMap<String, Index>,
+    /// The identities that may make an account, each with the one that was taken for theirs; 0 for a deleted one.
+    admitted: BTreeMap<String, Index>,
 }
 
 impl Identities {
@@ -25,8 +33,10 @@ impl Identities {
     }
 
     pub(super) fn insert(&mut self, identity: String, user: Index) {
+        self.former.remove(&identity);
+        self.admitted.remove(&identity);
         self.users.insert(user);
-        // Only a restore moves an identity to another account.
+        // Only a restore or an administrator moves an identity to another account.
         if self.accounts.insert(identity, user).is_some_and(|before| before != user) {
             self.users = self.accounts.values().copied().collect();
         }
@@ -34,9 +44,27 @@ impl Identities {
 
     pub(super) fn remove_user(&mut self, user: Index) {
         if self.users.remove(&user) {
-            self.accounts.retain(|_, of| *of != user);
+            self.former.extend(self.accounts.extract_if(.., |_, of| *of == user));
         }
     }
+
+    pub(super) fn forget_former(&mut self, user: Index) {
+        self.former.retain(|_, of| *of != user);
+    }
+
+    pub(super) fn admit(&mut self, identity: &str, beside: Index) {
+        if !self.accounts.contains_key(identity) {
+            self.admitted.insert(identity.to_owned(), beside);
+        }
+    }
+
+    pub(super) fn admitted_beside(&self, identity: &str) -> Option<Index> {
+        self.admitted.get(identity).copied()
+    }
+}
+
+pub(super) const fn check_identity(identity: &str) -> Result<(), InvalidKey> {
+    require(identity.len() <= 64, "identity", "um texto de até 64 bytes", "a text of up to 64 bytes")
 }
 
 impl ChatState {
@@ -45,13 +73,85 @@ impl ChatState {
         self.logins.identities.get(identity).map(|user| self.user_names().name(*user))
     }
 
-    /// The account that this changes, if any.
-    pub fn account_for(&self, told: &SsoEmail) -> Option<Index> {
-        let email = told.email.as_ref()?.as_str()?;
-        if let Some(user) = self.logins.identities.get(&told.identity) {
-            return (!self.has_had_email(*user)).then_some(*user);
+    /// What the chat itself knows of an identity.
+    pub(in crate::chat) fn claims_of_identity(&self, source: Source, identity: &str) -> Claims<'static> {
+        let identities = &self.logins.identities;
+        let admitted_beside = identities.admitted_beside(identity);
+        Claims {
+            connected: identities.get(identity).copied(),
+            disconnected: identities.former.get(identity).copied().filter(|_| admitted_beside.is_none()),
+            admitted_beside,
+            ..Claims::from(source)
         }
-        self.claimable_by_email(email)
+    }
+
+    pub(in crate::chat) fn identity_of(&self, user: Index) -> Option<String> {
+        self.logins
+            .identities
+            .accounts
+            .iter()
+            .find(|(_, of)| **of == user)
+            .map(|(identity, _)| identity.clone())
+    }
+
+    /// Gives the author's account to a new identity, if nobody has used it. An identity that it has already changes nothing.
+    pub(super) fn claim_by_sign_on(&mut self, context: ApplyContext, identity: &str) -> Result<(), Refusal> {
+        let user = context.author;
+        let known = self.logins.identities.get(identity).copied();
+        context.require(
+            !self.is_removed(user) && known.map_or_else(|| self.is_claimable(user), |it| it == user),
+        )?;
+        if known.is_none() {
+            self.connect(user, identity, context.index);
+            self.join_default_channels(user);
+        }
+        Ok(())
+    }
+
+    /// Returns the account, if the author may let somebody into it.
+    pub(in crate::chat) fn require_connectable(
+        &self,
+        context: ApplyContext,
+        user: &NameRef,
+    ) -> Result<Index, Refusal> {
+        let user = self.require_managed_person(context, user)?;
+        context.require(self.may_give_away(context.author, user))?;
+        if self.is_removed(user) && !context.is_restored {
+            Err(Refusal::AccountDeactivated)
+        } else {
+            Ok(user)
+        }
+    }
+
+    /// Makes an identity the only one of an account, because an administrator says so.
+    pub(in crate::chat) fn hand_over_login(&mut self, context: ApplyContext, user: Index, identity: &str) {
+        // Nobody stays in an account that their login no longer opens.
+        let left = self.logins.identities.get(identity).copied();
+        for account in left.into_iter().chain(self.has_identity(user).then_some(user)) {
+            self.end_sessions_of(account, context.index);
+            self.set_claimed_traces(account, context.index, None);
+            self.note_changed_person(account);
+        }
+        if self.is_unclaimed(user) {
+            self.join_default_channels(user);
+        }
+        self.logins.identities.remove_user(user);
+        self.connect(user, identity, context.index);
+        self.tell_owner(context, user, NoticeKind::LoginConnected);
+    }
+
+    fn connect(&mut self, user: Index, identity: &str, index: Index) {
+        self.logins.identities.insert(identity.to_owned(), user);
+        self.remove_refused_logins(|refusal| refusal.identity == identity);
+        self.claim(user);
+        if !self.accounts.is_protected(user) {
+            self.replace_topics_of(user, index);
+        }
+        // This ends the invitations for its name.
+        if !self.is_removed(user) && self.accounts.password(user).is_none() {
+            self.accounts.set_state(user, AccountState::Passwordless, index);
+        }
+        self.note_changed_person(user);
     }
 
     /// Whether the user can log in by single sign-on.

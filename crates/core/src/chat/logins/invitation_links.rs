@@ -51,12 +51,23 @@ impl ChatState {
         (!link.is_revoked).then(|| link.invitation(*id))
     }
 
-    /// Returns what a link allows, if it is open. The time it takes does not depend on how much of the secret is right.
-    pub fn invitation_link_grant(&self, invitation: &str, now: WallTime) -> Option<InvitationGrant> {
+    /// The time it takes does not depend on how much of the secret is right.
+    fn find_link(&self, invitation: &str) -> Option<(u64, &InvitationLink)> {
         let id = u64::from_str_radix(invitation.split('.').nth(1)?, 16).ok()?;
         let link = self.logins.invitation_links.get(&id).filter(|link| !link.secret.text.is_empty())?;
         let is_right =
             blake3::hash(invitation.trim().as_bytes()) == blake3::hash(link.invitation(id).as_bytes());
+        is_right.then_some((id, link))
+    }
+
+    /// The id of a link for guests, which may be used up.
+    pub fn guest_link(&self, invitation: &str) -> Option<u64> {
+        self.find_link(invitation).filter(|(_, link)| link.guest_of.is_some()).map(|(id, _)| id)
+    }
+
+    /// Returns what a link allows, if it is open.
+    pub fn invitation_link_grant(&self, invitation: &str, now: WallTime) -> Option<InvitationGrant> {
+        let (id, link) = self.find_link(invitation)?;
         let grant = InvitationGrant {
             id,
             until: link.until,
@@ -64,7 +75,7 @@ impl ChatState {
             is_named: false,
             is_guest: link.guest_of.is_some(),
         };
-        (is_right && link.is_open(now)).then_some(grant)
+        link.is_open(now).then_some(grant)
     }
 
     /// Counts a use of an invitation of either kind. Returns false if it cannot be used. A restored use was allowed.

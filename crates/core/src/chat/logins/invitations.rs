@@ -1,6 +1,6 @@
 //! Invitations, each of which lets one user register once.
 //!
-//! An invitation is signed like a session, so creating one writes nothing. The login that uses it carries its
+//! An invitation is signed like a session, so the log holds no secret of it. The login that uses it carries its
 //! [`InvitationGrant`] into the log, where a second use is refused.
 
 use std::collections::BTreeMap;
@@ -76,16 +76,25 @@ impl ChatState {
 
     /// The entry that last replaced the account of the name with that key; 0 for no account. So a new owner, a new password and an
     /// expulsion end all earlier invitations for the name.
-    fn account_version(&self, key: &str) -> Index {
+    pub(super) fn account_version(&self, key: &str) -> Index {
         let name = Name { display: key.to_owned(), key: key.to_owned() };
         self.user_names().find(&name).and_then(|user| self.accounts.valid_from(user)).unwrap_or(0)
+    }
+
+    /// Whether an operator has signed that invitation.
+    pub fn is_operators_invitation(&self, invitation: &str) -> bool {
+        matches!(self.session_key().and_then(|key| key.read_invitation(invitation)), Some((_, _, None)))
     }
 
     /// Returns what the invitation allows that user, if it is valid for the name and unused.
     pub fn invitation_grant(&self, invitation: &str, user: &Name, now: WallTime) -> Option<InvitationGrant> {
         let (Invitation { id, until, is_admin, user: named }, version, issuer) =
             self.session_key()?.read_invitation(invitation)?;
-        let is_for = |named: &String| *named == user.key && version == self.account_version(named);
+        let is_for = |named: &String| {
+            *named == user.key
+                && version == self.account_version(named)
+                && !self.has_invitation_ended(id, user)
+        };
         let is_for_user = named.as_ref().is_none_or(is_for);
         let is_unused = until > now && !self.logins.invitations.0.contains_key(&id);
         // Roles may have changed since it was made.

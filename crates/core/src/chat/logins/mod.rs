@@ -1,16 +1,21 @@
 //! How people get in and out: registering, passwords, single sign-on, second factors, invitations and sessions.
 //!
-//! **Keeps** identities, second factors, invitation links, and the invitations that were used. A password is part of its account.
+//! **Keeps** identities, refused logins, second factors, invitations, and the rules for passwords. A password is part of its account.
 //!
 //! **Uses** `accounts`, `channels`, `programs` and `attention`, because topics, tokens and push subscriptions end with a session.
 
 mod identities;
 mod invitation_links;
 pub(super) mod invitations;
+mod named_invitations;
 pub(super) mod operations;
+pub(super) mod passwords;
 pub(super) mod reads;
+mod refusals;
 pub(super) mod second_factor;
+pub(super) mod session_kind;
 mod sessions;
+pub(super) mod sign_on;
 mod standing;
 pub(super) mod totp;
 
@@ -19,6 +24,9 @@ use serde::{Deserialize, Serialize};
 use self::identities::Identities;
 use self::invitation_links::InvitationLinks;
 use self::invitations::UsedInvitations;
+use self::named_invitations::InvitationNotes;
+use self::passwords::Passwords;
+use self::refusals::Refusals;
 use self::second_factor::SecondFactors;
 use super::ChatState;
 use super::snapshot::Texts;
@@ -30,6 +38,9 @@ pub(super) struct Logins {
     second_factors: SecondFactors,
     invitations: UsedInvitations,
     invitation_links: InvitationLinks,
+    invitation_notes: InvitationNotes,
+    refusals: Refusals,
+    passwords: Passwords,
 }
 
 impl Logins {
@@ -37,6 +48,13 @@ impl Logins {
     pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
         for link in self.invitation_links.values_mut() {
             texts.fill(&mut link.secret, "secret")?;
+        }
+        for note in self.invitation_notes.values_mut() {
+            texts.fill(&mut note.name, "name")?;
+            texts.fill(&mut note.key, "key")?;
+        }
+        for (text, key) in self.refusals.values_mut().flat_map(|it| it.texts.iter_mut().zip(refusals::KEYS)) {
+            texts.fill(text, key)?;
         }
         self.second_factors.load(texts)
     }
@@ -47,5 +65,17 @@ impl ChatState {
         self.remove_second_factor(user);
         self.revoke_invitation_links(|_, link| link.author == user);
         self.logins.identities.remove_user(user);
+        if !self.is_remembered(user) {
+            self.logins.identities.forget_former(user);
+        }
+        self.erase_invitation_notes(|_, note| note.user == Some(user));
+        self.remove_refused_logins(|refusal| refusal.account == Some(user));
+        self.logins.passwords.exempt.remove(&user);
+    }
+
+    /// Erases the names of people who were invited or refused long ago.
+    pub(super) fn expire_in_logins(&mut self) {
+        self.expire_invitation_notes();
+        self.expire_refused_logins();
     }
 }

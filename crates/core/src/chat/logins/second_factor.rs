@@ -12,7 +12,6 @@ use super::totp::{RECOVERY_CODES, Totp};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, UseCode};
 use crate::chat::snapshot::Texts;
-use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index};
@@ -23,6 +22,8 @@ const FIRST_PAUSE: Duration = Duration::from_mins(1);
 const LONGEST_PAUSE: Duration = Duration::from_hours(1);
 /// For how long the request that has used a recovery code may be repeated. The log would remember its id for a day.
 const RETRY_TIME: Duration = Duration::from_mins(1);
+/// For how long after its last recovery code a factor can be turned off with the password.
+const LAST_CODE_GRACE: Duration = Duration::from_hours(24);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct SecondFactors {
@@ -57,7 +58,7 @@ impl ChatState {
         self.accounts.password(user).is_some() && !self.has_second_factor(user)
     }
 
-    /// Whether the user's sessions can do nothing else until they turn one on.
+    /// Whether the sessions from the user's password can do nothing else until they turn one on.
     pub fn needs_second_factor(&self, user: Index) -> bool {
         self.logins.second_factors.is_required && self.has_password_only(user)
     }
@@ -65,8 +66,7 @@ impl ChatState {
     /// Ends the streams of such a user.
     pub(super) fn bar_without_second_factor(&mut self, user: Index, index: Index) {
         if self.needs_second_factor(user) {
-            self.replace_topics_of(user, index);
-            self.note(Change::Barred { user });
+            self.recheck_sessions(user, index);
         }
     }
 
@@ -76,6 +76,12 @@ impl ChatState {
             .by_user
             .get(&user)
             .map_or(0, |factor| u32::from(RECOVERY_CODES).saturating_sub(factor.recovered.len() as u32))
+    }
+
+    /// Whether the user has lately come in with their last recovery code, and so has none with which to turn the factor off.
+    pub fn has_just_used_last_code(&self, user: Index, now: WallTime) -> bool {
+        let last = self.logins.second_factors.by_user.get(&user).and_then(|it| it.recovered.values().max());
+        self.recovery_codes_left(user) == 0 && last.is_some_and(|time| now < time.plus(LAST_CODE_GRACE))
     }
 
     pub(super) fn add_second_factor(&mut self, user: Index, secret: ErasableText, last_step: u64) {

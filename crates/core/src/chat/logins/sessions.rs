@@ -1,6 +1,7 @@
 //! Gives out sessions, and checks the session or the token of a request.
 
-use crate::chat::{ChatState, SessionClaims, TOKEN_PREFIX};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, SessionClaims, SessionKind, TOKEN_PREFIX};
 use crate::clock::WallTime;
 use crate::log::{Index, Name};
 
@@ -45,13 +46,42 @@ impl ChatState {
     /// Returns the content of a session or of an account's token, if it is valid. Takes the same time for any forged signature.
     pub fn verify_session(&self, session: &str, now: WallTime) -> Option<SessionClaims> {
         let claims = self.claims(session)?;
-        let is_valid = session.starts_with(TOKEN_PREFIX) || self.accounts.is_valid(&claims, now);
+        let is_valid = session.starts_with(TOKEN_PREFIX)
+            || self.accounts.is_valid(&claims, now) && !self.is_session_turned_off(claims.user, claims.id);
         (is_valid && !self.has_guest_ended(claims.user, now)).then_some(claims)
     }
 
     /// Whether that session or token must be checked even where no session is needed, because it may see less than a stranger.
     pub fn is_restricted(&self, session: &str) -> bool {
         self.claims(session).is_some_and(|it| self.is_guest(it.user) || self.needs_second_factor(it.user))
+    }
+
+    /// How a session began, even if it has ended.
+    pub fn session_kind(&self, session: &str) -> SessionKind {
+        let claims = self.session_key().and_then(|key| key.read(session));
+        claims.map_or(SessionKind::Program, |claims| SessionKind::of(claims.id))
+    }
+
+    /// Whether the chat's rules for passwords keep a session from reading.
+    pub(in crate::chat) fn is_session_barred(&self, user: Index, session: u64) -> bool {
+        self.is_session_turned_off(user, session)
+            || self.needs_second_factor(user) && SessionKind::of(session) != SessionKind::SignOn
+    }
+
+    /// Ends all sessions of a user, with their streams and pushes.
+    pub(in crate::chat) fn end_sessions_of(&mut self, user: Index, index: Index) {
+        if self.is_removed(user) {
+            return;
+        }
+        self.accounts.end_all(user, index);
+        self.end_subscriptions(user, None);
+        self.recheck_sessions(user, index);
+    }
+
+    /// Makes the open pages and streams of a user prove their sessions again.
+    pub(super) fn recheck_sessions(&mut self, user: Index, index: Index) {
+        self.replace_topics_of(user, index);
+        self.note(Change::Barred { user });
     }
 
     /// The content of a token, or of a session that may have ended.

@@ -23,6 +23,7 @@ impl ChatState {
         if let Some(until) = self.guest_until(user) {
             self.set_guest_until(user, (until > now).then_some(until));
         }
+        self.note_reactivation(user);
         self.return_to_directory(user);
         self.pass_on_all();
     }

@@ -102,9 +102,24 @@ operations! {
     "import_mark" administration::import_mark::ImportMark,
     "attach" messages::attach::AttachFile,
     "detach" messages::detach::DetachFile,
+    "sso_claims" logins::sso_claims::SsoClaims,
+    "login_refused" logins::login_refused::RefuseLogin,
+    "connect_login" logins::connect_login::ConnectLogin,
+    "dismiss_login" logins::dismiss_login::DismissLogin,
+    "keep_traces" accounts::keep_traces::KeepTraces,
+    "directory_status" administration::directory_status::SetDirectoryStatus,
+    "twin" accounts::twin::SetTwin,
+    "keep_account" administration::keep_account::KeepAccount,
+    "end_sessions" administration::end_sessions::EndSessions,
+    "password_rules" logins::password_rules::SetPasswordRules,
+    "drop_password" logins::drop_password::DropPassword,
+    "accept_invitation" logins::accept_invitation::AcceptInvitation,
+    "invitation_note" logins::invitation_note::NoteInvitation,
+    "dismiss_notices" accounts::dismiss_notices::DismissNotices,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
+pub use super::accounts::listings::DirectoryStatus;
 pub use super::attention::operations::markers::Marker;
 pub use super::attention::operations::notify::LevelChoice;
 pub use super::attention::operations::subscribe::SubscribeFields;
@@ -147,6 +162,40 @@ const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [
         "cancel_upload",
         "avatar",
         "retention",
+    ],
+    &[
+        "mark_unread",
+        "mark_read",
+        "mark_all_read",
+        "follow",
+        "section",
+        "arrange",
+        "set_status",
+        "working_hours",
+        "save",
+        "remind",
+        "guest",
+        "guest_ended",
+        "deactivate",
+        "reactivate",
+        "delete_messages",
+        "messages_deleted",
+        "provision",
+        "directory_entry",
+        "email",
+        "display_name",
+        "sso_email",
+        "enable_second_factor",
+        "disable_second_factor",
+        "require_second_factor",
+        "use_code",
+        "audit_note",
+        "announcements",
+        "add_emoji",
+        "remove_emoji",
+        "import_mark",
+        "attach",
+        "detach",
     ],
 ];
 
@@ -378,8 +427,11 @@ impl Operation {
             | UseCode::WIRE_NAME
             | ImportMark::WIRE_NAME
             | AttachFile::WIRE_NAME
+            | RefuseLogin::WIRE_NAME
+            | KeepTraces::WIRE_NAME
+            | NoteInvitation::WIRE_NAME
             | AuditNote::WIRE_NAME => Some(Requester::Servidor),
-            SingleSignOn::WIRE_NAME | SsoEmail::WIRE_NAME => Some(Requester::Gateway),
+            SingleSignOn::WIRE_NAME | SsoEmail::WIRE_NAME | SsoClaims::WIRE_NAME => Some(Requester::Gateway),
             _ => None,
         }
     }

@@ -11,11 +11,17 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub use self::page::{Limit, PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS, PageRange};
 pub use self::plan::{Asker, Finish, Plan, SearchRead, SyncTopics, TableRead};
+pub use super::accounts::identify::Doubt;
 pub use super::accounts::reads::accounts::{AccountInfo, AccountPage};
+pub use super::accounts::reads::directory_match::DirectoryMatch;
+pub use super::accounts::reads::doubles::{Double, DoubleList};
+pub use super::accounts::reads::notices::{Notice, NoticeList};
 pub use super::accounts::reads::people::{PeoplePage, Person};
 pub use super::accounts::reads::people_changes::ChangedPeople;
 pub use super::accounts::reads::users::UserNames;
+pub use super::accounts::twins::Likeness;
 pub use super::administration::reads::audit::{AuditEvent, AuditPage};
+pub use super::administration::reads::audit_trail::{TrailEvent, TrailPage};
 pub use super::administration::reads::departure::{Handover, PassedChannel, PassedHook};
 pub use super::attention::personal::PersonStatus;
 pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
@@ -29,12 +35,15 @@ pub use super::attention::reads::unread::{
 };
 pub use super::channels::reads::channels::ChannelNames;
 pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry};
-pub use super::consequences::{AuditAction, AuditSource};
+pub use super::consequences::{AuditAction, AuditSource, LaterAction};
 pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};
 pub use super::files::reads::download::FilePart;
 pub use super::files::reads::file::FileState;
 pub use super::files::reads::storage::{AccountStorage, StorageInfo};
 pub use super::logins::reads::invitations::{OpenInvitation, OpenInvitations};
+pub use super::logins::reads::login_rules::PasswordRules;
+pub use super::logins::reads::named_invitations::{NamedInvitation, NamedInvitationPage};
+pub use super::logins::reads::refused_logins::{RefusedLogin, RefusedLoginList};
 pub use super::logins::reads::second_factor::SecondFactorState;
 pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
 pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
@@ -81,6 +90,13 @@ queries! {
     "audit" 3 administration::audit::Audit => AuditPage,
     "custom_emoji" 3 files::custom_emoji::CustomEmoji => EmojiPage,
     "people_changes" 3 accounts::people_changes::PeopleChanges => ChangedPeople,
+    "login_rules" 4 logins::login_rules::LoginRules => PasswordRules,
+    "refused_logins" 4 logins::refused_logins::RefusedLogins => RefusedLoginList,
+    "named_invitations" 4 logins::named_invitations::NamedInvitations => NamedInvitationPage,
+    "notices" 4 accounts::notices::Notices => NoticeList,
+    "doubles" 4 accounts::doubles::Doubles => DoubleList,
+    "directory_match" 4 accounts::directory_match::MatchDirectory => DirectoryMatch,
+    "audit_trail" 4 administration::audit_trail::AuditTrail => TrailPage,
 }
 
 /// Handles one kind of query.
@@ -145,11 +161,18 @@ impl Query {
     }
 
     /// Whether the query with this name uses the [state outside the log](super::Live). That is kept by the coordinator, and
-    /// only once an upgrade is finished. `accounts` counts too: SCIM writes what differs from it, so it must not lag.
+    /// only once an upgrade is finished. SCIM's reads count too: it writes what differs from them, so they must not lag.
     pub fn is_live(wire_name: &str) -> bool {
         matches!(
             wire_name,
-            "unread" | "activity" | "read" | "typing" | "presence" | "save_markers" | "accounts"
+            "unread"
+                | "activity"
+                | "read"
+                | "typing"
+                | "presence"
+                | "save_markers"
+                | "accounts"
+                | "directory_match"
         )
     }
 }

@@ -2,37 +2,34 @@
 //!
 //! One request may take several writes. All are checked before the first is sent, and a repeated request does those that are missing.
 
-use papo_client::query::{AccountInfo, AccountPage, Accounts, Limit, PAGE_ITEMS, QueryReply};
-use papo_client::{Answer, Failure, Reason, Refusal, Service};
+use papo_client::operation::DirectoryStatus;
+use papo_client::query::{AccountInfo, AccountPage, Accounts, DirectoryMatch, Limit, PAGE_ITEMS, QueryReply};
+use papo_client::{Answer, Failure, Reason, Refusal};
 use papo_core::log::NameKind;
+use papo_wire::names;
 use papo_wire::request::{Body, Request};
-use papo_wire::{json, names};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::edit::Edit;
 use super::error::Error;
+use super::plan::{Plan, entry, write};
+use super::unfinished_upgrade;
 use super::user::User;
-use crate::feed::people::People;
+use crate::routes::Web;
 use crate::routes::credentials::succeeded;
 use crate::routes::language::Language;
 use crate::routes::naming;
 use crate::routes::refused::Refused;
 
 pub(super) struct Directory<'a> {
-    people: &'a People,
+    web: &'a Web,
     bearer: &'a str,
-}
-
-/// The writes that change an account, apart from whether it is active.
-struct Plan {
-    writes: Vec<Request>,
-    result: AccountInfo,
 }
 
 impl<'a> Directory<'a> {
     /// Fails unless the bearer is an administrator's.
-    pub(super) async fn open(people: &'a People, bearer: &'a str) -> Result<Self, Error> {
-        let directory = Self { people, bearer };
+    pub(super) async fn open(web: &'a Web, bearer: &'a str) -> Result<Self, Error> {
+        let directory = Self { web, bearer };
         match directory.first(Accounts::default()).await {
             Err(error) if error.reason() == Refusal::Denied.into() => {
                 let english = "SCIM needs the token of an administrator.";
@@ -55,79 +52,173 @@ impl<'a> Directory<'a> {
         found.ok_or_else(|| failure(Refusal::NoSuchUser))
     }
 
-    pub(super) async fn create(&self, user: User) -> Result<AccountInfo, Error> {
-        let by_login = Accounts { user_name: user.login.clone(), ..Accounts::default() };
-        if self.first(by_login.clone()).await?.is_some() {
-            return Err(failure(Refusal::UserNameTaken));
-        }
+    pub(super) async fn create(&self, mut user: User) -> Result<AccountInfo, Error> {
         write("email", &json!({ "email": user.email }))?;
-        if user.email.is_some() {
-            let page = self.read(Accounts { email: user.email.clone(), ..Accounts::default() }).await?;
-            if let Some(account) = page.accounts.into_iter().find(|account| !account.is_managed) {
-                return self.update(account, user.into()).await;
+        user.active.get_or_insert(true);
+        user.note_email();
+        let found = self.identify(None, &user).await?;
+        self.require_free_login(found.account.as_ref(), &user).await?;
+        let account = match (found.account, found.doubt) {
+            (Some(account), Some(doubt)) => return Err(Error::doubt(&account.user, doubt)),
+            (Some(account), None) if account.is_managed => return Err(Error::known(&account.user)),
+            (Some(account), None) => account,
+            (None, _) => {
+                self.provision(&user).await?;
+                let by_login = Accounts { user_name: user.login.clone(), ..Accounts::default() };
+                self.first(by_login).await?.ok_or_else(|| failure(Reason::Unknown))?
             }
-        }
-        self.provision(&user).await?;
-        let account = self.first(by_login).await?.ok_or_else(|| failure(Reason::Unknown))?;
-        self.update(account, user.into()).await
+        };
+        let active = user.active;
+        let plan = Plan::new(&account, user)?;
+        self.change(account, active, Ok(plan)).await
     }
 
     pub(super) async fn update(&self, account: AccountInfo, edit: Edit) -> Result<AccountInfo, Error> {
         let active = edit.user.active;
-        let plan = edit.valid().and_then(|user| Plan::new(&account, user));
-        if active == Some(false) {
-            let result = match self.deactivate(&account, plan).await? {
-                // The provider would show an error as a failed deactivation, and repeat it for ever.
-                Err(error) if !error.reason().is_worth_a_retry() => {
-                    let detail = error.detail(Language::English);
-                    tracing::warn!(
-                        id = account.id,
-                        detail,
-                        "SCIM has deactivated an account without the request's other changes"
-                    );
-                    account
-                }
-                other => other?,
-            };
-            return Ok(AccountInfo { active: false, ..result });
-        }
-        let mut result = self.carry_out(plan).await?;
-        if active == Some(true) && !result.active {
-            self.send(write("reactivate", &json!({ "user": result.user }))?).await?;
-            result.active = true;
-        }
-        Ok(result)
+        let plan = self.plan(&account, edit).await;
+        self.change(account, active, plan).await
     }
 
-    /// Providers also delete people who have only left a group, so an account that was used stays, and can be reactivated.
+    /// Providers also delete people who have only left a group, so an account that holds anything stays, and can come back.
     pub(super) async fn delete(&self, account: AccountInfo) -> Result<(), Error> {
-        let whose = json!({ "user": account.user });
-        if account.unclaimed {
-            return self.send(write("forget", &whose)?).await.map(drop);
+        let found = self.identify(Some(&account), &User::of(&account)).await?;
+        if !found.managed {
+            return Err(Error::unmanaged(&account.user));
         }
-        // Unlisting comes last, because a retry would find nobody.
-        let unlist = write("directory_entry", &json!({ "user": account.user, "unlisted": true }))?;
-        let erase = account.email.as_ref().map(|_| write("email", &whose)).transpose()?;
-        let plan = Plan { writes: erase.into_iter().chain([unlist]).collect(), result: account.clone() };
-        self.deactivate(&account, Ok(plan)).await?.map(drop)
+        self.confirm_twin(&account, &found).await?;
+        // This also reaches a twin, and keeps anybody from claiming an account that is about to be deleted.
+        let status = if found.disposable { DirectoryStatus::Inactive } else { DirectoryStatus::Deleted };
+        self.tell(&account, status).await?;
+        if !found.disposable {
+            return Ok(());
+        }
+        if self.identify(Some(&account), &User::of(&account)).await?.disposable {
+            self.send(write("forget", &json!({ "user": account.user }))?).await.map(drop)
+        } else {
+            self.tell(&account, DirectoryStatus::Deleted).await
+        }
     }
 
-    /// Deactivates whatever becomes of the plan, whose outcome is the inner result.
+    async fn plan(&self, account: &AccountInfo, edit: Edit) -> Result<Plan, Error> {
+        let user = edit.valid()?;
+        let plan = Plan::new(account, user.clone())?;
+        let found = self.identify(Some(account), &user).await?;
+        if let Some(doubt) = found.doubt {
+            return Err(Error::doubt(&account.user, doubt));
+        }
+        self.require_free_login(Some(account), &user).await?;
+        self.confirm_twin(account, &found).await?;
+        Ok(plan)
+    }
+
+    async fn change(
+        &self,
+        account: AccountInfo,
+        active: Option<bool>,
+        plan: Result<Plan, Error>,
+    ) -> Result<AccountInfo, Error> {
+        let result = if active == Some(false) {
+            self.deactivate(&account, plan).await?
+        } else {
+            self.carry_out(&account, plan).await?
+        };
+        if active == Some(true) {
+            self.tell(&account, DirectoryStatus::Active).await?;
+        }
+        if active.is_none_or(|active| active == account.active) {
+            return Ok(result);
+        }
+        // The chat decides whether that value counts.
+        let active = match self.get(&account.id).await {
+            // The bearer has ended with the account.
+            Err(error) if error.reason() == Reason::InvalidSession => false,
+            present => present?.active,
+        };
+        Ok(AccountInfo { active, ..result })
+    }
+
+    /// Deactivates whatever becomes of the plan.
     async fn deactivate(
         &self,
         account: &AccountInfo,
         plan: Result<Plan, Error>,
-    ) -> Result<Result<AccountInfo, Error>, Error> {
-        let deactivation = write("deactivate", &json!({ "user": account.user }))?;
+    ) -> Result<AccountInfo, Error> {
         // The bearer may end with this account. But if the chat will refuse, it must do so before anything is written.
-        if account.admin && self.has_admin_besides(account).await? {
-            let outcome = self.carry_out(plan).await;
-            return self.send(deactivation).await.map(|_| outcome);
+        let outcome = if account.admin && self.has_admin_besides(account).await? {
+            let outcome = self.carry_out(account, plan).await;
+            self.tell(account, DirectoryStatus::Inactive).await?;
+            outcome
+        } else {
+            self.tell(account, DirectoryStatus::Inactive).await?;
+            self.carry_out(account, plan).await
+        };
+        match outcome {
+            // The provider would show an error as a failed deactivation, and repeat it for ever.
+            Err(error) if !error.reason().is_worth_a_retry() => {
+                let reason = error.reason().as_str();
+                // Other details may name people.
+                let detail = (error.reason() == Reason::BadRequest).then(|| error.detail(Language::English));
+                tracing::warn!(
+                    id = account.id,
+                    reason,
+                    detail,
+                    "SCIM has deactivated an account without the request's other changes"
+                );
+                Ok(account.clone())
+            }
+            other => other,
         }
-        if account.active {
-            self.send(deactivation).await?;
+    }
+
+    /// Asks which account is the user's, or whether this one is.
+    async fn identify(&self, account: Option<&AccountInfo>, user: &User) -> Result<DirectoryMatch, Error> {
+        let identity = self
+            .web
+            .oidc
+            .as_ref()
+            .zip(user.external_id.as_ref())
+            .map(|(provider, id)| provider.identity_of(id));
+        let keys = json!({
+            "person": account.map(|it| &it.user), "user_name": user.login, "external_id": user.external_id,
+            "email": user.email, "identity": identity,
+        });
+        match self.send(write("directory_match", &keys)?).await {
+            Ok(Answer::Read(QueryReply::MatchDirectory(found))) => Ok(*found),
+            Ok(_) => Err(failure(Reason::Unavailable)),
+            Err(error) if unfinished_upgrade::explains(&error) => {
+                unfinished_upgrade::identify(self, account, user).await
+            }
+            Err(error) => Err(error),
         }
-        Ok(self.carry_out(plan).await)
+    }
+
+    async fn tell(&self, account: &AccountInfo, status: DirectoryStatus) -> Result<(), Error> {
+        match self.send(write("directory_status", &json!({ "user": account.user, "state": status }))?).await {
+            Err(error) if unfinished_upgrade::explains(&error) => {
+                unfinished_upgrade::tell(self, account, status).await
+            }
+            answer => answer.map(drop),
+        }
+    }
+
+    /// An earlier release may have given the person's single sign-on a second account.
+    async fn confirm_twin(&self, account: &AccountInfo, found: &DirectoryMatch) -> Result<(), Error> {
+        let Some(twin) = &found.twin else { return Ok(()) };
+        self.send(write("twin", &json!({ "user": account.user, "other": twin, "same": true }))?)
+            .await
+            .map(drop)
+    }
+
+    async fn require_free_login(&self, account: Option<&AccountInfo>, user: &User) -> Result<(), Error> {
+        if account.is_some_and(|account| Some(&account.user_name) == user.login.as_ref()) {
+            return Ok(());
+        }
+        match self.first(Accounts { user_name: user.login.clone(), ..Accounts::default() }).await? {
+            Some(owner) if account.is_none_or(|account| account.id != owner.id) => {
+                Err(failure(Refusal::UserNameTaken))
+            }
+            _ => Ok(()),
+        }
     }
 
     async fn has_admin_besides(&self, account: &AccountInfo) -> Result<bool, Error> {
@@ -160,8 +251,22 @@ impl<'a> Directory<'a> {
         Err(failure(Refusal::UserExists))
     }
 
-    async fn carry_out(&self, plan: Result<Plan, Error>) -> Result<AccountInfo, Error> {
-        let Plan { writes, result } = plan?;
+    async fn carry_out(
+        &self,
+        account: &AccountInfo,
+        plan: Result<Plan, Error>,
+    ) -> Result<AccountInfo, Error> {
+        let Plan { address, writes, mut result } = plan?;
+        if let Some(request) = address {
+            match self.send(request).await {
+                // An error would keep the directory from managing this person at all.
+                Err(error) if error.reason() == Refusal::Denied.into() => {
+                    tracing::warn!(id = account.id, "SCIM has no right to change this account's address");
+                    result.email.clone_from(&account.email);
+                }
+                answer => drop(answer?),
+            }
+        }
         for request in writes {
             self.send(request).await?;
         }
@@ -172,52 +277,10 @@ impl<'a> Directory<'a> {
         Ok(self.read(Accounts { limit: Limit::new(1), ..query }).await?.accounts.pop())
     }
 
-    async fn send(&self, request: Request) -> Result<Answer, Error> {
+    pub(super) async fn send(&self, request: Request) -> Result<Answer, Error> {
         let request = Request { session: Some(self.bearer.to_owned()), ..request };
-        Ok(succeeded(self.people.call(request).await)?.answer?)
+        Ok(succeeded(self.web.people.call(request).await)?.answer?)
     }
-}
-
-impl Plan {
-    fn new(account: &AccountInfo, user: User) -> Result<Self, Error> {
-        let (old, mut writes) = (User::of(account), Vec::new());
-        let is_email_new = user.email != old.email;
-        // First, because only this one can be refused: for a taken userName.
-        if entry(&user, "user", "") != entry(&old, "user", "") || is_email_new && !account.is_managed {
-            writes.push(write("directory_entry", &entry(&user, "user", &account.user))?);
-        }
-        if is_email_new {
-            writes.push(write("email", &json!({ "user": account.user, "email": user.email }))?);
-        }
-        // A name that the person has chosen stays until the directory has a new one.
-        let (shown, before) = (user.display_name(), old.display_name());
-        let is_chosen = !account.unclaimed && (!account.is_managed || account.display_name != before);
-        if shown != account.display_name && (!is_chosen || shown.is_some() && shown != before) {
-            writes.push(write("display_name", &json!({ "user": account.user, "display_name": shown }))?);
-        }
-        let result = AccountInfo {
-            user_name: user.login.unwrap_or_default(),
-            external_id: user.external_id,
-            email: user.email,
-            attributes: Some(json!(user.attributes).to_string()),
-            ..account.clone()
-        };
-        Ok(Self { writes, result })
-    }
-}
-
-/// The keys of a user's directory entry, with the account's name under `key`.
-fn entry(user: &User, key: &str, name: &str) -> Value {
-    let attributes = json!(user.attributes).to_string();
-    json!({ key: name, "user_name": user.login, "external_id": user.external_id, "attributes": attributes })
-}
-
-/// Returns a request that has passed the checks which a servidor makes on arrival.
-fn write(service: &str, keys: &Value) -> Result<Request, Error> {
-    let mut keys = keys.as_object().cloned().unwrap_or_default();
-    // A request without an author must have one. `send` puts the bearer here.
-    keys.insert("session".to_owned(), "bearer".into());
-    Ok(json::request(Service::parse(service).expect("the chat has this service"), &keys)?)
 }
 
 fn failure(reason: impl Into<Reason>) -> Error {

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use papo_client::query::Doubt;
 use papo_client::{Reason, Refusal};
 use serde_json::json;
 
@@ -51,6 +52,41 @@ impl Error {
         Refused::new(Reason::UnknownService, english, portuguese)
             .with_status(StatusCode::NOT_IMPLEMENTED)
             .into()
+    }
+
+    /// Says what an administrator must do about an account that may be this person's.
+    pub(super) fn doubt(account: &str, doubt: Doubt) -> Self {
+        let (english, portuguese) = match doubt {
+            Doubt::Deactivated => (
+                "It is deactivated. An administrator must reactivate it if it is theirs, or else erase its e-mail address.",
+                "Ela está desativada. Um administrador deve reativá-la se for dessa pessoa, ou senão apagar o e-mail dela.",
+            ),
+            Doubt::OtherPerson => (
+                "It has another e-mail address or externalId. An administrator must correct its address or let its person in first. Somebody else needs another userName.",
+                "Ela tem outro e-mail ou externalId. Um administrador deve antes corrigir o e-mail ou deixar entrar a pessoa dela. Outra pessoa precisa de outro userName.",
+            ),
+            _ => (
+                "Nothing proves that. An administrator must give it the e-mail address of its owner.",
+                "Nada prova isso. Um administrador deve dar a ela o e-mail de quem a usa.",
+            ),
+        };
+        let english = format!("The account {account} may be this person's. {english}");
+        let portuguese = format!("A conta {account} pode ser desta pessoa. {portuguese}");
+        Refused::new(Refusal::AskAdministrator.into(), english, portuguese)
+            .with_status(StatusCode::CONFLICT)
+            .into()
+    }
+
+    pub(super) fn known(account: &str) -> Self {
+        let english = format!("The directory has this person already, with the account {account}.");
+        let portuguese = format!("O diretório já tem esta pessoa, com a conta {account}.");
+        Refused::new(Refusal::UserNameTaken.into(), english, portuguese).into()
+    }
+
+    pub(super) fn unmanaged(account: &str) -> Self {
+        let english = format!("The directory does not manage the account {account}, so it cannot delete it.");
+        let portuguese = format!("O diretório não cuida da conta {account}, e por isso não pode apagá-la.");
+        Refused::new(Refusal::Denied.into(), english, portuguese).into()
     }
 
     pub(super) const fn reason(&self) -> Reason {

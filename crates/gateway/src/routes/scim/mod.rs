@@ -8,7 +8,9 @@ mod discovery;
 mod edit;
 mod error;
 mod filter;
+mod plan;
 mod search;
+mod unfinished_upgrade;
 mod user;
 
 use axum::Extension;
@@ -59,7 +61,7 @@ pub(super) fn refuse(refused: Refused, language: Language) -> Response {
 async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result<Response, Error> {
     let bearer = credentials::bearer(&head.headers)?;
     web.limits.admit_call(visitor.home, bearer)?;
-    let directory = Directory::open(&web.people, bearer).await?;
+    let directory = Directory::open(web, bearer).await?;
     let base = format!("{}scim/v2", Visit::new(web.exposure, &head.headers, &head.uri).root());
     let path = percent_decode_str(head.uri.path()).decode_utf8_lossy().to_ascii_lowercase();
     // An address that was configured with a last slash gives two.

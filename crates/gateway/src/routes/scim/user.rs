@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use papo_client::query::AccountInfo;
+use papo_core::chat::Trace;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -34,6 +35,9 @@ pub(super) struct Attributes {
     pub(super) name: BTreeMap<String, String>,
     pub(super) email_type: Option<String>,
     pub(super) email_primary: Option<bool>,
+    /// A hash of the address that the directory has sent last.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) email_trace: Option<String>,
 }
 
 impl User {
@@ -55,6 +59,10 @@ impl User {
         let joined = format!("{} {}", part("givenName"), part("familyName"));
         let texts = [self.attributes.display_name.as_deref().unwrap_or_default(), part("formatted"), &joined];
         texts.into_iter().find_map(naming::display_name).map(|name| name.display)
+    }
+
+    pub(super) fn note_email(&mut self) {
+        self.attributes.email_trace = Some(Trace::Address.of(self.email.as_deref().unwrap_or_default()));
     }
 
     /// The only item of `emails`, or null.

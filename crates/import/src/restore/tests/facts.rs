@@ -16,6 +16,7 @@ impl Facts {
     pub(super) fn of(chat: &mut MemoryChat) -> Self {
         let mut facts = Self::default();
         facts.set("chat", "retention", json!(chat.state.retention_days(None)));
+        facts.set("chat", "guarded", json!(chat.state.guards_passwords()));
         facts.add_accounts(chat);
         for channel in chat.state.channels().map(str::to_owned).collect::<Vec<_>>() {
             facts.add_channel(chat, &channel);

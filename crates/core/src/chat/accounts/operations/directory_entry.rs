@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::accounts::directory::KEYS;
 use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, require};
-use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{ApplyContext, DirectoryStatus, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
@@ -62,6 +62,11 @@ impl OperationHandler for SetDirectoryEntry {
         chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
         chat.accounts.directory.unlisted.remove(&user);
         chat.accounts.directory.unlisted.extend(self.unlisted.then_some(user));
+        if self.unlisted {
+            chat.set_directory_status(context.author, user, DirectoryStatus::Deleted);
+        } else if self.user_name.is_some() {
+            chat.note_listed(context.author, user);
+        }
         Ok(())
     }
 }

@@ -1,21 +1,33 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::accounts::directory::is_same_address;
+use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
-use crate::log::{NameKind, NameRef, Text};
+use crate::log::{Index, NameKind, NameRef, Text};
 
-/// Sets or erases the e-mail address of an account. Everybody can erase their own. Only administrators and operators set one, because
-/// it decides who gets an account.
+/// Sets or erases the e-mail address of an account. Everybody can erase their own. Anything else needs the right to invite that name,
+/// because an address decides who gets an account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetEmail {
     /// The account; the author's if absent.
     pub user: Option<NameRef>,
     /// The address. Without it, the present one is erased.
     pub email: Option<Text>,
+}
+
+impl SetEmail {
+    /// Whether it could let somebody else into what that account holds.
+    pub fn gives_away(&self, chat: &ChatState, user: Index) -> bool {
+        match self.email.as_ref().and_then(Text::as_str) {
+            Some(address) if is_same_address(address, chat.email(user)) => false,
+            address => chat.is_safe_from_admins(user) || address.is_some() && !chat.is_blank(user),
+        }
+    }
 }
 
 impl OperationHandler for SetEmail {
@@ -51,6 +63,14 @@ impl OperationHandler for SetEmail {
         }
         context
             .require(context.author == OPERATOR || !(chat.is_shielded(user) && chat.is_claimable(user)))?;
+        if user != context.author || self.email.is_some() {
+            chat.overrule_traces(user, context.index);
+            chat.accounts.twins.verified.remove(&user);
+        }
+        // The first address of an account that waits for its person is no news to them.
+        if chat.has_had_email(user) || !chat.is_claimable(user) {
+            chat.tell_owner(context, user, NoticeKind::AddressChanged);
+        }
         chat.set_email(user, context.index, self.email.as_ref());
         Ok(())
     }

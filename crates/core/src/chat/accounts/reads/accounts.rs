@@ -106,7 +106,7 @@ impl Accounts {
     }
 }
 
-fn describe(chat: &ChatState, id: PersonId, user: Index) -> AccountInfo {
+pub(super) fn describe(chat: &ChatState, id: PersonId, user: Index) -> AccountInfo {
     let [user_name, external_id, attributes] = chat.directory_entry(user).map(|it| it.map(str::to_owned));
     AccountInfo {
         id: id.to_string(),

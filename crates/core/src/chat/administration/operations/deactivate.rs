@@ -1,7 +1,6 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -34,9 +33,11 @@ impl OperationHandler for Deactivate {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_managed(context, &self.user)?;
-        if !context.is_restored && context.author != OPERATOR && chat.is_last_admin(user) {
-            return Err(Refusal::LastAdmin);
+        chat.require_dispensable(context, user)?;
+        if context.is_restored || chat.cluster_version() < 4 {
+            chat.note_deactivation_by(context.author, user);
         }
+        chat.tell_of_leaving_admin(context, user);
         if chat.accounts.is_admin(user) {
             chat.keep_shield(user);
             chat.set_admin(user, false);

@@ -76,6 +76,8 @@ impl OperationHandler for DeleteAccount {
         if !context.is_restored && chat.is_deleting_messages_of(user) {
             return Err(Refusal::StillDeleting);
         }
+        chat.tell_of_leaving_admin(context, user);
+        chat.note_departure(context, user);
         chat.forget_user_in_channels(user, context.index);
         chat.forget_user_in_programs(user);
         chat.forget_user_in_files(user);

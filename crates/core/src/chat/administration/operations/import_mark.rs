@@ -53,7 +53,11 @@ impl OperationHandler for ImportMark {
         self.user.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
         self.channel
             .iter()
-            .try_for_each(|channel| chat.channel_names().require(channel, Refusal::NoSuchChannel))
+            .try_for_each(|channel| chat.channel_names().require(channel, Refusal::NoSuchChannel))?;
+        if let Some(user) = &self.user {
+            chat.note_history(user.id(context.index));
+        }
+        Ok(())
     }
 }
 

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::directory_entry::{check_texts, text_fields};
+use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Scene};
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -57,6 +58,13 @@ impl OperationHandler for Provision {
         chat.list_user(user);
         chat.note_provisioned_user(user);
         chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
+        // Importers write as an operator, and directories with an administrator's token.
+        if context.author != OPERATOR {
+            chat.note_blank(user);
+        }
+        if self.user_name.is_some() {
+            chat.note_listed(context.author, user);
+        }
         chat.note_person(context.author);
         Ok(())
     }

@@ -52,6 +52,9 @@ impl OperationHandler for SetRole {
             (false, _) if chat.is_last_admin(user) => return Err(Refusal::LastAdmin),
             _ => {}
         }
+        if !self.admin {
+            chat.tell_of_leaving_admin(context, user);
+        }
         chat.set_admin(user, self.admin);
         if is_operator {
             chat.remove_shield(user);

@@ -4,8 +4,9 @@ use std::ops::RangeInclusive;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::audit_trail::{AuditTrail, TrailEvent, TrailPage};
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, AuditSource};
+use crate::chat::consequences::{Act, Action, AuditAction, AuditDetails, AuditSource};
 use crate::chat::query::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply};
 use crate::chat::views::{ALL, List, Order, Tables};
 use crate::chat::{ChatState, Operation, Refusal};
@@ -102,42 +103,52 @@ impl QueryHandler for Audit {
 
     fn check(&self) -> Result<(), BadKey> {
         let is_time = |time: &Option<String>| time.as_deref().is_none_or(|it| timestamp::parse(it).is_some());
-        let is_action = self.action.as_deref().is_none_or(|it| it.parse::<AuditAction>().is_ok());
+        let is_action = self.action.as_deref().is_none_or(|it| Action::parse(it).is_some());
         let keys = [("action", is_action), ("since", is_time(&self.since)), ("until", is_time(&self.until))];
         keys.into_iter().find(|(_, is_valid)| !is_valid).map_or(Ok(()), |(key, _)| Err(BadKey::Range(key)))
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let (chat, reader) = (asker.chat, asker.administrator()?);
-        let user = |name: &NameRef| {
-            name.name().and_then(|name| chat.user_names().find(name)).ok_or(Refusal::NoSuchUser)
-        };
-        let channel = |name: &NameRef| {
-            let id = name.name().and_then(|name| chat.channel_names().find(name));
-            id.filter(|id| chat.may_oversee(reader, *id)).ok_or(Refusal::NoSuchChannel)
-        };
-        let time = |time: &Option<String>, open| {
-            time.as_deref().and_then(timestamp::parse).unwrap_or(open).as_micros()
-        };
-        let filter = Filter {
-            reader,
-            is_readable: chat.channel_names().listed().map(|id| (id, chat.may_oversee(reader, id))).collect(),
-            actor: self.actor.as_ref().map(user).transpose()?,
-            person: self.person.as_ref().map(user).transpose()?,
-            channel: self.channel.as_ref().map(channel).transpose()?,
-            action: self.action.as_deref().and_then(|it| it.parse().ok()),
-            micros: time(&self.since, WallTime::UNIX_EPOCH)..=time(&self.until, WallTime::NEVER),
-        };
-        let (last, limit) =
-            (self.before.unwrap_or(Index::MAX).saturating_sub(1).min(*ALL.end()), self.limit.get());
-        Ok(Plan::read(
-            move |tables| filter.read(tables, last, limit),
-            |(found, next), chat, _| {
-                let events = found.iter().map(|found| describe(chat, found)).collect();
-                Ok(QueryReply::Audit(Box::new(AuditPage { events, next })))
-            },
-        ))
+        plan(&AuditTrail::new(self.clone()), &asker, |TrailPage { events, next }| {
+            let events = events.into_iter().map(|it| it.event).collect();
+            QueryReply::Audit(Box::new(AuditPage { events, next }))
+        })
     }
+}
+
+pub(super) fn plan(
+    trail: &AuditTrail,
+    asker: &Asker<'_>,
+    reply: fn(TrailPage) -> QueryReply,
+) -> Result<Plan, Refusal> {
+    let audit = &trail.audit;
+    let (chat, reader) = (asker.chat, asker.administrator()?);
+    let user =
+        |name: &NameRef| name.name().and_then(|name| chat.user_names().find(name)).ok_or(Refusal::NoSuchUser);
+    let channel = |name: &NameRef| {
+        let id = name.name().and_then(|name| chat.channel_names().find(name));
+        id.filter(|id| chat.may_oversee(reader, *id)).ok_or(Refusal::NoSuchChannel)
+    };
+    let time =
+        |time: &Option<String>, open| time.as_deref().and_then(timestamp::parse).unwrap_or(open).as_micros();
+    let filter = Filter {
+        reader,
+        is_readable: chat.channel_names().listed().map(|id| (id, chat.may_oversee(reader, id))).collect(),
+        actor: audit.actor.as_ref().map(user).transpose()?.or(trail.actor_number),
+        person: audit.person.as_ref().map(user).transpose()?.or(trail.person_number),
+        channel: audit.channel.as_ref().map(channel).transpose()?.or(trail.channel_number),
+        action: audit.action.as_deref().and_then(Action::parse),
+        micros: time(&audit.since, WallTime::UNIX_EPOCH)..=time(&audit.until, WallTime::NEVER),
+    };
+    let (last, limit) =
+        (audit.before.unwrap_or(Index::MAX).saturating_sub(1).min(*ALL.end()), audit.limit.get());
+    Ok(Plan::read(
+        move |tables| filter.read(tables, last, limit),
+        move |(found, next), chat, _| {
+            let events = found.iter().map(|found| describe(chat, found)).collect();
+            Ok(reply(TrailPage { events, next }))
+        },
+    ))
 }
 
 /// An [`Audit`] with ids.
@@ -148,7 +159,7 @@ struct Filter {
     actor: Option<Index>,
     person: Option<Index>,
     channel: Option<Index>,
-    action: Option<AuditAction>,
+    action: Option<Action>,
     micros: RangeInclusive<u64>,
 }
 
@@ -196,12 +207,12 @@ impl Filter {
 }
 
 fn time_of(act: Act, entry: &Entry) -> WallTime {
-    if act.action == AuditAction::Import { entry.time } else { entry.first_written().0 }
+    if act.action == AuditAction::Import.into() { entry.time } else { entry.first_written().0 }
 }
 
 fn actor_of(act: Act, entry: &Entry) -> (AuditSource, Option<Index>) {
     match (details_of(entry).source, entry.author.id(entry.index)) {
-        _ if act.action == AuditAction::Import => (AuditSource::Operator, None),
+        _ if act.action == AuditAction::Import.into() => (AuditSource::Operator, None),
         (Some(source), _) => (source, None),
         (None, OPERATOR) => (AuditSource::Operator, None),
         (None, author) => (AuditSource::Person, Some(author)),
@@ -212,7 +223,7 @@ fn details_of(entry: &Entry) -> AuditDetails {
     entry.payload.operation().map(|operation| operation.consequences().audit_details()).unwrap_or_default()
 }
 
-fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -> AuditEvent {
+fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -> TrailEvent {
     let name = |user| chat.user_names().display(user).to_owned();
     let channel =
         |id: &Index| if chat.is_deleted_channel(*id) { String::new() } else { chat.present_name(*id) };
@@ -237,5 +248,12 @@ fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -
     if let Payload::AddDesiredMember { name } | Payload::RemoveDesiredMember { name } = &entry.payload {
         event.server = Some(name.clone());
     }
-    event
+    let is_deleted = |user: &Index| *user != 0 && chat.user_names().is_deleted(*user);
+    TrailEvent {
+        event,
+        by_number: actor.filter(is_deleted),
+        user_number: Some(act.user).filter(is_deleted),
+        channel_number: channels.iter().copied().find(|id| chat.is_deleted_channel(*id)),
+        other: details.other.map(name),
+    }
 }

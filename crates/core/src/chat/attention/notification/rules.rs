@@ -148,8 +148,10 @@ fn notification(
     now: WallTime,
 ) -> Option<Notification> {
     let Candidate { user, conversation, thread, index, at, author } = candidate;
-    let subscriptions: Vec<_> = chat.subscriptions(user).filter(|it| it.until > now).collect();
-    if chat.needs_second_factor(user) || subscriptions.is_empty() || chat.is_deleted_message(index) {
+    let is_barred = |id| chat.is_session_barred(user, chat.attention.subscriptions.by_id[&id].session_id);
+    let subscriptions: Vec<_> =
+        chat.subscriptions(user).filter(|it| it.until > now && !is_barred(it.id)).collect();
+    if subscriptions.is_empty() || chat.is_deleted_message(index) {
         return None;
     }
     let mut title = chat.label(user, author);

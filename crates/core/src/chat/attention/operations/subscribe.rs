@@ -6,7 +6,7 @@ use crate::chat::attention::subscriptions::StoredSubscription;
 use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
-use crate::chat::{ChatState, Refusal, SESSION_LIFETIME, SessionClaims};
+use crate::chat::{ChatState, Refusal, SESSION_LIFETIME, SessionClaims, SessionKind};
 use crate::clock::WallTime;
 use crate::log::{Index, NameRef, Text};
 
@@ -118,7 +118,7 @@ impl OperationHandler for Subscribe {
         let until = self
             .0
             .session_until
-            .filter(|_| chat.is_without_password(user))
+            .filter(|_| chat.is_without_password(user) || SessionKind::of(session_id) == SessionKind::SignOn)
             .map_or(latest, |until| until.min(latest));
         chat.add_subscription(self.0.id, StoredSubscription { user, session_id, since, until, texts });
         for id in chat.attention.subscriptions.ids_of(user).into_iter().rev().skip(Self::MAX_PER_USER) {

@@ -1,6 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -10,7 +11,7 @@ use crate::log::{NameKind, NameRef};
 /// Turns off the author's second factor, and erases its secret. The request also has a `code`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DisableSecondFactor {
-    /// The account, if an operator resets it.
+    /// The account, if somebody resets it who has the right to invite that name.
     pub user: Option<NameRef>,
 }
 
@@ -33,8 +34,13 @@ impl OperationHandler for DisableSecondFactor {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = self.user.as_ref().map_or(context.author, |user| user.id(context.index));
-        context.require(context.author == user || context.author == OPERATOR)?;
+        let may_reset = context.author == OPERATOR
+            || chat.cluster_version() >= 4 && chat.may_give_away(context.author, user);
+        context.require(context.author == user || may_reset)?;
         chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        if chat.has_second_factor(user) {
+            chat.tell_owner(context, user, NoticeKind::SecondFactorReset);
+        }
         chat.remove_second_factor(user);
         chat.bar_without_second_factor(user, context.index);
         Ok(())

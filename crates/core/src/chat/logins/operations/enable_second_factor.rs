@@ -5,7 +5,6 @@ use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Ef
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
-use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal, SessionClaims, Totp};
 use crate::log::{Name, NameRef, Text};
 
@@ -63,8 +62,7 @@ impl OperationHandler for EnableSecondFactor {
         chat.add_second_factor(user, secret, self.step);
         chat.accounts.end_others(context, self.session_id);
         chat.end_other_subscriptions(user, self.session_id);
-        chat.replace_topics_of(user, context.index);
-        chat.note(Change::Barred { user });
+        chat.recheck_sessions(user, context.index);
         Ok(())
     }
 

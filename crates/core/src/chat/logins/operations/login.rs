@@ -76,6 +76,12 @@ impl OperationHandler for Login {
             chat.replace_topics_of(context.author, context.index);
             chat.end_subscriptions(context.author, None);
         }
+        if self.grant.is_some() {
+            chat.note_invited(context);
+        }
+        if let Some(grant) = self.grant.filter(|_| replaces && !context.is_restored) {
+            chat.erase_invitation_notes(|id, _| id == grant.id);
+        }
         if replaces {
             // Whoever had stolen a session may have connected an identity of their own.
             chat.logins.identities.remove_user(context.author);

@@ -49,7 +49,7 @@ impl OperationHandler for Logout {
         chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         chat.require_protected(context.author)?;
         if self.all {
-            chat.accounts.end_all(context);
+            chat.accounts.end_all(context.author, context.index);
         } else {
             chat.accounts.end(context.author, self.session_id, chat.time());
         }

@@ -6,10 +6,10 @@ use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
-/// Ends an invitation link. The author is an administrator. People who have used it stay.
+/// Ends an invitation link, or an invitation for one name. The author is an administrator or an operator. People who have used it stay.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct RevokeInvitation {
-    /// The id of the link.
+    /// Its id.
     pub id: u64,
 }
 
@@ -19,12 +19,23 @@ impl OperationHandler for RevokeInvitation {
     }
 
     fn requester(&self) -> Requester {
-        Requester::Authenticated
+        Requester::AuthenticatedOrOperator
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.require_admin(context)?;
-        if !chat.logins.invitation_links.contains_key(&self.id) {
+        // Earlier versions know neither operators nor invitations for one name here.
+        let is_extended = chat.cluster_version() >= 4;
+        if !is_extended && !context.is_authenticated && !context.is_restored {
+            return Err(Refusal::NotAuthenticated);
+        }
+        context.require(chat.administers(context.author))?;
+        if let Some(note) = chat.logins.invitation_notes.get_mut(&self.id).filter(|_| !context.is_restored) {
+            note.has_ended = true;
+            return Ok(());
+        }
+        // A backup has no invitations for one name.
+        let may_be_missing = is_extended && context.is_restored;
+        if !may_be_missing && !chat.logins.invitation_links.contains_key(&self.id) {
             return Err(Refusal::NoSuchInvitation);
         }
         chat.revoke_invitation_links(|id, _| id == self.id);

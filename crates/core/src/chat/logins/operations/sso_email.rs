@@ -1,7 +1,6 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::credentials::AccountState;
 use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -46,22 +45,9 @@ impl OperationHandler for SsoEmail {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        let known = chat.logins.identities.get(&self.identity).copied();
-        context.require(
-            !chat.is_removed(user) && known.map_or_else(|| chat.is_claimable(user), |it| it == user),
-        )?;
-        if known.is_none() {
-            chat.logins.identities.insert(self.identity.clone(), user);
-            chat.claim(user);
-            if !chat.accounts.is_protected(user) {
-                chat.replace_topics_of(user, context.index);
-            }
-            // This ends the invitations for its name.
-            if !chat.is_removed(user) && chat.accounts.password(user).is_none() {
-                chat.accounts.set_state(user, AccountState::Passwordless, context.index);
-            }
-            chat.join_default_channels(user);
-        }
+        chat.claim_by_sign_on(context, &self.identity)?;
+        chat.note_verified_address(user);
+        chat.set_erased_traces(user, context.index, None);
         chat.set_email(user, context.index, self.email.as_ref());
         Ok(())
     }

@@ -20,7 +20,7 @@ use crate::log::{Name, NameRef, Text};
 pub struct SingleSignOn {
     /// Whether the person is an administrator; `None` if the provider does not decide that.
     pub admin: Option<bool>,
-    /// How long the session lasts, if the account has no password.
+    /// How long the session lasts.
     pub session_seconds: u32,
     /// The hash of issuer and subject. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
@@ -96,6 +96,8 @@ impl OperationHandler for SingleSignOn {
         if chat.logins.identities.get(&self.identity).is_none() {
             chat.logins.identities.remove_user(user);
         }
+        let admitted_beside = chat.logins.identities.admitted_beside(&self.identity);
+        chat.remove_refused_logins(|refusal| refusal.identity == self.identity);
         chat.logins.identities.insert(self.identity.clone(), user);
         if !chat.accounts.is_protected(user) {
             chat.accounts.set_state(user, AccountState::Passwordless, context.index);
@@ -105,7 +107,10 @@ impl OperationHandler for SingleSignOn {
             (Some(true), Role::Member) if !chat.is_removed(user) && !chat.is_guest(user) => {
                 chat.set_admin(user, true);
             }
-            (Some(false), Role::Admin) => chat.set_admin(user, false),
+            (Some(false), Role::Admin) => {
+                chat.tell_of_leaving_admin(context, user);
+                chat.set_admin(user, false);
+            }
             _ => {}
         }
         // A restore leaves out the claim if this chat has a later address.
@@ -115,6 +120,9 @@ impl OperationHandler for SingleSignOn {
         if !chat.user_names().is_listed(user) {
             chat.join_default_channels(user);
             chat.list_user(user);
+        }
+        if let Some(other) = admitted_beside {
+            chat.decide_twins(user, other, false);
         }
         Ok(())
     }

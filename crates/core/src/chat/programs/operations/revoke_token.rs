@@ -52,7 +52,7 @@ impl Consequences for RevokeToken {
         let act = Act { user: token.user(), ..scene.act(AuditAction::RevokeToken) };
         let Some(channel) = token.channel() else { return scene.unless_personal(act) };
         let is_private = !scene.chat.may_read(None, channel);
-        Some(Act { action: AuditAction::RevokeHook, channel, is_private, ..act })
+        Some(Act { action: AuditAction::RevokeHook.into(), channel, is_private, ..act })
     }
 
     fn audit_details(&self) -> AuditDetails {

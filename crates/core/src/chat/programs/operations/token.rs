@@ -89,7 +89,8 @@ impl Consequences for CreateToken {
         let user = self.bot.as_ref().unwrap_or(author);
         let effects = Effects::new()
             .also(Ruling::Grant, Matter::Token.of_user(user))
-            .requires(Matter::Activation.of_user(author));
+            .requires(Matter::Activation.of_user(author))
+            .yields_to(Matter::Devices.of_user(author));
         match &self.bot {
             Some(bot) => effects
                 .requires(Matter::Activation.of_user(bot))

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_client::operation::{OperationReply, SetProfile, SingleSignOn, SsoEmail};
+use papo_client::operation::{OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoEmail};
 use papo_client::{Answer, Operation, Reason, Refusal, Secret};
 use papo_core::log::Name;
 use papo_wire::request::{Body, Request};
@@ -17,6 +17,9 @@ use crate::routes::{Web, naming};
 
 /// How long a login waits for the display name to be stored.
 const GLANCE: Duration = Duration::from_secs(5);
+/// Longer claims are left out, because they must fit into a cookie.
+const CLAIM_BYTES: usize = 254;
+const MAY_HAVE_ACCOUNT: &str = "this person may have an account already: see `papo logins`";
 pub(super) const TAKEN: Reason = Reason::Refused(Refusal::UserExists);
 
 /// A session that the servidores have granted.
@@ -33,14 +36,22 @@ pub(super) struct Admitted {
     admin: Option<bool>,
     /// Only a verified address.
     email: Option<String>,
+    unverified_email: Option<String>,
+    user_name: Option<String>,
+    display_name: Option<String>,
 }
 
 impl Admitted {
     pub(super) fn new(provider: &Provider, identity: &Identity) -> Result<Self, Failure> {
+        let short = |claim| identity.text(claim).filter(|text| text.len() <= CLAIM_BYTES).map(str::to_owned);
+        let email = identity.verified_email(&provider.settings).map(str::to_owned);
         Ok(Self {
             subject: identity.subject.clone(),
             admin: identity.admit(&provider.settings)?,
-            email: identity.verified_email(&provider.settings).map(str::to_owned),
+            unverified_email: short("email").filter(|_| email.is_none()),
+            email,
+            user_name: short("preferred_username"),
+            display_name: identity.display_name().map(|name| name.display),
         })
     }
 
@@ -49,10 +60,26 @@ impl Admitted {
         SingleSignOn::new(&provider.issuer, &self.subject, self.admin, seconds).into()
     }
 
-    /// Claims the unused account with this address, or gives the address to the identity's account.
+    /// Lets the chat find the person's account and bring it up to date. `name` is the one that a new account would get.
+    async fn introduce(&self, web: &Web, provider: &Provider, name: Option<Name>) -> Result<(), Failure> {
+        let mut claims = SsoClaims::new(provider.identity_of(&self.subject));
+        claims.external_id = Some(self.subject.as_str().into());
+        claims.email = self.email.as_deref().or(self.unverified_email.as_deref()).map(Into::into);
+        claims.verified = self.email.is_some();
+        claims.user_name = self.user_name.as_deref().map(Into::into);
+        claims.display_name = self.display_name.as_deref().map(Into::into);
+        match write(web, claims.into(), name, None, None).await {
+            Err(why) if [Reason::UpgradeUnfinished, Reason::UnknownService].contains(&why.reason) => {
+                self.tell_address(web, provider).await
+            }
+            answer => answer.map(drop).map_err(|why| explain(&why)),
+        }
+    }
+
+    /// Before cluster version 4, the chat takes only a verified address.
     async fn tell_address(&self, web: &Web, provider: &Provider) -> Result<(), Failure> {
         let Some(email) = self.email.as_deref() else { return Ok(()) };
-        let identity = SingleSignOn::identity_of(&provider.issuer, &self.subject);
+        let identity = provider.identity_of(&self.subject);
         let harmless = [Reason::UpgradeUnfinished, Reason::BadRequest];
         match write(web, SsoEmail { identity, email: Some(email.into()) }.into(), any_name(), None, None)
             .await
@@ -64,7 +91,7 @@ impl Admitted {
 
     /// Gives the address to an account that has just got its identity. If that fails, the next login does it.
     async fn add_address(&self, web: &Web, provider: &Provider) {
-        drop(timeout(GLANCE, self.tell_address(web, provider)).await);
+        drop(timeout(GLANCE, self.introduce(web, provider, any_name())).await);
     }
 }
 
@@ -72,7 +99,7 @@ impl Admitted {
 pub(super) async fn enter(web: &Web, provider: &Provider, identity: &Identity) -> Result<Entered, Failure> {
     let person = Admitted::new(provider, identity)?;
     // A login that went on after a failure here would make a second account, for good.
-    person.tell_address(web, provider).await?;
+    person.introduce(web, provider, identity.user_names().next()).await?;
     for name in identity.user_names() {
         let done = match write(web, person.login(provider), Some(name), None, None).await {
             Err(why) if why.reason == TAKEN => continue,
@@ -120,6 +147,9 @@ pub(super) fn explain(why: &papo_client::Failure) -> Failure {
         Reason::Refused(Refusal::Denied) => {
             Cause::Removed.because("an administrator has removed this person from the chat")
         }
+        Reason::Refused(Refusal::ConnectFirst) => Cause::ConnectFirst.because(MAY_HAVE_ACCOUNT),
+        Reason::Refused(Refusal::AddressUnverified) => Cause::AddressUnverified.because(MAY_HAVE_ACCOUNT),
+        Reason::Refused(Refusal::AskAdministrator) => Cause::AskAdministrator.because(MAY_HAVE_ACCOUNT),
         Reason::UpgradeUnfinished => {
             Cause::UpgradeUnfinished.because("the upgrade is unfinished: see `papo upgrade`")
         }

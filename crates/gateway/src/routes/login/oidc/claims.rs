@@ -87,6 +87,11 @@ impl Identity {
         verified.chain(trusted).find_map(|claims| claims.get("email")?.as_str())
     }
 
+    /// Returns the first value of a claim that is a text.
+    pub(super) fn text(&self, claim: &'static str) -> Option<&str> {
+        self.texts(claim).next()
+    }
+
     /// Returns the texts by which a person recognises their login.
     pub(super) fn description(&self) -> Vec<&str> {
         let mut texts: Vec<_> = ["name", "preferred_username", "email"]

@@ -34,6 +34,11 @@ pub(in crate::routes) struct Provider {
 }
 
 impl Provider {
+    /// What the chat knows the person with this `sub` by.
+    pub(in crate::routes) fn identity_of(&self, subject: &str) -> String {
+        papo_client::operation::SingleSignOn::identity_of(&self.issuer, subject)
+    }
+
     /// Returns `None` if no provider is configured. Reads the files that the settings name, and connects to nothing.
     pub(super) fn new(settings: &OidcSettings) -> Result<Option<Self>, String> {
         let (Some(issuer), Some(client_id)) = (settings.issuer.clone(), settings.client_id.clone()) else {

@@ -1,0 +1,106 @@
+//! The requests that decide who somebody is, or whose effect depends on that. The core says what must be written first.
+
+use papo_core::chat::operation::{Ban, Deactivate, DeleteAccount, DirectoryStatus, KeepTraces, SetEmail};
+use papo_core::chat::{ChatState, Operation, Refusal};
+use papo_core::log::{Index, NameKind, NameRef};
+use papo_wire::reply::Reason;
+use papo_wire::request::{Body, Registration};
+
+use crate::{Moment, Prelude, Received, Step};
+
+impl Received {
+    /// Whether [`Received::identity_step`] must see the request.
+    pub(crate) fn concerns_identity(&self) -> bool {
+        matches!(
+            self.body,
+            Body::Write(
+                Operation::Deactivate(_)
+                    | Operation::Ban(Ban { channel: None, .. })
+                    | Operation::SetDirectoryStatus(_)
+                    | Operation::SetEmail(_)
+                    | Operation::DeleteAccount(_)
+                    | Operation::ConnectLogin(_)
+                    | Operation::KeepAccount(_)
+                    | Operation::DismissLogin(_)
+            )
+        )
+    }
+
+    /// The author is proven by now.
+    pub(crate) fn identity_step(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+        let Some(operation) = self.body.operation().filter(|_| chat.cluster_version() >= 4) else {
+            return Ok(Step::Order);
+        };
+        // A retry gets its earlier answer, and must not deactivate a twin that was reactivated since.
+        if self.is_retry(chat) {
+            return Ok(Step::Order);
+        }
+        let author = self.authenticated_user;
+        let twin = |user| chat.twin_to_deactivate(author, id_of(chat, user)?).map(Operation::from);
+        let first = match operation {
+            Operation::Deactivate(Deactivate { user }) => twin(user),
+            Operation::Ban(Ban { user, .. }) if !user.name().is_some_and(|name| chat.is_admin(name)) => {
+                twin(user)
+            }
+            Operation::SetDirectoryStatus(status) if status.is_repeated(chat, author)? => {
+                return Ok(Step::Answer(self.done(chat, at)));
+            }
+            Operation::SetDirectoryStatus(status) if status.state != DirectoryStatus::Active => {
+                twin(&status.user)
+            }
+            Operation::SetEmail(change) => self.before_address(chat, change)?,
+            Operation::DeleteAccount(DeleteAccount { user }) if self.whose(chat, user.as_ref()) == author => {
+                author.and_then(|user| KeepTraces::before_deleting(chat, user)).map(Operation::from)
+            }
+            Operation::ConnectLogin(connect) => return self.let_into(chat, &connect.user),
+            Operation::KeepAccount(keep) => return self.let_into(chat, &keep.user),
+            // The others only need a state that is up to date.
+            _ => None,
+        };
+        Ok(first.map_or(Step::Order, |write| Prelude::step(chat, author, write, None)))
+    }
+
+    /// Answers `sso_claims`, which is not logged as it is.
+    pub(crate) fn weigh_claims(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+        let Body::Write(Operation::SsoClaims(said)) = &self.body else { return Err(Reason::BadRequest) };
+        self.require_version(chat)?;
+        let next = chat.sign_on_step(said, &self.author(), self.access.registration != Registration::Closed);
+        match (next.write, next.refusal) {
+            (Some(write), refusal) => Ok(Prelude::step(chat, next.author, write, refusal)),
+            (None, Some(refusal)) => Err(refusal.into()),
+            (None, None) => Ok(Step::Answer(self.done(chat, at))),
+        }
+    }
+
+    fn before_address(&self, chat: &ChatState, change: &SetEmail) -> Result<Option<Operation>, Refusal> {
+        let Some(user) = self.whose(chat, change.user.as_ref()) else { return Ok(None) };
+        if Some(user) == self.authenticated_user {
+            return Ok(KeepTraces::before_erasing_address(chat, user)
+                .filter(|_| change.email.is_none())
+                .map(Operation::from));
+        }
+        if change.gives_away(chat, user) {
+            self.require_right_to_invite(chat, Some(user))?;
+        }
+        Ok(None)
+    }
+
+    fn let_into(&self, chat: &ChatState, user: &NameRef) -> Result<Step, Reason> {
+        let user = id_of(chat, user);
+        self.require_right_to_invite(chat, user)?;
+        // The new login would outlast the token.
+        if self.has_token() && user == self.authenticated_user {
+            return Err(Refusal::Denied.into());
+        }
+        Ok(Step::Order)
+    }
+
+    /// The account that an operation names, or else its author's.
+    pub(crate) fn whose(&self, chat: &ChatState, user: Option<&NameRef>) -> Option<Index> {
+        user.map_or(self.authenticated_user, |user| id_of(chat, user))
+    }
+}
+
+fn id_of(chat: &ChatState, user: &NameRef) -> Option<Index> {
+    chat.id_of(NameKind::User, user.name()?)
+}

@@ -1,0 +1,88 @@
+//! Who may invite whom, and how an invitation is made.
+
+use papo_core::chat::{ChatState, INVITATION_LIFETIME, Invitation, Operation, Refusal};
+use papo_core::log::{Index, Name, NameKind};
+use papo_wire::reply::{Answer, Reason};
+use papo_wire::request::{Body, Registration};
+
+use crate::{Moment, Prelude, Received, Step};
+
+impl Received {
+    /// Refuses a user who may not decide who gets into that account, or into a new one. Operators always may.
+    pub(crate) fn require_right_to_invite(
+        &self,
+        chat: &ChatState,
+        user: Option<Index>,
+    ) -> Result<(), Refusal> {
+        let Some(author) = self.authenticated_user else { return Ok(()) };
+        let is_open = self.access.registration != Registration::Closed;
+        if is_open && chat.may_give_away(author, user.unwrap_or(author)) {
+            Ok(())
+        } else {
+            Err(Refusal::Denied)
+        }
+    }
+
+    /// Refuses an invitation or a link that this user may not make.
+    pub(crate) fn limit_inviting(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        if let Body::Invitation { is_admin, user } = &self.body {
+            let user = user.as_ref().and_then(|user| chat.id_of(NameKind::User, user));
+            self.require_right_to_invite(chat, user)?;
+            // The new password would outlast the decision of a provider, or replace one that the author need not know.
+            let is_escape =
+                user == Some(author) && (chat.is_without_password(author) || self.is_guarded(chat));
+            if *is_admin || is_escape {
+                return Err(Refusal::Denied);
+            }
+            if !chat.allows_password(None) {
+                return Err(Refusal::PasswordsOff);
+            }
+        }
+        let is_link = matches!(self.body, Body::Write(Operation::CreateInvitationLink(_)));
+        if is_link && self.access.registration == Registration::Closed {
+            Err(Refusal::Denied)
+        } else {
+            Ok(())
+        }
+    }
+
+    pub(crate) fn invite(
+        &self,
+        chat: &ChatState,
+        at: &Moment,
+        user: Option<&Name>,
+        is_admin: bool,
+    ) -> Result<Step, Reason> {
+        let author = self.authenticated_user;
+        let (id, until) = match user.filter(|_| chat.cluster_version() >= 4) {
+            Some(name) if self.has_had_prelude => {
+                chat.noted_invitation(author, name).ok_or(Refusal::InvitationUsed)?
+            }
+            Some(name) => {
+                let operation = chat.invitation_note(name, is_admin).into();
+                // All attempts share one note, or a late one would end the invitation that was returned.
+                let subject = format!("{is_admin} {}", name.key).into();
+                return Ok(Step::Prelude(Box::new(Prelude { author, operation, subject, refusal: None })));
+            }
+            None => match self.audit_note(chat, at.random) {
+                Some(note) => return Ok(Step::Prelude(Box::new(note))),
+                None => (at.random, at.now.plus(INVITATION_LIFETIME)),
+            },
+        };
+        let invitation = Invitation { id, until, is_admin, user: user.map(|user| user.key.clone()) };
+        let invitation = chat.sign_invitation_by(author, &invitation).ok_or(Reason::Unavailable)?;
+        Ok(Step::Answer(Answer::Invitation(invitation.into())))
+    }
+
+    /// Checks the secret of a guest's link, and gives its id to the operation. The log decides whether the link is still open.
+    pub(crate) fn accept_invitation(&mut self, chat: &ChatState) -> Result<Step, Reason> {
+        self.require_version(chat)?;
+        let invitation =
+            self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed);
+        let link = invitation.and_then(|it| chat.guest_link(it.reveal())).ok_or(Refusal::InvitationUsed)?;
+        if let Body::Write(Operation::AcceptInvitation(accept)) = &mut self.body {
+            accept.id = link;
+        }
+        Ok(Step::Order)
+    }
+}

@@ -1,0 +1,80 @@
+//! Enforces the chat's rules for passwords.
+
+use papo_core::chat::{ChatState, Operation, PAGE_LOGIN, Refusal, SessionKind, check_new_password};
+use papo_core::log::NameKind;
+use papo_wire::reply::Reason;
+use papo_wire::request::Body;
+
+use crate::{Moment, Received, Step};
+
+impl Received {
+    pub(crate) fn session_kind(&self, chat: &ChatState) -> SessionKind {
+        self.session.as_deref().map_or(SessionKind::Program, |session| chat.session_kind(session))
+    }
+
+    pub(crate) fn is_from_page(&self, chat: &ChatState) -> bool {
+        self.session_kind(chat) != SessionKind::Program
+            || self.request_id.as_ref().is_some_and(|id| id.starts_with(PAGE_LOGIN))
+    }
+
+    /// Whether the request needs a reasonable new password, and the present one.
+    pub(crate) fn is_guarded(&self, chat: &ChatState) -> bool {
+        chat.guards_passwords() || self.is_from_page(chat)
+    }
+
+    /// Lets the next step of a login or a change of password pass, if the rules allow it.
+    pub(crate) fn within_password_rules(
+        &self,
+        chat: &ChatState,
+        at: &Moment,
+        next: Step,
+    ) -> Result<Step, Reason> {
+        let author = self.author();
+        let has_session = self
+            .session
+            .as_deref()
+            .and_then(|it| chat.verify_session(it, at.now))
+            .is_some_and(|it| chat.owns(&author, &it));
+        let sets_password = matches!(next, Step::Hash(_));
+        // Only a right password gets past its check, so a stranger does not learn who is exempt.
+        let relies_on_password = !has_session
+            && (self.password.is_some() || self.new.is_some())
+            && !matches!(next, Step::Check { .. });
+        let is_allowed = match self.invitation.as_ref().filter(|_| self.is_invited(chat, at)) {
+            Some(invitation) => {
+                chat.allows_password(None) || chat.is_operators_invitation(invitation.reveal())
+            }
+            None => chat.allows_password(chat.id_of(NameKind::User, &author)),
+        };
+        if !is_allowed && (sets_password || relies_on_password) {
+            return Err(Refusal::PasswordsOff.into());
+        }
+        if let Step::Hash(new) = &next
+            && self.is_guarded(chat)
+        {
+            check_new_password(&author.display, new.reveal())?;
+        }
+        Ok(next)
+    }
+
+    fn is_invited(&self, chat: &ChatState, at: &Moment) -> bool {
+        matches!(self.body, Body::Write(Operation::Login(_))) && self.invitation_grant(chat, at.now).is_some()
+    }
+
+    /// Returns the step that checks the present password, until it is found right. One that is given is checked even if it is not needed.
+    pub(crate) fn check_present_password(
+        &self,
+        chat: &ChatState,
+        at: &Moment,
+        is_needed: bool,
+    ) -> Result<Option<Step>, Reason> {
+        let is_checked = chat.password(&self.author()).is_some() && (is_needed || self.password.is_some());
+        if is_checked { self.confirm_password(chat, at) } else { Ok(None) }
+    }
+
+    pub(crate) fn drop_password(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+        self.require_version(chat)?;
+        let check = self.check_present_password(chat, at, self.session_kind(chat) != SessionKind::SignOn)?;
+        check.map_or_else(|| self.after_code(chat, at, Step::Order), Ok)
+    }
+}

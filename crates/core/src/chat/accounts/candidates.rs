@@ -1,0 +1,78 @@
+//! Shows the chat's accounts to [`identify`], including the deleted ones that it must remember.
+
+use super::identify::{Standing, Usage, identify};
+use crate::chat::ChatState;
+use crate::chat::accounts::identify::{Candidate, Claims, Identification};
+use crate::chat::operation::ApplyContext;
+use crate::log::Index;
+
+impl ChatState {
+    pub(in crate::chat) fn identify(&self, claims: &Claims<'_>) -> Identification {
+        // Nothing outranks a login, so most sign-ons need not look at other accounts.
+        if let Some(user) = claims.connected {
+            return identify(claims, [self.candidate(user)]);
+        }
+        let accounts = self.people().chain(self.accounts.departed.keys().copied());
+        identify(claims, accounts.map(|user| self.candidate(user)))
+    }
+
+    /// The accounts that are no bots, the oldest first.
+    pub(super) fn people(&self) -> impl Iterator<Item = Index> {
+        self.accounts.names.listed().filter(|user| !self.is_bot(*user))
+    }
+
+    pub(super) fn candidate(&self, user: Index) -> Candidate<'_> {
+        let standing = match self.accounts.departed.get(&user) {
+            Some(&was_restricted) => Standing::Deleted { was_restricted },
+            None if self.is_removed(user) => Standing::Deactivated,
+            None => Standing::Active,
+        };
+        let usage = if self.has_identity(user) {
+            Usage::Connected
+        } else if self.is_blank(user) {
+            Usage::Blank
+        } else if self.is_claimable(user) {
+            Usage::Unclaimed
+        } else {
+            Usage::Used
+        };
+        let [user_name, external_id, _] = self.directory_entry(user);
+        Candidate {
+            id: user,
+            standing,
+            usage,
+            is_safe_from_admins: self.is_safe_from_admins(user),
+            address: self.email(user),
+            user_name,
+            external_id,
+            erased: self.erased_traces(user),
+            hints: self.hints(user),
+        }
+    }
+
+    /// Whether a new account would let the user escape a decision, or their directory.
+    pub(super) fn must_be_remembered(&self, user: Index) -> bool {
+        !self.is_bot(user)
+            && !self.is_blank(user)
+            && (self.is_restricted_account(user) || self.is_managed(user))
+    }
+
+    fn is_restricted_account(&self, user: Index) -> bool {
+        self.is_guest(user) || self.is_removed(user)
+    }
+
+    /// Call it before an account is deleted. An administrator who deletes it also frees its address.
+    pub(in crate::chat) fn note_departure(&mut self, context: ApplyContext, user: Index) {
+        if self.must_be_remembered(user) {
+            self.accounts.departed.insert(user, self.is_restricted_account(user));
+        }
+        if context.author != user || !self.is_remembered(user) {
+            self.set_erased_traces(user, context.index, None);
+        }
+    }
+
+    /// Whether this is a deleted account that its person's next login will point to.
+    pub(in crate::chat) fn is_remembered(&self, user: Index) -> bool {
+        self.accounts.departed.contains_key(&user)
+    }
+}

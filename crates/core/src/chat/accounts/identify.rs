@@ -1,0 +1,336 @@
+//! **The one rule for who somebody is**, for single sign-on, directories and imports.
+//!
+//! [`identify`] compares what is claimed about a person with each account. It reads erasable texts, so it runs where a request
+//! enters, and the log gets its result. Passwords and invitations name their account, and need no such decision.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::directory::{is_same_address, is_same_user_name};
+use super::traces::Trace;
+use crate::log::Index;
+
+/// Who makes the claims.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::chat) enum Source {
+    /// A provider of single sign-on. It may only repeat an address that the person has typed.
+    SignOn { is_verified: bool, may_administrators_invite: bool },
+    /// A directory that creates a person.
+    Directory,
+    /// A directory that changes the only candidate.
+    DirectoryUpdate,
+    /// The export of another chat.
+    Import,
+}
+
+/// What is said about a person.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Claims<'a> {
+    pub(in crate::chat) source: Source,
+    /// The account that their identity of single sign-on opens.
+    pub(in crate::chat) connected: Option<Index>,
+    /// The account that it has opened before.
+    pub(in crate::chat) disconnected: Option<Index>,
+    /// An administrator has said that they are new, and not the owner of this account.
+    pub(in crate::chat) admitted_beside: Option<Index>,
+    /// Their `sub` or `externalId`.
+    pub(in crate::chat) external_id: Option<&'a str>,
+    pub(in crate::chat) user_name: Option<&'a str>,
+    pub(in crate::chat) address: Option<&'a str>,
+    /// The account that has the name which they would get.
+    pub(in crate::chat) namesake: Option<Index>,
+}
+
+/// An account that may be theirs.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Candidate<'a> {
+    pub(super) id: Index,
+    pub(super) standing: Standing,
+    pub(super) usage: Usage,
+    pub(super) is_safe_from_admins: bool,
+    pub(super) address: Option<&'a str>,
+    /// Only a directory sets these two.
+    pub(super) user_name: Option<&'a str>,
+    pub(super) external_id: Option<&'a str>,
+    /// The traces of values that it had.
+    pub(super) erased: &'a str,
+    /// The traces of what its provider claims.
+    pub(super) hints: &'a str,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Standing {
+    #[default]
+    Active,
+    Deactivated,
+    /// An account was restricted if it was deactivated, or a guest's.
+    Deleted {
+        was_restricted: bool,
+    },
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Usage {
+    /// A directory has made it, and it holds nothing.
+    Blank,
+    /// It has a history, and waits for its person.
+    Unclaimed,
+    /// Somebody uses it without single sign-on.
+    #[default]
+    Used,
+    /// An identity of single sign-on opens it.
+    Connected,
+}
+
+/// Who somebody is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Identification {
+    /// The source has this account already.
+    Known(Index),
+    /// The account is theirs, and is to be connected to the source.
+    Proven(Index),
+    /// The account may be theirs. They get neither that nor another one until they prove it, or an administrator decides.
+    Doubtful(Index, Doubt),
+    /// No account is theirs.
+    Stranger,
+}
+
+/// Why somebody does not get an account that may be theirs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Doubt {
+    /// Somebody uses it in another way.
+    #[default]
+    InUse,
+    /// Nobody vouches for the address that they share.
+    Unverified,
+    /// It is deactivated.
+    Deactivated,
+    /// Their login was disconnected from it.
+    Disconnected,
+    /// It was deleted.
+    Deleted,
+    /// They share only a name.
+    SameName,
+    /// Another account fits as well.
+    Ambiguous,
+    /// The source has named somebody else for it.
+    OtherPerson,
+}
+
+/// What a person and an account have in common, the strongest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Evidence {
+    Login,
+    FormerLogin,
+    ExternalId,
+    Address,
+    ErasedValue,
+    Hint,
+    Name,
+}
+
+/// Decides which of the accounts is that of a person. The oldest must come first.
+pub fn identify<'a>(
+    claims: &Claims<'_>,
+    accounts: impl IntoIterator<Item = Candidate<'a>>,
+) -> Identification {
+    let person = Person::new(claims);
+    let mut findings: Vec<_> = accounts.into_iter().filter_map(|account| person.compare(&account)).collect();
+    findings.sort_by_key(|(rank, _)| *rank);
+    match findings[..] {
+        [] => Identification::Stranger,
+        // A directory lets nobody in by adopting one of two accounts, and its deactivation reaches a twin.
+        [(best, Identification::Proven(account)), (next, _), ..]
+            if best == next && claims.source != Source::Directory =>
+        {
+            Identification::Doubtful(account, Doubt::Ambiguous)
+        }
+        [(_, best), ..] => best,
+    }
+}
+
+/// Claims with their traces, which are computed once for all accounts.
+struct Person<'a> {
+    claims: &'a Claims<'a>,
+    external_id: Option<String>,
+    traces: Vec<String>,
+}
+
+impl<'a> Person<'a> {
+    fn new(claims: &'a Claims<'a>) -> Self {
+        // A user name is often an address. Otherwise it tells people apart only in a directory.
+        let addresses = claims.address.into_iter().chain(claims.user_name).map(|it| Trace::Address.of(it));
+        let user_name = claims.user_name.filter(|it| claims.source == Source::Directory || it.contains('@'));
+        Self {
+            claims,
+            external_id: claims.external_id.map(|it| Trace::ExternalId.of(it)),
+            traces: addresses.chain(user_name.map(|it| Trace::UserName.of(it))).collect(),
+        }
+    }
+
+    /// Returns what follows from one account, with a rank. The lowest rank decides.
+    fn compare(&self, account: &Candidate<'_>) -> Option<((bool, Evidence), Identification)> {
+        let evidence = self.evidence(account);
+        let finding = match self.claims.source {
+            Source::SignOn { is_verified, may_administrators_invite } => {
+                // Any administrator can write an `externalId`, so it opens only what they could give away.
+                let trusts_id = account.usage == Usage::Blank || may_administrators_invite;
+                let is_proven = is_verified && self.has_address_of(account)
+                    || trusts_id && !account.is_safe_from_admins && self.has_id_of(account) == Some(true);
+                self.for_sign_on(account, evidence?, is_proven)?
+            }
+            Source::DirectoryUpdate => {
+                return Some(((false, Evidence::ExternalId), self.for_update(account)));
+            }
+            Source::Directory | Source::Import => self.for_directory(account, evidence?)?,
+        };
+        let evidence = evidence?;
+        // Addresses are given to new people, so an active account comes before that of somebody who has left.
+        let rank = match account.standing {
+            Standing::Active => (evidence >= Evidence::Hint, evidence),
+            Standing::Deactivated => (evidence >= Evidence::Address, evidence),
+            Standing::Deleted { was_restricted: true } => (false, Evidence::FormerLogin),
+            Standing::Deleted { was_restricted: false } => (true, evidence),
+        };
+        Some((rank, finding))
+    }
+
+    fn evidence(&self, account: &Candidate<'_>) -> Option<Evidence> {
+        let claims = self.claims;
+        let is_among = |traces: &str| traces.split(' ').any(|it| self.traces.iter().any(|own| own == it));
+        let is_user_name = |name| account.user_name.is_some_and(|it| is_same_user_name(it, name));
+        // Nothing tells a namesake from the owner of an account that has neither an address nor single sign-on.
+        let is_anonymous =
+            account.usage != Usage::Connected && (account.address.is_none() || claims.address.is_none());
+        let shares_name = claims.user_name.into_iter().chain(claims.address).any(is_user_name)
+            || claims.namesake == Some(account.id) && is_anonymous;
+        let all = [
+            (Evidence::Login, claims.connected == Some(account.id)),
+            (Evidence::FormerLogin, claims.disconnected == Some(account.id)),
+            (Evidence::ExternalId, self.has_id_of(account) == Some(true)),
+            (Evidence::Address, self.has_address_of(account)),
+            (Evidence::ErasedValue, is_among(account.erased)),
+            (
+                Evidence::Hint,
+                is_among(account.hints)
+                    || claims.user_name.is_some_and(|it| is_same_address(it, account.address)),
+            ),
+            (Evidence::Name, shares_name),
+        ];
+        all.into_iter().find_map(|(evidence, holds)| holds.then_some(evidence))
+    }
+
+    fn has_address_of(&self, account: &Candidate<'_>) -> bool {
+        // A directory vouches for its user names too.
+        let user_name = self.claims.user_name.filter(|_| self.claims.source == Source::Directory);
+        self.claims.address.into_iter().chain(user_name).any(|it| is_same_address(it, account.address))
+    }
+
+    /// Returns `None` unless both have an id.
+    fn has_id_of(&self, account: &Candidate<'_>) -> Option<bool> {
+        match account.external_id {
+            Some(id) => Some(id == self.claims.external_id?),
+            None => Some(Trace::ExternalId.find(account.erased)? == self.external_id.as_deref()?),
+        }
+    }
+
+    fn for_sign_on(
+        &self,
+        account: &Candidate<'_>,
+        evidence: Evidence,
+        is_proven: bool,
+    ) -> Option<Identification> {
+        let doubt = match (account.standing, evidence, account.usage) {
+            _ if self.claims.admitted_beside == Some(account.id) => return None,
+            (Standing::Deleted { .. }, ..) => Doubt::Deleted,
+            (Standing::Deactivated, ..) => Doubt::Deactivated,
+            (_, Evidence::Login, _) => return Some(Identification::Known(account.id)),
+            (_, Evidence::FormerLogin, _) => Doubt::Disconnected,
+            (_, _, Usage::Blank | Usage::Unclaimed) if is_proven => {
+                return Some(Identification::Proven(account.id));
+            }
+            (_, _, Usage::Connected) => Doubt::OtherPerson,
+            (_, Evidence::Name, _) => Doubt::SameName,
+            // Even a verified address must not get around a password and a second factor.
+            (_, _, Usage::Used) => Doubt::InUse,
+            (_, _, Usage::Blank | Usage::Unclaimed) => Doubt::Unverified,
+        };
+        self.claims.admitted_beside.is_none().then_some(Identification::Doubtful(account.id, doubt))
+    }
+
+    /// An export is as trustworthy as a directory, and its importer knows of no directory entries.
+    fn for_directory(&self, account: &Candidate<'_>, evidence: Evidence) -> Option<Identification> {
+        let is_listed = account.user_name.is_some();
+        Some(match account.standing {
+            // The login of such a person is still held back.
+            Standing::Deleted { .. } => return None,
+            _ if evidence <= Evidence::ExternalId && is_listed => Identification::Known(account.id),
+            _ if evidence <= Evidence::ExternalId => Identification::Proven(account.id),
+            // The directory itself knows them as two people.
+            Standing::Active if is_listed => return None,
+            Standing::Deactivated if self.has_id_of(account) == Some(false) => return None,
+            Standing::Deactivated => Identification::Doubtful(account.id, Doubt::Deactivated),
+            Standing::Active if evidence <= Evidence::ErasedValue => Identification::Proven(account.id),
+            Standing::Active => Identification::Doubtful(account.id, Doubt::Unverified),
+        })
+    }
+
+    /// Directories look people up by their user name, and then overwrite whom they find.
+    fn for_update(&self, account: &Candidate<'_>) -> Identification {
+        let is_unclaimed = account.usage == Usage::Unclaimed;
+        let has_left = account.standing != Standing::Active && account.usage != Usage::Blank;
+        let is_replaced = self.has_id_of(account) == Some(false) && (is_unclaimed || has_left);
+        let opens_it = self.claims.address.is_some() || self.claims.external_id.is_some();
+        let is_adopted_by_name =
+            is_unclaimed && account.user_name.is_none() && opens_it && !self.has_address_of(account);
+        if is_replaced || is_adopted_by_name {
+            Identification::Doubtful(account.id, Doubt::OtherPerson)
+        } else if has_left
+            && account.user_name.is_none()
+            && self.claims.external_id.is_some()
+            && self.claims.connected != Some(account.id)
+        {
+            Identification::Doubtful(account.id, Doubt::Deactivated)
+        } else {
+            Identification::Known(account.id)
+        }
+    }
+}
+
+impl<'a> Claims<'a> {
+    /// What the export of another chat says.
+    pub const fn imported(address: &'a str) -> Self {
+        Self { address: Some(address), ..Self::from(Source::Import) }
+    }
+
+    pub(in crate::chat) const fn from(source: Source) -> Self {
+        Self {
+            source,
+            connected: None,
+            disconnected: None,
+            admitted_beside: None,
+            external_id: None,
+            user_name: None,
+            address: None,
+            namesake: None,
+        }
+    }
+}
+
+impl<'a> Candidate<'a> {
+    /// An account as an importer knows it.
+    pub fn new(id: Index, address: &'a str, is_active: bool) -> Self {
+        let standing = if is_active { Standing::Active } else { Standing::Deactivated };
+        Self { id, standing, address: Some(address), ..Self::default() }
+    }
+
+    /// Adds the [traces](Trace) of what was erased from it, and of what its provider claims.
+    pub const fn with_traces(self, erased: &'a str, hints: &'a str) -> Self {
+        Self { erased, hints, ..self }
+    }
+}

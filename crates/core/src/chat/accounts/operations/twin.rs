@@ -1,0 +1,81 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Says whether two accounts belong to one person. If so, deactivating one deactivates both. The author is an administrator or an
+/// operator.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct SetTwin {
+    /// One account.
+    pub user: NameRef,
+    /// The other one.
+    pub other: NameRef,
+    /// Whether they are one person's.
+    pub same: bool,
+}
+
+impl SetTwin {
+    /// The request.
+    pub const fn new(user: NameRef, other: NameRef, same: bool) -> Self {
+        Self { user, other, same }
+    }
+}
+
+impl OperationHandler for SetTwin {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![
+            Field::ExistingName(NameKind::User, "user", &mut self.user),
+            Field::ExistingName(NameKind::User, "other", &mut self.other),
+        ]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_managed_person(context, &self.user)?;
+        let other = chat.require_managed_person(context, &self.other)?;
+        context.require(user != other)?;
+        chat.decide_twins(user, other, self.same);
+        Ok(())
+    }
+}
+
+impl Consequences for SetTwin {
+    fn effects(&self, _: &NameRef) -> Effects {
+        let pair = |one, other| Matter::Twin.of_user(one).in_conversation(None, Some(other));
+        Effects::new()
+            .switches(pair(&self.user, &self.other), self.same)
+            .switches(pair(&self.other, &self.user), self.same)
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(if self.same { LaterAction::ConfirmTwin } else { LaterAction::DenyTwin }))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { other: Some(self.other.id(0)), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

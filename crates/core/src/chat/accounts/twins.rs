@@ -1,0 +1,143 @@
+//! Pairs of accounts that may belong to one person. *Twins* are those that a verified address or an administrator has confirmed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::directory::is_same_address;
+use crate::chat::ChatState;
+use crate::chat::accounts::traces::Trace;
+use crate::log::{Index, Name};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Twins {
+    /// Whether an administrator has called a pair one person. The older account comes first.
+    decided: BTreeMap<(Index, Index), bool>,
+    /// The accounts whose address a provider has verified, each with whether it has replaced another verified one.
+    pub(super) verified: BTreeMap<Index, bool>,
+}
+
+/// Why two accounts may belong to one person.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Likeness {
+    /// They have, had or claim the same address.
+    #[default]
+    Address,
+    /// One has the name of the other, with a number.
+    #[serde(rename = "name")]
+    NumberedName,
+    /// An administrator has said so.
+    Administrator,
+}
+
+impl Twins {
+    pub(super) fn remove(&mut self, user: Index) {
+        self.decided.retain(|(one, other), _| *one != user && *other != user);
+        self.verified.remove(&user);
+    }
+}
+
+pub(super) fn pair(one: Index, other: Index) -> (Index, Index) {
+    (one.min(other), one.max(other))
+}
+
+impl ChatState {
+    pub(in crate::chat) fn decide_twins(&mut self, one: Index, other: Index, is_same: bool) {
+        if one != other && self.accounts.names.is_listed(one) && self.accounts.names.is_listed(other) {
+            self.accounts.twins.decided.insert(pair(one, other), is_same);
+        }
+    }
+
+    pub(super) fn decision_on_twins(&self, one: Index, other: Index) -> Option<bool> {
+        self.accounts.twins.decided.get(&pair(one, other)).copied()
+    }
+
+    pub(in crate::chat) fn note_verified_address(&mut self, user: Index) {
+        self.accounts.twins.verified.insert(user, self.has_verified_address(user));
+    }
+
+    pub(in crate::chat) fn has_verified_address(&self, user: Index) -> bool {
+        self.accounts.twins.verified.contains_key(&user)
+    }
+
+    /// The active accounts that belong to the same person, also by way of a third one.
+    pub(in crate::chat) fn active_twins(&self, user: Index) -> impl Iterator<Item = Index> {
+        let mut found = BTreeSet::from([user]);
+        let mut unvisited = vec![user];
+        while let Some(one) = unvisited.pop() {
+            let twins = self.people().filter(|other| {
+                self.are_twins(one, *other) && self.decision_on_twins(user, *other) != Some(false)
+            });
+            unvisited.extend(twins.filter(|twin| found.insert(*twin)));
+        }
+        found.into_iter().filter(move |twin| *twin != user && !self.is_removed(*twin))
+    }
+
+    pub(super) fn are_twins(&self, one: Index, other: Index) -> bool {
+        self.decision_on_twins(one, other).unwrap_or_else(|| self.share_verified_address(one, other))
+    }
+
+    fn share_verified_address(&self, one: Index, other: Index) -> bool {
+        let both = [one, other];
+        let is_shared = match (self.email(one), self.email(other)) {
+            (Some(address), second @ Some(_)) => is_same_address(address, second),
+            _ => self.address_trace(other).is_some_and(|it| Some(it) == self.address_trace(one)),
+        };
+        if !is_shared || !both.iter().any(|user| self.has_verified_address(*user)) {
+            return false;
+        }
+        // A colleague or a newcomer may have taken over the address.
+        let has_moved = both.iter().all(|user| self.has_identity(*user))
+            && both.iter().any(|user| self.accounts.twins.verified.get(user) == Some(&true));
+        let shared_since = self.email_set_at(one).max(self.email_set_at(other));
+        let had_left =
+            both.iter().any(|user| self.is_removed(*user) && self.accounts.valid_from(*user) < shared_since);
+        !has_moved && !had_left && !self.are_both_managed(one, other)
+    }
+
+    fn are_both_managed(&self, one: Index, other: Index) -> bool {
+        self.is_managed(one) && self.is_managed(other)
+    }
+
+    fn address_trace(&self, user: Index) -> Option<String> {
+        let erased = || Trace::Address.find(self.erased_traces(user)).map(str::to_owned);
+        self.email(user).map(|address| Trace::Address.of(address)).or_else(erased)
+    }
+
+    /// The pairs that an administrator should look at.
+    pub(super) fn possible_twins(&self) -> BTreeMap<(Index, Index), Likeness> {
+        let mut pairs = BTreeMap::new();
+        let mut last_with_address = BTreeMap::new();
+        for user in self.people() {
+            pairs.extend(
+                self.unnumbered_namesake(user).map(|other| (pair(user, other), Likeness::NumberedName)),
+            );
+            let hint = Trace::Address.find(self.hints(user)).map(str::to_owned);
+            for address in self.address_trace(user).into_iter().chain(hint) {
+                let earlier = last_with_address.insert(address, user).filter(|other| *other != user);
+                pairs.extend(earlier.map(|other| (pair(user, other), Likeness::Address)));
+            }
+        }
+        pairs.retain(|(one, other), _| {
+            !self.are_both_managed(*one, *other) && self.decision_on_twins(*one, *other).is_none()
+        });
+        let confirmed = self.accounts.twins.decided.iter().filter(|(_, is_same)| **is_same);
+        pairs.extend(confirmed.map(|(pair, _)| (*pair, Likeness::Administrator)));
+        pairs.retain(|(one, other), _| !self.is_removed(*one) || !self.is_removed(*other));
+        pairs
+    }
+
+    /// For `eva2` and `eva-2`, this is `eva`.
+    fn unnumbered_namesake(&self, user: Index) -> Option<Index> {
+        let Name { display, key } = self.accounts.names.name(user);
+        let stem = display.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end_matches('-');
+        // A key may spell a digit as the letter that it looks like.
+        let key = key.get(..key.len().checked_sub(display.len() - stem.len())?)?;
+        let namesake =
+            self.accounts.names.find_listed(&Name { display: stem.to_owned(), key: key.to_owned() })?;
+        (namesake != user && !self.is_bot(namesake)).then_some(namesake)
+    }
+}

@@ -1,0 +1,79 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::notices::NoticeKind;
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Ruling, Scene,
+};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Ends all sessions, tokens and pushes of a person, who keeps their account and their ways to log in. The author is an administrator
+/// or an operator.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct EndSessions {
+    /// The account.
+    pub user: NameRef,
+}
+
+impl EndSessions {
+    /// The request.
+    pub const fn new(user: NameRef) -> Self {
+        Self { user }
+    }
+}
+
+impl OperationHandler for EndSessions {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_managed(context, &self.user)?;
+        if !context.is_restored {
+            chat.require_protected(user)?;
+        }
+        chat.end_sessions_of(user, context.index);
+        chat.revoke_tokens_of(user);
+        chat.tell_owner(context, user, NoticeKind::SessionsEnded);
+        Ok(())
+    }
+}
+
+impl Consequences for EndSessions {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .revokes(Matter::Devices.of_user(&self.user))
+            .also(Ruling::Revoke, Matter::Sessions.of_user(&self.user))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("all sessions and tokens of {} were ended", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(LaterAction::EndUserSessions))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

@@ -1,0 +1,83 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Leaves a person one of their two accounts. Messages stay where they are. The author has the right to invite both names.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct KeepAccount {
+    /// The account that stays. It gets the single sign-on of the other one.
+    pub user: NameRef,
+    /// The account that is deactivated.
+    pub other: NameRef,
+}
+
+impl KeepAccount {
+    /// The request.
+    pub const fn new(user: NameRef, other: NameRef) -> Self {
+        Self { user, other }
+    }
+}
+
+impl OperationHandler for KeepAccount {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![
+            Field::ExistingName(NameKind::User, "user", &mut self.user),
+            Field::ExistingName(NameKind::User, "other", &mut self.other),
+        ]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_connectable(context, &self.user)?;
+        let other = chat.require_managed_person(context, &self.other)?;
+        context.require(user != other && chat.may_give_away(context.author, other))?;
+        Deactivate { user: self.other.clone() }.apply(chat, context)?;
+        if let Some(identity) = chat.identity_of(other) {
+            chat.hand_over_login(context, user, &identity);
+        }
+        chat.decide_twins(user, other, true);
+        Ok(())
+    }
+}
+
+impl Consequences for KeepAccount {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .with_deactivation(&self.other)
+            .revokes(Matter::Identity.of_user(&self.other))
+            .grants(Matter::Identity.of_user(&self.user))
+            .allowed_by(Matter::Role.of_user(author))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("{} was deactivated", scene.user(&self.other)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(LaterAction::KeepAccount))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { other: Some(self.other.id(0)), ..AuditDetails::logged() }
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

@@ -1,0 +1,79 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::NameRef;
+
+/// Lets a guest into the channels of a link for guests, which the request has as its `invitation`. The guest's end date stays.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct AcceptInvitation {
+    /// The id of the link. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub id: u64,
+}
+
+impl OperationHandler for AcceptInvitation {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = context.author;
+        context.require(chat.is_guest(user))?;
+        let Some(link) = chat.logins.invitation_links.get(&self.id) else {
+            return if context.is_restored { Ok(()) } else { Err(Refusal::InvitationUsed) };
+        };
+        let lacking = chat.channels_of_link(link).filter(|channel| !chat.is_member(user, *channel));
+        let (banned, open): (Vec<_>, Vec<_>) = lacking.partition(|channel| chat.is_banned(user, *channel));
+        if open.is_empty() {
+            return if banned.is_empty() || context.is_restored { Ok(()) } else { Err(Refusal::Banned) };
+        }
+        if !context.is_restored && !link.is_open(chat.time()) {
+            return Err(Refusal::InvitationUsed);
+        }
+        chat.logins
+            .invitation_links
+            .entry(self.id)
+            .and_modify(|link| link.used = link.used.saturating_add(1));
+        for channel in open {
+            chat.join(user, channel);
+            chat.admit(user, channel, context.index);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for AcceptInvitation {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .also(Ruling::Set, Matter::GuestLinkUse.of_key(&self.id))
+            .requires(Matter::Activation.of_user(author))
+            .allowed_by(Matter::InvitationLink.of_key(&self.id))
+            .confidential()
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let link = scene.chat.logins.invitation_links.get(&self.id)?;
+        link.uses.map(|_| format!("{} used up a place of the invitation link {}", scene.author(), self.id))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,102 @@
+use std::hash::{Hash, Hasher};
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::logins::named_invitations::InvitationNote;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, INVITATION_LIFETIME, Refusal};
+use crate::log::{Index, NameKind, NameRef, Text};
+
+/// Notes an invitation for one name, and ends the one before. A servidor writes this in its author's name.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct NoteInvitation {
+    /// The name.
+    pub name: Text,
+    /// Its [key](crate::log::Name::key).
+    pub key: Text,
+    /// The account with that name, if there is one.
+    pub user: Option<NameRef>,
+    /// Whether it makes an administrator.
+    pub admin: bool,
+    /// The id of the invitation before.
+    pub replaces: Option<Index>,
+}
+
+impl NoteInvitation {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "invitation_note";
+}
+
+/// Leaves out what differs between the attempts of one request.
+impl Hash for NoteInvitation {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.key, self.admin).hash(state);
+    }
+}
+
+impl OperationHandler for NoteInvitation {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Servidor
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let user = self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user));
+        user.chain([Field::Text("name", &mut self.name), Field::Text("key", &mut self.key)]).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        if let Some(replaced) = self.replaces {
+            chat.erase_invitation_notes(|id, _| id == replaced);
+        }
+        let note = InvitationNote {
+            name: ErasableText::new(context.index, &self.name),
+            key: ErasableText::new(context.index, &self.key),
+            user: self.user.as_ref().map(|user| user.id(context.index)),
+            author: context.author,
+            until: chat.time().plus(INVITATION_LIFETIME),
+            is_admin: self.admin,
+            has_ended: false,
+        };
+        chat.logins.invitation_notes.insert(context.index, note);
+        Ok(())
+    }
+}
+
+impl Consequences for NoteInvitation {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        self.replaces.map(|id| format!("the invitation {id} was replaced"))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(if self.admin { AuditAction::AdminInvitation } else { AuditAction::Invitation }))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

@@ -1,0 +1,104 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::identify::Doubt;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::logins::identities::check_identity;
+use crate::chat::logins::refusals::{KEYS, StoredRefusal};
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef, Text};
+
+/// Shows a refused single sign-on to administrators. A servidor writes this.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct RefuseLogin {
+    /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
+    pub identity: String,
+    /// Why it was refused.
+    pub doubt: Doubt,
+    /// The account that may be theirs.
+    pub user: Option<NameRef>,
+    /// Their address at the provider.
+    pub email: Option<Text>,
+    /// Whether the provider vouches for that address.
+    pub verified: bool,
+    /// The name with which they log in there.
+    pub user_name: Option<Text>,
+    /// Their full name there.
+    pub display_name: Option<Text>,
+}
+
+impl RefuseLogin {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "login_refused";
+}
+
+impl OperationHandler for RefuseLogin {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Servidor
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        check_identity(&self.identity)
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let user = self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user));
+        let texts = KEYS.into_iter().zip([&mut self.email, &mut self.user_name, &mut self.display_name]);
+        user.chain(texts.filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?)))).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        self.user.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
+        let stored =
+            |text: &Option<Text>| ErasableText::new(context.index, text.as_ref().unwrap_or(&"".into()));
+        let refusal = StoredRefusal {
+            identity: self.identity.clone(),
+            time: context.time,
+            doubt: self.doubt,
+            account: self.user.as_ref().map(|user| user.id(context.index)),
+            is_verified: self.verified,
+            texts: [&self.email, &self.user_name, &self.display_name].map(stored),
+        };
+        chat.add_refused_login(context.index, refusal);
+        Ok(())
+    }
+}
+
+impl Consequences for RefuseLogin {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::RefusedLogin.of_key(&self.identity))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

@@ -1,0 +1,118 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::operations::email::check_address;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::logins::identities::check_identity;
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameRef, Text};
+
+/// Tells what the provider says about somebody, before their `sso_login`. It is refused if that would make a second account.
+///
+/// The author is the name that a new account would get. The servidor [decides](ChatState::sign_on_step) what to write. In the log,
+/// this has only the identity and the traces, and its author is the account that the identity opens from then on.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct SsoClaims {
+    /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
+    pub identity: String,
+    /// Their `sub`.
+    pub external_id: Option<Text>,
+    /// Their address.
+    pub email: Option<Text>,
+    /// Whether the provider vouches for that address.
+    pub verified: bool,
+    /// The name with which they log in.
+    pub user_name: Option<Text>,
+    /// The name that others should see.
+    pub display_name: Option<Text>,
+    /// Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub display_key: Option<Text>,
+    /// Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub traces: Option<Text>,
+}
+
+impl SsoClaims {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "sso_claims";
+
+    /// Says nothing yet about that identity.
+    pub fn new(identity: String) -> Self {
+        Self { identity, ..Self::default() }
+    }
+}
+
+impl OperationHandler for SsoClaims {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Gateway
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    /// An odd claim is left out, because it must keep nobody from logging in.
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        if check_address(&mut self.email).is_err() {
+            self.email = None;
+        }
+        let is_odd = |text: &str| !(1..=512).contains(&text.len()) || text.contains(char::is_control);
+        for text in [&mut self.external_id, &mut self.email, &mut self.user_name] {
+            text.take_if(|text| text.as_str().is_none_or(is_odd));
+        }
+        check_identity(&self.identity)
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let texts = [
+            ("external_id", &mut self.external_id),
+            ("email", &mut self.email),
+            ("user_name", &mut self.user_name),
+            ("display_name", &mut self.display_name),
+            ("display_key", &mut self.display_key),
+            ("traces", &mut self.traces),
+        ];
+        texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.claim_by_sign_on(context, &self.identity)?;
+        chat.set_claimed_traces(context.author, context.index, self.traces.as_ref());
+        Ok(())
+    }
+}
+
+impl Consequences for SsoClaims {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().grants(Matter::Identity.of_user(author)).sets(Matter::Claims.of_user(author)).to(self
+            .traces
+            .as_ref()
+            .and_then(Text::as_str)
+            .unwrap_or_default())
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let is_new = !scene.chat.is_known_identity(&self.identity);
+        is_new.then(|| format!("{} claimed their account by single sign-on", scene.author()))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        (!scene.chat.is_known_identity(&self.identity)).then(|| scene.own_act(AuditAction::Claim))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,72 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::Refusal;
+use crate::chat::accounts::identify::Doubt;
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::clock::timestamp;
+
+/// Lists the single sign-ons that wait for a decision. For administrators and operators.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct RefusedLogins {}
+
+/// The refused logins of the last 30 days.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct RefusedLoginList {
+    /// The newest first, and at most 200.
+    pub logins: Vec<RefusedLogin>,
+}
+
+/// One refused login. The person may have chosen its names, and an address that is not verified.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct RefusedLogin {
+    /// What `connect_login` and `dismiss_login` name it by.
+    pub identity: String,
+    /// When it was refused.
+    pub timestamp: String,
+    /// Why.
+    pub reason: Doubt,
+    /// The account that may be theirs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub account: Option<String>,
+    /// Their address at the provider.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// Whether the provider vouches for that address.
+    pub verified: bool,
+    /// The name with which they log in there.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user_name: Option<String>,
+    /// Their full name there.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub display_name: Option<String>,
+}
+
+impl QueryHandler for RefusedLogins {
+    fn audience(&self) -> Audience<'_> {
+        Audience::AuthenticatedOrOperator
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        asker.administrator()?;
+        let chat = asker.chat;
+        let logins = chat.logins.refusals.values().rev().map(|refusal| {
+            let [email, user_name, display_name] =
+                refusal.texts.each_ref().map(|it| (!it.text.is_empty()).then(|| it.text.to_string()));
+            RefusedLogin {
+                identity: refusal.identity.clone(),
+                timestamp: timestamp::format(refusal.time),
+                reason: refusal.doubt,
+                account: refusal.account.map(|user| chat.user_names().display(user).to_owned()),
+                email,
+                verified: refusal.is_verified,
+                user_name,
+                display_name,
+            }
+        });
+        Ok(Plan::Reply(QueryReply::RefusedLogins(Box::new(RefusedLoginList { logins: logins.collect() }))))
+    }
+}
