@@ -16,6 +16,7 @@ mod links;
 mod presence;
 mod relay;
 mod rendering;
+mod shortening;
 mod socket;
 mod tree;
 

@@ -11,6 +11,7 @@ use super::compatibility::{Filter, Filtered, Understands};
 use super::counts::{Counts, Due};
 use super::presence::Presence;
 use super::rendering::{Rendering, Style};
+use super::shortening::Shortening;
 use crate::feed::Found;
 
 /// The bytes that a session keeps for each channel that it follows, if half of them have had a message lately.
@@ -22,6 +23,8 @@ pub(super) struct Relay {
     /// `None` for a page that counts by itself.
     counts: Option<Counts>,
     filter: Filter,
+    /// `None` for a page that gets no trees.
+    shortening: Option<Shortening>,
     rendering: Rendering,
     style: Style,
     /// The unanswered requests that mark something as read.
@@ -40,6 +43,7 @@ impl Relay {
             },
             counts: has_changes.then(Counts::new),
             presence: Presence::default(),
+            shortening: understands.event("tree").then(Shortening::default),
             filter: Filter::new(understands),
             rendering,
             markers: HashSet::new(),
@@ -64,6 +68,9 @@ impl Relay {
         }
         self.presence.asked(ask);
         self.filter.asked(id, ask);
+        if let Some(shortening) = &mut self.shortening {
+            shortening.asked(id, ask);
+        }
         true
     }
 
@@ -101,7 +108,13 @@ impl Relay {
         if matches!(&event, Event::Answered(answered) if !self.presence.answered(answered)) {
             return Filtered::Replace(Vec::new());
         }
-        self.filter.filter(event)
+        let mut filtered = self.filter.filter(event);
+        if let (Some(shortening), Filtered::Send(Event::Answered(answered))) =
+            (&mut self.shortening, &mut filtered)
+        {
+            shortening.shorten(answered);
+        }
+        filtered
     }
 
     /// Returns an event as JSON text for this page.

@@ -15,6 +15,11 @@ pub(super) fn with_trees(event: &Value) -> String {
     serde_json::to_string(&WithTrees(event, &Highlighter::default())).expect("its keys are texts")
 }
 
+/// The bytes of a text's tree, without its mentions and colours, which have limits of their own.
+pub(super) fn size(text: &str) -> usize {
+    serde_json::to_vec(&parse(text, |_| None)).map_or(0, |json| json.len())
+}
+
 /// Answers a page's `preview` with the tree of its `text`, in which the accounts in `mentions` can be mentioned.
 pub(super) fn preview(request: &Value) -> Result<String, String> {
     let text = request["text"].as_str().filter(|text| text.len() <= MESSAGE_BYTES);
