@@ -156,7 +156,8 @@ class Story {
   /** The page only listens. Events must be enough then, or fetching again would hide their bugs. */
   async calm() {
     const { team, tab } = this;
-    [tab.sent, tab.heard] = [[], []];
+    tab.sent = [];
+    const start = tab.heard.length;
     // Requests for the counts are throttled, so one from before may still be sent.
     const { mock: refresh } = mock.method(tab.client.markers, 'refresh');
     for (let part = 0; part < 2; part++) {
@@ -170,10 +171,11 @@ class Story {
     refresh.restore();
     // On a busy machine, a lookup may take too long, or the gateway may have to catch up. A preview gets no events at all.
     if (!this.shown.joined) return;
-    if (tab.heard.some(({ event, stale, missed }) => stale || missed || event === 'offline')) return team.tally('disturbed calm');
+    const heard = tab.heard.slice(start);
+    if (heard.some(({ event, stale, missed }) => stale || missed || event === 'offline')) return team.tally('disturbed calm');
     assert.deepEqual([refreshes, fetchesOf(tab).filter(({ service }) => service !== 'unread')], [0, []]);
     team.tally('calm');
-    if (!tab.heard.some(({ event }) => event === 'unread')) team.tally('calm in which the gateway did not read the counts either');
+    if (!heard.some(({ event }) => event === 'unread')) team.tally('calm in which the gateway did not read the counts either');
   }
 }
 
@@ -218,6 +220,74 @@ test('a photo without text counts as unread', async (context) => {
   await bia.ask('publish', { channel: 'fotos', files: [await bia.upload('foto.png')] });
   await eventually(() => assert.equal(tab.client.store.get('#fotos').unread, 1));
   assert.deepEqual(fetchesOf(tab), []);
+});
+
+test('a removal and a new invitation right after the page has connected leave nothing unread', async (context) => {
+  const [dora, edu] = await Promise.all(['dora', 'edu'].map(Account.register));
+  const channel = 'cofre';
+  await edu.ask('channel', { channel, private: true });
+  await edu.ask('invite', { channel, user: dora.user });
+  const tab = new Tab(dora);
+  context.after(() => tab.client.end());
+  // A new session soon fetches once more. If both changes come before that, it never sees that the user was out.
+  for (let round = 0; round < 3; round++) {
+    await edu.ask('publish', { channel, message: 'oi' });
+    tab.reload(true);
+    await Promise.all([tab.next('unread'), tab.next('caught_up')]);
+    await eventually(() => assert.equal(tab.client.store.get('#cofre').unread, 1));
+    await edu.ask('remove', { channel, user: dora.user });
+    await edu.ask('invite', { channel, user: dora.user });
+    await eventually(() => compare(tab, dora));
+  }
+});
+
+test('messages with large trees come in short lists, and none is missing', async (context) => {
+  const [flor, gil] = await Promise.all(['flor', 'gil'].map(Account.register));
+  const channel = 'planilhas';
+  await gil.ask('channel', { channel });
+  for (const person of [flor, gil]) await person.ask('join', { channel });
+  const all = [];
+  for (const part of Array(3).fill(['1\t2\t3\t4\n', '> > > a\n\n', '*a* ', '1. a\n']).flat()) {
+    const { index } = await gil.ask('publish', { channel, message: `@flor planilha\n\n${part.repeat(8000 / part.length)}` });
+    await gil.ask('subject', { channel, subject: `depois de ${index}` });
+    await flor.ask('save', { target: index });
+    all.push(index);
+  }
+  const tab = new Tab(flor);
+  context.after(() => tab.client.end());
+  const { feed } = tab.client.store.get(`#${channel}`);
+  for (const found of [all[0], all[6], all.at(-1)]) {
+    tab.show(null);
+    feed.reset();
+    tab.show(feed.id, undefined, found);
+    await eventually(() => compare(tab, flor));
+    assert.ok(feed.entries.some(({ index }) => index === found), 'the first list has the linked message');
+    await eventually(async () => {
+      await feed.loadOlder();
+      await feed.loadNewer();
+      assert.ok(!feed.older && !feed.newer, 'both ends have come');
+    });
+    await eventually(() => compare(tab, flor));
+  }
+
+  const older = ({ more, next }) => more && { before: next };
+  for (const [service, first, next] of [
+    ['search', { query: 'planilha' }, older],
+    ['activity', {}, older],
+    ['saved', {}, older],
+    ['lookup', { targets: all }, ({ rest }) => rest && { targets: rest }],
+    ['history', { channel }, ({ more, messages }) => more && { before: messages[0].index }],
+    ['history', { channel, after: 0 }, ({ more, messages }) => more && { after: messages.at(-1).index }],
+  ]) {
+    const listed = [];
+    for (let keys = first; keys;) {
+      const page = await tab.client.connection.ask(service, { ...first, ...keys });
+      listed.push(...page.messages.filter(({ tree }) => tree).map(({ index }) => index));
+      keys = next(page);
+    }
+    assert.deepEqual({ [service]: listed.sort((a, b) => a - b) }, { [service]: all });
+  }
+  assert.deepEqual(tab.heard.filter((event) => JSON.stringify(event).length > 600_000).map(({ event }) => event), []);
 });
 
 test('after random operations and lost connections, the page equals a fresh fetch', { concurrency: true }, async (context) => {

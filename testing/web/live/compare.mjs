@@ -1,6 +1,7 @@
 /** Compares a page with the raw answers of the HTTP API. None of the page's code takes part on that side. */
 import assert from 'node:assert/strict';
 import { GATEWAY } from './account.mjs';
+import { requireSame } from './difference.mjs';
 
 /** Only the API puts the gateway's address before that of a file. */
 const plain = (value) => JSON.parse(JSON.stringify(value).replaceAll(`http://${GATEWAY}`, ''));
@@ -28,7 +29,7 @@ function rawOf(entry, reader) {
 }
 
 /** @returns {Promise<string[]>} the kinds of things that were compared */
-async function compareFeed(account, conversation, feed) {
+async function compareFeed(tab, account, conversation, feed) {
   const { thread, pinned } = feed;
   const keys = { [conversation.isChannel ? 'channel' : 'with']: conversation.name, thread, pinned };
   const all = await fetchAll(account, keys).catch((error) => (error.reason === 'no_such_channel' ? undefined : Promise.reject(error)));
@@ -48,7 +49,7 @@ async function compareFeed(account, conversation, feed) {
   const fresh = all.filter(({ index }) => index >= first && index <= last).filter(isKept).map(plain);
   const shown = entries.filter(isKept).map((entry) => rawOf(entry, account.user));
   const label = `${JSON.stringify(keys)} of ${account.user}`;
-  for (let n = 0; n < Math.max(shown.length, fresh.length); n++) assert.deepEqual({ [label]: shown[n] }, { [label]: fresh[n] });
+  for (let n = 0; n < Math.max(shown.length, fresh.length); n++) requireSame(tab, conversation.id, `entry ${n} of ${label}`, shown[n], fresh[n]);
 
   const has = (test) => fresh.some(test);
   return Object.entries({
@@ -66,9 +67,12 @@ async function compareFeed(account, conversation, feed) {
   }).flatMap(([kind, isThere]) => (isThere ? kind : []));
 }
 
-/** @param {object[]} conversations of an answer to `unread` */
-function compareChannels(store, conversations) {
-  assert.deepEqual(store.list().channels.map(({ name }) => name).sort(), conversations.flatMap(({ channel }) => channel ?? []).sort());
+/** @param {import('./tab.mjs').Tab} tab @param {object[]} conversations of an answer to `unread` */
+function compareChannels(tab, conversations) {
+  const shown = tab.client.store.list().channels.map(({ name }) => name);
+  const fresh = conversations.flatMap(({ channel }) => channel ?? []);
+  for (const name of [...shown, ...fresh]) requireSame(tab, `#${name}`, 'the membership', shown.includes(name), fresh.includes(name));
+  assert.equal(shown.length, fresh.length);
 }
 
 /** Throws unless the page is connected, and its writes have come back as events. @param {import('./tab.mjs').Tab} tab */
@@ -78,8 +82,10 @@ function requireRest({ client, isCaughtUp }) {
 }
 
 /** @param {Set<number>} deleted @returns {Promise<string[]>} the kinds of things that were compared */
-async function compareCounts(account, store, deleted) {
-  const { conversations } = await account.ask('unread');
+async function compareCounts(tab, account, deleted) {
+  const { store } = tab.client;
+  const { conversations, index } = await account.ask('unread');
+  compareChannels(tab, conversations);
   const idOf = (reported) => (reported.channel ? `#${reported.channel}` : `@${reported.with}`);
   const isUnread = ({ unread, threads }) => unread || threads.length;
   const fresh = conversations.map((one) => ({
@@ -94,9 +100,11 @@ async function compareCounts(account, store, deleted) {
     threads: store.unreadThreads().filter((thread) => thread.conversation === conversation).reverse()
       .map(({ root, counter: { unread, mentions } }) => ({ thread: root, unread, mentions })),
   }));
-  const byId = (all) => Object.fromEntries(all.filter(isUnread).map((one) => [one.id, one]));
-  assert.deepEqual(byId(shown), byId(fresh));
-  compareChannels(store, conversations);
+  for (const { id } of [...shown, ...fresh]) {
+    const isIt = (one) => one.id === id && isUnread(one);
+    const marker = conversations.find((one) => idOf(one) === id)?.upto;
+    requireSame(tab, id, `the counts at ${index}, with the account's marker at ${marker}`, shown.find(isIt), fresh.find(isIt));
+  }
   for (const reported of conversations) {
     const { id, last } = store.get(idOf(reported));
     assert.ok(last === reported.last || (last > reported.last && deleted.has(last)), `the last message of ${id} is ${reported.last}, not ${last}`);
@@ -122,8 +130,8 @@ async function compareCounts(account, store, deleted) {
 export async function compare(tab, account, deleted = new Set()) {
   const { store } = tab.client;
   requireRest(tab);
-  const kinds = await compareCounts(account, store, deleted);
+  const kinds = await compareCounts(tab, account, deleted);
   const shown = store.shown && store.get(store.shown);
-  for (const feed of shown ? store.feedsOf(shown) : []) kinds.push(...await compareFeed(account, shown, feed));
+  for (const feed of shown ? store.feedsOf(shown) : []) kinds.push(...await compareFeed(tab, account, shown, feed));
   return kinds;
 }

@@ -1,4 +1,5 @@
 /** The page's real logic, connected to the real gateway, with what a browser would add. */
+import { on } from 'node:events';
 import { createRequire } from 'node:module';
 import { Client } from '../../../crates/gateway/page/logic/client.js';
 import { Shelf } from '../stand-ins.mjs';
@@ -11,8 +12,9 @@ const { setTimeout: setTimer } = globalThis;
 globalThis.setTimeout = (...rest) => setTimer(...rest).unref();
 
 export class Tab {
-  /** What the page has sent and heard, since the test last emptied these lists. */
+  /** What the page has sent, since the test last emptied this list. */
   sent = [];
+  /** All events, also those before a reload. */
   heard = [];
   isCaughtUp = false;
   isCut = false;
@@ -53,6 +55,13 @@ export class Tab {
       send(text);
     };
     return socket;
+  }
+
+  /** Waits for the next event of a kind. @param {string} kind */
+  async next(kind) {
+    for await (const [{ detail }] of on(this.client, 'heard', { signal: AbortSignal.timeout(30_000) })) {
+      if (detail.event === kind) return;
+    }
   }
 
   /** Takes the arguments of `Client.show`. */

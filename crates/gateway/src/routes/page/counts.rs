@@ -5,7 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use papo_client::query::{Advance, PackedTracker, QueryReply, UnreadConversation, UnreadTracker};
-use papo_client::{Answer, Answered, ConversationName, Event, Record, RequestId, RequestOutcome, Signal};
+use papo_client::{
+    Answer, Answered, ConversationName, Event, Operation, Record, RequestId, RequestOutcome, Signal,
+};
 use papo_core::log::{Index, Name};
 use serde::Serialize;
 use tokio::time::Instant;
@@ -137,6 +139,8 @@ impl Counts {
             Event::Signal(Signal::Person { user }) if user == Name::DELETED_USER => Step::Gap,
             // The level of notifications decides which threads the user follows.
             Event::Signal(Signal::MarksChanged | Signal::PreferencesChanged) => Step::Gap,
+            // The answer may have listed the channel before the session knew it, and the page has dropped those counts.
+            Event::Following { .. } if self.has_caught_up => Step::Gap,
             Event::Following { channel: name, .. } => Step::Following(channel(name)),
             Event::Unfollowed { channel: name, .. } => Step::Unfollowed(channel(name)),
             // Records are fetched later, but signals are lost.
@@ -182,6 +186,8 @@ impl Counts {
         };
         let (of, advance) = match step {
             Step::Record(record, _) if record.index <= self.index => return,
+            // It moves the marker of somebody who was out. The session does not notice a short absence.
+            Step::Record(record, _) if admits(&record, &self.user) => return self.forget(),
             Step::Record(record, is_follower) => {
                 let Some(of) = record.conversation_for(&self.user) else { return };
                 if let ConversationName::User(with) = &of
@@ -222,6 +228,15 @@ impl Counts {
     }
 }
 
+/// Whether the record makes the user a member. No signal says that, unlike after a join.
+fn admits(record: &Record, user: &str) -> bool {
+    match &record.operation {
+        Operation::InviteToChannel(invitation) => invitation.user.display() == user,
+        Operation::TransferChannel(transfer) => transfer.user.display() == user,
+        _ => false,
+    }
+}
+
 fn find(known: &[(ConversationName, PackedTracker)], of: &ConversationName) -> Result<usize, usize> {
     known.binary_search_by(|(name, _)| name.cmp(of))
 }
@@ -237,4 +252,72 @@ fn change(
     let advance = step(&mut tracker);
     known[place].1 = tracker.pack();
     Some(advance)
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_client::operation::{InviteToChannel, TransferChannel};
+    use papo_client::query::UnreadCounts;
+    use papo_client::{Service, Shown};
+    use papo_core::clock::{Lamport, WallTime};
+
+    use super::*;
+
+    const ANSWERED_AT: Index = 10;
+
+    /// Whether ana's counts are read again after these events, which come before and after the first answer.
+    fn reads_again(before: &[Event], after: &[Event]) -> bool {
+        let mut counts = Counts::new();
+        counts.hear(&Event::LoggedIn { user: "ana".to_owned() }, &Found::default());
+        let Some(Due::Ask(request)) = counts.elapsed() else { panic!("a login needs counts") };
+        let channel =
+            UnreadConversation { channel: Some("cofre".to_owned()), ..UnreadConversation::default() };
+        let reply = UnreadCounts { conversations: vec![channel], reminders: Vec::new() };
+        let outcome = RequestOutcome::Stored(Answer::Read(QueryReply::Unread(Box::new(reply))));
+        let service = Service::parse("unread").expect("it exists");
+        let answer = Event::Answered(Answered { request, service, seen: 0, index: ANSWERED_AT, outcome });
+        for event in before.iter().chain([&answer]).chain(after) {
+            counts.hear(event, &Found::default());
+        }
+        counts.due().is_some() && matches!(counts.elapsed(), Some(Due::Ask(_)))
+    }
+
+    fn happened(index: Index, operation: Operation) -> Event {
+        let record = Record {
+            index,
+            time: WallTime::UNIX_EPOCH,
+            clock: Lamport::default(),
+            from: "bia".to_owned(),
+            operation,
+            request_id: None,
+        };
+        let to = ConversationName::Channel("cofre".to_owned());
+        Event::Message(Shown { record: Arc::new(record), to, missed: false, own: None })
+    }
+
+    #[test]
+    fn counts_are_read_again_when_the_user_is_let_in_after_the_answer() {
+        for (user, index, expected) in
+            [("ana", ANSWERED_AT + 1, true), ("ana", ANSWERED_AT, false), ("caio", ANSWERED_AT + 1, false)]
+        {
+            let invitation = InviteToChannel { channel: "cofre".into(), user: user.into() };
+            let transfer = TransferChannel { channel: "cofre".into(), user: user.into() };
+            for operation in [invitation.into(), transfer.into()] {
+                let events = [happened(index, operation)];
+                assert_eq!(
+                    [reads_again(&events, &[]), reads_again(&[], &events)],
+                    [expected; 2],
+                    "{events:?}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn counts_are_read_again_for_a_channel_that_the_page_was_not_in_when_it_caught_up() {
+        let following = || Event::Following { channel: "cofre".to_owned(), after: 0 };
+        let caught_up = || Event::CaughtUp { upto: ANSWERED_AT - 1, missed: 0 };
+        assert!(reads_again(&[], &[caught_up(), following()]));
+        assert!(!reads_again(&[], &[following(), caught_up()]));
+    }
 }
