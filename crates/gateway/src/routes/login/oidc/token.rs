@@ -14,7 +14,7 @@ use serde_json::Value;
 use super::failure::{Cause, Failure};
 use super::json;
 
-/// How many seconds this machine's clock may be ahead of the provider's, beyond the lifetime of an ID token.
+/// How many seconds this machine's clock may be outside the lifetime of an ID token.
 const LEEWAY: i64 = 60;
 const BASE64: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
@@ -121,10 +121,18 @@ pub(super) fn subject(claims: &Value, client: &str, nonce: &Nonce) -> Result<Str
         )));
     }
     let expiry = seconds(exp).ok_or_else(|| wrong(format!("its expiry (exp) is {exp}, which is no time")))?;
-    let late = Timestamp::now().as_second().saturating_sub(expiry);
+    let now = Timestamp::now().as_second();
+    let late = now.saturating_sub(expiry);
     if late >= LEEWAY {
         return Err(Cause::Clock.because(format!(
             "it expired {late} s ago (exp): the clocks of the gateway and the provider differ"
+        )));
+    }
+    // The claim is optional, so one that is no time counts as absent.
+    let early = seconds(&claims["nbf"]).map_or(0, |start| start.saturating_sub(now));
+    if early > LEEWAY {
+        return Err(Cause::Clock.because(format!(
+            "it is valid only in {early} s (nbf): the clocks of the gateway and the provider differ"
         )));
     }
     let found = claims["nonce"].as_str().ok_or_else(|| wrong("it has no nonce"))?;
@@ -214,6 +222,11 @@ mod tests {
             (json!({ "exp": 9_000_000_000.5 }), Ok(())),
             (json!({ "exp": "2200-01-01T00:00:00+01:00" }), Ok(())),
             (json!({ "aud": ["papo", "project"], "azp": "papo" }), Ok(())),
+            (json!({ "nbf": 0 }), Ok(())),
+            (json!({ "nbf": now + 30 }), Ok(())),
+            (json!({ "nbf": "soon" }), Ok(())),
+            (json!({ "nbf": now + 120 }), Err(Cause::Clock)),
+            (json!({ "nbf": i64::MAX.to_string() }), Err(Cause::Clock)),
             (json!({ "exp": now - 120 }), Err(Cause::Clock)),
             (json!({ "exp": i64::MIN.to_string() }), Err(Cause::Clock)),
             (json!({ "exp": "2020-01-01T00:00:00Z" }), Err(Cause::Clock)),
