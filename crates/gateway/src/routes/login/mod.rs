@@ -2,7 +2,7 @@
 
 pub(super) mod cookie;
 pub(super) mod oidc;
-mod second_factor;
+pub(super) mod second_factor;
 pub(super) mod sessions;
 
 use axum::Router;
