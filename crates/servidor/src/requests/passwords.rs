@@ -10,7 +10,7 @@ use argon2::{Argon2, Params};
 use papo_access::Checked;
 use papo_core::chat::Password;
 use papo_core::clock::Instant;
-use papo_core::log::Salt;
+use papo_core::log::{Index, Salt};
 use papo_core::replica::RequestToken;
 use papo_wire::Secret;
 
@@ -30,25 +30,28 @@ const PAUSE: Duration = Duration::from_secs(60);
 
 /// The number of recent wrong passwords, and the time of the last one, by the key of the name. Names that do not exist count as
 /// well: otherwise the pause would reveal which names exist.
+///
+/// Each password of a name has its own count, by the entry that set it. So a new password ends the pause on all servidores.
 #[derive(Debug, Default)]
-pub(super) struct Guesses(HashMap<String, (u32, Instant)>);
+pub(super) struct Guesses(HashMap<(String, Index), (u32, Instant)>);
 
 impl Guesses {
     /// Returns how long to wait before the next password for that name, zero if it may be tried now.
-    pub(super) fn pause(&self, now: Instant, user: &str) -> Duration {
-        match self.0.get(user) {
+    pub(super) fn pause(&self, now: Instant, user: &str, against: Index) -> Duration {
+        match self.0.get(&(user.to_owned(), against)) {
             Some((MOST_WRONG.., last)) => PAUSE.saturating_sub(now.duration_since(*last)),
             _ => Duration::ZERO,
         }
     }
 
     /// Notes whether a password was right.
-    pub(super) fn tried(&mut self, now: Instant, user: &str, is_right: bool) {
-        if is_right {
-            self.0.remove(user);
+    pub(super) fn tried(&mut self, now: Instant, user: &str, checked: Checked) {
+        let key = (user.to_owned(), checked.against);
+        if checked.right.is_some() {
+            self.0.remove(&key);
         } else {
             self.0.retain(|_, (_, last)| now.duration_since(*last) < PAUSE);
-            let (wrong, last) = self.0.entry(user.to_owned()).or_insert((0, now));
+            let (wrong, last) = self.0.entry(key).or_insert((0, now));
             (*wrong, *last) = (*wrong + 1, now);
         }
     }
@@ -162,10 +165,10 @@ mod tests {
     fn wrong_passwords_pause_only_the_name_they_were_tried_for() {
         let at = |seconds| Instant::ZERO + Duration::from_secs(seconds);
         let mut guesses = Guesses::default();
-        let mut guess = |second, user, is_right| {
-            let is_tried = guesses.pause(at(second), user).is_zero();
+        let mut guess = |second, user, is_right: bool| {
+            let is_tried = guesses.pause(at(second), user, 5).is_zero();
             if is_tried {
-                guesses.tried(at(second), user, is_right);
+                guesses.tried(at(second), user, Checked { against: 5, right: is_right.then_some(0) });
             }
             is_tried
         };

@@ -187,7 +187,7 @@ impl<B> ClientRequests<B> {
     ) -> Option<Outgoing<B>> {
         let user = self.pending.get(&token)?.user();
         let pause = match &work {
-            Work::Check { .. } => self.guesses.pause(now.instant, user),
+            Work::Check { password, .. } => self.guesses.pause(now.instant, user, password.set),
             Work::Make { .. } => Duration::ZERO,
         };
         if !pause.is_zero() {
@@ -264,12 +264,12 @@ impl<B> ClientRequests<B> {
         match done.made {
             Made::Checked(checked) => {
                 // Guesses that were queued before the pause began must not be answered either.
-                let pause = self.guesses.pause(now.instant, pending.user());
+                let pause = self.guesses.pause(now.instant, pending.user(), checked.against);
                 if !pause.is_zero() {
                     return self.turn_away(now, replica, done.token, pause);
                 }
                 pending.checked = Some(checked);
-                self.guesses.tried(now.instant, pending.user(), checked.right.is_some());
+                self.guesses.tried(now.instant, pending.user(), checked);
             }
             Made::Hash(Ok(hash)) => pending.request.hashed(&hash),
             Made::Hash(Err(error)) => {

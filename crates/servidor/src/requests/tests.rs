@@ -124,7 +124,11 @@ fn a_guess_that_was_queued_before_the_pause_is_refused_even_if_right() {
     room.requests.passwords.add(pending.deadline, Hashing { token, work });
     assert!(room.requests.passwords.next(START).is_some(), "the job starts");
     for _ in 0..10 {
-        room.requests.guesses.tried(START, pending.user(), false);
+        room.requests.guesses.tried(
+            START,
+            pending.user(),
+            Checked { against: Index::default(), right: None },
+        );
     }
     let right = Checked { against: Index::default(), right: Some(0) };
     let done = JobDone::Hash(Hashed { token, made: passwords::Made::Checked(right) });
