@@ -29,7 +29,8 @@ pub enum Ask {
         /// Whether to register the name if it is free. If not, a free name is answered like a wrong password.
         register: bool,
     },
-    /// Set or change the password of the session's user. This ends the user's other sessions.
+    /// Set or change the password of the session's user. This ends the user's other sessions. Where this is refused with
+    /// [`Reason::PasswordRequired`], use [`Handle::change_password`](crate::Handle::change_password).
     SetPassword(Secret),
     /// Carry out an operation. Its names and texts are as the user typed them: they are checked and normalized here.
     Do(Operation),
@@ -132,7 +133,10 @@ impl Ask {
             }
             Self::SetPassword(_) if !logged_in => return Err(log_in_first(service)),
             Self::SetPassword(new) => {
-                return Ok((Body::Write(SetPassword::default().into()), Effect::SetPassword(new)));
+                return Ok((
+                    Body::Write(SetPassword::default().into()),
+                    Effect::SetPassword { new, present: None },
+                ));
             }
             Self::Do(mut operation) => {
                 check::operation(&mut operation, Origin::Here).map_err(bad)?;

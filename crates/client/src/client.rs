@@ -7,6 +7,7 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use papo_transport::{Lookup, Net, OpenError, Resolver, Waker, ZmqContext, ZmqNet};
+use papo_wire::Secret;
 use papo_wire::reply::Reply;
 use papo_wire::request::Request;
 use thiserror::Error;
@@ -141,6 +142,11 @@ impl Handle {
     /// fails after `patience`, or after the session's deadline if that is `None`.
     pub fn ask_as(&self, session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration>) {
         self.order(Command::Ask { session, request, ask, patience });
+    }
+
+    /// Like [`Ask::SetPassword`], but also proves the present password, as a chat that guards passwords demands.
+    pub fn change_password(&self, session: SessionId, request: RequestId, present: Secret, new: Secret) {
+        self.order(Command::ChangePassword { session, request, present, new });
     }
 
     /// Sends a request with its own credentials, outside of any session. It is retried under one id for `patience`, except if it is

@@ -19,6 +19,7 @@ use std::time::{Duration, SystemTime};
 
 use papo_core::clock::{Instant, Now, WallTime};
 use papo_transport::{Frames, Net, OpenError, Resolver, SocketId, TargetId};
+use papo_wire::Secret;
 use papo_wire::publication::Publication;
 use papo_wire::reply::Reply;
 use papo_wire::request::Request;
@@ -47,6 +48,7 @@ pub(crate) type OnEvent = Box<dyn FnMut(SessionId, Event) -> bool + Send>;
 pub(crate) enum Command {
     Open(SessionId, Box<Session>),
     Ask { session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration> },
+    ChangePassword { session: SessionId, request: RequestId, present: Secret, new: Secret },
     Call { request: Request, patience: Duration, on_reply: OnReply },
     Close(SessionId),
     Stop,
@@ -227,6 +229,10 @@ impl<N: Net> Driver<N> {
                 Ok(Command::Ask { session, request, ask, patience }) => {
                     let now = self.now();
                     self.with(session, |session| session.ask(now, request, ask, patience))?;
+                }
+                Ok(Command::ChangePassword { session, request, present, new }) => {
+                    let now = self.now();
+                    self.with(session, |session| session.change_password(now, request, present, new))?;
                 }
                 Ok(Command::Call { request, patience, on_reply }) => {
                     let now = self.now();

@@ -47,7 +47,10 @@ pub(crate) enum Effect {
         invitation: Option<Secret>,
         register: bool,
     },
-    SetPassword(Secret),
+    SetPassword {
+        new: Secret,
+        present: Option<Secret>,
+    },
     Join(String),
     Leave(String),
     DeleteAccount,
@@ -91,7 +94,7 @@ impl Call {
     pub(super) fn brings_session(&self) -> bool {
         matches!(
             self.purpose,
-            Purpose::Asked(_, Effect::LogIn { .. } | Effect::SetPassword(_) | Effect::DeleteAccount)
+            Purpose::Asked(_, Effect::LogIn { .. } | Effect::SetPassword { .. } | Effect::DeleteAccount)
         )
     }
 }

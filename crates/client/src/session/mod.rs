@@ -32,7 +32,7 @@ use papo_core::log::{Index, Name};
 use papo_wire::publication::Tip;
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
 use papo_wire::request::{Body, Request};
-use papo_wire::{Service, names};
+use papo_wire::{Secret, Service, names};
 pub(crate) use stateless::{Attempt, OnReply, StatelessCalls};
 
 use self::call::{Call, Calls, Due, Purpose};
@@ -159,8 +159,27 @@ impl Session {
     /// Sends a request. An [`Event::Answered`] with its id follows, at the latest after `patience`, or after the
     /// session's deadline if that is `None`.
     pub fn ask(&mut self, now: Now, request: RequestId, ask: Ask, patience: Option<Duration>) {
+        self.ask_with(now, request, ask, None, patience);
+    }
+
+    /// Like [`Ask::SetPassword`], but also proves the present password.
+    pub fn change_password(&mut self, now: Now, request: RequestId, present: Secret, new: Secret) {
+        self.ask_with(now, request, Ask::SetPassword(new), Some(present), None);
+    }
+
+    fn ask_with(
+        &mut self,
+        now: Now,
+        request: RequestId,
+        ask: Ask,
+        password: Option<Secret>,
+        patience: Option<Duration>,
+    ) {
         let service = ask.service();
         let (body, effect) = match ask.prepare(self.account.is_some()) {
+            Ok((body, Effect::SetPassword { new, .. })) => {
+                (body, Effect::SetPassword { new, present: password })
+            }
             Ok(prepared) => prepared,
             Err(failure) => {
                 let seen = self.seen;
@@ -232,7 +251,7 @@ impl Session {
     /// Returns false if the session ended for another reason.
     fn retry_with_latest_session(&mut self, now: Now, id: CallId, failure: &Failure) -> bool {
         let latest = self.account.as_ref().and_then(Account::session);
-        let ends = |effect: &Effect| matches!(effect, Effect::SetPassword(_) | Effect::DeleteAccount);
+        let ends = |effect: &Effect| matches!(effect, Effect::SetPassword { .. } | Effect::DeleteAccount);
         let changing =
             self.calls.any(|call| matches!(&call.purpose, Purpose::Asked(_, effect) if ends(effect)));
         let Some(call) = self.calls.get_mut(id).filter(|call| !call.brings_session()) else { return false };
@@ -440,7 +459,8 @@ impl Session {
         };
         if let Purpose::Asked(id, effect) = &purpose {
             request.request_id = request.service().is_write().then(|| id.to_string());
-            if let Effect::SetPassword(new) = effect {
+            if let Effect::SetPassword { new, present } = effect {
+                request.password.clone_from(present);
                 request.new = Some(new.clone());
             }
             if let Effect::LogIn { user, saved, password, invitation, register } = effect {
@@ -512,7 +532,7 @@ impl Session {
                 self.log_in(now, user, done, saved, start);
                 self.hear_at(now, inbox.map(|inbox| *inbox));
             }
-            Effect::SetPassword(_) => {
+            Effect::SetPassword { .. } => {
                 self.renewed(session.unwrap_or_default());
                 self.note_membership(index);
                 self.hear_at(now, inbox.map(|inbox| *inbox));

@@ -116,6 +116,13 @@ impl Input {
                     }
                 }
                 _ if !self.is_prompting() => {}
+                Question::PresentPassword { new } => {
+                    let asked =
+                        say!("Senha atual (vazia: deixar assim): ", "Present password (Enter to skip): ");
+                    if let Some(present) = self.read_secret(&asked) {
+                        self.shared.with(|controller| controller.change_password(present, new));
+                    }
+                }
                 Question::Password(user) => {
                     let asked = say!(
                         "Senha de {user}, um token ou um convite (vazia: deixar assim): ",

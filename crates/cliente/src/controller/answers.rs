@@ -68,6 +68,14 @@ impl<C: Chat> Controller<C> {
                 self.try_another(*login);
                 return None;
             }
+            // Scripts cannot be asked.
+            Pending::SetPassword(new) if reason == Some(Reason::PasswordRequired) => {
+                let Some(present) = self.options.password.clone() else {
+                    return Some(Pending::SetPassword(new));
+                };
+                self.change_password(present, new);
+                return None;
+            }
             // A channel whose name really begins with `#` was tried first.
             Pending::Enter { channel, create: true, created }
                 if absent && new_channel(&channel) != channel =>
@@ -229,7 +237,7 @@ impl<C: Chat> Controller<C> {
                 }
                 self.forget_first_login(&mut login);
                 if failure.reason == Refusal::UserExists.into() && login.invitation.is_some() {
-                    self.invitation = login.invitation;
+                    self.invitation = login.invitation.take();
                     self.notices.push(Notice::Remark(say!(
                         "Se esse nome não é seu, tecle Enter e escolha outro: o convite vale para ele.",
                         "If that name is not yours, press Enter and choose another: the invitation is kept for it."
@@ -238,7 +246,12 @@ impl<C: Chat> Controller<C> {
                 let user = login.user;
                 self.question = match failure.reason {
                     Reason::PasswordRequired => Some(Question::FirstPassword { user, invitation: None }),
-                    Reason::Refused(Refusal::UserExists | Refusal::InvitationUsed)
+                    Reason::Refused(Refusal::WeakPassword) => {
+                        Some(Question::FirstPassword { user, invitation: login.invitation })
+                    }
+                    Reason::Refused(
+                        Refusal::UserExists | Refusal::InvitationUsed | Refusal::PasswordsOff,
+                    )
                     | Reason::WrongPassword
                     | Reason::InvitationRequired => Some(Question::Password(user)),
                     _ => None,
@@ -246,6 +259,11 @@ impl<C: Chat> Controller<C> {
             }
             (Pending::Invite(user), RequestOutcome::Stored(Answer::Invitation(invitation))) => {
                 self.notices.push(Notice::Invitation { user, invitation });
+            }
+            (Pending::SetPassword(new), RequestOutcome::Refused(failure))
+                if matches!(failure.reason, Reason::PasswordRequired | Reason::WrongPassword) =>
+            {
+                self.question = Some(Question::PresentPassword { new });
             }
             (Pending::SetPassword(_), RequestOutcome::Stored(_)) => {
                 let text = say!(

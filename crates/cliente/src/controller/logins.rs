@@ -201,6 +201,14 @@ impl<C: Chat> Controller<C> {
         );
     }
 
+    /// Repeats a change of the password that the chat refused without the present one.
+    pub(crate) fn change_password(&mut self, present: Secret, new: Secret) {
+        let request = RequestId::random();
+        self.pending.insert(request.clone(), Pending::SetPassword(new.clone()));
+        self.busy = Some(request.clone());
+        self.chat.change_password(self.session, request, present, new);
+    }
+
     /// Changes the user's password. Also accepts an invitation.
     pub(crate) fn set_password(&mut self, new: Secret) {
         if let Some(user) =

@@ -68,6 +68,8 @@ pub(crate) trait Chat {
     fn open(&self) -> Self::Session;
     /// Sends a request under an id.
     fn ask(&self, session: Self::Session, request: RequestId, ask: Ask, patience: Option<Duration>);
+    /// Sends a new password with the present one.
+    fn change_password(&self, session: Self::Session, request: RequestId, present: Secret, new: Secret);
     /// Closes a session.
     fn close(&self, session: Self::Session);
 }
@@ -81,6 +83,10 @@ impl Chat for Handle {
 
     fn ask(&self, session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration>) {
         self.ask_as(session, request, ask, patience);
+    }
+
+    fn change_password(&self, session: SessionId, request: RequestId, present: Secret, new: Secret) {
+        Self::change_password(self, session, request, present, new);
     }
 
     fn close(&self, session: SessionId) {
@@ -164,6 +170,8 @@ pub(crate) enum Question {
     FirstPassword { user: String, invitation: Option<Secret> },
     /// A new password for the user who is logged in.
     NewPassword,
+    /// Their present password, without which the chat does not take the new one.
+    PresentPassword { new: Secret },
 }
 
 /// What to do after a command.

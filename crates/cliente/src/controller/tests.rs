@@ -43,6 +43,10 @@ impl Chat for Notes {
         self.asked.borrow_mut().push((request, ask));
     }
 
+    fn change_password(&self, session: u32, request: RequestId, _: Secret, new: Secret) {
+        self.ask(session, request, Ask::SetPassword(new), None);
+    }
+
     fn close(&self, _: u32) {}
 }
 

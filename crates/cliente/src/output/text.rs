@@ -378,11 +378,12 @@ fn resembles_mark(name: &str) -> bool {
     rest.len() < key.len() && word.chars().count() == 3 && word.chars().zip("bot".chars()).all(fits)
 }
 
-/// Whether the login failed only for lack of what the user is asked for next.
+/// Whether a login or a new password failed only for lack of what the user is asked for next.
 fn leads_to_a_question(answered: &Answered) -> bool {
     let reason = answered.outcome.failure().map(|failure| failure.reason);
     let lacks = [Refusal::UserExists.into(), Reason::PasswordRequired, Reason::InvitationRequired];
-    answered.service.as_str() == "login" && reason.is_some_and(|reason| lacks.contains(&reason))
+    matches!(answered.service.as_str(), "login" | "password")
+        && reason.is_some_and(|reason| lacks.contains(&reason))
 }
 
 /// A failure, explained in the chosen language.
