@@ -6,19 +6,22 @@ use std::num::NonZeroUsize;
 use std::process::ExitCode;
 
 use clap::builder::PossibleValuesParser;
-use papo_core::chat::query::{self, AuditEvent, AuditSource, Limit, QueryReply};
-use papo_core::chat::{AuditAction, Refusal};
-use papo_core::log::NameRef;
+use papo_core::chat::query::{self, AuditEvent, AuditSource, AuditTrail, Limit, QueryReply, TrailEvent};
+use papo_core::chat::{AuditAction, LaterAction, Refusal};
+use papo_core::log::{Index, NameRef};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use papo_wire::timestamp;
 use serde_json::json;
 
 use crate::operator::{Operator, Servidores, about_account, unexpected};
 
+/// Comes before the number of a deleted account or channel. No name has a colon.
+const DELETED: &str = "deleted:";
+
 /// Show who did what to whom and when, the newest first
 ///
-/// It lists the acts of administrators, owners and operators, also in private channels. It has no texts, and no names of deleted
-/// accounts or channels. An act must fit all filters that are given.
+/// It lists the acts of administrators, owners and operators, also in private channels. It has no texts. A deleted account or
+/// channel has a number, as in `deleted:7`, which the filters take in place of a name. An act must fit all filters that are given.
 #[derive(clap::Parser)]
 #[command(name = "papo audit", version)]
 pub(crate) struct Audit {
@@ -32,7 +35,7 @@ pub(crate) struct Audit {
     #[arg(long, value_name = "NAME", hide_env = true)]
     channel: Option<String>,
     /// Only acts of this kind
-    #[arg(long, value_parser = PossibleValuesParser::new(AuditAction::ALL.iter().map(|it| it.as_str())))]
+    #[arg(long, value_parser = PossibleValuesParser::new(actions()))]
     action: Option<String>,
     /// Only from this day (UTC) or time on: 2026-03-01, or 2026-03-01T09:00-03:00
     #[arg(long, value_name = "TIME", value_parser = |typed: &str| time(typed, "00:00"))]
@@ -52,6 +55,17 @@ pub(crate) struct Audit {
 
 impl Settings for Audit {}
 
+fn actions() -> impl Iterator<Item = &'static str> {
+    let released = AuditAction::ALL.iter().map(|it| it.as_str());
+    released.chain(LaterAction::ALL.iter().map(|it| it.as_str()))
+}
+
+/// Reads a filter as a name, or as the number of something deleted.
+fn name_or_number(typed: Option<&str>) -> (Option<NameRef>, Option<Index>) {
+    let number = typed.and_then(|it| it.trim_start_matches('#').strip_prefix(DELETED)?.parse().ok());
+    (typed.filter(|_| number.is_none()).map(Into::into), number)
+}
+
 /// A day alone gets this `time_of_day`.
 fn time(typed: &str, time_of_day: &str) -> Result<String, &'static str> {
     let time = timestamp::parse(&format!("{typed}T{time_of_day}")).or_else(|| timestamp::parse(typed));
@@ -65,30 +79,55 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
         .map(|flag| arguments.iter().any(|it| it.as_encoded_bytes().starts_with(flag.as_bytes())));
     papo_service::run_tool_from(arguments, |boot: Boot<Audit>| -> Result<(), Failure> {
         let Audit { by, user, channel, action, since, until, limit, json, servidores } = boot.settings;
-        let [actor, person, channel] = [by, user.filter(|_| has_user), channel.filter(|_| has_channel)]
-            .map(|name| name.as_deref().map(Into::into));
-        let query = query::Audit { actor, person, channel, action, since, until, ..query::Audit::default() };
+        let mut query = AuditTrail::new(query::Audit { action, since, until, ..query::Audit::default() });
+        (query.audit.actor, query.actor_number) = name_or_number(by.as_deref());
+        (query.audit.person, query.person_number) = name_or_number(user.as_deref().filter(|_| has_user));
+        (query.audit.channel, query.channel_number) =
+            name_or_number(channel.as_deref().filter(|_| has_channel));
         let mut operator = Operator::new(&boot.context, servidores)?;
-        let events = newest(query, limit.map_or(usize::MAX, NonZeroUsize::get), |page| operator.read(page))?;
+        if !is_released(&query) {
+            operator.require("audit_trail")?;
+        }
+        let asks_released = !operator.offers("audit_trail")?;
+        let ask =
+            |page: AuditTrail| if asks_released { operator.read(page.audit) } else { operator.read(page) };
+        let events = newest(query, limit.map_or(usize::MAX, NonZeroUsize::get), ask)?;
         let text = if json { format!("{:#}", json!({ "events": events })) } else { table(&events) };
         print_line(stdout(), text.trim_end());
         Ok(())
     })
 }
 
+/// Whether `audit` can answer it, which is all that a chat has before its upgrade is finished.
+fn is_released(query: &AuditTrail) -> bool {
+    let has_number = query.actor_number.or(query.person_number).or(query.channel_number).is_some();
+    !has_number && query.audit.action.as_ref().is_none_or(|it| it.parse::<AuditAction>().is_ok())
+}
+
+fn unnumbered(event: AuditEvent) -> TrailEvent {
+    let mut wrapped = TrailEvent::default();
+    wrapped.event = event;
+    wrapped
+}
+
 fn newest(
-    mut query: query::Audit,
+    mut query: AuditTrail,
     most: usize,
-    mut ask: impl FnMut(query::Audit) -> Result<Result<QueryReply, Refusal>, Failure>,
-) -> Result<Vec<AuditEvent>, Failure> {
+    mut ask: impl FnMut(AuditTrail) -> Result<Result<QueryReply, Refusal>, Failure>,
+) -> Result<Vec<TrailEvent>, Failure> {
     let mut events = Vec::new();
     while events.len() < most {
-        query.limit = Limit::new(most - events.len());
-        match (ask(query.clone())?, &mut query.channel) {
-            (Ok(QueryReply::Audit(page)), _) => {
+        query.audit.limit = Limit::new(most - events.len());
+        match (ask(query.clone())?, &mut query.audit.channel) {
+            (Ok(QueryReply::AuditTrail(page)), _) => {
                 events.extend(page.events);
                 let Some(next) = page.next else { break };
-                query.before = Some(next);
+                query.audit.before = Some(next);
+            }
+            (Ok(QueryReply::Audit(page)), _) => {
+                events.extend(page.events.into_iter().map(unnumbered));
+                let Some(next) = page.next else { break };
+                query.audit.before = Some(next);
             }
             (Ok(_), _) => return Err(unexpected()),
             // People type the `#` that is shown before every channel, but a name may also begin with one.
@@ -97,7 +136,8 @@ fn newest(
                 *channel = channel.display().strip_prefix('#').ok_or_else(unknown)?.into();
             }
             (Err(refusal), _) => {
-                let names: Vec<_> = query.actor.iter().chain(&query.person).map(NameRef::display).collect();
+                let names: Vec<_> =
+                    query.audit.actor.iter().chain(&query.audit.person).map(NameRef::display).collect();
                 return Err(Failure::failed(about_account(&names.join(" or "), refusal)));
             }
         }
@@ -105,18 +145,26 @@ fn newest(
     Ok(events)
 }
 
-fn table(events: &[AuditEvent]) -> String {
-    let row = |event: &AuditEvent| {
+fn table(events: &[TrailEvent]) -> String {
+    let deleted = |number: Option<Index>| number.map(|number| format!("{DELETED}{number}"));
+    let row = |TrailEvent { event, by_number, user_number, channel_number, other, .. }: &TrailEvent| {
+        let actor = deleted(*by_number).or_else(|| event.by.clone());
+        let user = deleted(*user_number).or_else(|| event.user.clone());
+        // The number is that of the first deleted channel.
+        let mut numbered = deleted(*channel_number);
         // No name has a colon, so nobody can pass for an operator.
         let by = match event.source {
-            AuditSource::Person => event.by.as_deref().unwrap_or_default(),
+            AuditSource::Person => actor.as_deref().unwrap_or_default(),
             AuditSource::Operator => ":operator",
             AuditSource::Provider => ":provider",
             AuditSource::Chat => ":chat",
         };
-        let channel =
-            |name: &String| if name.is_empty() { "a deleted channel".to_owned() } else { format!("#{name}") };
+        let channel = |name: &String| {
+            let shown = if name.is_empty() { numbered.take() } else { Some(name.clone()) };
+            shown.map_or_else(|| "a deleted channel".to_owned(), |it| format!("#{it}"))
+        };
         let details = [
+            other.as_ref().map(|other| format!("and {other}")),
             event.days.map(|days| if days == 0 { "off".to_owned() } else { format!("{days} day(s)") }),
             event.until.as_ref().map(|until| format!("until {until}")),
             event.id.map(|id| format!("id {id}")),
@@ -125,7 +173,7 @@ fn table(events: &[AuditEvent]) -> String {
         ];
         let details: Vec<_> =
             event.channels.iter().map(channel).chain(details.into_iter().flatten()).collect();
-        [&event.timestamp, by, &event.action, event.user.as_deref().unwrap_or("-"), &details.join(", ")]
+        [&event.timestamp, by, &event.action, user.as_deref().unwrap_or("-"), &details.join(", ")]
             .map(str::to_owned)
     };
     let head = ["TIME", "BY", "ACTION", "USER", "DETAILS"].map(str::to_owned);
@@ -140,7 +188,7 @@ mod tests {
 
     #[test]
     fn an_empty_page_is_not_the_end() {
-        let ask = |query: query::Audit| {
+        let ask = |AuditTrail { audit: query, .. }| {
             let (found, next) = match query.before {
                 None => (2, Some(9)),
                 Some(9) => (0, Some(4)),
@@ -149,7 +197,7 @@ mod tests {
             let events = vec![AuditEvent::default(); query.limit.get().min(found)];
             Ok(Ok(QueryReply::Audit(Box::new(AuditPage { events, next }))))
         };
-        let count = |most| newest(query::Audit::default(), most, ask).expect("all pages come").len();
+        let count = |most| newest(AuditTrail::default(), most, ask).expect("all pages come").len();
         assert_eq!([1, 3, usize::MAX].map(count), [1, 3, 4]);
     }
 }

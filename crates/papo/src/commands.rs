@@ -10,8 +10,9 @@ use clap::{Command, CommandFactory, Parser};
 use papo_service::{Exit, Settings, service_command, tool_command};
 
 use crate::{
-    archive, audit, backup, completions, deactivation, disk, export, health, import, invite, keys, local,
-    logout, members, others, people, promote, restore, retention, second_factor, status, tokens, upgrade,
+    archive, audit, backup, completions, deactivation, disk, doubles, export, health, import, invitations,
+    invite, keys, local, logins, logout, members, others, passwords, people, promote, restore, retention,
+    second_factor, status, tokens, upgrade,
 };
 
 /// Runs the whole chat on one machine, and operates a running one
@@ -31,6 +32,8 @@ enum Papo {
     Upgrade,
     /// Create an invitation: for a new user, an administrator, or a lost password
     Invite,
+    /// List or revoke the invitations for one name
+    Invitations,
     /// List the accounts and their roles
     People,
     /// Change a person's role
@@ -39,6 +42,12 @@ enum Papo {
     Deactivate,
     /// Let a deactivated account back in
     Reactivate,
+    /// List the refused logins of single sign-on, and connect them to accounts
+    Logins,
+    /// List the accounts that may belong to one person, and decide about them
+    Doubles,
+    /// Guard passwords in all programs, or turn them off
+    Passwords,
     /// Reset somebody's second factor, or require one of everybody
     SecondFactor,
     /// Show what administrators, owners and operators have done
@@ -71,7 +80,7 @@ enum Papo {
     Promote,
     /// Create or replace the keys of services, operators and clients
     Keys,
-    /// End all sessions, and replace the key that signs them
+    /// End one person's sessions and tokens, or everybody's sessions
     Logout,
     /// Query a service's health endpoint, for container health checks
     Health,
@@ -113,10 +122,14 @@ impl Papo {
             Self::Members => tool::<members::Members>(members::run),
             Self::Upgrade => tool::<upgrade::Upgrade>(upgrade::run),
             Self::Invite => tool::<invite::Invite>(invite::run),
+            Self::Invitations => tool::<invitations::Invitations>(invitations::run),
             Self::People => tool::<people::People>(people::people),
             Self::Role => tool::<people::Role>(people::role),
             Self::Deactivate => tool::<deactivation::Deactivate>(deactivation::deactivate),
             Self::Reactivate => tool::<deactivation::Reactivate>(deactivation::reactivate),
+            Self::Logins => tool::<logins::Logins>(logins::run),
+            Self::Doubles => tool::<doubles::Doubles>(doubles::run),
+            Self::Passwords => tool::<passwords::Passwords>(passwords::run),
             Self::SecondFactor => tool::<second_factor::SecondFactor>(second_factor::run),
             Self::Audit => tool::<audit::Audit>(audit::run),
             Self::Bot => tool::<tokens::NewBot>(tokens::bot),

@@ -7,13 +7,16 @@ use std::process::ExitCode;
 use papo_core::chat::operation;
 use papo_core::chat::query::{Departure, Handover, QueryReply};
 use papo_service::{Boot, Failure, Settings, print_line};
+use papo_wire::names;
+use papo_wire::request::Body;
 
 use crate::operator::{Operator, Servidores, about_account, checked, unexpected};
+use crate::{doubles, people};
 
 /// End all access of an account, and show what passes to whom
 ///
 /// Its sessions, password, second factor, tokens and role end at once, even those of the last administrator. Its messages stay.
-/// `papo reactivate` lets it back in.
+/// Its confirmed twins (`papo doubles`) are deactivated too. `papo reactivate` lets one account back in.
 #[derive(clap::Parser)]
 #[command(name = "papo deactivate", version)]
 pub(crate) struct Deactivate {
@@ -48,13 +51,15 @@ pub(crate) fn deactivate(arguments: Vec<OsString>) -> ExitCode {
         let reply = operator.read(Departure { person: name.as_str().into() })?;
         let reply = reply.map_err(|refusal| Failure::failed(about_account(&name, refusal)))?;
         let QueryReply::Departure(handover) = reply else { return Err(unexpected()) };
+        let mut lines = consequences(&handover);
+        lines.extend(twins(&mut operator, &name)?);
         let head = if dry_run {
             format!("Nothing has changed. If {name} is deactivated:")
         } else {
             operator.write(checked(operation::Deactivate { user: name.as_str().into() })?, |_| None)?;
             format!("{name} is deactivated:")
         };
-        print_line(stdout(), format_args!("{head}\n  {}", consequences(&handover).join("\n  ")));
+        print_line(stdout(), format_args!("{head}\n  {}", lines.join("\n  ")));
         Ok(())
     })
 }
@@ -68,6 +73,28 @@ pub(crate) fn reactivate(arguments: Vec<OsString>) -> ExitCode {
         print_line(stdout(), format_args!("{name} is active. For a new password, run `papo invite NAME`."));
         Ok(())
     })
+}
+
+/// Says what becomes of each other active account that may be the same person's.
+fn twins(operator: &mut Operator, name: &str) -> Result<Vec<String>, Failure> {
+    if !operator.offers("doubles")? {
+        return Ok(Vec::new());
+    }
+    let pairs = doubles::read(operator, Some(name))?.doubles;
+    let people = people::all_pages(|page| operator.send(Body::read(page)))?;
+    let others = people.iter().filter(|it| !it.removed && names::key(&it.user) != names::key(name));
+    let lines = others.filter_map(|person| {
+        let twin = &person.user;
+        let pair = pairs.iter().find(|pair| [&pair.user, &pair.other].contains(&twin))?;
+        Some(match (pair.confirmed, person.admin) {
+            (false, _) => format!("{twin} stays active, but may be the same person: see `papo doubles`"),
+            (true, false) => format!("its twin {twin} is deactivated too"),
+            (true, true) => {
+                format!("its twin {twin} is deactivated too, unless that is the last administrator")
+            }
+        })
+    });
+    Ok(lines.collect())
 }
 
 fn consequences(handover: &Handover) -> Vec<String> {

@@ -1,25 +1,34 @@
-//! `papo logout`: ends all sessions. Needed when the key that signs them may have leaked with a disk, a backup or an export.
+//! `papo logout`: ends the sessions of somebody who has lost a device. Everybody's must end when the key that signs them may have
+//! leaked with a disk, a backup or an export.
 
 use std::ffi::OsString;
+use std::io::stdout;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use papo_service::{Boot, Failure, Settings};
+use papo_core::chat::Refusal;
+use papo_core::chat::operation::EndSessions;
+use papo_service::{Boot, Failure, Settings, print_line};
 use papo_wire::admin::Change;
 
 use crate::members::Work;
-use crate::operator::Servidores;
+use crate::operator::{Operator, Servidores, about_account, checked};
 
 /// Timeout for the agreement of a majority.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// End the sessions of all users, and replace the key that signs them
+/// End one person's sessions and tokens, or everybody's sessions
 ///
+/// With a name, all sessions, tokens and pushes of that person end. They keep their account and their password.
+///
+/// Without a name, the sessions of all users end, and the key that signs them is replaced.
 /// Users log in again with their passwords. A name without a password is proven by its session only: `papo invite NAME`
 /// returns it to its owner. Tokens and webhooks keep working: `papo revoke` ends them.
 #[derive(clap::Parser)]
 #[command(name = "papo logout", version)]
 pub(crate) struct Logout {
+    /// The name of the account, as `papo people` shows it [default: everybody]
+    name: Option<String>,
     #[command(flatten)]
     servidores: Servidores,
 }
@@ -28,9 +37,24 @@ impl Settings for Logout {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Logout>| -> Result<(), Failure> {
-        let from = boot.settings.servidores.addresses();
+        let Logout { name, servidores } = boot.settings;
+        if let Some(name) = name {
+            return end_sessions(&mut Operator::new(&boot.context, servidores)?, &name);
+        }
+        let from = servidores.addresses();
         // Two random UUIDs have 244 random bits.
         let key = [uuid::Uuid::new_v4(), uuid::Uuid::new_v4()].map(|part| part.simple().to_string()).concat();
         Work::new(boot.context, &from, PATIENCE)?.agree(&Change::SessionKey(key))
     })
+}
+
+fn end_sessions(operator: &mut Operator, name: &str) -> Result<(), Failure> {
+    operator.write(checked(EndSessions::new(name.into()))?, |refusal| match refusal {
+        Refusal::NoPassword => {
+            Some(format!("{name} has no password to log in again with; `papo invite NAME` gives one"))
+        }
+        _ => Some(about_account(name, refusal)),
+    })?;
+    print_line(stdout(), format_args!("All sessions, tokens and pushes of {name} have ended."));
+    Ok(())
 }

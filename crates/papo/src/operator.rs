@@ -8,6 +8,7 @@ use papo_core::chat::{Operation, Refusal};
 use papo_core::log::Index;
 use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, ZmqContext};
+use papo_wire::Service;
 use papo_wire::check::{self, BadPart, Origin};
 use papo_wire::limits::NAME_LETTERS;
 use papo_wire::reply::{Answer, Reason};
@@ -59,9 +60,7 @@ impl Operator {
             Ok(answer) => Ok(Ok(answer)),
             Err(failure) => match failure.reason {
                 Reason::Refused(refusal) => Ok(Err(refusal)),
-                Reason::UnknownService | Reason::UpgradeUnfinished => {
-                    Err(Failure::failed("this works once the upgrade is finished: see `papo upgrade`"))
-                }
+                Reason::UnknownService | Reason::UpgradeUnfinished => Err(unfinished()),
                 _ => Err(Failure::failed(failure)),
             },
         }
@@ -76,6 +75,23 @@ impl Operator {
             Ok(_) => Err(unexpected()),
             Err(refusal) => Ok(Err(refusal)),
         }
+    }
+
+    /// Returns the reply to a query whose refusal needs no explanation.
+    pub(crate) fn get(&mut self, query: impl Into<Query>) -> Result<QueryReply, Failure> {
+        let query = query.into();
+        self.require(Service::of_query(&query).as_str())?;
+        self.read(query)?.map_err(|refusal| Failure::failed(refusal.english()))
+    }
+
+    /// Fails until the upgrade that brings this service is finished. New servidores answer reads earlier, about rules that do not apply yet.
+    pub(crate) fn require(&mut self, service: &str) -> Result<(), Failure> {
+        self.offers(service)?.then_some(()).ok_or_else(unfinished)
+    }
+
+    /// Whether the chat has this service at its present cluster version.
+    pub(crate) fn offers(&mut self, service: &str) -> Result<bool, Failure> {
+        Ok(matches!(self.send(Body::Features)?, Ok(Answer::Features(features)) if features.offers(service)))
     }
 
     /// Sends an operation for a channel. People type the `#` that is shown before every channel, but a name may also begin
@@ -123,6 +139,15 @@ pub(crate) fn about_account(name: &str, refusal: Refusal) -> String {
         Refusal::NoSuchUser => format!("there is no account {name}; `papo people` lists them"),
         _ => refusal.english().to_owned(),
     }
+}
+
+/// The word that JSON has for a variant of an enum.
+pub(crate) fn word(variant: impl serde::Serialize) -> String {
+    serde_json::json!(variant).as_str().unwrap_or_default().to_owned()
+}
+
+fn unfinished() -> Failure {
+    Failure::failed("this works once the upgrade is finished: see `papo upgrade`")
 }
 
 pub(crate) fn unexpected() -> Failure {

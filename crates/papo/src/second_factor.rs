@@ -47,7 +47,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
         } else {
             let remove = matches!(action, Action::Waive);
             operator.write(RequireSecondFactor { remove }.into(), |_| None)?;
-            let state = if remove { "optional" } else { "required of everybody who has a password" };
+            let state = if remove { "optional" } else { "required of everybody who logs in with a password" };
             print_line(stdout(), format_args!("A second factor is {state}."));
         }
         Ok(())

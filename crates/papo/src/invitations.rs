@@ -1,0 +1,87 @@
+//! `papo invitations`: lists and ends the invitations for one name.
+
+use std::ffi::OsString;
+use std::io::stdout;
+use std::process::ExitCode;
+
+use papo_core::chat::Refusal;
+use papo_core::chat::operation::RevokeInvitation;
+use papo_core::chat::query::{NamedInvitation, NamedInvitations, QueryReply};
+use papo_service::{Boot, Failure, Settings, columns, print_line};
+use serde_json::json;
+
+use crate::operator::{Operator, Servidores, unexpected};
+
+/// List the open invitations for one name, without their secrets, or revoke one
+///
+/// BY is who made it, or `-` for an operator. A newer invitation for a name ends the older one.
+#[derive(clap::Parser)]
+#[command(name = "papo invitations", version)]
+pub(crate) struct Invitations {
+    #[command(subcommand)]
+    action: Option<Action>,
+    /// Print JSON instead of a table
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+#[derive(clap::Subcommand)]
+enum Action {
+    /// End an invitation, at once and for good
+    Revoke {
+        /// As `papo invitations` shows it
+        id: u64,
+    },
+}
+
+impl Settings for Invitations {}
+
+pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<Invitations>| -> Result<(), Failure> {
+        let Invitations { action, json, servidores } = boot.settings;
+        let mut operator = Operator::new(&boot.context, servidores)?;
+        let text = match action {
+            Some(Action::Revoke { id }) => revoke(&mut operator, id)?,
+            None if json => format!("{:#}", json!({ "invitations": all_pages(&mut operator)? })),
+            None => table(&all_pages(&mut operator)?),
+        };
+        print_line(stdout(), text.trim_end());
+        Ok(())
+    })
+}
+
+fn revoke(operator: &mut Operator, id: u64) -> Result<String, Failure> {
+    // The operation is older, but took no operator's request.
+    operator.require("named_invitations")?;
+    operator.write(RevokeInvitation { id }.into(), |refusal| {
+        (refusal == Refusal::NoSuchInvitation)
+            .then(|| "there is no such invitation; `papo invitations` lists those that work".to_owned())
+    })?;
+    Ok(format!("Revoked {id}."))
+}
+
+fn all_pages(operator: &mut Operator) -> Result<Vec<NamedInvitation>, Failure> {
+    let mut invitations = Vec::new();
+    let mut query = NamedInvitations::default();
+    loop {
+        let QueryReply::NamedInvitations(page) = operator.get(query.clone())? else {
+            return Err(unexpected());
+        };
+        query.after = page.next;
+        invitations.extend(page.invitations);
+        if query.after.is_none() {
+            return Ok(invitations);
+        }
+    }
+}
+
+fn table(invitations: &[NamedInvitation]) -> String {
+    let row = |it: &NamedInvitation| {
+        let admin = if it.admin { "yes" } else { "no" };
+        [&it.id.to_string(), &it.user, admin, it.by.as_deref().unwrap_or("-"), &it.until].map(str::to_owned)
+    };
+    let head = ["ID", "FOR", "ADMIN", "BY", "UNTIL"].map(str::to_owned);
+    columns([head].into_iter().chain(invitations.iter().map(row)))
+}

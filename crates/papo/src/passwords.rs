@@ -1,0 +1,69 @@
+//! `papo passwords`: shows and sets the chat's rules for passwords.
+
+use std::ffi::OsString;
+use std::io::stdout;
+use std::process::ExitCode;
+
+use papo_core::chat::operation::SetPasswordRules;
+use papo_core::chat::query::{LoginRules, PasswordRules, QueryReply};
+use papo_service::{Boot, Failure, Settings, print_line};
+
+use crate::operator::{Operator, Servidores, unexpected};
+
+/// Show the rules for passwords, guard them in all programs, or turn them off
+///
+/// The page always demands a reasonable new password, and the present one to replace it.
+#[derive(clap::Parser)]
+#[command(name = "papo passwords", version)]
+pub(crate) struct Passwords {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+#[derive(Clone, Copy, clap::Subcommand)]
+enum Action {
+    /// Apply the page's rules to all programs. Existing passwords keep working
+    Guard,
+    /// Let programs set any password again, with only a session
+    Relax,
+    /// Stop logins with a password, and their sessions. Single sign-on, tokens and `papo invite` keep working
+    Off,
+    /// Accept passwords again
+    On,
+}
+
+impl Settings for Passwords {}
+
+pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<Passwords>| -> Result<(), Failure> {
+        let Passwords { action, servidores } = boot.settings;
+        let mut operator = Operator::new(&boot.context, servidores)?;
+        if let Some(action) = action {
+            let (guarded, off) = match action {
+                Action::Guard => (Some(true), None),
+                Action::Relax => (Some(false), None),
+                Action::Off => (None, Some(true)),
+                Action::On => (None, Some(false)),
+            };
+            operator.write(SetPasswordRules::new(guarded, off).into(), |_| None)?;
+        }
+        let QueryReply::LoginRules(rules) = operator.get(LoginRules::default())? else {
+            return Err(unexpected());
+        };
+        print(&rules);
+        Ok(())
+    })
+}
+
+fn print(rules: &PasswordRules) {
+    let state = if rules.off { "off, except those chosen with a later `papo invite NAME`" } else { "on" };
+    let who = if rules.guarded { "Every program" } else { "Only the page" };
+    print_line(stdout(), format_args!("Passwords are {state}."));
+    print_line(
+        stdout(),
+        format_args!("{who} needs a reasonable new password, and the present one to replace it."),
+    );
+    print_line(stdout(), format_args!("Active people who have only a password: {}", rules.without_sign_on));
+}
