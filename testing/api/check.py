@@ -178,7 +178,7 @@ def check_conversations(session, other):
         call("history", session, **where)
     call("about", session, channel="geral")
     call("sync", session, since=0, limit=200)
-    for service in "directory", "people", "preferences", "presence", "tokens", "second_factor":
+    for service in "directory", "people", "preferences", "presence", "tokens", "second_factor", "login_rules", "notices":
         call(service, session)
 
 

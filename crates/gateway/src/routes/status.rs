@@ -9,7 +9,11 @@ pub(super) fn of(reason: Reason) -> StatusCode {
         Reason::BadRequest
         | Reason::PasswordRequired
         | Reason::Refused(
-            Refusal::BadGroup | Refusal::BadEndpoint | Refusal::NotAPicture | Refusal::BadEmojiPicture,
+            Refusal::BadGroup
+            | Refusal::BadEndpoint
+            | Refusal::NotAPicture
+            | Refusal::BadEmojiPicture
+            | Refusal::WeakPassword,
         ) => StatusCode::BAD_REQUEST,
         Reason::InvalidSession
         | Reason::WrongPassword
@@ -23,7 +27,11 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::InvitationUsed
             | Refusal::SecondFactorRequired
             | Refusal::AnnouncementsOnly
-            | Refusal::GuestOutOfReach,
+            | Refusal::GuestOutOfReach
+            | Refusal::PasswordsOff
+            | Refusal::ConnectFirst
+            | Refusal::AddressUnverified
+            | Refusal::AskAdministrator,
         ) => StatusCode::FORBIDDEN,
         Reason::UnknownService => StatusCode::NOT_FOUND,
         Reason::Refused(refusal) if refusal.as_str().starts_with("no_such_") => StatusCode::NOT_FOUND,

@@ -21,6 +21,7 @@ use crate::admission::visit::{Visit, Visitor};
 use crate::feed::people::People;
 use crate::routes::Web;
 use crate::routes::credentials::{bearer, owner, prove, succeeded};
+use crate::routes::login::second_factor;
 use crate::routes::refused::Refused;
 
 const IDEMPOTENCY_KEY: &str = "idempotency-key";
@@ -36,6 +37,20 @@ pub(super) static OFFERED: LazyLock<BTreeMap<&str, Service>> = LazyLock::new(|| 
 
 pub(in crate::routes) fn offered(name: &str) -> Option<Service> {
     OFFERED.get(name).copied()
+}
+
+/// The service that has the new keys of a released one, and answers in its place once the chat offers it.
+pub(super) fn successor(service: Service) -> Option<Service> {
+    match service.as_str() {
+        "audit" => offered("audit_trail"),
+        _ => None,
+    }
+}
+
+async fn chat_offers(people: &People, service: &str, bearer: &str) -> Result<bool, Refused> {
+    let request = Request { session: Some(bearer.to_owned()), ..Request::new(Body::Features) };
+    let answer = succeeded(people.call(request).await)?.answer;
+    Ok(matches!(answer, Ok(Answer::Features(features)) if features.offers(service)))
 }
 
 pub(super) async fn answer(
@@ -62,7 +77,19 @@ pub(super) async fn answer(
             _ => refused,
         })?;
         web.limits.admit_call(visitor.home, bearer)?;
-        let mut attempt = Attempt::new(service, data?, bearer)?;
+        let mut attempt = match successor(service) {
+            None => Attempt::new(service, data?, bearer)?,
+            Some(successor) => {
+                // Parsed again, because the keys may be far larger than the body, and the question can wait for seconds.
+                drop(data?);
+                let is_offered = Box::pin(chat_offers(&web.people, successor.as_str(), bearer)).await?;
+                Attempt::new(
+                    if is_offered { successor } else { service },
+                    self::data(headers, body)?,
+                    bearer,
+                )?
+            }
+        };
         let request = &attempt.request;
         // Hashing a password costs as much as a login, and a code can be guessed like one.
         if request.new.is_some() || request.password.is_some() || request.code.is_some() {
@@ -76,7 +103,9 @@ pub(super) async fn answer(
     match reply {
         Ok((request, reply)) => {
             let mut answer = json::reply(&reply);
-            sending::add_url(&mut answer, &Visit::new(web.exposure, headers, &head.uri).root());
+            let root = Visit::new(web.exposure, headers, &head.uri).root();
+            sending::add_url(&mut answer, &root);
+            second_factor::add_host(&mut answer, &root);
             // Parsed again, because the keys may be far larger than the body, and a request can wait for seconds.
             warnings::add(&mut answer, head, &keys(body)?, Some(&request));
             Ok(Json(answer).into_response())
@@ -154,6 +183,10 @@ fn request_id(key: &[u8]) -> Result<String, Refused> {
     }
 }
 
+pub(super) fn takes_present_password(service: Service) -> bool {
+    ["password", "drop_password", "enable_second_factor", "disable_second_factor"].contains(&service.as_str())
+}
+
 /// Returns a request whose only proof is the bearer.
 pub(in crate::routes) fn request(
     service: Service,
@@ -168,12 +201,11 @@ pub(in crate::routes) fn request(
     let sets_password = matches!(request.body, Body::Write(Operation::SetPassword(_)));
     let new = request.new.filter(|_| sets_password);
     // Here the password is needed besides the session, and does not replace it.
-    let password =
-        request.password.filter(|_| matches!(request.body, Body::Write(Operation::EnableSecondFactor(_))));
+    let password = request.password.filter(|_| takes_present_password(service));
     // Servidores treat a request without `register` as if registration were closed, and then administrators may not invite.
-    let register =
-        matches!(request.body, Body::Invitation { .. } | Body::Write(Operation::CreateInvitationLink(_)));
-    Ok(Request { password, invitation: None, register, new, ..request })
+    let register = !matches!(request.body, Body::Write(Operation::Login(_) | Operation::SetPassword(_)));
+    let invitation = request.invitation.filter(|_| service.as_str() == "accept_invitation");
+    Ok(Request { password, invitation, register, new, ..request })
 }
 
 /// Logs in with a password. A bearer is ignored: it may be the expired session that this login replaces.
@@ -238,11 +270,10 @@ async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Res
             if link.guest_of.is_some() || link.guest_until.is_some() =>
         {
             // Older servidores ignore these keys, and would make a link for full members.
-            let features = Request { session: request.session.clone(), ..Request::new(Body::Features) };
-            match succeeded(people.call(features).await)?.answer {
-                Ok(Answer::Features(features)) if features.offers("guest") => people.call(request).await,
-                _ => return Err(Failure::new(request.service(), Reason::UpgradeUnfinished).into()),
+            if !chat_offers(people, "guest", bearer).await? {
+                return Err(Failure::new(request.service(), Reason::UpgradeUnfinished).into());
             }
+            people.call(request).await
         }
         Body::Write(_) | Body::Invitation { .. } => people.call(request).await,
         // Without keys, servidores cannot tell a gateway from an operator's tool.
@@ -291,6 +322,7 @@ mod tests {
                 "import",
                 "restore",
                 "save_markers",
+                "sso_claims",
                 "sso_email",
                 "sso_login",
                 "status"
@@ -327,7 +359,8 @@ mod tests {
                 match data(&HeaderMap::new(), body.as_bytes()).and_then(|data| request(*service, data, "mine")) {
                     Ok(request) => {
                         prop_assert_eq!(request.session.as_deref(), Some("mine"));
-                        prop_assert!(request.password.is_none() && request.invitation.is_none());
+                        prop_assert!(request.password.is_none() || takes_present_password(*service));
+                        prop_assert!(request.invitation.is_none() || service.as_str() == "accept_invitation");
                     }
                     Err(refused) => prop_assert_eq!(refused.failure.reason, Reason::BadRequest),
                 }

@@ -10,7 +10,7 @@ use papo_wire::limits::REQUEST_BYTES;
 use papo_wire::schema;
 use serde_json::{Map, Value, json};
 
-use super::calls::{LOGIN, OFFERED};
+use super::calls::{LOGIN, OFFERED, successor, takes_present_password};
 use super::files::{self, PART_BYTES};
 use super::{PREFIX, call_room, event_schemas};
 
@@ -126,9 +126,10 @@ fn document() -> Value {
 }
 
 fn call(service: Service) -> Value {
-    let request = request(service);
+    let newest = successor(service).unwrap_or(service);
+    let request = request(newest);
     let description = request["description"].as_str().unwrap_or_default();
-    let reply = schema::read_reply(service).map_or_else(|| reference("schemas", "Done"), with_warnings);
+    let reply = schema::read_reply(newest).map_or_else(|| reference("schemas", "Done"), with_warnings);
     let meaning =
         if service.is_write() { "It has taken effect, and is stored on a majority." } else { "The answer." };
     let mut operation = json!({
@@ -155,13 +156,19 @@ fn call(service: Service) -> Value {
 pub(super) fn request(service: Service) -> Value {
     let mut request = schema::request(service);
     let secret = |what| json!({ "type": "string", "minLength": 1, "description": what });
-    if service.as_str() == "enable_second_factor" {
+    if takes_present_password(service) {
         request["properties"]["password"] = secret("The present password.");
+    }
+    if service.as_str() == "enable_second_factor" {
         request["properties"]["code"] = secret("The 6 digits that the app makes of `secret`.");
         request["required"] = json!(["secret", "password", "code"]);
     } else if service.takes_a_code() {
         request["properties"]["code"] =
             secret("If the second factor is on: the app's 6 digits, or a recovery code.");
+    }
+    if service.as_str() == "accept_invitation" {
+        request["properties"]["invitation"] = secret("The invitation of a link for guests.");
+        request["required"] = json!(["invitation"]);
     }
     if ["publish", "message"].contains(&service.as_str()) {
         let thread =

@@ -88,7 +88,7 @@ fn cause(key: &str, given: &Map<String, Value>, request: &Request, sent: &Value)
         ("clock", _) => None,
         ("register", _) if service == LOGIN => None,
         ("admin", _) if service == "invitation" => None,
-        ("code" | "password", _) if !kept.is_null() => None,
+        ("code" | "password" | "invitation", _) if !kept.is_null() => None,
         ("session", _) => (value != kept).then_some(Cause::Overridden("Authorization")),
         ("request_id", _) => (value != kept).then_some(Cause::Overridden("Idempotency-Key")),
         ("caption", Some(message)) if !message.files.is_empty() && value.is_string() => None,
