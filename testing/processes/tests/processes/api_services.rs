@@ -6,6 +6,7 @@ use std::net::TcpListener;
 use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, Shape, local};
 use serde_json::{Value, json};
 
+use crate::doubles::sign_on;
 use crate::operators::operate;
 
 const PASSWORD: &str = "um bom segredo";
@@ -195,6 +196,13 @@ fn every_operation_of_the_openapi_document_succeeds() {
         "accounts",
         "activity",
         "audit",
+        "audit_trail",
+        "dismiss_notices",
+        "doubles",
+        "login_rules",
+        "named_invitations",
+        "notices",
+        "refused_logins",
         "own_messages",
         "channels",
         "directory",
@@ -214,11 +222,34 @@ fn every_operation_of_the_openapi_document_succeeds() {
     ] {
         api.call(&ana, service, &json!({}));
     }
+    decide_about_people(&mut api, &cluster, &ana);
     api.call(&bia, "delete_channel", &json!({ "channel": "sala" }));
     api.call(&bia, "password", &json!({ "new": "outro segredo" }));
     api.call(&caio, "forget", &json!({}));
     api.call(&ana, "logout", &json!({}));
     assert_eq!(api.missing(), [""; 0], "each operation of the document needs a request here");
+}
+
+fn decide_about_people(api: &mut Coverage<'_>, cluster: &Cluster, administrator: &str) {
+    let [eva, _] = ["eva", "eva2"].map(|user| api.gateway.session(user));
+    let [own, other] =
+        ["own", "other"].map(|subject| sign_on(cluster, subject, "eva").expect_err("she exists"));
+    for (service, data) in [
+        ("connect_login", json!({ "identity": own, "user": "eva" })),
+        ("dismiss_login", json!({ "identity": other, "admit": false })),
+        ("end_sessions", json!({ "user": "eva2" })),
+        ("twin", json!({ "user": "eva", "other": "eva2", "same": true })),
+        ("keep_account", json!({ "user": "eva", "other": "eva2" })),
+        ("password_rules", json!({ "guarded": false })),
+        ("directory_match", json!({ "user_name": "nina" })),
+        ("directory_status", json!({ "user": "nina", "state": "active" })),
+        ("guest", json!({ "user": "eva" })),
+    ] {
+        api.call(administrator, service, &data);
+    }
+    let link = api.call(administrator, "invitation_link", &json!({ "guest_of": ["geral"] }));
+    api.call(&eva, "accept_invitation", &json!({ "invitation": link["invitation"] }));
+    api.call(&eva, "drop_password", &json!({ "password": PASSWORD }));
 }
 
 #[test]
@@ -229,6 +260,9 @@ fn administrators_invite_unless_registration_is_closed() {
         let cluster = start(&format!("--registration={registration}"));
         let gateway = Gateway::start(&cluster, "gateway", &["--registration=invite"]);
         let ana = administrator(&cluster, &gateway);
+        enter(&gateway, "dora", operate(&cluster, &["invite"]).expect("an operator may").trim()).ok();
+        let address = gateway.call(&ana, "email", &json!({ "user": "dora", "email": "dora@example.org" }));
+        assert_eq!(address.status, if registration == "closed" { 403 } else { 200 }, "{registration}");
         // The last invitation lets Bia set a new password.
         for ((service, data), user) in kinds.iter().zip(["bia", "caio", "bia"]) {
             let answer = gateway.call(&ana, service, data);

@@ -7,6 +7,7 @@ use papo_kit::cluster::{Cluster, PATIENCE};
 use papo_kit::{Listener, PlainClient, PlainReply, until};
 use serde_json::{Value, json};
 
+use crate::api::small_cluster;
 use crate::deleting::telling;
 
 const SOON: Duration = Duration::from_millis(300);
@@ -178,4 +179,17 @@ fn a_renamed_channel_keeps_its_old_name_and_a_deleted_one_leaves_no_word() {
     bia.must("channel", json!({"channel": "obras"}));
     assert_eq!(bia.must("messages", json!({"channel": "obras"}))["messages"], json!([]));
     cluster.assert_alike();
+}
+
+#[test]
+fn in_an_announcement_channel_only_the_edit_of_a_poster_calls_everybody() {
+    let cluster = small_cluster();
+    let ([mut ana, mut bia], mut caio) = (team(&cluster), Device::new(&cluster, "caio"));
+    caio.must("join", json!({"channel": "obras"}));
+    let (of_member, of_owner) = (bia.say("obras", "oi"), ana.say("obras", "olá"));
+    ana.must("announcements", json!({"channel": "obras"}));
+    for (author, target, mentions) in [(&mut bia, of_member, 0), (&mut ana, of_owner, 1)] {
+        let seen = author.must("edit", json!({"target": target, "message": "@all venham"}))["index"].take();
+        assert_eq!(caio.unread(&seen), Some((2, mentions)));
+    }
 }

@@ -128,7 +128,8 @@ fn a_browser_stays_logged_in_among_gateways_that_know_only_the_released_cookie()
     let mut jar = released("ana");
     jar.assert_user(&gateway, "ana");
     assert_eq!(jar.0.len(), 2, "{jar:?}");
-    assert_eq!(jar.ask(&gateway, "PUT", &json!({ "password": "outro bom segredo" })).status, 200);
+    let change = json!({ "password": "outro bom segredo", "current": PASSWORD });
+    assert_eq!(jar.ask(&gateway, "PUT", &change).status, 200);
     jar.released().assert_user(&gateway, "ana");
 
     // Somebody else logs in at an old gateway, and then a third person at a new one.

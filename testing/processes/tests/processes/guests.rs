@@ -11,6 +11,7 @@ use serde_json::json;
 use crate::api::small_cluster;
 use crate::conversations::{Device, team, wait_until_erased};
 use crate::operators::operate;
+use crate::small_chat::{Chat, text};
 
 #[test]
 fn a_stream_carries_nothing_after_its_guest_is_removed_or_deactivated_and_ends_at_their_date() {
@@ -100,4 +101,26 @@ fn the_page_of_a_guest_follows_no_other_channel_by_reusing_a_request_id() {
         assert_ne!(event["event"], "joined");
         (event["request_id"] == "2").then_some(())
     });
+}
+
+#[test]
+fn a_second_link_adds_its_channels_to_a_guest_and_leaves_the_end_date() {
+    let chat = Chat::start();
+    let ana = chat.administrator("ana");
+    let [first, second] = [("obras", "2100"), ("sala", "2200")].map(|(channel, year)| {
+        chat.call(&ana, "channel", &json!({"channel": channel, "private": true}));
+        let keys =
+            json!({"guest_of": [channel], "guest_until": format!("{year}-01-01T00:00:00Z"), "uses": 1});
+        text(&chat.call(&ana, "invitation_link", &keys)["invitation"])
+    });
+    let gil = chat.gateway.token(&text(&chat.log_in("gil", "invitation", &first).ok()["session"]), None);
+    let accept = |link: &str| chat.gateway.call(&gil, "accept_invitation", &json!({"invitation": link}));
+    let for_members = text(&chat.call(&ana, "invitation_link", &json!({}))["invitation"]);
+    assert_eq!([accept(&for_members).status, accept("nada").status], [403; 2]);
+    accept(&second).ok();
+    for chat in [&chat.restored(), &chat] {
+        chat.call(&gil, "messages", &json!({"channel": "sala"}));
+        chat.assert_prints("people", "gil guest person active until 2100");
+        assert_eq!(chat.log_in("ivo", "invitation", &second).refusal(), (403, "invitation_used"));
+    }
 }

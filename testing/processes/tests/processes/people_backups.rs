@@ -2,66 +2,15 @@
 
 use std::time::Duration;
 
-use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, PATIENCE};
+use papo_kit::cluster::PATIENCE;
 use papo_kit::until;
 use papo_wire::timestamp;
 use serde_json::{Value, json};
 
-use crate::api::small_cluster;
 use crate::archives::Archive;
 use crate::deleting::telling;
-use crate::operators::{at, operate, papo};
 use crate::second_factor::{Factor, enable};
-
-struct Chat {
-    gateway: Gateway,
-    cluster: Cluster,
-}
-
-impl Chat {
-    fn start() -> Self {
-        let cluster = small_cluster();
-        Self { gateway: Gateway::start(&cluster, "gateway", &[]), cluster }
-    }
-
-    #[track_caller]
-    fn operate(&self, line: &str) -> String {
-        operate(&self.cluster, &line.split(' ').collect::<Vec<_>>()).expect(line)
-    }
-
-    /// Runs `papo export` or `papo import`.
-    #[track_caller]
-    fn transfer(&self, arguments: &[&str]) {
-        let broker = at(&self.cluster, "broker", "broker-1");
-        papo(&self.cluster.reach().keys, &[arguments, &[&broker]].concat()).expect("it succeeds");
-    }
-
-    fn export(&self, name: &str) -> String {
-        let path = self.cluster.folder().join(name).display().to_string();
-        self.transfer(&["export", &path]);
-        path
-    }
-
-    #[track_caller]
-    fn call(&self, bearer: &str, service: &str, keys: &Value) -> Value {
-        self.gateway.call(bearer, service, keys).ok()
-    }
-
-    fn log_in(&self, user: &str, key: &str, value: &str) -> ApiAnswer {
-        self.gateway.call("none", "login", &json!({"user": user, "password": "um bom segredo", key: value}))
-    }
-
-    fn invite(&self, user: &str) {
-        let printed = self.operate(&format!("invite {user}"));
-        self.log_in(user, "invitation", printed.split_whitespace().last().expect("it is printed")).ok();
-    }
-
-    #[track_caller]
-    fn audit(&self, filters: &str) -> Vec<Value> {
-        let printed = self.operate(format!("audit --json {filters}").trim_end());
-        serde_json::from_str::<Value>(&printed).expect("JSON")["events"].as_array().expect("a list").clone()
-    }
-}
+use crate::small_chat::Chat;
 
 /// The tokens of Ana, who administers, and of Gil, who is a guest in `obra`; and Caio's factor.
 struct Company {
@@ -223,7 +172,6 @@ fn people_and_the_whole_audit_trail_survive_in_the_archive() {
 fn an_operator_manages_people_and_both_the_trail_and_the_log_say_whom() {
     let chat = Chat::start();
     let company = Company::found(&chat);
-    let words = |line| chat.operate(line).split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(chat.operate("tokens").lines().any(|line| line.contains("robo") && line.ends_with("bia")));
     for (line, printed) in [
         ("deactivate bia --dry-run", "#cofre passes to caio"),
@@ -240,8 +188,7 @@ fn an_operator_manages_people_and_both_the_trail_and_the_log_say_whom() {
         ("second-factor require", "required"),
         ("second-factor waive", "optional"),
     ] {
-        let output = words(line);
-        assert!(output.contains(printed), "{line}: {output}");
+        chat.assert_prints(line, printed);
     }
     let last = chat.audit("--limit 1");
     let day = &last[0]["timestamp"].as_str().expect("a time")[..10];
@@ -257,8 +204,7 @@ fn an_operator_manages_people_and_both_the_trail_and_the_log_say_whom() {
         ("audit --action fire", "deactivate"),
         ("audit --since yesterday", "such as 2026-03-01"),
     ] {
-        let errors = operate(&chat.cluster, &line.split(' ').collect::<Vec<_>>()).expect_err(line);
-        assert!(errors.contains(cause), "{line}: {errors}");
+        chat.assert_fails(line, cause);
     }
 
     let spam =

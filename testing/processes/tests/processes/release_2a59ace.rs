@@ -4,6 +4,7 @@ use papo_kit::cluster::{Gateway, PATIENCE};
 use papo_kit::until;
 use serde_json::{Value, json};
 
+use crate::operators::operate;
 use crate::releases::{
     OldChat, Release, assert_as_left, assert_restored, cluster_versions, finish_upgrade, text,
 };
@@ -29,6 +30,33 @@ fn before_and_after_the_finish_everything_is_as_the_release_left_it() {
     finish_upgrade(&chat.cluster);
     assert_as_left(&mut chat);
     assert_second_factor_and_guests(&mut chat);
+}
+
+#[test]
+fn before_the_finish_released_commands_work_and_new_ones_name_the_upgrade() {
+    let mut chat = RELEASE.start();
+    let session = chat.session("paula");
+    let gateway = Gateway::start(&chat.cluster, "gateway", &[]);
+    let run = |line: &str| operate(&chat.cluster, &line.split(' ').collect::<Vec<_>>());
+    for line in [
+        "logout tito",
+        "passwords",
+        "logins",
+        "doubles",
+        "invitations",
+        "invitations revoke 1",
+        "audit --by deleted:1",
+        "audit --action keep_account",
+    ] {
+        let errors = run(line).expect_err(line);
+        assert!(errors.contains("papo upgrade"), "{line}: {errors}");
+    }
+    run("role paula admin").expect("she has a password");
+    run("deactivate tito").expect("it needs no list of twins");
+    assert!(run("audit --limit 1").expect("the trail is released").contains("tito"));
+    let audit = || gateway.call(&session, "audit", &json!({ "actor_number": 1 }));
+    let trail = until("she administers", PATIENCE, || Some(audit()).filter(|it| it.status != 403)).ok();
+    assert!(text(&trail["warnings"][0]).starts_with("`actor_number` was ignored"), "{trail}");
 }
 
 #[test]

@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 use crate::api::small_cluster;
 use crate::deleting::telling;
 use crate::operators::operate;
+use crate::small_chat::{Chat, PASSWORD, text};
 
-const PASSWORD: &str = "um bom segredo";
 const HOST: &str = "host: localhost";
 const NEEDS_CODE: (u16, &str) = (401, "code_required");
 const NEEDS_SETUP: (u16, &str) = (403, "second_factor_required");
@@ -42,10 +42,6 @@ pub(crate) fn enable(gateway: &Gateway, session: &str) -> Factor {
     let keys = json!({ "secret": secret, "password": PASSWORD, "code": code(&secret, 0) });
     let done = gateway.call(session, "enable_second_factor", &keys).ok();
     Factor { secret, recovery: done["recovery_codes"].as_array().expect("a list").iter().map(text).collect() }
-}
-
-fn text(value: &Value) -> String {
-    value.as_str().expect("a text").to_owned()
 }
 
 fn log_in(gateway: &Gateway, user: &str, code: Option<&str>) -> ApiAnswer {
@@ -239,5 +235,31 @@ fn the_routes_that_take_codes_are_guarded_like_logins() {
     for request in ["POST /api/v1/token", "POST /session/token"] {
         let send = || strict.send(request, &[HOST, &bearer], br#"{"name": "t", "code": "123456"}"#);
         assert!((0..400).any(|_| send().status == 429), "{request}");
+    }
+}
+
+#[test]
+fn an_administrator_resets_a_members_factor_and_the_last_recovery_code_is_no_dead_end() {
+    let chat = Chat::start();
+    let gateway = &chat.gateway;
+    let [ana, caio] = ["ana", "caio"].map(|user| chat.administrator(user));
+    let bia = gateway.session("bia");
+    let [factor, _] = [&caio, &bia].map(|session| enable(gateway, session));
+    let disable = |session: &str, keys| gateway.call(session, "disable_second_factor", &keys);
+    for session in [&ana, &bia] {
+        assert_eq!(disable(session, json!({ "user": "caio" })).refusal(), (403, "denied"));
+    }
+    disable(&ana, json!({ "user": "bia" })).ok();
+    assert_eq!(chat.notices(&bia), [json!({ "kind": "second_factor_reset", "by": "ana" })]);
+
+    for code in &factor.recovery {
+        assert_eq!(disable(&caio, json!({ "password": PASSWORD })).refusal(), NEEDS_CODE);
+        log_in(gateway, "caio", Some(code)).ok();
+    }
+    assert_ne!(disable(&caio, json!({})).status, 200);
+    assert_eq!(disable(&caio, json!({ "password": "errada" })).refusal(), (401, "wrong_password"));
+    disable(&caio, json!({ "password": PASSWORD })).ok();
+    for chat in [&chat.restored(), &chat] {
+        assert_eq!(["bia", "caio"].map(|user| log_in(&chat.gateway, user, None).status), [200; 2]);
     }
 }

@@ -57,6 +57,9 @@ impl<'a> Author<'a> {
             keys = json!({"time_zone": "Asia/Tokyo", "days": [1], "start": "09:00", "end": "18:00"});
         }
         (keys["text"], keys["earlier"]) = (text.as_str().into(), rng.bool().into());
+        (keys["other"], keys["same"]) = (other.into(), keys["earlier"].clone());
+        (keys["identity"], keys["admit"]) = ("0".repeat(64).into(), keys["earlier"].clone());
+        (keys["state"], keys["guarded"]) = ("active".into(), keys["earlier"].clone());
         keys["secret"] = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".into();
         keys["remind_at"] = timestamp::format(log.chat.time()).into();
         keys["also_to_channel"] = (log.chat.cluster_version() >= 3 && rng.u8(..4) == 0).into();

@@ -1,0 +1,71 @@
+//! One action ends everything with which a person's devices could go on.
+
+use papo_kit::cluster::PATIENCE;
+use papo_kit::until;
+use serde_json::{Value, json};
+
+use crate::conversations::wait_until_erased;
+use crate::push::service::PushService;
+use crate::small_chat::Chat;
+
+#[track_caller]
+fn assert_ends_without(text: &str, mut read: impl FnMut() -> Option<Value>) {
+    until("the connection ends", PATIENCE, || {
+        let event = read();
+        assert!(!format!("{event:?}").contains(text), "{event:?}");
+        event.is_none().then_some(())
+    });
+}
+
+#[test]
+fn sessions_tokens_pages_streams_and_pushes_end_and_no_backup_brings_them_back() {
+    let mut pushes = PushService::start();
+    let chat = Chat::on(crate::push::start(&pushes, 1, &["--push-delay=0s"]));
+    let gateway = &chat.gateway;
+    let status = |chat: &Chat, bearer: &str| chat.gateway.call(bearer, "people", &json!({})).status;
+    let (ana, cookie, bia) = (chat.administrator("ana"), gateway.register("bia"), gateway.session("bia"));
+    let tell = |text| chat.call(&ana, "message", &json!({"dst": "bia", "message": text}));
+    let token = gateway.token(&bia, None);
+    chat.call(&bia, "channel", &json!({"channel": "cofre", "private": true}));
+    chat.call(&bia, "invite", &json!({"channel": "cofre", "user": "ana"}));
+    chat.call(&bia, "subscribe", &pushes.subscription("/perdido"));
+    tell("antes");
+    pushes.wait_for("/perdido", "antes", 1);
+    let mut page = gateway.open(&cookie, &Value::Null);
+    page.event("caught_up");
+    let streams = [&bia, &token].map(|bearer| gateway.events(bearer, None).expect("it opens"));
+    let older = chat.export("older");
+    assert_eq!(gateway.call(&bia, "end_sessions", &json!({"user": "ana"})).refusal(), (403, "denied"));
+
+    chat.call(&ana, "end_sessions", &json!({"user": "bia"}));
+    tell("depois");
+    assert_ends_without("depois", || page.read());
+    assert_eq!(page.close_code(), Some(4401));
+    for mut stream in streams {
+        assert_ends_without("depois", || Some(stream.read()?.data));
+    }
+    wait_until_erased(&chat.cluster, &["/perdido"]);
+    chat.transfer(&["import", &older]);
+    assert_eq!([&bia, &token, &ana].map(|bearer| status(&chat, bearer)), [401, 401, 200]);
+
+    let bia = gateway.session("bia");
+    assert_eq!(chat.call(&bia, "about", &json!({"channel": "cofre"}))["owner"], "bia");
+    chat.call(&bia, "subscribe", &pushes.subscription("/novo"));
+    tell("de novo");
+    pushes.wait_for("/novo", "de novo", 1);
+    assert_eq!(pushes.texts("/perdido"), ["antes"]);
+    let new_token = gateway.token(&bia, None);
+    for chat in [&chat.restored(), &chat] {
+        assert_eq!([&token, &new_token].map(|bearer| status(chat, bearer)), [401, 200]);
+        assert_eq!(chat.notices(&new_token), [json!({"kind": "sessions_ended", "by": "ana"})]);
+        chat.assert_prints("audit --action end_user_sessions", "ana end_user_sessions bia");
+    }
+
+    chat.call(&bia, "dismiss_notices", &json!({}));
+    chat.assert_fails("logout nobody", "there is no account nobody");
+    // An unset variable in a script must not log everybody out.
+    chat.assert_fails("logout ", "name");
+    chat.operate("logout bia");
+    assert_eq!([&bia, &new_token, &ana].map(|bearer| status(&chat, bearer)), [401, 401, 200]);
+    assert_eq!(chat.notices(&gateway.session("bia")), [json!({"kind": "sessions_ended"})]);
+}
