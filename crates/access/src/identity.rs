@@ -22,6 +22,7 @@ impl Received {
                     | Operation::ConnectLogin(_)
                     | Operation::KeepAccount(_)
                     | Operation::DismissLogin(_)
+                    | Operation::SetTwin(_)
             )
         )
     }
@@ -32,7 +33,7 @@ impl Received {
             return Ok(Step::Order);
         };
         // A retry gets its earlier answer, and must not deactivate a twin that was reactivated since.
-        if self.is_retry(chat) {
+        if self.is_retry(chat, self.authenticated_user) {
             return Ok(Step::Order);
         }
         let author = self.authenticated_user;
@@ -52,8 +53,16 @@ impl Received {
             Operation::DeleteAccount(DeleteAccount { user }) if self.whose(chat, user.as_ref()) == author => {
                 author.and_then(|user| KeepTraces::before_deleting(chat, user)).map(Operation::from)
             }
-            Operation::ConnectLogin(connect) => return self.let_into(chat, &connect.user),
-            Operation::KeepAccount(keep) => return self.let_into(chat, &keep.user),
+            Operation::SetTwin(twin) => twin.missed_deactivation(chat).map(Operation::from),
+            Operation::ConnectLogin(connect) => {
+                self.require_right_to_connect(chat, &connect.user)?;
+                None
+            }
+            Operation::KeepAccount(keep) => {
+                self.require_right_to_connect(chat, &keep.user)?;
+                self.require_right_to_invite(chat, id_of(chat, &keep.other))?;
+                keep.limits_to_carry_over(chat).map(Operation::from)
+            }
             // The others only need a state that is up to date.
             _ => None,
         };
@@ -85,14 +94,12 @@ impl Received {
         Ok(None)
     }
 
-    fn let_into(&self, chat: &ChatState, user: &NameRef) -> Result<Step, Reason> {
+    fn require_right_to_connect(&self, chat: &ChatState, user: &NameRef) -> Result<(), Refusal> {
         let user = id_of(chat, user);
         self.require_right_to_invite(chat, user)?;
-        // The new login would outlast the token.
-        if self.has_token() && user == self.authenticated_user {
-            return Err(Refusal::Denied.into());
-        }
-        Ok(Step::Order)
+        // A new login for one's own account would outlast a token, or get around a code.
+        let is_escape = self.has_token() || self.user_with_second_factor(chat).is_some();
+        if is_escape && user == self.authenticated_user { Err(Refusal::Denied) } else { Ok(()) }
     }
 
     /// The account that an operation names, or else its author's.

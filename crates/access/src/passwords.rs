@@ -74,7 +74,8 @@ impl Received {
 
     pub(crate) fn drop_password(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         self.require_version(chat)?;
-        let check = self.check_present_password(chat, at, self.session_kind(chat) != SessionKind::SignOn)?;
+        // The thief of a session could connect a login of their own, so single sign-on is no proof here.
+        let check = self.check_present_password(chat, at, chat.allows_password(self.authenticated_user))?;
         check.map_or_else(|| self.after_code(chat, at, Step::Order), Ok)
     }
 }

@@ -203,9 +203,10 @@ impl Received {
                 };
                 self.author = Some(chat.account_name(user));
             }
-            // The first attempt deleted the account, so a retry has no valid session, and names nobody who exists.
+            // The first attempt deleted the account, so a retry has no valid session.
             Body::Write(Operation::DeleteAccount(deletion)) if self.is_of_deleted_account(chat) => {
-                let is_repeated = self.whose(chat, deletion.user.as_ref()).is_none();
+                let owner = self.session.as_deref().and_then(|session| chat.deleted_owner(session));
+                let is_repeated = deletion.user.is_none() || self.is_retry(chat, owner);
                 return if is_repeated {
                     Ok(Step::Answer(self.done(chat, at)))
                 } else {
@@ -252,9 +253,10 @@ impl Received {
         }
     }
 
-    /// Whether the log has an earlier attempt of this user's write.
-    pub(crate) fn is_retry(&self, chat: &ChatState) -> bool {
-        self.request_id.clone().is_some_and(|id| self.earlier_verdict(chat, &RequestId::Client(id)).is_some())
+    /// Whether the log has an earlier attempt of this write, by that author.
+    pub(crate) fn is_retry(&self, chat: &ChatState, author: Option<Index>) -> bool {
+        let id = self.request_id.clone().map(RequestId::Client);
+        id.zip(author).is_some_and(|(id, author)| self.earlier_verdict_of(chat, author, &id).is_some())
     }
 
     /// Checks whether the write may be ordered, given the entry that it refers to.

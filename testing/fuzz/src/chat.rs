@@ -363,12 +363,8 @@ impl MemoryChat {
                 keys.extend(of_file.map(|(key, value)| (key.to_owned(), value)));
             }
         }
-        if let Some(keys) = identity_keys(service, user, other, random) {
-            let admin = USERS.into_iter().find(|user| self.state.is_admin(&name(user)));
-            return self.attempt(admin.unwrap_or(author), service, keys, random);
-        }
-        if service == "sso_claims" {
-            return self.attempt(author, service, json!({"identity": user, "traces": text}), random);
+        if crate::identities::SERVICES.contains(&service) {
+            return crate::identities::act(self, service, [author, user, other], random);
         }
         if service == "working_hours" {
             let hours = json!({"time_zone": "Asia/Tokyo", "days": [random.u8(1..8)], "start": "09:00", "end": "18:00"});
@@ -467,19 +463,5 @@ impl MemoryChat {
                 }
                 ConversationRef::User(dst) => dst.display() == user,
             }
-    }
-}
-
-/// The keys of what administrators decide about who somebody is.
-fn identity_keys(service: &str, user: &str, other: &str, random: &mut fastrand::Rng) -> Option<Value> {
-    match service {
-        "twin" | "keep_account" | "end_sessions" => {
-            Some(json!({"user": user, "other": other, "same": random.bool()}))
-        }
-        "directory_status" => {
-            Some(json!({"user": user, "state": random.choice(["active", "inactive", "deleted"])}))
-        }
-        "password_rules" => Some(json!({"guarded": random.bool()})),
-        _ => None,
     }
 }

@@ -16,6 +16,7 @@ mod bomb;
 pub mod chat;
 mod corruption;
 mod golden;
+mod identities;
 mod marks;
 mod orphans;
 pub mod samples;

@@ -43,6 +43,10 @@ impl User {
         Self { id, name: name.to_owned(), ..Self::default() }
     }
 
+    pub(crate) const fn waits_for_its_person(&self) -> bool {
+        !self.is_bot && !self.is_claimed && self.arrived_at.is_none()
+    }
+
     pub(crate) fn has_other_address(&self, person: &Person) -> bool {
         let both = person.email.as_ref().zip(self.email.as_ref());
         both.is_some_and(|(there, here)| !here.is_empty() && !there.eq_ignore_ascii_case(here))

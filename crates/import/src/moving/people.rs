@@ -195,6 +195,11 @@ impl Run<'_> {
         }
         if is_made && !user.is_claimed {
             self.complete(person, &name, &mut user)?;
+        } else if person.role == Role::Guest && user.is_guest.is_none() && user.waits_for_its_person() {
+            // A directory knows no guests.
+            user.is_guest = Some(true);
+            self.writer
+                .step(act(None, SetGuest { user: name.clone().into(), until: None, remove: false }))?;
         }
         let role = match (user.is_bot, user.is_guest) {
             (true, _) => Role::Bot,

@@ -49,7 +49,11 @@ fn without_old_keys(file: &str, bytes: Vec<u8>) -> Vec<u8> {
         match value {
             rmpv::Value::Map(pairs) => {
                 pairs.retain(|(key, _)| !matches!(key.as_str(), Some("kind" | "wanted" | "rules" | "seats")));
-                pairs.iter_mut().for_each(|(_, value)| remove(value));
+                // A notice has a `kind` of its own.
+                pairs
+                    .iter_mut()
+                    .filter(|(key, _)| key.as_str() != Some("notices"))
+                    .for_each(|(_, value)| remove(value));
             }
             rmpv::Value::Array(items) => items.iter_mut().for_each(remove),
             _ => {}

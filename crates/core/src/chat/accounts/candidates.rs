@@ -3,7 +3,7 @@
 use super::identify::{Standing, Usage, identify};
 use crate::chat::ChatState;
 use crate::chat::accounts::identify::{Candidate, Claims, Identification};
-use crate::chat::operation::ApplyContext;
+use crate::chat::operation::{ApplyContext, DirectoryStatus};
 use crate::log::Index;
 
 impl ChatState {
@@ -63,6 +63,11 @@ impl ChatState {
 
     /// Call it before an account is deleted. An administrator who deletes it also frees its address.
     pub(in crate::chat) fn note_departure(&mut self, context: ApplyContext, user: Index) {
+        // Only the traces say that somebody who never came has left the directory.
+        if self.is_blank(user) && self.directory_status(user) == Some(DirectoryStatus::Deleted) {
+            self.accounts.departed.insert(user, false);
+            return;
+        }
         if self.must_be_remembered(user) {
             self.accounts.departed.insert(user, self.is_restricted_account(user));
         }

@@ -142,15 +142,21 @@ pub fn identify<'a>(
     let person = Person::new(claims);
     let mut findings: Vec<_> = accounts.into_iter().filter_map(|account| person.compare(&account)).collect();
     findings.sort_by_key(|(rank, _)| *rank);
-    match findings[..] {
-        [] => Identification::Stranger,
-        // A directory lets nobody in by adopting one of two accounts, and its deactivation reaches a twin.
-        [(best, Identification::Proven(account)), (next, _), ..]
-            if best == next && claims.source != Source::Directory =>
-        {
-            Identification::Doubtful(account, Doubt::Ambiguous)
+    let [(rank, best), ref others @ ..] = findings[..] else { return Identification::Stranger };
+    let Identification::Proven(account) = best else { return best };
+    let ambiguous = Identification::Doubtful(account, Doubt::Ambiguous);
+    match claims.source {
+        Source::SignOn { .. } if others.first().is_some_and(|(next, _)| *next == rank) => ambiguous,
+        // The account that waits may itself be a second one, made by a directory or an import.
+        Source::SignOn { .. } => {
+            let namesake =
+                claims.address.and(claims.namesake).map(|it| Identification::Doubtful(it, Doubt::SameName));
+            namesake.filter(|doubt| others.iter().any(|(_, other)| other == doubt)).unwrap_or(best)
         }
-        [(_, best), ..] => best,
+        // An export may be older than the day on which the address went to somebody else.
+        Source::Import if !others.is_empty() => ambiguous,
+        // A directory lets nobody in by adopting one of two accounts, and its deactivation reaches a twin.
+        Source::Import | Source::Directory | Source::DirectoryUpdate => best,
     }
 }
 
@@ -178,10 +184,8 @@ impl<'a> Person<'a> {
         let evidence = self.evidence(account);
         let finding = match self.claims.source {
             Source::SignOn { is_verified, may_administrators_invite } => {
-                // Any administrator can write an `externalId`, so it opens only what they could give away.
-                let trusts_id = account.usage == Usage::Blank || may_administrators_invite;
-                let is_proven = is_verified && self.has_address_of(account)
-                    || trusts_id && !account.is_safe_from_admins && self.has_id_of(account) == Some(true);
+                let is_proven = is_verified && self.is_addressee_of(account)
+                    || self.is_proven_by_id(account, may_administrators_invite);
                 self.for_sign_on(account, evidence?, is_proven)?
             }
             Source::DirectoryUpdate => {
@@ -231,6 +235,22 @@ impl<'a> Person<'a> {
         self.claims.address.into_iter().chain(user_name).any(|it| is_same_address(it, account.address))
     }
 
+    /// Some directories send an address only as the user name.
+    fn is_addressee_of(&self, account: &Candidate<'_>) -> bool {
+        let is_free = account.usage == Usage::Blank && !account.is_safe_from_admins;
+        let address = account.address.or(account.user_name.filter(|_| is_free));
+        self.claims.address.is_some_and(|it| is_same_address(it, address))
+    }
+
+    /// Any administrator can write an `externalId`, so it opens only what they could give away. A directory may have put it on a
+    /// namesake, so it opens no history that has another address.
+    fn is_proven_by_id(&self, account: &Candidate<'_>, may_administrators_invite: bool) -> bool {
+        let fits =
+            account.address.is_some() && (self.claims.address.is_none() || self.has_address_of(account));
+        let may_open = account.usage == Usage::Blank || may_administrators_invite && fits;
+        may_open && !account.is_safe_from_admins && self.has_id_of(account) == Some(true)
+    }
+
     /// Returns `None` unless both have an id.
     fn has_id_of(&self, account: &Candidate<'_>) -> Option<bool> {
         match account.external_id {
@@ -260,7 +280,9 @@ impl<'a> Person<'a> {
             (_, _, Usage::Used) => Doubt::InUse,
             (_, _, Usage::Blank | Usage::Unclaimed) => Doubt::Unverified,
         };
-        self.claims.admitted_beside.is_none().then_some(Identification::Doubtful(account.id, doubt))
+        // An account that waits for an admitted person is still theirs to claim.
+        (self.claims.admitted_beside.is_none() || doubt == Doubt::Unverified)
+            .then_some(Identification::Doubtful(account.id, doubt))
     }
 
     /// An export is as trustworthy as a directory, and its importer knows of no directory entries.
@@ -284,17 +306,11 @@ impl<'a> Person<'a> {
     fn for_update(&self, account: &Candidate<'_>) -> Identification {
         let is_unclaimed = account.usage == Usage::Unclaimed;
         let has_left = account.standing != Standing::Active && account.usage != Usage::Blank;
-        let is_replaced = self.has_id_of(account) == Some(false) && (is_unclaimed || has_left);
-        let opens_it = self.claims.address.is_some() || self.claims.external_id.is_some();
-        let is_adopted_by_name =
-            is_unclaimed && account.user_name.is_none() && opens_it && !self.has_address_of(account);
-        if is_replaced || is_adopted_by_name {
+        let has_new_address = self.claims.address.is_some_and(|it| !is_same_address(it, account.address));
+        let is_same = self.has_id_of(account).or((self.claims.connected == Some(account.id)).then_some(true));
+        if (is_unclaimed || has_left) && !is_same.unwrap_or(!has_new_address) {
             Identification::Doubtful(account.id, Doubt::OtherPerson)
-        } else if has_left
-            && account.user_name.is_none()
-            && self.claims.external_id.is_some()
-            && self.claims.connected != Some(account.id)
-        {
+        } else if has_left && is_same.is_none() && self.claims.external_id.is_some() {
             Identification::Doubtful(account.id, Doubt::Deactivated)
         } else {
             Identification::Known(account.id)

@@ -31,11 +31,9 @@ pub(super) struct Listings {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Listing {
-    /// Whose token the directory has.
-    manager: Index,
     status: Option<DirectoryStatus>,
-    /// Whether the directory seems to have deactivated the account. Before cluster version 4, the log has no status.
-    seems_inactive: bool,
+    /// Whether the directory has listed the account again after deleting it.
+    is_returning: bool,
     /// Whether the account was ever active under the directory. Otherwise the directory may mean another person.
     was_active: bool,
 }
@@ -64,59 +62,49 @@ impl ChatState {
     pub(in crate::chat) fn is_suspended_by_directory(&self, user: Index) -> bool {
         self.accounts.listings.by_user.get(&user).is_some_and(|listing| {
             listing.was_active
-                && listing.status.map_or(listing.seems_inactive, |it| it != DirectoryStatus::Active)
+                && listing.status.map_or(listing.is_returning, |it| it != DirectoryStatus::Active)
         })
     }
 
-    pub(in crate::chat) fn set_directory_status(
-        &mut self,
-        manager: Index,
-        user: Index,
-        status: DirectoryStatus,
-    ) {
-        self.listing(manager, user).status = Some(status);
+    pub(in crate::chat) fn set_directory_status(&mut self, user: Index, status: DirectoryStatus) {
+        self.listing(user).status = Some(status);
     }
 
     /// Call it when a directory gives an account its user name.
-    pub(in crate::chat) fn note_listed(&mut self, manager: Index, user: Index) {
+    pub(in crate::chat) fn note_listed(&mut self, user: Index) {
         let is_removed = self.is_removed(user);
-        let listing = self.listing(manager, user);
+        let listing = self.listing(user);
         if listing.status.take_if(|status| *status == DirectoryStatus::Deleted).is_some() {
-            listing.seems_inactive = is_removed;
-        }
-    }
-
-    /// Call it before a deactivation that may be older than cluster version 4.
-    pub(in crate::chat) fn note_deactivation_by(&mut self, author: Index, user: Index) {
-        if let Some(listing) = self.accounts.listings.by_user.get_mut(&user) {
-            listing.seems_inactive |= listing.manager == author;
+            listing.is_returning = is_removed;
         }
     }
 
     pub(in crate::chat) fn note_reactivation(&mut self, user: Index) {
         if let Some(listing) = self.accounts.listings.by_user.get_mut(&user) {
-            listing.seems_inactive = false;
+            listing.is_returning = false;
         }
     }
 
-    fn listing(&mut self, manager: Index, user: Index) -> &mut Listing {
+    fn listing(&mut self, user: Index) -> &mut Listing {
         let is_active = !self.is_removed(user);
         let listing = self.accounts.listings.by_user.entry(user).or_default();
-        listing.manager = manager;
         listing.was_active |= is_active;
         listing
     }
 
     /// Whether a directory has made the account, and nothing would be lost or given away with it.
     pub(in crate::chat) fn is_blank(&self, user: Index) -> bool {
-        self.accounts.listings.untouched.contains(&user) && self.is_claimable(user)
+        self.accounts.listings.untouched.contains(&user)
+            && self.is_claimable(user)
+            && !self.is_guest(user)
+            && self.channels_of(user).next().is_none()
     }
 
     pub(in crate::chat) fn note_blank(&mut self, user: Index) {
         self.accounts.listings.untouched.insert(user);
     }
 
-    /// Call it when something is written by or to the user, or an import gives them a past.
+    /// Call it when something is written by or to the user, or an import or a twin gives them a past.
     pub(in crate::chat) fn note_history(&mut self, user: Index) {
         self.accounts.listings.untouched.remove(&user);
     }

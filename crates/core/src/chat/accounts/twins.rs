@@ -16,6 +16,8 @@ pub(super) struct Twins {
     decided: BTreeMap<(Index, Index), bool>,
     /// The accounts whose address a provider has verified, each with whether it has replaced another verified one.
     pub(super) verified: BTreeMap<Index, bool>,
+    /// For each account that was given up, the one that was kept.
+    successors: BTreeMap<Index, Index>,
 }
 
 /// Why two accounts may belong to one person.
@@ -37,6 +39,7 @@ impl Twins {
     pub(super) fn remove(&mut self, user: Index) {
         self.decided.retain(|(one, other), _| *one != user && *other != user);
         self.verified.remove(&user);
+        self.successors.retain(|one, other| *one != user && *other != user);
     }
 }
 
@@ -48,6 +51,8 @@ impl ChatState {
     pub(in crate::chat) fn decide_twins(&mut self, one: Index, other: Index, is_same: bool) {
         if one != other && self.accounts.names.is_listed(one) && self.accounts.names.is_listed(other) {
             self.accounts.twins.decided.insert(pair(one, other), is_same);
+            self.note_history(one);
+            self.note_history(other);
         }
     }
 
@@ -63,8 +68,36 @@ impl ChatState {
         self.accounts.twins.verified.contains_key(&user)
     }
 
-    /// The active accounts that belong to the same person, also by way of a third one.
+    pub(in crate::chat) fn set_successor(&mut self, given_up: Index, kept: Index) {
+        self.decide_twins(given_up, kept, true);
+        self.accounts.twins.successors.remove(&kept);
+        self.accounts.twins.successors.insert(given_up, kept);
+    }
+
+    /// Whether the person has access, in this account or in the one that was kept in its place. A directory that took them for inactive
+    /// would not say that they have left.
+    pub(super) fn is_person_active(&self, user: Index) -> bool {
+        !self.is_removed(user)
+            || self.accounts.twins.successors.contains_key(&user) && self.active_twins(user).next().is_some()
+    }
+
+    /// The account that a returning person would log in to, unless they have an active one.
+    pub(in crate::chat) fn account_to_revive(&self, user: Index) -> Option<Index> {
+        let accounts: Vec<_> = [user].into_iter().chain(self.twins(user)).collect();
+        if accounts.iter().any(|it| !self.is_removed(*it) || self.has_guest_ended(*it, self.time())) {
+            return None;
+        }
+        accounts
+            .into_iter()
+            .min_by_key(|it| (self.accounts.twins.successors.contains_key(it), !self.has_identity(*it)))
+    }
+
     pub(in crate::chat) fn active_twins(&self, user: Index) -> impl Iterator<Item = Index> {
+        self.twins(user).filter(|twin| !self.is_removed(*twin))
+    }
+
+    /// The other accounts of the same person, also by way of a third one.
+    fn twins(&self, user: Index) -> impl Iterator<Item = Index> {
         let mut found = BTreeSet::from([user]);
         let mut unvisited = vec![user];
         while let Some(one) = unvisited.pop() {
@@ -73,7 +106,7 @@ impl ChatState {
             });
             unvisited.extend(twins.filter(|twin| found.insert(*twin)));
         }
-        found.into_iter().filter(move |twin| *twin != user && !self.is_removed(*twin))
+        found.into_iter().filter(move |twin| *twin != user)
     }
 
     pub(super) fn are_twins(&self, one: Index, other: Index) -> bool {
@@ -90,7 +123,7 @@ impl ChatState {
             return false;
         }
         // A colleague or a newcomer may have taken over the address.
-        let has_moved = both.iter().all(|user| self.has_identity(*user))
+        let has_moved = both.iter().all(|user| !self.is_claimable(*user))
             && both.iter().any(|user| self.accounts.twins.verified.get(user) == Some(&true));
         let shared_since = self.email_set_at(one).max(self.email_set_at(other));
         let had_left =
@@ -121,9 +154,10 @@ impl ChatState {
                 pairs.extend(earlier.map(|other| (pair(user, other), Likeness::Address)));
             }
         }
-        pairs.retain(|(one, other), _| {
-            !self.are_both_managed(*one, *other) && self.decision_on_twins(*one, *other).is_none()
+        pairs.retain(|(one, other), likeness| {
+            *likeness == Likeness::Address || !self.are_both_managed(*one, *other)
         });
+        pairs.retain(|(one, other), _| self.decision_on_twins(*one, *other).is_none());
         let confirmed = self.accounts.twins.decided.iter().filter(|(_, is_same)| **is_same);
         pairs.extend(confirmed.map(|(pair, _)| (*pair, Likeness::Administrator)));
         pairs.retain(|(one, other), _| !self.is_removed(*one) || !self.is_removed(*other));

@@ -101,7 +101,10 @@ impl ChatState {
         context.require(
             !self.is_removed(user) && known.map_or_else(|| self.is_claimable(user), |it| it == user),
         )?;
-        if known.is_none() {
+        if let Some(other) = known {
+            // A backup may have another account for the same login.
+            self.decide_twins(user, other, true);
+        } else {
             self.connect(user, identity, context.index);
             self.join_default_channels(user);
         }

@@ -73,6 +73,11 @@ impl ChatState {
         self.logins.passwords.exempt.remove(&user);
     }
 
+    pub(super) fn end_invitations_by(&mut self, author: Index) {
+        self.revoke_invitation_links(|_, link| link.author == author);
+        self.erase_invitation_notes(|_, note| note.author == author);
+    }
+
     /// Erases the names of people who were invited or refused long ago.
     pub(super) fn expire_in_logins(&mut self) {
         self.expire_invitation_notes();

@@ -39,8 +39,12 @@ impl ChatState {
 
     /// Whether that session belongs to an account that was deleted.
     pub fn is_of_deleted_account(&self, session: &str) -> bool {
-        let session = self.session_key().and_then(|key| key.read(session));
-        session.is_some_and(|session| self.user_names().is_deleted(session.user))
+        self.deleted_owner(session).is_some()
+    }
+
+    /// The deleted account to which that session belongs.
+    pub fn deleted_owner(&self, session: &str) -> Option<Index> {
+        Some(self.session_key()?.read(session)?.user).filter(|user| self.user_names().is_deleted(*user))
     }
 
     /// Returns the content of a session or of an account's token, if it is valid. Takes the same time for any forged signature.

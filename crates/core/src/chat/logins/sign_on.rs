@@ -55,7 +55,7 @@ impl ChatState {
             .identify(&Claims { address: Some(address), ..self.claims_of_identity(source, &told.identity) })
         {
             Identification::Stranger => Ok(None),
-            Identification::Doubtful(account, doubt) => Err(self.refusal_for(account, doubt)),
+            Identification::Doubtful(account, doubt) => Err(self.refusal_for(account, doubt, true)),
             Identification::Proven(user) => Ok(Some(user)),
             Identification::Known(user) => Ok((!self.has_had_email(user)).then_some(user)),
         }
@@ -110,15 +110,15 @@ impl ChatState {
         SignOnStep {
             author: None,
             write: (!is_logged).then(|| note.into()),
-            refusal: Some(self.refusal_for(user, doubt)),
+            refusal: Some(self.refusal_for(user, doubt, said.verified)),
         }
     }
 
     /// Tells the person what they can do.
-    fn refusal_for(&self, account: Index, doubt: Doubt) -> Refusal {
+    fn refusal_for(&self, account: Index, doubt: Doubt, is_verified: bool) -> Refusal {
         if doubt == Doubt::Deactivated {
             Refusal::Denied
-        } else if doubt == Doubt::Unverified {
+        } else if doubt == Doubt::Unverified && !is_verified {
             Refusal::AddressUnverified
         } else if self.accounts.password(account).is_some() && self.allows_password(Some(account)) {
             Refusal::ConnectFirst

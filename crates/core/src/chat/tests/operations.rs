@@ -22,6 +22,11 @@ fn samples() -> impl Iterator<Item = Operation> {
         "guest_of": [TEXTS[1]], "email": TEXTS[3], "user_name": TEXTS[3], "external_id": TEXTS[3], "attributes": TEXTS[3], "identity": "07",
         "action": "export", "source": "07",
     });
+    // The macro takes only so many keys.
+    let more =
+        json!({"state": "deleted", "other": TEXTS[2], "same": true, "key": TEXTS[3], "traces": TEXTS[3]});
+    let fields: Value =
+        [fields, more].iter().filter_map(|it| it.as_object()).flat_map(Clone::clone).collect();
     Operation::WIRE_NAMES.iter().map(move |wire_name| {
         let mut fields = fields.clone();
         if *wire_name == "upload" {

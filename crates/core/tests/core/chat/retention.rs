@@ -292,7 +292,7 @@ fn both_people_of_a_private_conversation_are_told() {
 #[test]
 fn exactly_the_messages_that_are_old_enough_are_erased() {
     let (mut erased, mut kept) = (0, 0);
-    for seed in 0..12 {
+    for seed in 0..20 {
         let (mut chat, mut random) = (busy_team(seed, 50), fastrand::Rng::with_seed(seed));
         let mut sweeper = Sweeper::default();
         for _ in 0..6 {

@@ -59,7 +59,7 @@ impl<'a> Directory<'a> {
         let found = self.identify(None, &user).await?;
         self.require_free_login(found.account.as_ref(), &user).await?;
         let account = match (found.account, found.doubt) {
-            (Some(account), Some(doubt)) => return Err(Error::doubt(&account.user, doubt)),
+            (Some(account), Some(doubt)) => return Err(Error::doubt(&account, doubt)),
             (Some(account), None) if account.is_managed => return Err(Error::known(&account.user)),
             (Some(account), None) => account,
             (None, _) => {
@@ -86,25 +86,21 @@ impl<'a> Directory<'a> {
             return Err(Error::unmanaged(&account.user));
         }
         self.confirm_twin(&account, &found).await?;
-        // This also reaches a twin, and keeps anybody from claiming an account that is about to be deleted.
-        let status = if found.disposable { DirectoryStatus::Inactive } else { DirectoryStatus::Deleted };
-        self.tell(&account, status).await?;
-        if !found.disposable {
-            return Ok(());
+        self.tell(&account, DirectoryStatus::Deleted).await?;
+        // Somebody may have claimed the account before it was deactivated.
+        if found.disposable && self.identify(Some(&account), &User::of(&account)).await?.disposable {
+            self.send(write("forget", &json!({ "user": account.user }))?).await?;
         }
-        if self.identify(Some(&account), &User::of(&account)).await?.disposable {
-            self.send(write("forget", &json!({ "user": account.user }))?).await.map(drop)
-        } else {
-            self.tell(&account, DirectoryStatus::Deleted).await
-        }
+        Ok(())
     }
 
     async fn plan(&self, account: &AccountInfo, edit: Edit) -> Result<Plan, Error> {
         let user = edit.valid()?;
         let plan = Plan::new(account, user.clone())?;
+        let user = User { email: plan.result.email.clone(), ..user };
         let found = self.identify(Some(account), &user).await?;
         if let Some(doubt) = found.doubt {
-            return Err(Error::doubt(&account.user, doubt));
+            return Err(Error::doubt(account, doubt));
         }
         self.require_free_login(Some(account), &user).await?;
         self.confirm_twin(account, &found).await?;

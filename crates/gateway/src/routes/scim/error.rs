@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use papo_client::query::Doubt;
+use papo_client::query::{AccountInfo, Doubt};
 use papo_client::{Reason, Refusal};
 use serde_json::json;
 
@@ -55,8 +55,12 @@ impl Error {
     }
 
     /// Says what an administrator must do about an account that may be this person's.
-    pub(super) fn doubt(account: &str, doubt: Doubt) -> Self {
+    pub(super) fn doubt(AccountInfo { user: account, is_managed, .. }: &AccountInfo, doubt: Doubt) -> Self {
         let (english, portuguese) = match doubt {
+            Doubt::Deactivated if *is_managed => (
+                "It is deactivated. An administrator must reactivate it if it is theirs. Otherwise delete it from the directory, and then erase its e-mail address.",
+                "Ela está desativada. Um administrador deve reativá-la se for dessa pessoa. Senão, apague-a do diretório e depois apague o e-mail dela.",
+            ),
             Doubt::Deactivated => (
                 "It is deactivated. An administrator must reactivate it if it is theirs, or else erase its e-mail address.",
                 "Ela está desativada. Um administrador deve reativá-la se for dessa pessoa, ou senão apagar o e-mail dela.",

@@ -157,7 +157,7 @@ proptest! {
 #[test]
 fn the_property_covers_every_operation() {
     let mut missing = Operation::WIRE_NAMES.to_vec();
-    // Chance does not reach these, so `people`, `operator` and the tests with processes have them. No backup has the last two.
+    // Chance does not reach these, so `people`, `operator` and the tests with processes have them. No backup has the last three.
     missing.retain(|service| {
         ![
             "guest_ended",
@@ -167,6 +167,7 @@ fn the_property_covers_every_operation() {
             "import_mark",
             "attach",
             "audit_note",
+            "invitation_note",
         ]
         .contains(service)
     });

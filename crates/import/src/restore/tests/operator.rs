@@ -64,6 +64,24 @@ fn operated_team() -> MemoryChat {
     ] {
         operate(&mut chat, service, keys.clone());
     }
+    chat.must("bia", "invitation_link", json!({}));
+    let id =
+        chat.ask("bia", "invitations", json!({})).expect("she administers")["invitations"][0]["id"].take();
+    let keys = json!({"user": "nova", "other": "caio", "identity": "7", "same": true, "state": "deleted", "guarded": true, "id": id});
+    for service in [
+        "revoke_invitation",
+        "login_refused",
+        "dismiss_login",
+        "login_refused",
+        "connect_login",
+        "twin",
+        "keep_account",
+        "end_sessions",
+        "directory_status",
+        "password_rules",
+    ] {
+        operate(&mut chat, service, keys.clone());
+    }
     for (name, file) in [("gato", FileId(1)), ("rato", FileId(2))] {
         move_in(&mut chat, None, StartUpload { id: Some(file), ..StartUpload::new("a.gif", Some(3)) });
         move_in(&mut chat, None, UploadChunk::new(file, 0, *b"GIF", true));

@@ -138,6 +138,9 @@ impl Side {
             0 => self.chat.invite(user, random.bool()),
             1 => operator::operate(&mut self.chat, "require_second_factor", keys),
             2 => {
+                let links =
+                    self.chat.user("ana").and_then(|_| self.chat.ask("ana", "invitations", json!({})).ok());
+                self.attempt(&["ana"], "revoke_invitation", &links.unwrap_or_default()["invitations"][0]);
                 let ended = self.chat.state.ended_guests(self.chat.time).next();
                 ended.into_iter().for_each(|it| operator::operate(&mut self.chat, "guest_ended", json!(it)));
             }
@@ -335,7 +338,7 @@ fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_no
         return;
     }
     // These decide nothing, and only the export of another chat or a servidor's own notes bring them.
-    let mut covered = BTreeSet::from(["attach", "import_mark", "audit_note"]);
+    let mut covered = BTreeSet::from(["attach", "import_mark", "audit_note", "invitation_note"]);
     let mut failed = Vec::new();
     for seed in 0..number("PAPO_SEEDS").unwrap_or(60) {
         match std::panic::catch_unwind(|| part_and_merge(seed)) {

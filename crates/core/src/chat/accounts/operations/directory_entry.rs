@@ -63,9 +63,9 @@ impl OperationHandler for SetDirectoryEntry {
         chat.accounts.directory.unlisted.remove(&user);
         chat.accounts.directory.unlisted.extend(self.unlisted.then_some(user));
         if self.unlisted {
-            chat.set_directory_status(context.author, user, DirectoryStatus::Deleted);
+            chat.set_directory_status(user, DirectoryStatus::Deleted);
         } else if self.user_name.is_some() {
-            chat.note_listed(context.author, user);
+            chat.note_listed(user);
         }
         Ok(())
     }

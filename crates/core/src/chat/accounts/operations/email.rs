@@ -98,7 +98,7 @@ impl Consequences for SetEmail {
 
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let user = self.user.as_ref().map_or(scene.context.author, |user| scene.id(user));
-        let had_one = scene.chat.has_had_email(user);
+        let had_one = scene.chat.has_had_email(user) || !scene.chat.erased_traces(user).is_empty();
         had_one.then(|| {
             format!(
                 "the e-mail address of {} was replaced or removed",

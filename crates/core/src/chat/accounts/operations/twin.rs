@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
-use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -20,6 +20,19 @@ pub struct SetTwin {
 }
 
 impl SetTwin {
+    /// What to write first if the directory has ended one of the accounts already, because it will not say so again.
+    pub fn missed_deactivation(&self, chat: &ChatState) -> Option<Deactivate> {
+        let find = |name: &NameRef| chat.user_names().find_listed(name.name()?);
+        let (user, other) = (find(&self.user)?, find(&self.other)?);
+        let has_left = |user| chat.is_removed(user) && chat.is_suspended_by_directory(user);
+        let is_missed =
+            |user| self.same && !chat.is_removed(user) && !chat.is_managed(user) && !chat.is_bot(user);
+        let (_, twin) = [(user, other), (other, user)]
+            .into_iter()
+            .find(|(one, twin)| has_left(*one) && is_missed(*twin))?;
+        Some(Deactivate { user: chat.account_name(twin).into() })
+    }
+
     /// The request.
     pub const fn new(user: NameRef, other: NameRef, same: bool) -> Self {
         Self { user, other, same }

@@ -64,7 +64,7 @@ pub struct AccountInfo {
     /// The name that others see.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub display_name: Option<String>,
-    /// Whether it is not deactivated.
+    /// Whether it is not deactivated, or `keep_account` has left its person another active one.
     pub active: bool,
     /// Whether it was provisioned, and nobody has used it.
     pub unclaimed: bool,
@@ -117,7 +117,7 @@ pub(super) fn describe(chat: &ChatState, id: PersonId, user: Index) -> AccountIn
         attributes,
         email: chat.email(user).map(str::to_owned),
         display_name: chat.display_name(user).map(str::to_owned),
-        active: !chat.is_removed(user),
+        active: chat.is_person_active(user),
         unclaimed: chat.is_unused(user),
         admin: chat.accounts.is_admin(user),
         created: timestamp::format(id.created()),

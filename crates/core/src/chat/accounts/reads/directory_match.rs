@@ -80,9 +80,8 @@ impl QueryHandler for MatchDirectory {
             Identification::Known(user) | Identification::Proven(user) => (user, None),
             Identification::Doubtful(user, doubt) => (user, Some(doubt)),
         };
-        let is_decided = chat.is_guest(user)
-            || chat.is_safe_from_admins(user)
-            || chat.is_removed(user) && !chat.is_suspended_by_directory(user);
+        let is_decided =
+            chat.is_safe_from_admins(user) || chat.is_removed(user) && !chat.is_suspended_by_directory(user);
         let twin =
             claims.connected.filter(|other| *other != user && chat.decision_on_twins(user, *other).is_none());
         Ok(Plan::Reply(QueryReply::MatchDirectory(Box::new(DirectoryMatch {

@@ -34,9 +34,6 @@ impl OperationHandler for Deactivate {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_managed(context, &self.user)?;
         chat.require_dispensable(context, user)?;
-        if context.is_restored || chat.cluster_version() < 4 {
-            chat.note_deactivation_by(context.author, user);
-        }
         chat.tell_of_leaving_admin(context, user);
         if chat.accounts.is_admin(user) {
             chat.keep_shield(user);

@@ -21,10 +21,9 @@ pub struct SetDirectoryStatus {
     pub user: NameRef,
     /// What the directory says. `deleted` also erases the account's address and its entry in the directory.
     pub state: DirectoryStatus,
-    /// Set by the servidor; a client's value is ignored.
-    #[serde(default)]
+    /// That account or a twin. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
-    pub reactivates: bool,
+    pub reactivates: Option<NameRef>,
     /// Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub traces: Option<Text>,
@@ -33,7 +32,7 @@ pub struct SetDirectoryStatus {
 impl SetDirectoryStatus {
     /// The request.
     pub const fn new(user: NameRef, state: DirectoryStatus) -> Self {
-        Self { user, state, reactivates: false, traces: None }
+        Self { user, state, reactivates: None, traces: None }
     }
 
     /// Whether the directory has said this last time too. Then nothing is written.
@@ -58,10 +57,6 @@ impl SetDirectoryStatus {
 
     fn deactivates(&self, chat: &ChatState, user: Index) -> bool {
         self.state != DirectoryStatus::Active && !chat.is_removed(user)
-    }
-
-    fn lets_back_in(&self, chat: &ChatState, user: Index, context: ApplyContext) -> bool {
-        self.reactivates && !chat.has_guest_ended(user, context.time)
     }
 }
 
@@ -92,18 +87,22 @@ impl OperationHandler for SetDirectoryStatus {
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         [Field::ExistingName(NameKind::User, "user", &mut self.user)]
             .into_iter()
+            .chain(
+                self.reactivates
+                    .iter_mut()
+                    .map(|user| Field::ExistingName(NameKind::User, "reactivates", user)),
+            )
             .chain(self.traces.iter_mut().map(|traces| Field::Text("traces", traces)))
             .collect()
     }
 
     fn use_state(&mut self, chat: &ChatState) {
         let user = self.account(chat);
-        let may_return = |user| {
-            chat.is_removed(user)
-                && chat.is_suspended_by_directory(user)
-                && chat.active_twins(user).next().is_none()
-        };
-        self.reactivates = self.state == DirectoryStatus::Active && user.is_some_and(may_return);
+        let returning = user
+            .filter(|user| self.state == DirectoryStatus::Active && chat.is_suspended_by_directory(*user));
+        self.reactivates = returning
+            .and_then(|user| chat.account_to_revive(user))
+            .map(|user| chat.account_name(user).into());
         self.traces = user
             .filter(|_| self.state == DirectoryStatus::Deleted)
             .and_then(|user| chat.traces_to_keep(user));
@@ -116,11 +115,12 @@ impl OperationHandler for SetDirectoryStatus {
         if deactivates {
             chat.require_dispensable(context, user)?;
         }
-        chat.set_directory_status(context.author, user, self.state);
+        if let Some(returning) = self.reactivates.clone() {
+            Reactivate { user: returning }.apply(chat, context)?;
+        }
+        chat.set_directory_status(user, self.state);
         if deactivates {
             Deactivate { user: self.user.clone() }.apply(chat, context)?;
-        } else if self.lets_back_in(chat, user, context) {
-            Reactivate { user: self.user.clone() }.apply(chat, context)?;
         }
         if self.state == DirectoryStatus::Deleted {
             chat.unlist(user);
@@ -135,10 +135,10 @@ impl Consequences for SetDirectoryStatus {
         let status = Matter::DirectoryStatus.of_user(&self.user);
         let deactivation = Effects::new().with_deactivation(&self.user).also(Ruling::Set, status.clone());
         match self.state {
-            DirectoryStatus::Active if self.reactivates => {
-                Reactivate { user: self.user.clone() }.effects(author).also(Ruling::Set, status)
-            }
-            DirectoryStatus::Active => Effects::new().sets(status),
+            DirectoryStatus::Active => match self.reactivates.clone() {
+                Some(user) => Reactivate { user }.effects(author).also(Ruling::Set, status),
+                None => Effects::new().sets(status),
+            },
             DirectoryStatus::Inactive => deactivation,
             DirectoryStatus::Deleted => deactivation
                 .also(Ruling::Set, Matter::DirectoryEntry.of_user(&self.user))
@@ -157,8 +157,8 @@ impl Consequences for SetDirectoryStatus {
         let user = scene.id(&self.user);
         if self.deactivates(scene.chat, user) {
             Some(scene.act(AuditAction::Deactivate))
-        } else if self.lets_back_in(scene.chat, user, scene.context) {
-            Some(scene.act(AuditAction::Reactivate))
+        } else if let Some(returning) = &self.reactivates {
+            Some(Act { user: scene.id(returning), ..scene.act(AuditAction::Reactivate) })
         } else {
             (self.state == DirectoryStatus::Deleted).then(|| scene.act(AuditAction::EditAccount))
         }

@@ -2,8 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
-use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Requester};
+use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Requester, SetGuest};
 use crate::chat::{ChatState, Refusal};
+use crate::clock::timestamp;
 use crate::log::{NameKind, NameRef};
 
 /// Leaves a person one of their two accounts. Messages stay where they are. The author has the right to invite both names.
@@ -17,6 +18,18 @@ pub struct KeepAccount {
 }
 
 impl KeepAccount {
+    /// What to write first, so that a guest does not become a member.
+    pub fn limits_to_carry_over(&self, chat: &ChatState) -> Option<SetGuest> {
+        let find = |name: &NameRef| chat.user_names().find_listed(name.name()?);
+        let (user, other) = (find(&self.user)?, find(&self.other)?);
+        let until = chat.guest_until(other).map(timestamp::format);
+        (chat.is_guest(other) && !chat.is_guest(user) && !chat.is_removed(user)).then(|| SetGuest {
+            user: self.user.clone(),
+            until,
+            remove: false,
+        })
+    }
+
     /// The request.
     pub const fn new(user: NameRef, other: NameRef) -> Self {
         Self { user, other }
@@ -51,7 +64,7 @@ impl OperationHandler for KeepAccount {
         if let Some(identity) = chat.identity_of(other) {
             chat.hand_over_login(context, user, &identity);
         }
-        chat.decide_twins(user, other, true);
+        chat.set_successor(other, user);
         Ok(())
     }
 }

@@ -63,7 +63,7 @@ impl OperationHandler for Provision {
             chat.note_blank(user);
         }
         if self.user_name.is_some() {
-            chat.note_listed(context.author, user);
+            chat.note_listed(user);
         }
         chat.note_person(context.author);
         Ok(())

@@ -86,7 +86,7 @@ impl Consequences for DismissLogin {
     }
 
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
+        Some("a refused login was erased".to_owned())
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {

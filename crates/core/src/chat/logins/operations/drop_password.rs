@@ -9,7 +9,7 @@ use crate::chat::{ChatState, Refusal, SessionClaims, SessionKind};
 use crate::log::{ErasableData, NameRef};
 
 /// Erases the author's password and second factor, so that only single sign-on opens the account. The request also has the
-/// `password`, unless its session is from single sign-on. Such a session goes on, and all others end.
+/// `password`, unless that is turned off. A session from single sign-on goes on, and all others end.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 #[non_exhaustive]

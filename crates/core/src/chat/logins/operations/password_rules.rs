@@ -46,7 +46,8 @@ impl OperationHandler for SetPasswordRules {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.administers(context.author))?;
-        let turns_off = self.off == Some(true) && chat.logins.passwords.off_since.is_none();
+        // Only an operator ends the exceptions that operators have made.
+        let turns_off = self.off == Some(true) && (chat.allows_password(None) || context.author == OPERATOR);
         if turns_off
             && !context.is_restored
             && context.author != OPERATOR
@@ -58,10 +59,10 @@ impl OperationHandler for SetPasswordRules {
         rules.is_guarded = self.guarded.unwrap_or(rules.is_guarded);
         if self.off == Some(false) {
             rules.off_since = None;
-            rules.exempt.clear();
         }
         if turns_off {
             rules.off_since = Some(context.time);
+            rules.exempt.clear();
             for user in chat.users_with_password().collect::<Vec<_>>() {
                 chat.recheck_sessions(user, context.index);
             }

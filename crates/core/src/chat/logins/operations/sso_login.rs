@@ -96,6 +96,7 @@ impl OperationHandler for SingleSignOn {
         if chat.logins.identities.get(&self.identity).is_none() {
             chat.logins.identities.remove_user(user);
         }
+        let earlier = chat.logins.identities.get(&self.identity).copied();
         let admitted_beside = chat.logins.identities.admitted_beside(&self.identity);
         chat.remove_refused_logins(|refusal| refusal.identity == self.identity);
         chat.logins.identities.insert(self.identity.clone(), user);
@@ -123,6 +124,10 @@ impl OperationHandler for SingleSignOn {
         }
         if let Some(other) = admitted_beside {
             chat.decide_twins(user, other, false);
+        }
+        // A backup may have another account for the same login.
+        if let Some(other) = earlier {
+            chat.decide_twins(user, other, true);
         }
         Ok(())
     }
