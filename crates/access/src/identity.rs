@@ -73,7 +73,8 @@ impl Received {
     pub(crate) fn weigh_claims(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let Body::Write(Operation::SsoClaims(said)) = &self.body else { return Err(Reason::BadRequest) };
         self.require_version(chat)?;
-        let next = chat.sign_on_step(said, &self.author(), self.access.registration != Registration::Closed);
+        let next =
+            chat.sign_on_step(&said.0, &self.author(), self.access.registration != Registration::Closed);
         match (next.write, next.refusal) {
             (Some(write), refusal) => Ok(Prelude::step(chat, next.author, write, refusal)),
             (None, Some(refusal)) => Err(refusal.into()),

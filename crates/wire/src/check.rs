@@ -2,7 +2,7 @@
 
 use papo_core::chat::operation::{
     CreateInvitationLink, Field, InvalidKey, Login, React, SetNotifyLevel, SetProfile, SetRetention,
-    SingleSignOn, SsoClaims, StartUpload, SubscribeFields, UploadChunk,
+    SingleSignOn, SsoClaimsFields, StartUpload, SubscribeFields, UploadChunk,
 };
 use papo_core::chat::query::Query;
 use papo_core::chat::{Attachment, CHUNK_BYTES, MAX_FILES, Operation, PasswordHash, Subscription};
@@ -167,7 +167,7 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         }
         Operation::SetRetention(setting) => setting.replaced &= origin == Origin::Backup,
         Operation::SetProfile(profile) => *profile = self::profile(profile, origin)?,
-        Operation::SsoClaims(said) => claims(said, origin)?,
+        Operation::SsoClaims(said) => claims(&mut said.0, origin)?,
         Operation::SetDisplayName(it) => {
             let own =
                 profile(&SetProfile { display_name: it.display_name.take(), display_key: None }, origin)?;
@@ -255,7 +255,7 @@ fn is_harmful(c: char) -> bool {
 }
 
 /// Administrators decide by these texts, which the person may have chosen.
-fn claims(said: &mut SsoClaims, origin: Origin) -> Result<(), BadPart> {
+fn claims(said: &mut SsoClaimsFields, origin: Origin) -> Result<(), BadPart> {
     for text in [&mut said.email, &mut said.user_name] {
         text.take_if(|text| text.as_str().is_some_and(|text| text.contains(is_harmful)));
     }

@@ -140,18 +140,27 @@ pub fn identify<'a>(
     accounts: impl IntoIterator<Item = Candidate<'a>>,
 ) -> Identification {
     let person = Person::new(claims);
-    let mut findings: Vec<_> = accounts.into_iter().filter_map(|account| person.compare(&account)).collect();
-    findings.sort_by_key(|(rank, _)| *rank);
-    let [(rank, best), ref others @ ..] = findings[..] else { return Identification::Stranger };
+    let compare = |account: Candidate<'a>| {
+        person.compare(&account).map(|(rank, finding)| (rank, finding, account.user_name))
+    };
+    let mut findings: Vec<_> = accounts.into_iter().filter_map(compare).collect();
+    findings.sort_by_key(|(rank, ..)| *rank);
+    let [(rank, best, listed_as), ref others @ ..] = findings[..] else { return Identification::Stranger };
     let Identification::Proven(account) = best else { return best };
     let ambiguous = Identification::Doubtful(account, Doubt::Ambiguous);
     match claims.source {
-        Source::SignOn { .. } if others.first().is_some_and(|(next, _)| *next == rank) => ambiguous,
-        // The account that waits may itself be a second one, made by a directory or an import.
+        Source::SignOn { .. } if others.first().is_some_and(|(next, ..)| *next == rank) => ambiguous,
         Source::SignOn { .. } => {
-            let namesake =
-                claims.address.and(claims.namesake).map(|it| Identification::Doubtful(it, Doubt::SameName));
-            namesake.filter(|doubt| others.iter().any(|(_, other)| other == doubt)).unwrap_or(best)
+            let objects = |other: &Identification| match *other {
+                // The account that waits may itself be a second one, made by a directory or an import.
+                Identification::Doubtful(it, Doubt::SameName) => {
+                    claims.address.and(claims.namesake) == Some(it)
+                }
+                // Only the directory can take back somebody who has left it.
+                Identification::Doubtful(_, Doubt::Deleted) => listed_as.is_none(),
+                _ => false,
+            };
+            others.iter().map(|(_, other, _)| *other).find(objects).unwrap_or(best)
         }
         // An export may be older than the day on which the address went to somebody else.
         Source::Import if !others.is_empty() => ambiguous,
@@ -305,9 +314,11 @@ impl<'a> Person<'a> {
     /// Directories look people up by their user name, and then overwrite whom they find.
     fn for_update(&self, account: &Candidate<'_>) -> Identification {
         let is_unclaimed = account.usage == Usage::Unclaimed;
-        let has_left = account.standing != Standing::Active && account.usage != Usage::Blank;
         let has_new_address = self.claims.address.is_some_and(|it| !is_same_address(it, account.address));
         let is_same = self.has_id_of(account).or((self.claims.connected == Some(account.id)).then_some(true));
+        // A directory may still be filling in a blank account that it has made inactive.
+        let has_left =
+            account.standing != Standing::Active && (account.usage != Usage::Blank || is_same.is_some());
         if (is_unclaimed || has_left) && !is_same.unwrap_or(!has_new_address) {
             Identification::Doubtful(account.id, Doubt::OtherPerson)
         } else if has_left && is_same.is_none() && self.claims.external_id.is_some() {

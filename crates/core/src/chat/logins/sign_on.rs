@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use crate::chat::accounts::identify::{Claims, Doubt, Identification, Source};
 use crate::chat::accounts::traces::Trace;
-use crate::chat::operation::{RefuseLogin, SetProfile, SsoClaims, SsoEmail};
+use crate::chat::operation::{
+    RefuseLogin, RefuseLoginFields, SetProfile, SsoClaims, SsoClaimsFields, SsoEmail,
+};
 use crate::chat::{ChatState, Operation, Refusal};
 use crate::log::{Index, Name, Text};
 
@@ -25,7 +27,12 @@ pub struct SignOnStep {
 
 impl ChatState {
     /// `name` is the one that a new account would get.
-    pub fn sign_on_step(&self, said: &SsoClaims, name: &Name, may_administrators_invite: bool) -> SignOnStep {
+    pub fn sign_on_step(
+        &self,
+        said: &SsoClaimsFields,
+        name: &Name,
+        may_administrators_invite: bool,
+    ) -> SignOnStep {
         let source = Source::SignOn { is_verified: said.verified, may_administrators_invite };
         let claims = Claims {
             external_id: plain(said.external_id.as_ref()),
@@ -62,7 +69,7 @@ impl ChatState {
     }
 
     /// A value that the provider only repeats replaces nothing that was chosen here.
-    fn refresh(&self, user: Index, said: &SsoClaims) -> Option<Operation> {
+    fn refresh(&self, user: Index, said: &SsoClaimsFields) -> Option<Operation> {
         let before = self.claimed_traces(user);
         let has_changed = |kind: Trace, value| Some(kind.find(before?)? != kind.of(value));
         let address = plain(said.email.as_ref());
@@ -84,7 +91,7 @@ impl ChatState {
             name.filter(|name| *name != shown.unwrap_or_else(|| self.user_names().display(user)))
             && has_changed(Trace::DisplayName, name).unwrap_or(shown.is_none())
         {
-            let SsoClaims { display_name, display_key, .. } = said.clone();
+            let SsoClaimsFields { display_name, display_key, .. } = said.clone();
             return Some(SetProfile { display_name, display_key }.into());
         }
         let traces = Trace::join(&[
@@ -94,22 +101,25 @@ impl ChatState {
             (Trace::DisplayName, name),
         ]);
         (before.unwrap_or_default() != traces).then(|| {
-            SsoClaims { traces: Some(traces.into()), ..SsoClaims::new(said.identity.clone()) }.into()
+            let mut note = SsoClaims::new(said.identity.clone());
+            note.0.traces = Some(traces.into());
+            note.into()
         })
     }
 
-    fn refuse(&self, said: &SsoClaims, user: Index, doubt: Doubt) -> SignOnStep {
+    fn refuse(&self, said: &SsoClaimsFields, user: Index, doubt: Doubt) -> SignOnStep {
         let account = (doubt != Doubt::Deleted).then_some(user);
         let is_logged = self.refused_login(&said.identity).is_some_and(|last| {
             (last.doubt, last.account, last.is_verified) == (doubt, account, said.verified)
                 && self.time() < last.time.plus(REPEAT)
         });
-        let SsoClaims { identity, email, verified, user_name, display_name, .. } = said.clone();
+        let SsoClaimsFields { identity, email, verified, user_name, display_name, .. } = said.clone();
         let name = account.map(|user| self.account_name(user).into());
-        let note = RefuseLogin { identity, doubt, user: name, email, verified, user_name, display_name };
+        let note =
+            RefuseLoginFields { identity, doubt, user: name, email, verified, user_name, display_name };
         SignOnStep {
             author: None,
-            write: (!is_logged).then(|| note.into()),
+            write: (!is_logged).then(|| RefuseLogin(Box::new(note)).into()),
             refusal: Some(self.refusal_for(user, doubt, said.verified)),
         }
     }

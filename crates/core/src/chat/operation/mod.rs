@@ -123,6 +123,8 @@ pub use super::accounts::listings::DirectoryStatus;
 pub use super::attention::operations::markers::Marker;
 pub use super::attention::operations::notify::LevelChoice;
 pub use super::attention::operations::subscribe::SubscribeFields;
+pub use super::logins::operations::login_refused::RefuseLoginFields;
+pub use super::logins::operations::sso_claims::SsoClaimsFields;
 pub use super::messages::operations::color::{Color, ColorChange};
 pub use super::messages::operations::extensions::{Extensions, Mentions, MentionsAll};
 

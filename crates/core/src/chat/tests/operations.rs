@@ -117,3 +117,8 @@ fn this_build_supports_the_version_of_each_of_its_operations() {
         assert!((1..=CLUSTER_VERSION).contains(&operation.handler().since_version()), "{operation:?}");
     }
 }
+
+#[test]
+fn no_operation_makes_all_entries_larger() {
+    assert!(size_of::<Operation>() <= 240, "box the fields of the new operation, as `Subscribe` does");
+}

@@ -12,9 +12,15 @@ use crate::log::{NameKind, NameRef, Text};
 
 /// Shows a refused single sign-on to administrators. A servidor writes this.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(transparent)]
+#[non_exhaustive]
+pub struct RefuseLogin(pub Box<RefuseLoginFields>);
+
+/// The fields of [`RefuseLogin`]. They are boxed, because every entry in memory is as large as the largest operation.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 #[non_exhaustive]
-pub struct RefuseLogin {
+pub struct RefuseLoginFields {
     /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
     pub identity: String,
     /// Why it was refused.
@@ -54,27 +60,28 @@ impl OperationHandler for RefuseLogin {
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-        check_identity(&self.identity)
+        check_identity(&self.0.identity)
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let user = self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user));
-        let texts = KEYS.into_iter().zip([&mut self.email, &mut self.user_name, &mut self.display_name]);
+        let user = self.0.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user));
+        let texts =
+            KEYS.into_iter().zip([&mut self.0.email, &mut self.0.user_name, &mut self.0.display_name]);
         user.chain(texts.filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?)))).collect()
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
-        self.user.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
+        self.0.user.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
         let stored =
             |text: &Option<Text>| ErasableText::new(context.index, text.as_ref().unwrap_or(&"".into()));
         let refusal = StoredRefusal {
-            identity: self.identity.clone(),
+            identity: self.0.identity.clone(),
             time: context.time,
-            doubt: self.doubt,
-            account: self.user.as_ref().map(|user| user.id(context.index)),
-            is_verified: self.verified,
-            texts: [&self.email, &self.user_name, &self.display_name].map(stored),
+            doubt: self.0.doubt,
+            account: self.0.user.as_ref().map(|user| user.id(context.index)),
+            is_verified: self.0.verified,
+            texts: [&self.0.email, &self.0.user_name, &self.0.display_name].map(stored),
         };
         chat.add_refused_login(context.index, refusal);
         Ok(())
@@ -83,7 +90,7 @@ impl OperationHandler for RefuseLogin {
 
 impl Consequences for RefuseLogin {
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::RefusedLogin.of_key(&self.identity))
+        Effects::new().sets(Matter::RefusedLogin.of_key(&self.0.identity))
     }
 
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {

@@ -13,9 +13,15 @@ use crate::log::{NameRef, Text};
 /// The author is the name that a new account would get. The servidor [decides](ChatState::sign_on_step) what to write. In the log,
 /// this has only the identity and the traces, and its author is the account that the identity opens from then on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(transparent)]
+#[non_exhaustive]
+pub struct SsoClaims(pub Box<SsoClaimsFields>);
+
+/// The fields of [`SsoClaims`]. They are boxed, because every entry in memory is as large as the largest operation.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 #[non_exhaustive]
-pub struct SsoClaims {
+pub struct SsoClaimsFields {
     /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
     pub identity: String,
     /// Their `sub`.
@@ -42,7 +48,7 @@ impl SsoClaims {
 
     /// Says nothing yet about that identity.
     pub fn new(identity: String) -> Self {
-        Self { identity, ..Self::default() }
+        Self(Box::new(SsoClaimsFields { identity, ..SsoClaimsFields::default() }))
     }
 }
 
@@ -61,31 +67,31 @@ impl OperationHandler for SsoClaims {
 
     /// An odd claim is left out, because it must keep nobody from logging in.
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-        if check_address(&mut self.email).is_err() {
-            self.email = None;
+        if check_address(&mut self.0.email).is_err() {
+            self.0.email = None;
         }
         let is_odd = |text: &str| !(1..=512).contains(&text.len()) || text.contains(char::is_control);
-        for text in [&mut self.external_id, &mut self.email, &mut self.user_name] {
+        for text in [&mut self.0.external_id, &mut self.0.email, &mut self.0.user_name] {
             text.take_if(|text| text.as_str().is_none_or(is_odd));
         }
-        check_identity(&self.identity)
+        check_identity(&self.0.identity)
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let texts = [
-            ("external_id", &mut self.external_id),
-            ("email", &mut self.email),
-            ("user_name", &mut self.user_name),
-            ("display_name", &mut self.display_name),
-            ("display_key", &mut self.display_key),
-            ("traces", &mut self.traces),
+            ("external_id", &mut self.0.external_id),
+            ("email", &mut self.0.email),
+            ("user_name", &mut self.0.user_name),
+            ("display_name", &mut self.0.display_name),
+            ("display_key", &mut self.0.display_key),
+            ("traces", &mut self.0.traces),
         ];
         texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.claim_by_sign_on(context, &self.identity)?;
-        chat.set_claimed_traces(context.author, context.index, self.traces.as_ref());
+        chat.claim_by_sign_on(context, &self.0.identity)?;
+        chat.set_claimed_traces(context.author, context.index, self.0.traces.as_ref());
         Ok(())
     }
 }
@@ -93,6 +99,7 @@ impl OperationHandler for SsoClaims {
 impl Consequences for SsoClaims {
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().grants(Matter::Identity.of_user(author)).sets(Matter::Claims.of_user(author)).to(self
+            .0
             .traces
             .as_ref()
             .and_then(Text::as_str)
@@ -100,12 +107,12 @@ impl Consequences for SsoClaims {
     }
 
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let is_new = !scene.chat.is_known_identity(&self.identity);
+        let is_new = !scene.chat.is_known_identity(&self.0.identity);
         is_new.then(|| format!("{} claimed their account by single sign-on", scene.author()))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        (!scene.chat.is_known_identity(&self.identity)).then(|| scene.own_act(AuditAction::Claim))
+        (!scene.chat.is_known_identity(&self.0.identity)).then(|| scene.own_act(AuditAction::Claim))
     }
 
     fn audit_details(&self) -> AuditDetails {

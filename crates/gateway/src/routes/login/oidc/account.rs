@@ -44,7 +44,10 @@ pub(super) struct Admitted {
 impl Admitted {
     pub(super) fn new(provider: &Provider, identity: &Identity) -> Result<Self, Failure> {
         let short = |claim| identity.text(claim).filter(|text| text.len() <= CLAIM_BYTES).map(str::to_owned);
-        let email = identity.verified_email(&provider.settings).map(str::to_owned);
+        let email = identity
+            .verified_email(&provider.settings)
+            .filter(|it| it.len() <= CLAIM_BYTES)
+            .map(str::to_owned);
         Ok(Self {
             subject: identity.subject.clone(),
             admin: identity.admit(&provider.settings)?,
@@ -63,11 +66,11 @@ impl Admitted {
     /// Lets the chat find the person's account and bring it up to date. `name` is the one that a new account would get.
     async fn introduce(&self, web: &Web, provider: &Provider, name: Option<Name>) -> Result<(), Failure> {
         let mut claims = SsoClaims::new(provider.identity_of(&self.subject));
-        claims.external_id = Some(self.subject.as_str().into());
-        claims.email = self.email.as_deref().or(self.unverified_email.as_deref()).map(Into::into);
-        claims.verified = self.email.is_some();
-        claims.user_name = self.user_name.as_deref().map(Into::into);
-        claims.display_name = self.display_name.as_deref().map(Into::into);
+        claims.0.external_id = Some(self.subject.as_str().into());
+        claims.0.email = self.email.as_deref().or(self.unverified_email.as_deref()).map(Into::into);
+        claims.0.verified = self.email.is_some();
+        claims.0.user_name = self.user_name.as_deref().map(Into::into);
+        claims.0.display_name = self.display_name.as_deref().map(Into::into);
         match write(web, claims.into(), name, None, None).await {
             Err(why) if [Reason::UpgradeUnfinished, Reason::UnknownService].contains(&why.reason) => {
                 self.tell_address(web, provider).await
