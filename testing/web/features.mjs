@@ -17,6 +17,8 @@ import './stories/failures.mjs';
 import './stories/login.mjs';
 import './stories/tokens.mjs';
 import './stories/second-factor.mjs';
+import './stories/identities.mjs';
+import './stories/safeguards.mjs';
 import './stories/sso.mjs';
 import './stories/sso-answers.mjs';
 import './stories/notifications.mjs';

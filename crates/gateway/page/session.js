@@ -33,6 +33,12 @@ export async function call(address, method, body) {
   throw Object.assign(new RequestError({ ...answer, reason }), { ...answer, reason, status });
 }
 
+/** What the gateway said when it last found no session. */
+let passwordsOff = false;
+
+/** Whether the login form should put single sign-on first. @returns {boolean} */
+export const arePasswordsOff = () => passwordsOff;
+
 /** The latest change of the password. @type {Promise<unknown>} */
 let changing = Promise.resolve();
 
@@ -47,7 +53,11 @@ export async function session(method, body, query = '') {
   if (method === 'PUT') changing = answer.catch(() => {});
   answer.then(
     () => memory.set('logged_in', method !== 'DELETE' || undefined),
-    ({ reason }) => reason === 'invalid_session' && memory.set('logged_in', undefined),
+    ({ reason, passwords_off }) => {
+      if (reason !== 'invalid_session') return;
+      memory.set('logged_in', undefined);
+      passwordsOff = !!passwords_off;
+    },
   );
   return answer;
 }

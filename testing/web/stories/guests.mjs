@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { eventually, go, join, LANGUAGES, request, say } from '../people.mjs';
-import { addChip, arrive, arriveAsAdmin, conclude, gone, LONG, manage, meet, message, SCREENS } from '../stage.mjs';
+import { eventually, go, join, LANGUAGES, logIn, open, request, say } from '../people.mjs';
+import { addChip, address, arrive, arriveAsAdmin, browser, conclude, gone, LONG, manage, meet, message, SCREENS } from '../stage.mjs';
 
 /** @param {object} page @param {string[]} users */
 const listsPeople = (page, users) =>
@@ -95,3 +95,32 @@ for (const [n, options] of SCREENS.entries()) {
     await page.waitForSelector('papo-sidebar [href="#/canais"]');
   });
 }
+
+test('a guest opens links for further channels, logged in or not yet, and each is used once', LONG, async (context) => {
+  const [admin, user, t] = [await arriveAsAdmin(context, 'Empreiteira'), 'Eletricista', LANGUAGES['pt-BR']];
+  const ask = (service, keys) => admin.evaluate((asked) => document.querySelector('papo-chat').client.connection.ask(...asked), [service, keys]);
+  const linkTo = async (channel) => {
+    await ask('channel', { channel });
+    return `${address}/#convite=${(await ask('invitation_link', { guest_of: [channel], uses: 2 })).invitation}`;
+  };
+  const guest = await arrive(context, user, {}, await linkTo('obra A'));
+  const button = `button:text-is("${t.logins.invitations.join(user)}")`;
+  await guest.goto(`${address}/#convite=convite.999999.ab`);
+  await guest.click(button);
+  await guest.waitForSelector(`.notice:has-text("${t.logins.invitations.notForGuest}")`);
+  await guest.goto(await linkTo('obra B'));
+  await guest.click(button);
+  await guest.waitForSelector('papo-sidebar a[title="obra B"]');
+
+  for (const [channel, choosesLogin] of [['obra C', true], ['obra D', false]]) {
+    const page = await open(browser, await linkTo(channel));
+    context.after(() => page.context().close());
+    if (choosesLogin) await page.click(`.others :text-is("${t.login.enter}")`);
+    await logIn(page, user);
+    await page.waitForSelector(`papo-sidebar a[title="${channel}"]`);
+  }
+  const links = (await ask('invitations')).invitations.filter(({ by }) => by === 'Empreiteira');
+  // The other stories share this chat.
+  for (const { id } of links) await ask('revoke_invitation', { id });
+  assert.deepEqual(links.map(({ used }) => used), [1, 1, 1, 1]);
+});

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { logIn, open, PHONE } from '../people.mjs';
-import { address, arrive, browser } from '../stage.mjs';
+import { address, arrive, browser, comeBack } from '../stage.mjs';
 
 const EN = { locale: 'en' };
 
@@ -33,6 +33,37 @@ test('an invitation welcomes a newcomer, and says when it is spent or not needed
   await inspect(page, 'already-in');
   await page.click('text=Continue as Gordon');
   await page.waitForSelector('papo-chat');
+});
+
+test('no way of the page sets a weak password, or replaces one without the present one', async (context) => {
+  const page = await open(browser, address, { ...EN, ...PHONE });
+  context.after(() => page.context().close());
+  await page.click('text=Create account');
+  await page.fill('[name=user]', 'Bartholomew');
+  await page.fill('[name=password]', '1');
+  await page.click('[type=submit]');
+  await page.waitForSelector('form:has([name=password]:focus) .error:has-text("too easy")');
+  await inspect(page, 'weak-password');
+  await page.goto(`${address}/#convite=${chat.inviteAdmin()}`);
+  await page.waitForSelector('h1:text("You are invited")');
+  await logIn(page, 'Bartholomew');
+
+  const [first, second, third] = ['uma senha comprida', 'another long password', 'a thief chose this'];
+  const change = async (data) => (await (await page.request.put(`${address}/session`, { data })).json()).reason;
+  const ask = (service, keys) => page.evaluate(([service, keys]) =>
+    document.querySelector('papo-chat').client.connection.ask(service, keys).then(() => 'done', ({ reason }) => reason), [service, keys]);
+  // The second round has the session that a new password brings.
+  for (const [current, password] of [[first, second], [second, first]]) {
+    assert.equal(await change({ password: third }), 'password_required');
+    assert.equal(await change({ current, password: 'bartholomew' }), 'weak_password');
+    assert.equal(await ask('password', { new: third }), 'other');
+    assert.equal(await ask('invitation', { for: 'Bartholomew' }), 'denied');
+    await page.goto('about:blank');
+    assert.equal(await change({ current, password }), undefined);
+    await page.goto(address);
+    await page.waitForSelector('papo-chat');
+  }
+  await comeBack(context, 'Bartholomew');
 });
 
 test('a new password needs the old one, and a logout works without a connection', async (context) => {

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { enter, go, logOutBy, open, PHONE, request } from '../people.mjs';
-import { address, arrive, browser, gone, informed, LONG } from '../stage.mjs';
+import { address, arrive, arriveAsAdmin, browser, comeBack, conclude, gone, informed, LONG, manage } from '../stage.mjs';
 
 const PASSWORD = 'uma senha comprida';
 
@@ -110,4 +110,32 @@ test('an administrator turns on a second factor and requires it, and codes guard
   await admin.click('[name=factor-off]');
   await enterCode(admin, recovery[2]);
   await admin.waitForSelector('[name=factor-on]');
+});
+
+test('a lost phone: the password turns the factor off after the last recovery code, or an administrator resets it', LONG, async (context) => {
+  const [admin, page] = [await arriveAsAdmin(context, 'Chaveiro'), await arrive(context, 'Distraída', { locale: 'en' })];
+  await page.click('[title=Settings]');
+  await page.click('[name=factor-on]');
+  const { recovery } = await setUp(page, 'lost');
+  await page.waitForSelector('[name=factor-off]');
+  assert.equal(await page.locator('[name=factor-off-by-password]').count(), 0);
+  for (const code of recovery) {
+    const answer = await page.request.post(`${address}/session`, { data: { user: 'Distraída', password: PASSWORD, code, request_id: code } });
+    assert.ok(answer.ok(), await answer.text());
+  }
+  await page.reload();
+  await informed(page);
+  await page.click('[title=Settings]');
+  await page.click('[name=factor-off-by-password]');
+  await page.fill('dialog.small [name=password]', PASSWORD);
+  await conclude(page);
+
+  await page.click('[name=factor-on]');
+  await setUp(page, 'lost');
+  await go(admin, '#/pessoas');
+  await admin.reload();
+  await informed(admin);
+  await manage(admin, 'Distraída', 'resetFactor');
+  await conclude(admin);
+  await (await comeBack(context, 'Distraída', { locale: 'en' })).waitForSelector('papo-account-notices:has-text("Chaveiro turned off your second factor")');
 });

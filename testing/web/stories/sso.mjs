@@ -136,6 +136,13 @@ async function tryLogin(account) {
   return { ...who, outcome: new URL(end.url()).searchParams.get('sso') };
 }
 
+/** Tries a login that must give no session. @param {string} account @returns {Promise<string | null>} the cause */
+async function refusalOf(account) {
+  const { user, outcome } = await tryLogin(account);
+  assert.equal(user, undefined);
+  return outcome;
+}
+
 /** @param {object} page */
 async function beginConnecting(page) {
   await page.click(`[title="${t.sidebar.settings}"]`);
@@ -195,7 +202,7 @@ describe('single sign-on', () => {
     await settled(host, 'From the terminal');
     await host.waitForSelector('article:has-text("From the terminal"):has-text("Iara Campos")');
 
-    assert.equal((await whoIs(await signOn(context, 'twin'))).user, 'jonas.sso2', 'a name or an e-mail address opens no account');
+    assert.equal(await refusalOf('twin'), 'connect_first', 'a name or an e-mail address opens no account');
   });
 
   test('groups admit, appoint and dismiss, and a removed person stays out', async (context) => {
@@ -333,11 +340,11 @@ describe('single sign-on', () => {
     const vera = await provision('vera.sso@example.org', false);
     assert.equal((await tryLogin('vera')).outcome, 'removed');
     await setActive(vera, true);
-    assert.equal((await tryLogin('silent')).user, 'vera.sso2');
+    assert.equal(await refusalOf('silent'), 'address_unverified');
     const page = await signOn(context, 'vera');
     assert.equal((await whoIs(page)).user, 'vera.sso');
     accounts.second = accounts.vera;
-    assert.equal((await tryLogin('second')).outcome, 'registered', 'an account is claimed only once');
+    assert.equal(await refusalOf('second'), 'ask_administrator', 'an account is claimed only once');
 
     await setActive(vera, false);
     await page.click(LINK);
@@ -351,7 +358,7 @@ describe('single sign-on', () => {
 
     await provision('tito.sso@example.org', true);
     await returnAt(context, 'trusting', { TRUST_EMAIL: 'true' });
-    assert.deepEqual([(await tryLogin('denied')).user, (await tryLogin('tito')).user], ['tito.sso2', 'tito.sso']);
+    assert.deepEqual([await refusalOf('denied'), (await tryLogin('tito')).user], ['address_unverified', 'tito.sso']);
   });
 
   test('withheld groups dismiss nobody, a domain can be the group, and the log names what is wrong', async (context) => {

@@ -10,20 +10,43 @@ import { storageUse } from './storage-use.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../logic/audit.js').AuditEvent} AuditEvent */
 
 const texts = t.audit;
 const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'medium' });
 const list = new Intl.ListFormat(t.locale);
 
-/** @param {Client} client @param {import('../logic/audit.js').AuditEvent} event @returns {string} */
+/**
+ * What an event calls its deleted accounts and its deleted channel, by the filter that finds each.
+ * @param {AuditEvent} event @returns {Record<string, string>}
+ */
+const deletedIn = ({ by_number, user_number, channel_number }) => ({
+  actor: by_number ? texts.numberedAccount(by_number) : '',
+  person: user_number ? texts.numberedAccount(user_number) : '',
+  channel: channel_number ? texts.numberedChannel(channel_number) : '',
+});
+
+/**
+ * The key of a request for a filter, which holds a name or the label of something deleted.
+ * @param {HTMLInputElement} input @param {(number: number) => string} labelOf @param {(typed: string) => string} nameIn @returns {object}
+ */
+function filterOf({ name, value }, labelOf, nameIn) {
+  const number = Number(/\d+/.exec(value)?.[0]);
+  return number && value.trim() === labelOf(number) ? { [`${name}_number`]: number } : { [name]: nameIn(value) || undefined };
+}
+
+/** @param {Client} client @param {AuditEvent} event @returns {string} */
 function sentence({ people }, event) {
   const { action, by, source, channels = [] } = event;
-  const actor = by ? people.inFull(by) : texts.sources[source] ?? source;
-  const user = event.user ? people.inFull(event.user) : '';
-  const channel = list.format(channels.map((name) => (name ? `#${isolate(name)}` : texts.deletedChannel)));
+  const deleted = deletedIn(event);
+  const actor = deleted.actor || (by ? people.inFull(by) : texts.sources[source] ?? source);
+  const user = deleted.person || (event.user ? people.inFull(event.user) : '');
+  const other = event.other ? people.inFull(event.other) : people.deletedLabel;
+  const nameless = (/** @type {number} */ n) => (n === channels.indexOf('') && deleted.channel) || texts.deletedChannel;
+  const channel = list.format(channels.map((name, n) => (name ? `#${isolate(name)}` : nameless(n))));
   // A newer servidor may know more actions.
   const [, describe = () => `${action} ${user} ${channel}`] = texts.actions[action] ?? [];
-  return `${actor} ${describe({ ...event, user, isSelf: by === event.user, channel, until: endText(event.until) }).trim()}`;
+  return `${actor} ${describe({ ...event, user, other, isSelf: actor === user, channel, until: endText(event.until) }).trim()}`;
 }
 
 /** Lists and filters the audit trail. */
@@ -47,10 +70,11 @@ class Audit extends View {
   update() {
     if (!this.#trail) return;
     const { events, hasMore, isLoading, failure } = this.#trail;
-    const rows = events.map((event) => ({ key: String(event.index), time: event.timestamp, text: sentence(this.client, event) }));
+    const rows = events.map((event) => ({ key: String(event.index), time: event.timestamp, text: sentence(this.client, event), deleted: deletedIn(event) }));
     reconcile(this.#list, rows, {
       key: ({ key }) => key, isSame: isEqual,
-      create: ({ time, text }) => h('li', null, h('span', null, text), h('time', { class: 'hint', dateTime: time }, moment.format(new Date(time)))),
+      create: ({ time, text, deleted }) =>
+        h('li', null, h('span', null, this.#withLinks(text, deleted)), h('time', { class: 'hint', dateTime: time }, moment.format(new Date(time)))),
     });
     this.#note.className = failure ? 'error' : 'hint';
     setText(this.#note, failure ? t.errorText(failure) : isLoading ? t.loading : events.length ? '' : texts.nothing);
@@ -58,10 +82,32 @@ class Audit extends View {
     this.#more.hidden = !hasMore || !events.length;
   }
 
+  /** Turns the labels of what is deleted into links that filter by it. @param {string} text @param {Record<string, string>} deleted @returns {(string | HTMLElement)[]} */
+  #withLinks(text, deleted) {
+    const unlinked = Object.keys(deleted).filter((filter) => deleted[filter]);
+    return text.split(/(\([^()]*\))/).map((part) => {
+      const at = unlinked.findIndex((filter) => deleted[filter] === part);
+      if (at < 0) return part;
+      const [filter] = unlinked.splice(at, 1);
+      return button(part, () => this.#filterBy(filter, part), 'link');
+    });
+  }
+
+  /** @param {string} filter @param {string} value */
+  #filterBy(filter, value) {
+    const input = /** @type {HTMLInputElement} */ (this.querySelector(`[name=${filter}]`));
+    input.form?.reset();
+    input.value = value;
+    input.form?.requestSubmit();
+    /** @type {HTMLElement} */ (this.querySelector('form .primary')).focus();
+  }
+
   /** @param {object} filters */
   #show(filters) {
     this.#trail?.close();
-    this.#trail = new AuditTrail({ ask: (service, keys) => this.client.connection.ask(service, keys), changed: () => this.update() }, filters);
+    const { connection, features } = this.client;
+    const service = features.offers('audit_trail') ? 'audit_trail' : 'audit';
+    this.#trail = new AuditTrail({ ask: connection.ask.bind(connection), changed: () => this.update() }, filters, service);
     this.#trail.more();
   }
 
@@ -74,9 +120,9 @@ class Audit extends View {
     const actions = Object.entries(texts.actions).sort(([, [a]], [, [b]]) => a.localeCompare(b, t.locale));
     const action = h('select', { name: 'act' }, h('option', { value: '' }, texts.anyAction), actions.map(([value, [label]]) => h('option', { value }, label)));
     const [since, until] = [dayInput('since'), dayInput('until')];
-    const named = (/** @type {HTMLInputElement} */ { value }) => client.people.resolve(value) || undefined;
+    const named = (/** @type {HTMLInputElement} */ input) => filterOf(input, texts.numberedAccount, (typed) => client.people.resolve(typed));
     const apply = async () => this.#show({
-      actor: named(actor), person: named(person), channel: channelIn(channel.value) || undefined, action: action.value || undefined,
+      ...named(actor), ...named(person), ...filterOf(channel, texts.numberedChannel, channelIn), action: action.value || undefined,
       since: timeOn(since, '00:00'), until: timeOn(until, '23:59:59.999'),
     });
     const fields = Object.entries({ actor, person, channel, action, since, until }).map(([name, input]) => field(texts.filters[name], input));

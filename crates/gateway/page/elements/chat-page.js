@@ -4,6 +4,7 @@ import { showCount, watchNotifications } from '../notifications.js';
 import { isRevisit } from '../revisit.js';
 import { ACTIVITY, AUDIT, CHANNELS, CLUSTER, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
 import { t } from '../settings.js';
+import { AccountNotices } from './account-notices.js';
 import { ActivityPage } from './activity-page.js';
 import { auditPage } from './audit-page.js';
 import { channelsPage } from './channel-list.js';
@@ -53,6 +54,7 @@ export class ChatPage extends View {
     client.people.deletedLabel = t.team.deletedAccount;
     this.connection = h('div', { class: 'connection', role: 'status' });
     this.replaceChildren(this.connection, this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
+      Object.assign(new AccountNotices(), { client }),
       Object.assign(new ResultsBar(), { client }), h('main', null, Object.assign(this.#sidebar, { client }), this.content));
 
     const { signal } = this.#listening;
@@ -64,6 +66,7 @@ export class ChatPage extends View {
       client.markers.refresh();
       client.people.refresh();
       client.emoji.refresh();
+      client.accountNews.refresh();
       client.retention.refresh();
       client.changed();
     };

@@ -3,6 +3,7 @@ import { button, h } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { t } from '../settings.js';
 import { ask } from './ask.js';
+import { explain } from './complaint.js';
 import { confirm } from './dialog.js';
 import { field } from './forms.js';
 import { setText } from './page.js';
@@ -13,7 +14,7 @@ const texts = t.accounts.email;
 /** @param {import('../logic/client.js').Client} client @param {{user?: string, email?: string}} keys @returns {Promise<void>} */
 async function save(client, keys) {
   client.requireConnection();
-  await client.connection.ask('email', keys);
+  await client.connection.ask('email', keys).catch(explain({ denied: t.logins.onlyOperator }));
   await client.people.fetch();
 }
 

@@ -2,12 +2,13 @@
 import { h } from '../dom.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
+import { ask } from './ask.js';
 import { askCode } from './code.js';
-import { complaint } from './complaint.js';
+import { explain } from './complaint.js';
 import { confirm, openDialog } from './dialog.js';
 import { factorSetup } from './factor-setup.js';
-import { form } from './forms.js';
-import { checkbox } from './inputs.js';
+import { field, form } from './forms.js';
+import { passwordInput, ruleSwitch } from './inputs.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -32,25 +33,31 @@ export function factorSection(client) {
     section.replaceChildren(title, h('p', { class: 'hint' }, hint));
     if (enabled) section.append(form(turnOff, h('button', { name: 'factor-off' }, texts.disable)));
     else if (available) section.append(form(turnOn, h('button', { name: 'factor-on' }, texts.setUp)));
-    if (client.admin) section.append(requirement(!!required));
+    // Chats take the password here since the cluster version that brought `drop_password`.
+    if (enabled && !recovery_codes_left && client.features.offers('drop_password')) {
+      section.append(form(() => turnOffByPassword().then(redraw), h('button', { name: 'factor-off-by-password' }, t.logins.factor.byPassword)));
+    }
+    if (client.admin) section.append(ruleSwitch({ name: 'factor-required', label: texts.require, hint: texts.requireHint, isOn: !!required }, setRequired));
   };
-  const explain = (/** @type {any} */ error) => section.replaceChildren(title, h('p', { class: 'hint' }, t.errorText(error)));
-  const redraw = () => askSession('second_factor').then(draw, explain).then(() => section.querySelector('button')?.focus());
+  const showFailure = (/** @type {any} */ error) => section.replaceChildren(title, h('p', { class: 'hint' }, t.errorText(error)));
+  const redraw = () => askSession('second_factor').then(draw, showFailure).then(() => section.querySelector('button')?.focus());
   // Over the WebSocket, so that opening the settings does not count as a login.
-  client.connection.ask('second_factor').then(draw, explain);
+  client.connection.ask('second_factor').then(draw, showFailure);
   return section;
 }
 
-/** @param {boolean} isRequired @returns {HTMLElement} */
-function requirement(isRequired) {
-  const input = h('input', { type: 'checkbox', name: 'factor-required', checked: isRequired, onchange: () => element.requestSubmit() });
-  const change = async () => {
-    if (!isRequired && !(await confirm({ title: texts.requireTitle, text: texts.requireText, action: texts.requireAction, isSafe: true }))) return;
-    await askSession('require_second_factor', { remove: isRequired }).catch((error) => {
-      throw error.reason === 'second_factor_required' ? complaint(texts.ownFirst) : error;
-    });
-    isRequired = !isRequired;
-  };
-  const element = form(() => change().finally(() => (input.checked = isRequired)), checkbox(input, texts.require, texts.requireHint));
-  return element;
+/** @returns {Promise<boolean>} */
+function turnOffByPassword() {
+  const { byPasswordText, tooLate } = t.logins.factor;
+  const input = Object.assign(passwordInput(), { autofocus: true });
+  const submit = () => askSession('disable_second_factor', { password: input.value })
+    .catch(explain({ wrong_password: t.settings.wrongPassword, code_required: tooLate }));
+  return ask({ title: texts.disableTitle, text: byPasswordText, action: texts.disable }, field(t.settings.currentPassword, input), submit).isDone;
+}
+
+/** @param {boolean} isRequired @returns {Promise<boolean>} whether it was done */
+async function setRequired(isRequired) {
+  if (isRequired && !(await confirm({ title: texts.requireTitle, text: texts.requireText, action: texts.requireAction, isSafe: true }))) return false;
+  await askSession('require_second_factor', { remove: !isRequired }).catch(explain({ second_factor_required: texts.ownFirst }));
+  return true;
 }

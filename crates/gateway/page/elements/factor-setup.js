@@ -8,6 +8,7 @@ import { complaint } from './complaint.js';
 import { copyField } from './copy.js';
 import { downloadLink } from './download.js';
 import { field, form } from './forms.js';
+import { passwordInput } from './inputs.js';
 
 /** A secret that the chat proposes, with the SVG of its QR code. @typedef {{secret: string, uri: string, qr?: string}} Proposal */
 
@@ -23,7 +24,7 @@ function secretField(name, label, value) {
 /** Shows the secret, takes the first code, and shows the recovery codes. @param {string} user @param {Proposal} proposal @param {() => void} done @returns {HTMLElement} */
 export function factorSetup(user, { secret, uri, qr }, done) {
   const code = codeInput();
-  const password = h('input', { name: 'password', type: 'password', autocomplete: 'current-password', required: true, maxLength: 1000 });
+  const password = passwordInput();
   const enable = async () => {
     const { recovery_codes } = await askSession('enable_second_factor', { secret, password: password.value, code: code.value }).catch((error) => {
       const isPassword = error.reason === 'wrong_password';

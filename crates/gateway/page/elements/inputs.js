@@ -1,8 +1,25 @@
 import { button, h, icon } from '../dom.js';
 import { t } from '../settings.js';
+import { form } from './forms.js';
 
 /** @param {HTMLInputElement} input @param {string} label @param {string} hint @returns {HTMLElement} */
 export const checkbox = (input, label, hint) => h('label', { class: 'check' }, input, h('span', null, label, h('span', { class: 'hint' }, hint)));
+
+/**
+ * A checkbox for a rule of the chat. It returns to its state unless `change` resolves to true.
+ * @param {{name: string, label: string, hint: string, isOn: boolean}} rule @param {(isOn: boolean) => Promise<boolean>} change @returns {HTMLElement}
+ */
+export function ruleSwitch({ name, label, hint, isOn }, change) {
+  const input = h('input', { type: 'checkbox', name, checked: isOn, onchange: () => element.requestSubmit() });
+  const toggle = async () => {
+    if (await change(!isOn)) isOn = !isOn;
+  };
+  const element = form(() => toggle().finally(() => (input.checked = isOn)), checkbox(input, label, hint));
+  return element;
+}
+
+/** An input for the user's present password. @returns {HTMLInputElement} */
+export const passwordInput = () => h('input', { name: 'password', type: 'password', autocomplete: 'current-password', required: true, maxLength: 1000 });
 
 /**
  * An input for a person, which suggests names and display names. `client.people.resolve` turns its text into an account.

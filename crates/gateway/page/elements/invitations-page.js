@@ -1,4 +1,4 @@
-import { button, h, icon, reconcile } from '../dom.js';
+import { button, h, reconcile } from '../dom.js';
 import { isLoopback, shellWord } from '../logic/addresses.js';
 import { isolate, personIn } from '../logic/names.js';
 import { addressOfInvitation, addressOfPage } from '../route.js';
@@ -8,7 +8,8 @@ import { copyField } from './copy.js';
 import { confirm } from './dialog.js';
 import { field, form } from './forms.js';
 import { endText, GuestOptions } from './guests.js';
-import { isEqual, page, pageHeader, setText } from './page.js';
+import { NamedInvitations } from './named-invitations.js';
+import { isEqual, momentText, page, pageHeader, setText, warning } from './page.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -22,11 +23,9 @@ const PAUSE = 5000;
 const DAY = 24 * 3600;
 /** The lifetimes to choose from, in days. A link with 0 never expires. */
 const LIFETIMES = [1, 7, 30, 0];
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
 
 /** Warns if the page's address, and so every link, opens only on this computer. @returns {HTMLElement | false} */
-export const loopbackWarning = () => isLoopback(location.hostname)
-  && h('p', { class: 'warning' }, icon('alert'), h('span', null, t.team.invite.loopback(location.hostname)));
+export const loopbackWarning = () => isLoopback(location.hostname) && warning(t.team.invite.loopback(location.hostname));
 
 /** An administrator is refused an invitation only if registration is closed. @param {Client} client @param {{reason?: string}} failure @returns {unknown} */
 export const whyNoInvitation = (client, failure) =>
@@ -39,11 +38,13 @@ class Links extends View {
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
   #list = h('ul', { class: 'links' });
+  #named = new NamedInvitations();
   #note = h('p', { class: 'hint', role: 'status' }, t.loading);
 
   build() {
     const texts = t.team.invite;
-    this.replaceChildren(this.#linkForm(), h('section', null, h('h2', null, texts.open), this.#note, this.#list), this.#namedForm());
+    this.replaceChildren(this.#linkForm(), h('section', null, h('h2', null, texts.open), this.#note, this.#list), this.#namedForm(),
+      Object.assign(this.#named, { client: this.client }));
     this.#fetch();
     this.#timer = setInterval(() => document.hidden || this.#fetch(), PAUSE);
   }
@@ -62,6 +63,7 @@ class Links extends View {
   async #fetch() {
     try {
       this.#links = (await this.client.connection.ask('invitations')).invitations;
+      await this.#named.fetch();
       setText(this.#note, this.#links?.length ? '' : t.team.invite.none);
     } catch (/** @type {any} */ failure) {
       setText(this.#note, t.errorText(failure));
@@ -106,6 +108,7 @@ class Links extends View {
       const { invitation } = await this.#create('invitation', { for: user });
       result.replaceChildren(copyField('personal-link', t.team.manage.link, addressOfInvitation(invitation)));
       result.querySelector('button')?.focus();
+      this.#fetch();
     };
     return h('details', null, h('summary', null, texts.namedTitle), h('div', { class: 'card' },
       form(create, field(t.login.name, h('span', { class: 'row' }, name, h('button', null, texts.create)), texts.namedHint)), result));
@@ -122,7 +125,7 @@ class Links extends View {
     return h('li', { class: 'card' }, copyField(`invitation-${id}`, texts.linkBy(by), addressOfInvitation(invitation)),
       guest_of && h('p', { class: 'for-guests' }, t.accounts.guest.linkFor(guest_of.map((name) => `#${isolate(name)}`), endText(guest_until))),
       h('div', { class: 'usage' },
-        h('span', null, texts.used(used, uses), ' · ', expires ? texts.until(moment.format(new Date(expires))) : texts.forever),
+        h('span', null, texts.used(used, uses), ' · ', expires ? texts.until(momentText(expires)) : texts.forever),
         button(texts.revoke, () => client.attempt(revoke()), 'danger quiet', { name: 'revoke' })));
   }
 }

@@ -5,13 +5,14 @@ import { LANGUAGES } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { newId } from '../logic/outbox.js';
 import { invitationOfAddress, routeTo } from '../route.js';
-import { logIn, probe } from '../session.js';
+import { arePasswordsOff, askSession, logIn, probe } from '../session.js';
 import { changeLanguage, language, t } from '../settings.js';
 import { takeOutcome } from '../sso.js';
 import { codeField, isAboutCode } from './code.js';
-import { complaint } from './complaint.js';
+import { complaint, explain } from './complaint.js';
 import { field } from './forms.js';
-import { describeFailure, ssoLink } from './sso.js';
+import { showNotice } from './notice.js';
+import { beginConnecting, describeFailure, ssoLink } from './sso.js';
 
 /** `named` is an invitation for one name, which may have an account. @typedef {'login' | 'register' | 'invited' | 'named' | 'forgotten'} Mode */
 /** @typedef {import('../session.js').Session} Session */
@@ -25,7 +26,10 @@ const MODES = {
   forgotten: { title: t.login.forgotten, action: t.login.reset, hint: t.login.resetHint },
 };
 /** The field that each refusal is about. @type {Record<string, string>} */
-const MISTAKEN = { wrong_password: 'password', invitation_used: 'invitation', invitation_required: 'invitation' };
+const MISTAKEN = { wrong_password: 'password', weak_password: 'password', invitation_used: 'invitation', invitation_required: 'invitation' };
+
+/** For what fails after the login, when the form is gone. @param {{reason?: string}} failure */
+const showFailure = (failure) => showNotice(t.errorText(failure));
 
 /** Logs in, creates an account, or resets a forgotten password. */
 export class LoginForm extends HTMLElement {
@@ -48,16 +52,25 @@ export class LoginForm extends HTMLElement {
   #invitation = readInvitation(this.#code);
   /** Whether the invitation in the address is known or likely to be refused. */
   #isSpent = this.#invitation.hasExpired;
+  /** How the visit to the provider that has led here has ended. */
+  #outcome = takeOutcome();
 
   connectedCallback() {
     // Nobody should have to type a password to learn that no login can work.
     probe().then((reason) => REFUSALS.includes(reason) && this.#complain({ reason }));
     this.user ||= this.#invitation.user;
     if (this.current && !this.#invitation.user && !this.#invitation.isAdmin) return this.#showCurrent(this.current);
-    this.#show(this.#code ? this.#invitedMode : 'login');
+    if (this.#code) this.#show(this.#invitedMode);
+    else if (arePasswordsOff() && !this.#connects) this.#showSignOn();
+    else this.#show('login');
     if (this.reason) this.#complain({ reason: this.reason });
-    const failure = describeFailure(takeOutcome());
+    const failure = describeFailure(this.#outcome);
     if (failure) this.#complain(complaint(failure));
+  }
+
+  /** Whether a login with a password goes on to connect the account to the provider. @returns {boolean} */
+  get #connects() {
+    return this.#outcome === 'connect_first';
   }
 
   /** @returns {Mode} */
@@ -77,15 +90,27 @@ export class LoginForm extends HTMLElement {
 
   /** @param {Session} current */
   #showCurrent(current) {
-    const onsubmit = (/** @type {SubmitEvent} */ event) => {
+    const onsubmit = async (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
+      proceed.disabled = true;
+      await this.#addChannels(current, this.#code).catch(showFailure);
       this.#finish(current);
     };
     const name = isolate(current.user);
-    const proceed = h('button', { class: 'primary', type: 'submit' }, t.login.continueAs(name));
-    this.#frame(h('form', { onsubmit }, h('h1', null, t.login.alreadyIn), h('p', { class: 'hint' }, t.login.alreadyInHint(name)), proceed,
+    const { guestHint, join } = t.logins.invitations;
+    const [title, hint, action] = current.guest ? [t.login.invited, guestHint, join] : [t.login.alreadyIn, t.login.alreadyInHint, t.login.continueAs];
+    const proceed = h('button', { class: 'primary', type: 'submit' }, action(name));
+    this.#frame(h('form', { onsubmit }, h('h1', null, title), h('p', { class: 'hint' }, hint(name)), proceed,
       button(t.login.anotherAccount, () => this.#show('invited'))));
     proceed.focus();
+  }
+
+  /** A password stays within reach, since one from an operator's invitation still works. */
+  #showSignOn() {
+    const { areOff, use } = t.logins.passwords;
+    this.#frame(
+      h('form', null, h('h1', null, t.login.welcomeBack), h('p', { class: 'hint' }, this.note ?? areOff), ssoLink(true), h('p', { class: 'error', role: 'alert' })),
+      h('div', { class: 'others' }, h('p', null, button(use, () => this.#show('login'), 'link', { name: 'use-password' }))));
   }
 
   /** @param {Mode} mode */
@@ -114,12 +139,12 @@ export class LoginForm extends HTMLElement {
       h('form', { noValidate: true, onsubmit: (/** @type {SubmitEvent} */ event) => this.#submit(event, mode) },
         h('h1', null, hasExpired ? t.login.expired : title),
         hint && h('p', { class: 'hint' }, hasExpired ? t.login.expiredHint : hint),
-        (mode === 'login' || mode === 'register') && ssoLink(),
+        (mode === 'login' || mode === 'register' || (mode === 'invited' && arePasswordsOff())) && ssoLink(),
         asksInvitation && invitation,
         field(t.login.name, name, mode === 'register' || mode === 'invited' ? t.login.nameHint : ''),
-        field(isNew ? t.login.newPassword : t.login.password, h('span', { class: 'with-button' }, password, reveal)),
+        field(isNew ? t.login.newPassword : t.login.password, h('span', { class: 'with-button' }, password, reveal), isNew ? t.logins.passwords.hint : ''),
         h('p', { class: 'error', role: 'alert' }),
-        h('button', { class: 'primary', type: 'submit' }, action),
+        h('button', { class: 'primary', type: 'submit' }, !isNew && this.#connects ? t.sso.enterAndConnect : action),
       ),
       this.#others(mode),
     );
@@ -157,7 +182,11 @@ export class LoginForm extends HTMLElement {
     submit.disabled = true;
     this.#complain(null);
     try {
-      this.#finish(await logIn({ ...attempt, request_id: this.#attempt.id }), mode === 'register' || mode === 'invited');
+      const who = await logIn({ ...attempt, request_id: this.#attempt.id });
+      // The form for a new account also logs in to an existing one. If it has made the account, the link may be used up.
+      await this.#addChannels(who, code || this.#code).catch((failure) => mode === 'login' && showFailure(failure));
+      this.#finish(who, mode === 'register' || mode === 'invited');
+      if (mode === 'login' && this.#connects) beginConnecting().catch(showFailure);
     } catch (/** @type {any} */ error) {
       // Being asked for a code is no mistake.
       if (error.reason === 'code_required' && factor === undefined) form.querySelector('[role=alert]')?.before(codeField());
@@ -174,6 +203,12 @@ export class LoginForm extends HTMLElement {
       mistaken?.focus();
       mistaken?.select();
     }
+  }
+
+  /** Lets a guest join the channels of a further link. @param {Session} who @param {string} invitation @returns {Promise<void>} */
+  async #addChannels({ guest }, invitation) {
+    if (!guest || !invitation || readInvitation(invitation).user) return;
+    await askSession('accept_invitation', { invitation }).catch(explain({ invitation_used: t.logins.invitations.notForGuest }));
   }
 
   /** @param {Session} who @param {boolean} [isNewcomer] */

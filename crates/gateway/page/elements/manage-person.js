@@ -2,14 +2,19 @@
 import { button, h, icon } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { addressOfInvitation } from '../route.js';
+import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { ask } from './ask.js';
+import { withCode } from './code.js';
+import { explain } from './complaint.js';
 import { copyField } from './copy.js';
 import { confirm, openDialog } from './dialog.js';
+import { twinWarnings } from './doubles.js';
 import { editEmail } from './email.js';
 import { editGuest, endText } from './guests.js';
 import { drawHandover } from './handover.js';
 import { loopbackWarning, whyNoInvitation } from './invitations-page.js';
+import { warning } from './page.js';
 import { guestTag } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -39,6 +44,9 @@ export function openManagement(client, user) {
     ['email', 'mail', !bot && features.offers('email'), editEmail],
     ['reset', 'link', isMember && isActive && !isProtected && !unclaimed, showLink('reset')],
     ['claim', 'link', isMember && isActive && unclaimed, showLink('claim')],
+    // Administrators may do this since the cluster version that brought `end_sessions`.
+    ['resetFactor', 'lock', isMember && !isProtected && second_factor && features.offers('end_sessions'), resetFactor],
+    ['endSessions', 'close', isActive && !unclaimed && features.offers('end_sessions'), endSessions],
     ['readmit', 'check', removed && !bot, features.offers('reactivate') ? reactivate : showLink('readmit')],
     ['remove', 'leave', isActive && !isSelf && (!admin || features.offers('deactivate')), deactivate],
     ['deleteMessages', 'trash', isMember && !isProtected && features.offers('delete_messages'), deleteMessages],
@@ -105,12 +113,28 @@ function makeMember(client, user) {
 }
 
 /** @type {Action} */
+function endSessions(client, user) {
+  const [name, texts] = [client.people.inFull(user), t.logins.sessions];
+  return askAndSend(client, { title: texts.title(name), text: texts.text, action: t.team.manage.endSessions }, 'end_sessions', { user }, texts.done(name));
+}
+
+/** @type {Action} */
+async function resetFactor(client, user) {
+  const [name, texts] = [client.people.inFull(user), t.logins.factor];
+  if (!(await confirm({ title: texts.title(name), text: texts.text, action: t.team.manage.resetFactor }))) return false;
+  await withCode((code) => askSession('disable_second_factor', { user, code })).catch(explain({ denied: t.logins.onlyOperator }));
+  client.notice(() => texts.done(name));
+  return true;
+}
+
+/** @type {Action} */
 async function deactivate(client, user) {
   const { connection, features, people } = client;
   const [name, texts] = [people.inFull(user), t.accounts.deactivate];
   client.requireConnection();
   const handover = features.offers('departure') && drawHandover(people, user, await connection.ask('departure', { person: user }));
-  return ask({ title: texts.title(name), text: texts.text, action: t.team.manage.remove, isDangerous: true }, [handover], async () => {
+  const twins = await twinWarnings(client, user);
+  return ask({ title: texts.title(name), text: texts.text, action: t.team.manage.remove, isDangerous: true }, [...twins, handover], async () => {
     client.requireConnection();
     await connection.ask(features.offers('deactivate') ? 'deactivate' : 'remove', { user });
     client.notice(() => texts.done(name));
@@ -145,6 +169,7 @@ const showLink = (purpose) => async (client, user) => {
   const { invitation } = await client.connection.ask('invitation', { for: user }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
   const texts = t.team.manage;
   const dialog = openDialog({ title: texts[purpose], kind: 'small' }, h('p', null, texts.linkText(client.people.inFull(user))), loopbackWarning(),
+    client.people.get(user)?.sso && warning(t.logins.passwords.disconnects),
     copyField('personal-link', texts.link, addressOfInvitation(invitation)));
   // The dialog below must close last, or the focus would have no place to return to.
   return new Promise((resolve) => dialog.addEventListener('close', () => resolve(true)));

@@ -47,6 +47,14 @@ export const pageHeader = (client, symbol, title, action) =>
 /** @param {HTMLElement} header @param {...Child} content @returns {HTMLElement} */
 export const page = (header, ...content) => h('div', { class: 'pane team' }, header, h('div', { class: 'page' }, ...content));
 
+/** @param {string} text @returns {HTMLElement} */
+export const warning = (text) => h('p', { class: 'warning' }, icon('alert'), h('span', null, text));
+
+const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+
+/** The day and the minute of a timestamp. @param {string} timestamp @returns {string} */
+export const momentText = (timestamp) => moment.format(new Date(timestamp));
+
 /** Whether two items of a list look the same, for `reconcile`. @param {unknown} item @param {unknown} before @returns {boolean} */
 export const isEqual = (item, before) => JSON.stringify(item) === JSON.stringify(before);
 

@@ -4,8 +4,10 @@ import { search } from '../logic/text.js';
 import { go, INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
 import { statusText } from './away-note.js';
+import { Doubles } from './doubles.js';
 import { accountFacts, openManagement } from './manage-person.js';
 import { filterField, isEqual, page, pageHeader, setText } from './page.js';
+import { RefusedLogins } from './refused-logins.js';
 import { botTag, drawSymbol, guestTag, kindOfPerson } from './symbol.js';
 import { View } from './view.js';
 
@@ -84,5 +86,6 @@ customElements.define('papo-people-list', PeopleList);
 export function peoplePage(client) {
   const list = Object.assign(new PeopleList(), { client, manages: true });
   const invite = !client.guest && button(t.about.inviteButton, () => location.assign(INVITATIONS), 'primary');
-  return page(pageHeader(client, 'people', t.team.people.title, invite), filterField(list, t.people.search), list);
+  const reviews = client.admin ? [new RefusedLogins(), new Doubles()].map((view) => Object.assign(view, { client })) : [];
+  return page(pageHeader(client, 'people', t.team.people.title, invite), ...reviews, filterField(list, t.people.search), list);
 }

@@ -4,16 +4,15 @@ import { isolate } from '../logic/names.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { withCode } from './code.js';
-import { complaint } from './complaint.js';
+import { complaint, explain } from './complaint.js';
 import { copyField } from './copy.js';
 import { confirm, openDialog } from './dialog.js';
 import { field, form } from './forms.js';
-import { setText } from './page.js';
+import { momentText, setText } from './page.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/tokens.js').Token & {by?: string}} Token */
 
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
 let forms = 0;
 
 /** A view of the answer to `tokens`. Secrets are never in that answer. */
@@ -75,7 +74,7 @@ export class SecretsView extends View {
   /** @param {Token} token @returns {HTMLElement} */
   #draw({ id, name, created, by }) {
     const texts = t.tokens;
-    const origin = texts.created(moment.format(new Date(created)), by && this.client.people.inSentence(by));
+    const origin = texts.created(momentText(created), by && this.client.people.inSentence(by));
     const revoke = async () => {
       if (await confirm({ title: texts.revokeTitle(isolate(name)), text: texts.revokeText, action: texts.revoke })) await this.change('revoke_token', { id });
     };
@@ -92,13 +91,8 @@ export class SecretsView extends View {
  */
 export function nameForm({ kind, label, action, example, hint, refusals }, create) {
   const input = h('input', { name: `${kind}-${++forms}`, required: true, maxLength: 128, dir: 'auto', autocomplete: 'off', placeholder: example });
-  /** @type {Record<string, string | undefined>} */
-  const sentences = { bad_request: t.tokens.badName, ...refusals };
   const submit = async () => {
-    await create(input.value.trim().normalize()).catch((failure) => {
-      const sentence = sentences[failure.reason];
-      throw sentence ? complaint(sentence) : failure;
-    });
+    await create(input.value.trim().normalize()).catch(explain({ bad_request: t.tokens.badName, ...refusals }));
     input.value = '';
   };
   const element = form(submit, field(label, h('span', { class: 'row' }, input, h('button', null, action)), hint));

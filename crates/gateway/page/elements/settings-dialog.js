@@ -9,9 +9,11 @@ import { withCode } from './code.js';
 import { complaint } from './complaint.js';
 import { confirm, openDialog } from './dialog.js';
 import { downloadLink } from './download.js';
+import { dropPasswordButton } from './drop-password.js';
 import { factorSection } from './factor-settings.js';
 import { field, form } from './forms.js';
 import { notificationSettings } from './notification-controls.js';
+import { passwordRules } from './password-rules.js';
 import { profileSection } from './profile.js';
 import { retentionSection } from './retention.js';
 import { ssoSection } from './sso.js';
@@ -40,9 +42,10 @@ export function openSettings(client) {
     choice(t.settings.theme, [['', system], ['light', light], ['dark', dark]], settings.theme ?? '', (theme) =>
       change({ theme: /** @type {any} */ (theme || undefined) })),
     choice(t.settings.language, LANGUAGES, language, (chosen) => changeLanguage(/** @type {any} */ (chosen))),
-    ssoSection(me),
+    ssoSection(me, !me?.sso_only && client.features.offers('drop_password') && dropPasswordButton(client, () => dialog.close())),
     !me?.sso_only && !me?.bot && passwordForm(client.user),
     client.features.offers('second_factor') && !me?.bot && factorSection(client),
+    client.admin && client.features.offers('password_rules') && passwordRules(client),
     h('section', null,
       h('h3', null, t.tokens.title), h('p', { class: 'hint' }, t.tokens.hint), button(t.tokens.open, openTokens, '', { name: 'tokens' })),
     client.features.offers('own_messages') && dataSection(client.user),
@@ -77,9 +80,10 @@ function passwordForm(user) {
   const name = h('input', { autocomplete: 'username', value: user, hidden: true });
   const [current, input] = ['current-password', 'new-password'].map((name) =>
     h('input', { name, type: 'password', autocomplete: name, required: true, maxLength: 1000 }));
-  const result = h('span', { role: 'status' }, t.settings.passwordHint);
+  const hint = `${t.logins.passwords.hint} ${t.settings.passwordHint}`;
+  const result = h('span', { role: 'status' }, hint);
   const save = async () => {
-    result.textContent = t.settings.passwordHint;
+    result.textContent = hint;
     await withCode((code) => session('PUT', { current: current.value, password: input.value, code })).catch((error) => {
       if (error.reason !== 'wrong_password') throw error;
       current.select();

@@ -68,10 +68,10 @@ export function drawRow(client, look) {
 
 /**
  * A link to a page that is no conversation.
- * @typedef {{href: string, name: string, title: string, symbol: Parameters<typeof icon>[0], count: number, isShown: boolean}} Place
+ * @typedef {{href: string, name: string, title: string, symbol: Parameters<typeof icon>[0], count: number, countText?: string, isShown: boolean}} Place
  */
 
 /** @param {Place} place @returns {HTMLElement} */
-export const drawPlace = ({ href, name, title, symbol, count, isShown }) =>
+export const drawPlace = ({ href, name, title, symbol, count, countText = t.sidebar.unread(count), isShown }) =>
   h('a', { href, class: count ? 'unread' : '', 'aria-current': isShown ? 'page' : null, title },
-    icon(symbol), h('span', { class: 'name' }, name), badge(count, true, t.sidebar.unread(count)));
+    icon(symbol), h('span', { class: 'name' }, name), badge(count, true, countText));

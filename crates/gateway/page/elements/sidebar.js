@@ -114,15 +114,16 @@ export class Sidebar extends View {
   }
 
   #drawPlaces() {
-    const { features, markers, guest } = this.client;
+    const { features, markers, guest, accountNews } = this.client;
     const sum = (/** @type {'calls' | 'threadCalls'} */ key) => this.#rows.reduce((total, row) => total + row[key], 0);
     const threads = place(THREADS, t.threads.title, 'thread', sum('threadCalls'));
     const due = markers.reminders.length;
+    const refused = accountNews.refusedLogins.length;
     drawPlaces(this.#places, features.hasActivity
       ? [place(ACTIVITY, t.activity.title, 'inbox', sum('calls') + due), threads, place(SAVED, t.activity.saved.title, 'bookmark', due)] : [threads]);
     drawPlaces(this.#directories, [
       { ...place(CHANNELS, t.sidebar.channels, 'search'), title: t.team.channels.title },
-      { ...place(PEOPLE, t.arranging.people, 'people'), title: t.team.people.title },
+      { ...place(PEOPLE, t.arranging.people, 'people', refused), title: t.team.people.title, countText: t.logins.refused.waiting(refused) },
       { ...place(INVITATIONS, t.about.inviteButton, 'link'), title: t.team.invite.title },
     ].filter(({ href }) => !guest || href === PEOPLE));
   }

@@ -3,7 +3,7 @@ import { call } from '../session.js';
 import { t } from '../settings.js';
 import { addressOfLogin, addressToReturnTo, withProvider } from '../sso.js';
 import { withCode } from './code.js';
-import { complaint } from './complaint.js';
+import { explain } from './complaint.js';
 import { confirm } from './dialog.js';
 import { form } from './forms.js';
 import { showNotice } from './notice.js';
@@ -36,27 +36,33 @@ async function confirmIdentity() {
   location.replace(address);
 }
 
-/** The login form's way to the provider. It is a link, because browsers may block a form's redirect to another site. @returns {HTMLElement} */
-export function ssoLink() {
+/**
+ * The login form's way to the provider. It is a link, because browsers may block a form's redirect to another site.
+ * @param {boolean} [isAlone] whether no password is offered below it @returns {HTMLElement}
+ */
+export function ssoLink(isAlone) {
   const part = h('div', { class: 'sso' });
   withProvider((provider) => {
     part.hidden = !provider;
     // The place in the address may change while the form is shown.
     const link = provider && h('a', { class: 'primary', href: addressOfLogin(), onclick: () => link?.setAttribute('href', addressOfLogin()) },
       t.sso.enter(provider.label));
-    part.replaceChildren(...(link ? [link, h('p', { class: 'hint' }, t.sso.or)] : []));
+    part.replaceChildren(...(link ? [link, h('p', { class: 'hint', hidden: isAlone }, t.sso.or)] : []));
   });
   return part;
 }
 
-/** The section of the settings that connects an account to the provider. @param {{sso?: boolean} | undefined} me @returns {HTMLElement} */
-export function ssoSection(me) {
-  const connect = async () => {
-    const { address } = await call('oidc/connect', 'POST', { page: addressToReturnTo() }).catch((error) => {
-      throw complaint(describeFailure(error.reason) ?? t.errorText(error));
-    });
-    location.assign(address);
-  };
+/** Leaves for the provider, to connect the account that is logged in. @returns {Promise<void>} */
+export async function beginConnecting() {
+  const { address } = await call('oidc/connect', 'POST', { page: addressToReturnTo() }).catch(explain(t.sso.failures));
+  location.assign(address);
+}
+
+/**
+ * The section of the settings that connects an account to the provider.
+ * @param {{sso?: boolean} | undefined} me @param {HTMLElement | false} action is offered once it is connected @returns {HTMLElement}
+ */
+export function ssoSection(me, action) {
   const section = h('section', { class: 'sso' });
   withProvider((provider) => {
     section.hidden = !provider;
@@ -64,7 +70,8 @@ export function ssoSection(me) {
     const { label } = provider;
     section.replaceChildren(h('h3', null, t.sso.title), me?.sso
       ? h('p', { class: 'hint' }, t.sso.connected(label))
-      : form(connect, h('button', null, t.sso.connect(label)), h('p', { class: 'hint' }, t.sso.connectHint(label))));
+      : form(beginConnecting, h('button', null, t.sso.connect(label)), h('p', { class: 'hint' }, t.sso.connectHint(label))));
+    if (me?.sso && action) section.append(action);
   });
   return section;
 }

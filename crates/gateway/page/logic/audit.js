@@ -1,7 +1,7 @@
 /**
- * An act, as the service `audit` reports it.
+ * An act, as the services `audit` and `audit_trail` report it. Only the latter gives numbers to deleted accounts and channels.
  * @typedef {{index: number, timestamp: string, action: string, by?: string, source: string, user?: string, channels?: string[], days?: number,
- *   until?: string, id?: number, server?: string, version?: number}} AuditEvent
+ *   until?: string, id?: number, server?: string, version?: number, other?: string, by_number?: number, user_number?: number, channel_number?: number}} AuditEvent
  */
 
 /** The number of events that one step adds. */
@@ -21,11 +21,13 @@ export class AuditTrail {
   #isClosed = false;
   #chat;
   #filters;
+  #service;
 
-  /** @param {import('./people.js').Chat} chat @param {object} filters */
-  constructor(chat, filters) {
+  /** @param {import('./people.js').Chat} chat @param {object} filters @param {string} [service] */
+  constructor(chat, filters, service = 'audit') {
     this.#chat = chat;
     this.#filters = filters;
+    this.#service = service;
   }
 
   /** Adds older events. An answer may be short or empty long before the trail ends. @returns {Promise<void>} */
@@ -36,7 +38,7 @@ export class AuditTrail {
     try {
       while (this.hasMore && !this.#isClosed && this.events.length < wanted) {
         this.#chat.changed();
-        const { events, next } = await this.#chat.ask('audit', { ...this.#filters, before: this.#before, limit: wanted - this.events.length });
+        const { events, next } = await this.#chat.ask(this.#service, { ...this.#filters, before: this.#before, limit: wanted - this.events.length });
         this.events.push(...events);
         [this.#before, this.hasMore] = [next, next != null];
       }

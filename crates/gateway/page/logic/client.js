@@ -1,3 +1,4 @@
+import { AccountNews } from './account-news.js';
 import { Connection } from './connection.js';
 import { CustomEmoji } from './custom-emoji.js';
 import { Directory } from './directory.js';
@@ -121,6 +122,8 @@ export class Client extends EventTarget {
     this.retention = new Retention(this);
     /** @type {LinkedMessages} */
     this.linked = new LinkedMessages(this);
+    /** @type {AccountNews} */
+    this.accountNews = new AccountNews(this);
   }
 
   /** Whether the user is an administrator. @returns {boolean} */
@@ -167,6 +170,7 @@ export class Client extends EventTarget {
     this.search.hear(event);
     this.retention.hear(event);
     this.linked.hear(event);
+    this.accountNews.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -177,7 +181,7 @@ export class Client extends EventTarget {
       case 'login':
         this.presence.reset();
         this.people.refresh();
-        this.features.refresh().then(this.emoji.refresh);
+        this.features.refresh().then(this.emoji.refresh).then(this.accountNews.refresh);
         if (!this.directory.channels) this.directory.refresh();
         break;
       case 'offline':
@@ -250,6 +254,7 @@ export class Client extends EventTarget {
     const { store } = this;
     this.markers.refresh();
     this.emoji.refresh();
+    this.accountNews.refresh();
     this.directory.refresh();
     this.#checkOwner();
     if (store.shown) this.#loadRights(store.shown);

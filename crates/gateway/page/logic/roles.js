@@ -36,13 +36,13 @@ export class RoleWatcher {
 
   /** Compares a new list of people with the one before. */
   check() {
-    const { people, directory, user } = this.#client;
+    const { people, directory, accountNews, user } = this.#client;
     const { admin, guest } = people.get(user) ?? {};
     const [before, partner] = [this.#known, this.#partner];
     const role = admin ? 'admin' : guest ? 'guest' : 'member';
     this.#known = { role, guests: people.all().flatMap((person) => (person.guest ? person.user : [])) };
     if (!before) return;
-    if (before.role !== role) directory.refresh();
+    if (before.role !== role) for (const list of [directory, accountNews]) list.refresh();
     if (before.role !== role || (partner && before.guests.includes(partner.user) !== !!partner.guest)) this.#checkRights();
   }
 }

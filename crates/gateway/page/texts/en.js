@@ -4,6 +4,7 @@ import arranging from './arranging/en.js';
 import audit from './audit/en.js';
 import customEmoji from './emoji/en.js';
 import files from './files/en.js';
+import logins from './logins/en.js';
 import notifications from './notifications/en.js';
 import reading from './reading/en.js';
 import retention from './retention/en.js';
@@ -24,12 +25,13 @@ const keepsTrying = 'I keep trying; what you write will be sent afterwards.';
 /** What went wrong, and what to do. The keys are the `reason`s of the gateway. @type {Record<string, string>} */
 const errors = {
   ...tokens.factor.refusals,
+  ...logins.refusals,
   wrong_password: 'Name and password do not match. Check both and try again.',
   user_exists: 'Somebody has that name. Choose another one, or log in if it is yours.',
   password_required: 'Choose a password.',
   invitation_required: 'You need an invitation to create an account here. Ask an administrator of the chat for one.',
   invitation_used: 'This invitation has expired, was used up or revoked, or was not copied whole. Ask an administrator of the chat for another one.',
-  invalid_session: 'Your session has ended: it expired, the password was changed, you logged out, or the account was deactivated. Log in again.',
+  invalid_session: 'Your session has ended: it expired, the password was changed, you or an administrator ended it, or the account was deactivated. Log in again.',
   unavailable: 'The chat did not answer. Try again in a few seconds.',
   not_ordered: 'The chat has no majority of servers right now. Nothing was stored; try again in a while.',
   bad_request: 'The chat does not accept that. Check what you wrote.',
@@ -97,6 +99,7 @@ export default {
   activity,
   arranging,
   accounts,
+  logins,
   audit,
   customEmoji,
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
@@ -443,6 +446,7 @@ export default {
     dark: 'Dark',
     language: 'Language',
     currentPassword: 'Current password',
+    needsPassword: 'Enter your current password to confirm.',
     wrongPassword: 'That is not your current password. Nothing was changed.',
     notLoggedOut: 'You are still logged in everywhere.',
     password: 'Change password',

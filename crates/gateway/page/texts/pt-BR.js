@@ -4,6 +4,7 @@ import arranging from './arranging/pt-BR.js';
 import audit from './audit/pt-BR.js';
 import customEmoji from './emoji/pt-BR.js';
 import files from './files/pt-BR.js';
+import logins from './logins/pt-BR.js';
 import notifications from './notifications/pt-BR.js';
 import reading from './reading/pt-BR.js';
 import retention from './retention/pt-BR.js';
@@ -24,12 +25,13 @@ const keepsTrying = 'Continuo tentando; o que você escrever é enviado depois.'
 /** What went wrong, and what to do. The keys are the `reason`s of the gateway. @type {Record<string, string>} */
 const errors = {
   ...tokens.factor.refusals,
+  ...logins.refusals,
   wrong_password: 'Nome ou senha não conferem. Confira os dois e tente de novo.',
   user_exists: 'Esse nome já é de alguém. Escolha outro, ou entre se ele for seu.',
   password_required: 'Escolha uma senha.',
   invitation_required: 'Para criar uma conta aqui é preciso um convite. Peça um a quem administra o chat.',
   invitation_used: 'Esse convite venceu, se esgotou, foi revogado ou não foi copiado inteiro. Peça outro a quem administra o chat.',
-  invalid_session: 'Sua sessão terminou: ela venceu, a senha foi trocada, você saiu, ou a conta foi desativada. Entre de novo.',
+  invalid_session: 'Sua sessão terminou: ela venceu, a senha foi trocada, você ou um administrador a encerrou, ou a conta foi desativada. Entre de novo.',
   unavailable: 'O chat não respondeu. Tente de novo em alguns segundos.',
   not_ordered: 'O chat está sem maioria de servidores agora. Nada foi gravado; tente de novo daqui a pouco.',
   channel_exists: 'Já existe um canal com esse nome. Escolha outro, ou entre nele.',
@@ -95,6 +97,7 @@ export default {
   activity,
   arranging,
   accounts,
+  logins,
   audit,
   customEmoji,
   /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number}} error */
@@ -504,6 +507,7 @@ export default {
     dark: 'Escura',
     language: 'Idioma',
     currentPassword: 'Senha atual',
+    needsPassword: 'Digite a sua senha atual para confirmar.',
     wrongPassword: 'Essa não é a sua senha atual. Nada mudou.',
     notLoggedOut: 'Você não saiu de nenhum aparelho.',
     password: 'Trocar a senha',

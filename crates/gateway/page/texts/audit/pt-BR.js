@@ -1,6 +1,7 @@
 /**
  * What an event names. A missing name or time is empty.
- * @typedef {{user: string, isSelf: boolean, channel: string, until: string, days?: number, server?: string, version?: number}} Facts
+ * @typedef {{user: string, isSelf: boolean, channel: string, until: string, days?: number, server?: string, version?: number,
+ *   other: string, user_number?: number, channel_number?: number}} Facts
  */
 
 /** @param {number} [days] */
@@ -19,6 +20,8 @@ export default {
   storage: 'Quem ocupa o espaço com arquivos',
   /** @param {string} used @param {string} quota */
   storageTotal: (used, quota) => `Juntos, os arquivos ocupam ${used}${quota && ` de ${quota}`}.`,
+  numberedAccount: (/** @type {number} */ number) => `(conta apagada ${number})`,
+  numberedChannel: (/** @type {number} */ number) => `(canal apagado ${number})`,
   deletedChannel: '(canal apagado)',
   /** @type {Record<string, string>} */
   sources: { person: 'Alguém', operator: 'Quem opera os servidores', provider: 'O login único', chat: 'O chat' },
@@ -28,7 +31,7 @@ export default {
     dismiss: ['Saída da administração', ({ user }) => `tirou ${user} da administração`],
     deactivate: ['Conta desativada', ({ user }) => `desativou a conta de ${user}`],
     reactivate: ['Conta reativada', ({ user, isSelf }) => (isSelf ? 'voltou com um convite' : `reativou a conta de ${user}`)],
-    delete_account: ['Conta apagada', () => 'apagou uma conta'],
+    delete_account: ['Conta apagada', ({ user, user_number, isSelf }) => (!user_number ? 'apagou uma conta' : isSelf ? 'apagou a própria conta' : `apagou uma conta, agora ${user}`)],
     delete_messages: ['Todas as mensagens apagadas', ({ user }) => `apagou todas as mensagens de ${user}`],
     remove_emoji: ['Emoji removido', ({ user }) => `removeu um emoji personalizado${user && ` de ${user}`}`],
     delete_file: ['Arquivo removido', ({ user, channel }) => `removeu um arquivo${user && ` de ${user}`}${channel && ` em ${channel}`}`],
@@ -51,7 +54,7 @@ export default {
     archive: ['Canal arquivado', ({ channel }) => `arquivou ${channel}`],
     unarchive: ['Canal reaberto', ({ channel }) => `reabriu ${channel}`],
     transfer: ['Canal transferido', ({ channel, user }) => `passou ${channel} para ${user}`],
-    delete_channel: ['Canal apagado', () => 'apagou um canal'],
+    delete_channel: ['Canal apagado', ({ channel, channel_number }) => `apagou um canal${channel_number ? `, agora ${channel}` : ''}`],
     add_default: ['Canal padrão incluído', ({ channel }) => `incluiu ${channel} nos canais padrão`],
     remove_default: ['Canal padrão retirado', ({ channel }) => `tirou ${channel} dos canais padrão`],
     restrict_posting: ['Publicação restrita', ({ channel }) => `escolheu quem pode publicar em ${channel}`],
@@ -67,6 +70,17 @@ export default {
     require_second_factor: ['Segundo fator exigido', () => 'passou a exigir um segundo fator de quem tem senha'],
     waive_second_factor: ['Segundo fator opcional', () => 'tornou o segundo fator opcional'],
     end_sessions: ['Sessões encerradas', () => 'encerrou todas as sessões'],
+    end_user_sessions: ['Sessões de uma pessoa encerradas', ({ user }) => `encerrou todas as sessões e os tokens de ${user}`],
+    connect_login: ['Login conectado', ({ user }) => `conectou um login à conta de ${user}`],
+    admit_login: ['Login admitido', () => 'admitiu um login recusado como uma pessoa nova'],
+    confirm_twin: ['Conta duplicada confirmada', ({ user, other }) => `confirmou que ${user} e ${other} são a mesma pessoa`],
+    deny_twin: ['Conta duplicada negada', ({ user, other }) => `registrou que ${user} e ${other} são pessoas diferentes`],
+    keep_account: ['Uma de duas contas mantida', ({ user, other }) => `manteve ${user}, e desativou ${other}`],
+    drop_password: ['Senha removida', () => 'removeu a própria senha'],
+    guard_passwords: ['Senhas protegidas', () => 'aplicou as regras de senha também aos programas'],
+    relax_passwords: ['Regras de senha relaxadas', () => 'dispensou os programas das regras de senha'],
+    passwords_off: ['Senhas desativadas', () => 'desativou as senhas'],
+    passwords_on: ['Senhas ativadas', () => 'ativou as senhas'],
     export: ['Exportação', () => 'exportou o chat'],
     import: ['Importação', () => 'importou dados para o chat'],
     restore: ['Restauração', () => 'restaurou o chat'],

@@ -82,6 +82,8 @@ export default {
     byOperator: 'The operator of the servers appointed this administrator, whom you cannot dismiss.',
     dismissFirst: 'To delete an administrator’s account or set a new password, dismiss them first.',
     reset: 'Link to set a new password',
+    endSessions: 'End all sessions',
+    resetFactor: 'Reset the second factor',
     readmit: 'Reactivate',
     claim: 'Invitation to this account',
     makeGuest: 'Make guest',

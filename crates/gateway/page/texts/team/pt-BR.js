@@ -99,6 +99,8 @@ export default {
     byOperator: 'Quem opera os servidores nomeou essa pessoa. Você não pode tirá-la da administração.',
     dismissFirst: 'Para apagar a conta dessa pessoa ou redefinir a senha dela, tire-a antes da administração.',
     reset: 'Link para uma senha nova',
+    endSessions: 'Encerrar todas as sessões',
+    resetFactor: 'Redefinir a verificação em duas etapas',
     readmit: 'Reativar',
     claim: 'Convite para esta conta',
     makeGuest: 'Tornar convidado',

@@ -7,10 +7,13 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use papo_client::operation::{Logout, OperationReply};
+use papo_client::query::{LoginRules, QueryReply};
 use papo_client::{
     Answer, Ask, Failure, Reason, Refusal, RequestId, RequestOutcome, Saved, Secret, Service, json,
 };
-use papo_wire::request::Registration;
+use papo_core::chat::{PAGE_LOGIN, check_new_password};
+use papo_wire::limits::REQUEST_ID_BYTES;
+use papo_wire::request::{Body, Registration, Request};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::timeout;
@@ -20,7 +23,7 @@ use crate::admission::visit::Visitor;
 use crate::feed::people::Person;
 use crate::routes::Web;
 
-/// How long a browser without a cookie waits for the chat's id. It can show the login form without it.
+/// How long a browser without a cookie waits for the chat's id and rules. It can show the login form without them.
 const GLANCE: Duration = Duration::from_secs(2);
 
 /// The body of a login request.
@@ -39,7 +42,7 @@ pub(super) struct Login {
 #[derive(Deserialize)]
 pub(super) struct Change {
     password: Secret,
-    /// The present password. Pages of release 2ec15c8 do not send it.
+    /// The present password. It is optional here so that its absence is refused with a reason.
     current: Option<Secret>,
     code: Option<Secret>,
 }
@@ -83,6 +86,9 @@ pub(super) async fn renew(
     let mut body = json!({ "registration": registration, "reason": Reason::InvalidSession.as_str() });
     if let Some(chat) = chat {
         body["chat"] = chat.into();
+        if are_passwords_off(&web).await {
+            body["passwords_off"] = true.into();
+        }
     }
     Ok((StatusCode::UNAUTHORIZED, forget, Json(body)).into_response())
 }
@@ -96,18 +102,21 @@ pub(super) async fn begin(
 ) -> Result<Response, Refused> {
     let Login { user, password, register, invitation, code, request_id } = login;
     if register && invitation.is_none() && web.registration != Registration::Open {
-        return Err(Refused(Failure::new(Service::parse("login"), Reason::InvitationRequired)));
+        return Err(Refused::by("login", Reason::InvitationRequired));
+    }
+    let register = register || invitation.is_some();
+    if register {
+        check_new_password(&user, password.reveal()).map_err(|why| Refused::by("login", why.into()))?;
     }
     let cookies = Cookies::read(&headers);
     // Checked first, because an invitation that resets a password ends that session.
     let is_older_valid = resume(&web, cookies.of_older_gateway()).await?.is_some();
-    let register = register || invitation.is_some();
-    let id = RequestId::from(request_id.as_str());
+    let id = page_id(&request_id);
     let done = if code.is_some() {
         let keys = json!({
             "user": user, "password": password, "invitation": invitation, "register": register, "code": code, "request_id": id.as_str(),
         });
-        call_with_code(&web, "login", keys).await?
+        call(&web, "login", keys).await?
     } else {
         let ask =
             Ask::Login { user: user.clone(), saved: None, password: Some(password), invitation, register };
@@ -127,33 +136,35 @@ pub(super) async fn change(
     Json(Change { password, current, code }): Json<Change>,
 ) -> Result<Response, Refused> {
     let (own, resumed) = enter(&web, &Cookies::read(&headers)).await?;
-    let Resumed { mut person, proof: Proof { user, token }, .. } = resumed.ok_or_else(Refused::no_session)?;
-    if current.is_some() {
-        let ask = Ask::Login {
-            user: user.clone(),
-            saved: None,
-            password: current,
-            invitation: None,
-            register: false,
-        };
-        match settle(&mut web.people.join(false), RequestId::random(), ask).await {
-            Err(Refused(why)) if why.reason != Refusal::CodeRequired.into() => return Err(Refused(why)),
-            // Only a right password is asked for a code.
-            _ => {}
-        }
-    }
-    let done = if code.is_some() {
-        call_with_code(
-            &web,
-            "password",
-            json!({ "user": user, "session": token, "new": password, "code": code }),
-        )
-        .await?
-    } else {
-        settle(&mut person, RequestId::random(), Ask::SetPassword(password)).await?
-    };
+    let Proof { user, token } = resumed.ok_or_else(Refused::no_session)?.proof;
+    let current = current.ok_or_else(|| Refused::by("password", Reason::PasswordRequired))?;
+    check_new_password(&user, password.reveal()).map_err(|why| Refused::by("password", why.into()))?;
+    check_password(&web, &user, &current).await?;
+    let id = page_id(RequestId::random().as_str());
+    let keys = json!({
+        "user": user, "session": token, "password": current, "new": password, "code": code, "request_id": id.as_str(),
+    });
+    let done = call(&web, "password", keys).await?;
     let proof = Proof { user, token: done.session.clone().unwrap_or_default() };
     Ok(welcome(&web, visitor, &own, &proof, &done))
+}
+
+/// Checks a password by logging in, since servidores of 0.3.0 ignore one that comes with a session.
+async fn check_password(web: &Web, user: &str, password: &Secret) -> Result<(), Refused> {
+    let password = Some(password.clone());
+    let ask = Ask::Login { user: user.to_owned(), saved: None, password, invitation: None, register: false };
+    match settle(&mut web.people.join(false), RequestId::random(), ask).await {
+        Err(Refused(why)) if why.reason != Refusal::CodeRequired.into() => Err(Refused(why)),
+        // Only a right password is asked for a code.
+        _ => Ok(()),
+    }
+}
+
+/// The id of a request for a page's session. The browser's id is hashed, since it may leave no room for the prefix.
+fn page_id(id: &str) -> RequestId {
+    let mut id = format!("{PAGE_LOGIN}{}", blake3::hash(id.as_bytes()));
+    id.truncate(REQUEST_ID_BYTES);
+    RequestId::from(id.as_str())
 }
 
 /// Ends the session.
@@ -208,7 +219,7 @@ async fn enter(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Resum
 async fn resume(web: &Web, proof: Option<&Proof>) -> Result<Option<Resumed>, Refused> {
     let Some(mut proof) = proof.cloned() else { return Ok(None) };
     let mut person = web.people.join(false);
-    match settle(&mut person, RequestId::random(), proof.ask(Saved::default())).await {
+    match settle(&mut person, page_id(RequestId::random().as_str()), proof.ask(Saved::default())).await {
         Ok(done) => {
             proof.token = done.session.clone().unwrap_or(proof.token);
             Ok(Some(Resumed { person, proof, done }))
@@ -227,6 +238,13 @@ async fn chat_id(web: &Web) -> Result<String, Refused> {
     }
 }
 
+/// This only arranges the login form, so a chat that is too old or too slow to answer counts as having passwords.
+async fn are_passwords_off(web: &Web) -> bool {
+    let request = Request::new(Body::Read(LoginRules::default().into()));
+    let answer = timeout(GLANCE, web.people.call(request)).await.map(|reply| reply.answer);
+    matches!(answer, Ok(Ok(Answer::Read(QueryReply::LoginRules(rules)))) if rules.off)
+}
+
 impl Proof {
     /// Returns the request that resumes this session at `positions`.
     pub(in crate::routes) fn ask(&self, positions: Saved) -> Ask {
@@ -242,7 +260,7 @@ impl Proof {
 }
 
 /// Sends a write that an [`Ask`] cannot express.
-async fn call_with_code(web: &Web, service: &str, keys: Value) -> Result<OperationReply, Refused> {
+async fn call(web: &Web, service: &str, keys: Value) -> Result<OperationReply, Refused> {
     let (service, keys) = Service::parse(service).zip(keys.as_object()).expect("a service and its keys");
     let request = papo_wire::json::request(service, keys).map_err(|bad| Refused(Failure::from(&bad)))?;
     match web.people.call(request).await.answer.map_err(Refused)? {
@@ -280,12 +298,16 @@ fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &
 }
 
 impl Refused {
+    fn by(service: &str, reason: Reason) -> Self {
+        Self(Failure::new(Service::parse(service), reason))
+    }
+
     fn unavailable() -> Self {
         Self(Failure::new(None, Reason::Unavailable))
     }
 
     fn no_session() -> Self {
-        Self(Failure::new(Service::parse("login"), Reason::InvalidSession))
+        Self::by("login", Reason::InvalidSession)
     }
 }
 

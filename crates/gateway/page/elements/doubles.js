@@ -1,0 +1,119 @@
+/** Pairs of accounts that may belong to one person. */
+import { button, h, reconcile } from '../dom.js';
+import { isolate } from '../logic/names.js';
+import { throttle } from '../logic/throttle.js';
+import { t } from '../settings.js';
+import { ask } from './ask.js';
+import { explain } from './complaint.js';
+import { menuItem, openMenu } from './menu.js';
+import { isEqual, setText, warning } from './page.js';
+import { View } from './view.js';
+
+/** As the service `doubles` reports it. @typedef {{user: string, other: string, reason: string, confirmed?: boolean}} Pair */
+
+/** The minimum time between two fetches, in milliseconds. */
+const PAUSE = 500;
+const texts = t.logins.doubles;
+
+/**
+ * Says what deactivating an account does to its doubles.
+ * @param {import('../logic/client.js').Client} client @param {string} person @returns {Promise<HTMLElement[]>}
+ */
+export async function twinWarnings(client, person) {
+  const { connection, features, people } = client;
+  /** @type {Pair[]} */
+  const pairs = features.offers('doubles') ? (await connection.ask('doubles', { person })).doubles : [];
+  return pairs.flatMap(({ user, other, confirmed }) => {
+    const twin = people.get(user) === people.get(person) ? other : user;
+    const describe = confirmed && twin !== client.user ? texts.goesToo : texts.stays;
+    return people.get(twin)?.removed ? [] : warning(describe(people.inFull(twin)));
+  });
+}
+
+/** Lets an administrator decide about each pair. */
+export class Doubles extends View {
+  /** @type {Pair[]} */
+  #pairs = [];
+  #total = 0;
+  /** The version of the people for which the pairs were requested. */
+  #version = -1;
+  #refresh = throttle(() => this.#fetch(), PAUSE);
+  #summary = h('summary');
+  #list = h('ul', { class: 'listing' });
+  #note = h('p', { class: 'hint' });
+
+  build() {
+    this.replaceChildren(h('details', { class: 'review' }, this.#summary, h('p', { class: 'hint' }, texts.hint), this.#list, this.#note));
+  }
+
+  update() {
+    const { people, features } = this.client;
+    if (features.offers('doubles') && this.#version !== people.version) {
+      this.#version = people.version;
+      this.#refresh();
+    }
+    const rows = this.#pairs.map((pair) => ({ pair, ...this.#describe(pair) }));
+    this.hidden = !rows.length && !this.#note.textContent;
+    setText(this.#summary, this.#total ? `${texts.title} (${this.#total})` : texts.title);
+    reconcile(this.#list, rows, { key: ({ pair }) => `${pair.user}:${pair.other}`, isSame: isEqual, create: (row) => this.#draw(row) });
+  }
+
+  /** @returns {Promise<void>} */
+  async #fetch() {
+    try {
+      const { doubles, total } = await this.client.connection.ask('doubles');
+      [this.#pairs, this.#total] = [doubles, total];
+      setText(this.#note, total > doubles.length ? t.sidebar.more(total - doubles.length) : '');
+    } catch (/** @type {any} */ failure) {
+      setText(this.#note, t.errorText(failure));
+    }
+    this.update();
+  }
+
+  /** @param {Pair} pair @returns {{names: string, facts: string}} */
+  #describe({ user, other, reason, confirmed }) {
+    const { people } = this.client;
+    const removed = [user, other].filter((name) => people.get(name)?.removed).map((name) => texts.isRemoved(isolate(name)));
+    const facts = [texts.reasons[reason], confirmed ? texts.confirmed : texts.unconfirmed, ...removed];
+    return { names: texts.pair(people.inFull(user), people.inFull(other)), facts: facts.filter(Boolean).join(' · ') };
+  }
+
+  /** @param {{pair: Pair, names: string, facts: string}} row @returns {HTMLElement} */
+  #draw({ pair, names, facts }) {
+    const onclick = (/** @type {Event} */ { currentTarget }) => openMenu(/** @type {HTMLElement} */ (currentTarget), this.#choices(pair, names), names);
+    return h('li', null, h('div', { class: 'particulars' }, h('strong', null, names), h('p', { class: 'hint' }, facts)),
+      button(texts.decide, null, '', { onclick, name: 'decide', 'aria-haspopup': 'dialog' }));
+  }
+
+  /** @param {Pair} pair @param {string} names @returns {HTMLElement[]} */
+  #choices({ user, other, confirmed }, names) {
+    const { client } = this;
+    /** @param {'same' | 'different'} verdict */
+    const decide = (verdict) => ask({ title: names, text: texts[`${verdict}Text`], action: texts[verdict] }, [],
+      () => this.#send('twin', { user, other, same: verdict === 'same' }));
+    const keepable = [[user, other], [other, user]].filter(([kept]) => !client.people.get(kept)?.removed);
+    return [
+      ...(confirmed ? [] : [menuItem('same', 'link', texts.same, () => decide('same'))]),
+      menuItem('different', 'people', texts.different, () => decide('different')),
+      ...keepable.map(([kept, ended]) => menuItem('keep', 'check', texts.keep(isolate(kept)), () => this.#keep(kept, ended))),
+    ];
+  }
+
+  /** @param {string} user @param {string} other */
+  #keep(user, other) {
+    const { people } = this.client;
+    const action = texts.keep(isolate(user));
+    const question = { title: `${action}?`, text: texts.keepText(people.inFull(user), people.inFull(other)), action, isDangerous: true };
+    ask(question, [], () => this.#send('keep_account', { user, other }));
+  }
+
+  /** @param {string} service @param {object} keys @returns {Promise<void>} */
+  async #send(service, keys) {
+    const { client } = this;
+    client.requireConnection();
+    await client.connection.ask(service, keys).catch(explain({ denied: t.logins.onlyOperator })).finally(this.#refresh);
+    client.people.refresh();
+  }
+}
+
+customElements.define('papo-doubles', Doubles);

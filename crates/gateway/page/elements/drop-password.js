@@ -1,0 +1,23 @@
+import { button } from '../dom.js';
+import { askSession } from '../session.js';
+import { t } from '../settings.js';
+import { ask } from './ask.js';
+import { withCode } from './code.js';
+import { explain } from './complaint.js';
+import { field } from './forms.js';
+import { passwordInput } from './inputs.js';
+
+const texts = t.logins.passwords;
+
+/** Lets somebody with single sign-on remove their password. @param {import('../logic/client.js').Client} client @param {() => void} done @returns {HTMLElement} */
+export const dropPasswordButton = (client, done) => button(texts.drop, async () => {
+  // The chat needs none while passwords are off.
+  const input = Object.assign(passwordInput(), { required: false, autofocus: true });
+  const password = field(t.settings.currentPassword, input);
+  const drop = () => withCode((code) => askSession('drop_password', { password: input.value || undefined, code }))
+    .catch(explain({ password_required: t.settings.needsPassword, wrong_password: t.settings.wrongPassword }));
+  if (!(await ask({ title: `${texts.drop}?`, text: texts.dropText, action: texts.drop, isDangerous: true }, password, drop).isDone)) return;
+  client.people.refresh();
+  client.notice(() => texts.dropped);
+  done();
+}, '', { name: 'drop-password' });

@@ -1,0 +1,51 @@
+import { button, h, reconcile } from '../dom.js';
+import { t } from '../settings.js';
+import { ask } from './ask.js';
+import { isEqual, momentText } from './page.js';
+import { View } from './view.js';
+
+/** As the service `named_invitations` reports it. @typedef {{id: number, user: string, by?: string, admin?: boolean, until: string}} Invitation */
+
+const texts = t.logins.invitations;
+
+/** Lists and revokes the invitations for one name, which include the links for a new password. */
+export class NamedInvitations extends View {
+  /** @type {Invitation[]} */
+  #invitations = [];
+  #list = h('ul', { class: 'listing' });
+
+  build() {
+    this.replaceChildren(h('section', null, h('h2', null, texts.title), this.#list));
+  }
+
+  update() {
+    this.hidden = !this.#invitations.length;
+    reconcile(this.#list, this.#invitations, { key: ({ id }) => String(id), isSame: isEqual, create: (invitation) => this.#draw(invitation) });
+  }
+
+  /** @returns {Promise<void>} */
+  async fetch() {
+    const { connection, features } = this.client;
+    if (!features.offers('named_invitations')) return;
+    const pages = [await connection.ask('named_invitations')];
+    while (pages.at(-1)?.next != null) pages.push(await connection.ask('named_invitations', { after: pages.at(-1)?.next }));
+    this.#invitations = pages.flatMap(({ invitations }) => invitations);
+    this.update();
+  }
+
+  /** @param {Invitation} invitation @returns {HTMLElement} */
+  #draw({ id, user, by, admin, until }) {
+    const { client } = this;
+    const { invite } = t.team;
+    const name = client.people.inFull(client.people.get(user)?.user ?? user);
+    const revoke = () => ask({ title: `${texts.revoke(name)}?`, text: texts.revokeText, action: invite.revoke, isDangerous: true }, [], async () => {
+      client.requireConnection();
+      await client.connection.ask('revoke_invitation', { id }).finally(() => this.fetch());
+    });
+    const facts = [texts.by(by ? client.people.inSentence(by) : ''), admin && t.team.people.admin, invite.until(momentText(until))];
+    return h('li', null, h('div', { class: 'particulars' }, h('strong', null, name), h('p', { class: 'hint' }, facts.filter(Boolean).join(' · '))),
+      button(invite.revoke, revoke, 'danger quiet', { name: 'revoke-named', 'aria-label': texts.revoke(name) }));
+  }
+}
+
+customElements.define('papo-named-invitations', NamedInvitations);

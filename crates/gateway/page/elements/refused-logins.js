@@ -1,0 +1,91 @@
+import { button, h, iconButton, reconcile } from '../dom.js';
+import { isolate } from '../logic/names.js';
+import { t } from '../settings.js';
+import { ask } from './ask.js';
+import { explain } from './complaint.js';
+import { field } from './forms.js';
+import { personInput } from './inputs.js';
+import { menuItem, openMenu } from './menu.js';
+import { isEqual, momentText, setText, warning } from './page.js';
+import { View } from './view.js';
+
+/** With the sentence for its reason. @typedef {import('../logic/account-news.js').RefusedLogin & {why: string}} Login */
+
+const texts = t.logins.refused;
+
+/** @param {Login} login @returns {string} */
+const nameOf = ({ display_name, user_name, email }) => display_name || user_name || email || texts.nameless;
+
+/** The person may have chosen these names, so each is kept apart from what the page says about it. @param {Login} login @returns {HTMLElement} */
+function drawLogin(login) {
+  const { user_name, email, verified, why, timestamp } = login;
+  return h('div', { class: 'particulars' },
+    h('p', null, h('strong', { dir: 'auto' }, nameOf(login)), ' ', user_name !== nameOf(login) && h('bdi', { class: 'hint' }, user_name)),
+    email && h('p', { class: 'hint' }, h('bdi', null, email), ' · ', verified ? texts.verified : h('strong', { class: 'failure' }, texts.unverified)),
+    h('p', { class: 'hint' }, why, ' ', h('time', { dateTime: timestamp }, momentText(timestamp))));
+}
+
+/** Lets an administrator decide whose the refused logins of single sign-on are. */
+export class RefusedLogins extends View {
+  #summary = h('summary');
+  #list = h('ul', { class: 'listing' });
+
+  build() {
+    this.replaceChildren(h('details', { class: 'review', open: true }, this.#summary, h('p', { class: 'hint' }, texts.hint), this.#list));
+    this.client.accountNews.refresh();
+  }
+
+  update() {
+    const { accountNews, people } = this.client;
+    const logins = accountNews.refusedLogins.map((login) => {
+      const account = login.account ? people.inFull(login.account) : people.deletedLabel;
+      return { ...login, why: texts.reasons[login.reason]?.(account) ?? '' };
+    });
+    this.hidden = !logins.length;
+    setText(this.#summary, `${texts.title} (${logins.length})`);
+    reconcile(this.#list, logins, { key: ({ identity }) => identity, isSame: isEqual, create: (login) => this.#draw(login) });
+  }
+
+  /** @param {Login} login @returns {HTMLElement} */
+  #draw(login) {
+    const title = t.arranging.options(isolate(nameOf(login)));
+    const dismiss = () => this.client.attempt(this.#send('dismiss_login', { identity: login.identity, admit: false }));
+    const onclick = (/** @type {Event} */ { currentTarget }) => openMenu(/** @type {HTMLElement} */ (currentTarget),
+      [menuItem('admit', 'plus', texts.admit, () => this.#admit(login)), menuItem('dismiss', 'close', texts.dismiss, dismiss)], title);
+    return h('li', null, drawLogin(login), button(texts.connect, () => this.#connect(login), '', { name: 'connect' }),
+      iconButton('more', title, null, { onclick, name: 'options', 'aria-haspopup': 'dialog' }));
+  }
+
+  /** @param {Login} login */
+  #connect(login) {
+    const { client } = this;
+    const { people } = client;
+    const [input, suggestions] = personInput(client, 'account', (user) => !people.get(user)?.bot);
+    input.value = people.get(login.account ?? '')?.user ?? '';
+    const fields = [drawLogin(login), !login.verified && warning(texts.noProof), field(texts.account, input), suggestions];
+    ask({ title: texts.connectTitle, text: texts.connectText, action: texts.connect }, fields, async () => {
+      const user = people.resolve(input.value);
+      const denied = user === client.user ? texts.ownAccount : t.logins.onlyOperator;
+      await this.#send('connect_login', { identity: login.identity, user }).catch(explain({ denied }));
+      people.refresh();
+      client.notice(() => texts.connected(people.inFull(user)));
+    });
+  }
+
+  /** @param {Login} login */
+  #admit(login) {
+    ask({ title: `${texts.admit}?`, text: texts.admitText, action: texts.admit }, drawLogin(login), async () => {
+      await this.#send('dismiss_login', { identity: login.identity, admit: true }).catch(explain({ denied: texts.stillConnected }));
+      this.client.notice(() => texts.admitted);
+    });
+  }
+
+  /** @param {string} service @param {object} keys @returns {Promise<void>} */
+  async #send(service, keys) {
+    const { client } = this;
+    client.requireConnection();
+    await client.connection.ask(service, keys).finally(client.accountNews.refresh);
+  }
+}
+
+customElements.define('papo-refused-logins', RefusedLogins);

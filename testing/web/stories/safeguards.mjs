@@ -1,0 +1,83 @@
+/** What administrators do about lost devices, misdirected invitations, doubled accounts and colleagues who vanish. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { inspect } from '../inspect.mjs';
+import { eventually, go, LANGUAGES, logIn, request } from '../people.mjs';
+import { arrive, arriveAsAdmin, conclude, gone, manage, SCREENS } from '../stage.mjs';
+
+for (const [n, options] of SCREENS.entries()) {
+  const { locale } = options;
+  const t = LANGUAGES[locale];
+  const texts = t.logins;
+
+  test(`a lost laptop is logged out, its owner is told, and a link for a new password is revoked: ${locale}`, async (context) => {
+    const [boss, user] = [`Plantão${n}`, `Viajante${n}`];
+    const [admin, page] = [await arriveAsAdmin(context, boss, options), await arrive(context, user, options)];
+    await go(admin, '#/pessoas');
+    await manage(admin, user, 'endSessions');
+    await inspect(admin, `end-sessions-${locale}`);
+    await conclude(admin);
+    await logIn(page, user);
+    await page.click(`papo-account-notices:has-text("${texts.notices.kinds.sessions_ended(boss)}") button`);
+    await page.waitForSelector('papo-account-notices', { state: 'hidden' });
+
+    await manage(admin, user, 'reset');
+    const link = await admin.inputValue('[name=personal-link]');
+    await go(admin, '#/convites');
+    const row = `papo-named-invitations li:has-text("${user}"):has-text("${boss}")`;
+    await admin.locator(row).scrollIntoViewIfNeeded();
+    await inspect(admin, `named-invitations-${locale}`);
+    await admin.click(`${row} button`);
+    await conclude(admin);
+    await gone(admin, row);
+    await page.goto(link);
+    await page.fill('[name=password]', 'a senha de um estranho');
+    await page.click('[type=submit]');
+    await page.waitForSelector(`[role=alert]:has-text("${t.errorText({ reason: 'invitation_used' })}")`);
+  });
+
+  test(`a deactivation names the doubles, and reaches the one that an administrator has confirmed: ${locale}`, async (context) => {
+    const user = ['Gemma', 'Cosme'][n];
+    const [twin, namesake] = [`${user}2`, `${user}3`];
+    const admin = await arriveAsAdmin(context, `Cartório${n}`, options);
+    await request(admin, [namesake, twin, user].map((name) => ({ service: 'provision', name })), 1);
+    await go(admin, '#/pessoas');
+    await admin.click('papo-doubles summary');
+    const rowOf = (other) => `papo-doubles li:has(:text-is("${texts.doubles.pair(user, other)}"))`;
+    await admin.click(`${rowOf(twin)} [name=decide]`);
+    await inspect(admin, `doubles-${locale}`);
+    await admin.click('[data-action=same]');
+    await conclude(admin);
+    await admin.waitForSelector(`${rowOf(twin)}:has-text("· ${texts.doubles.confirmed}")`);
+
+    await manage(admin, user, 'remove');
+    for (const text of [texts.doubles.goesToo(twin), texts.doubles.stays(namesake)]) await admin.waitForSelector(`.warning:has-text("${text}")`);
+    await inspect(admin, `deactivate-twins-${locale}`);
+    await conclude(admin);
+    await admin.waitForSelector(`[data-user=${twin}]:has-text("${t.team.people.removed}")`);
+    await admin.waitForSelector(`[data-user=${namesake}] .write`);
+    await admin.click(`${rowOf(namesake)} [name=decide]`);
+    await admin.click('[data-action=different]');
+    await conclude(admin);
+    await gone(admin, rowOf(namesake));
+  });
+
+  test(`an administrator who deletes a channel and their account is still found by number: ${locale}`, async (context) => {
+    const [admin, leaver] = [await arriveAsAdmin(context, `Auditora${n}`, options), await arriveAsAdmin(context, `Fugitivo${n}`)];
+    await request(leaver, ['delete_channel', 'channel'].map((service) => ({ service, channel: `provas ${n}` })), 1);
+    await leaver.evaluate(() => void document.querySelector('papo-chat').client.connection.ask('forget').catch(() => {}));
+    const notice = await admin.textContent('papo-account-notices li');
+    const label = t.audit.numberedAccount(Number(/\d+/.exec(notice)[0]));
+    assert.ok(notice.startsWith(texts.notices.kinds.admin_left('', label)), notice);
+
+    await go(admin, '#/auditoria');
+    const sentences = () => admin.locator('papo-audit li > span').allTextContents();
+    await admin.click(`papo-audit li .link:text-is("${label}")`);
+    await eventually(async () => assert.deepEqual(new Set((await sentences()).map((text) => text.slice(0, label.length))), new Set([label])));
+    await inspect(admin, `audit-deleted-${locale}`);
+    await admin.click(`papo-audit li .link:not(:text-is("${label}"))`);
+    const channel = await admin.inputValue('[name=channel]');
+    const did = (action) => `${label} ${t.audit.actions[action][1]({ channel, channel_number: 1 })}`;
+    await eventually(async () => assert.deepEqual(await sentences(), [did('delete_channel'), did('create_channel')]));
+  });
+}
