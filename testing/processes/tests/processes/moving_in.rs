@@ -2,7 +2,7 @@
 
 mod arrival;
 mod chat;
-mod export;
+pub(crate) mod export;
 mod faults;
 mod fetching;
 mod later_runs;

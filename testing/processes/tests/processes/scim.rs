@@ -229,7 +229,7 @@ fn a_mistake_changes_nothing_but_never_stops_a_deactivation() {
 #[test]
 fn every_administrator_but_the_last_can_go_even_by_their_own_token() {
     let mut company = Company::start();
-    let ana = company.named("ana");
+    let ana = company.patch(&company.named("ana"), &[replace("externalId", "e-1")]).ok();
     let leave = [replace("externalId", "gone"), replace("active", false)];
     assert_error(&company.patch(&ana, &leave), 409, None);
     assert_error(&company.delete(&ana), 409, None);
@@ -241,7 +241,9 @@ fn every_administrator_but_the_last_can_go_even_by_their_own_token() {
     assert!(!company.works(&bia) && !company.works(&company.token));
     company.token = caio;
     assert_eq!((&ana["externalId"], &ana), (&json!("gone"), &company.named("ana")));
-    assert_eq!(company.delete(&company.named("caio")).status, 204);
+    assert_error(&company.delete(&company.named("caio")), 403, None);
+    let managed = company.patch(&company.named("caio"), &[replace("externalId", "e-2")]).ok();
+    assert_eq!(company.delete(&managed).status, 204);
     assert!(!company.works(&company.token));
     company.token = davi;
     assert_eq!(company.named("caio"), Value::Null);
@@ -253,7 +255,7 @@ fn an_account_is_adopted_by_its_address_and_deleting_erases_what_the_directory_s
     let session = company.gateway.session("bia");
     company.call("email", &json!({ "user": "bia", "email": "endereco@acme.example" }));
     let person = |name: &str| {
-        json!({ "userName": name, "externalId": "matricula", "name": { "middleName": "sobrenome" },
+        json!({ "userName": name, "externalId": format!("matricula-{name}"), "name": { "middleName": "sobrenome" },
                 "password": "senha-do-okta", "emails": [{ "value": "endereco@ACME.example" }] })
     };
     let (bia, other) = (company.create(&person("beatriz")), company.create(&person("novato")));

@@ -17,7 +17,7 @@ const MIDNIGHT: u64 = 1_577_836_800;
 
 /// A Slack workspace, in which somebody writes every second.
 #[derive(Clone, Default)]
-pub(super) struct Workspace {
+pub(crate) struct Workspace {
     lists: BTreeMap<String, Vec<Value>>,
     uploads: Vec<(String, Vec<u8>)>,
     seconds: u64,
@@ -52,7 +52,7 @@ pub(super) fn zip(entries: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef
 
 impl Workspace {
     /// All of these people are in `geral`.
-    pub(super) fn of(people: &[&str]) -> Self {
+    pub(crate) fn of(people: &[&str]) -> Self {
         let mut workspace = Self::default();
         people.iter().for_each(|name| _ = workspace.person(name));
         workspace.open("channels", "geral", people);
@@ -67,7 +67,7 @@ impl Workspace {
         &mut list[position]
     }
 
-    pub(super) fn person(&mut self, name: &str) -> &mut Value {
+    pub(crate) fn person(&mut self, name: &str) -> &mut Value {
         let profile = json!({"email": format!("{name}@example.org")});
         self.record(
             "users",
@@ -77,7 +77,7 @@ impl Workspace {
     }
 
     /// Lists a conversation in `channels`, `groups`, `dms` or `mpims`, and nowhere else.
-    pub(super) fn open(&mut self, list: &str, name: &str, members: &[&str]) -> &mut Value {
+    pub(crate) fn open(&mut self, list: &str, name: &str, members: &[&str]) -> &mut Value {
         let (id, members) = (id('C', name), ids(members));
         let new = match list {
             "dms" => json!({"id": name, "created": MIDNIGHT, "members": members}),
@@ -89,7 +89,7 @@ impl Workspace {
         self.record(list, "id", new)
     }
 
-    pub(super) fn say(&mut self, conversation: &str, author: &str, text: &str) -> &mut Value {
+    pub(crate) fn say(&mut self, conversation: &str, author: &str, text: &str) -> &mut Value {
         self.seconds += 1;
         let ts = format!("{}.000000", MIDNIGHT + self.seconds);
         let day = self.lists.entry(format!("{conversation}/{DAY}.json")).or_default();
@@ -124,7 +124,7 @@ impl Workspace {
         lists.chain(self.uploads.clone())
     }
 
-    pub(super) fn zip(&self) -> NamedTempFile {
+    pub(crate) fn zip(&self) -> NamedTempFile {
         zip(self.entries())
     }
 
