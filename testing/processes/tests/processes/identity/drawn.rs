@@ -29,6 +29,8 @@ fn number(variable: &str) -> Option<u64> {
 fn tell(seed: u64) {
     println!("seed {seed}");
     let mut story = Story::begin(seed);
+    // For 20 s after an import, an end date deactivates nobody. Only the further seeds have time to wait for that.
+    story.has_end_dates = seed >= SEEDS;
     (0..STEPS).for_each(|_| story.step());
     story = story.restored();
     (0..STEPS).for_each(|_| story.step());

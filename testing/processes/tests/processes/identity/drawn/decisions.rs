@@ -118,7 +118,7 @@ impl Story {
                 self.company.delete(entry);
                 Exit::DirectoryDeletes
             }
-            (_, Some(account), 2) if life.is_guest => {
+            (_, Some(account), 2) if life.is_guest && self.has_end_dates => {
                 self.company.expire(account);
                 Exit::EndDate
             }

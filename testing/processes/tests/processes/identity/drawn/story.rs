@@ -40,6 +40,7 @@ pub(super) struct Story {
     pub(super) company: Company,
     pub(super) random: Rng,
     pub(super) lives: Vec<Life>,
+    pub(super) has_end_dates: bool,
     older_backup: Option<TempPath>,
 }
 
@@ -48,7 +49,13 @@ impl Story {
         let company = Company::start();
         company.must("channel", &json!({"channel": SHARED}));
         company.must("join", &json!({"channel": SHARED}));
-        let mut story = Self { company, random: Rng::with_seed(seed), lives: Vec::new(), older_backup: None };
+        let mut story = Self {
+            company,
+            random: Rng::with_seed(seed),
+            lives: Vec::new(),
+            has_end_dates: false,
+            older_backup: None,
+        };
         for _ in 0..ON_STAGE {
             story.add_person();
         }
