@@ -89,6 +89,11 @@ impl ChatState {
         self.accounts.names.find_listed(name).map(|id| self.accounts.names.display(id))
     }
 
+    /// The account that a request names.
+    pub(super) fn named_user(&self, name: &NameRef) -> Result<Index, Refusal> {
+        name.name().and_then(|name| self.accounts.names.find_listed(name)).ok_or(Refusal::NoSuchUser)
+    }
+
     /// Lets the devices of a user know that their tokens or bots have changed. An operator has none.
     pub(super) fn note_person(&mut self, user: Index) {
         if user != OPERATOR {

@@ -161,6 +161,9 @@ impl ChatState {
         let confirmed = self.accounts.twins.decided.iter().filter(|(_, is_same)| **is_same);
         pairs.extend(confirmed.map(|(pair, _)| (*pair, Likeness::Administrator)));
         pairs.retain(|(one, other), _| !self.is_removed(*one) || !self.is_removed(*other));
+        let is_given_up =
+            |user: &Index| self.is_removed(*user) && self.accounts.twins.successors.contains_key(user);
+        pairs.retain(|(one, other), _| !is_given_up(one) && !is_given_up(other));
         pairs
     }
 

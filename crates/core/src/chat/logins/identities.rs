@@ -132,7 +132,6 @@ impl ChatState {
         let left = self.logins.identities.get(identity).copied();
         for account in left.into_iter().chain(self.has_identity(user).then_some(user)) {
             self.end_sessions_of(account, context.index);
-            self.set_claimed_traces(account, context.index, None);
             self.note_changed_person(account);
         }
         if self.is_unclaimed(user) {

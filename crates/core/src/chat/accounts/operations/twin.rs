@@ -22,8 +22,7 @@ pub struct SetTwin {
 impl SetTwin {
     /// What to write first if the directory has ended one of the accounts already, because it will not say so again.
     pub fn missed_deactivation(&self, chat: &ChatState) -> Option<Deactivate> {
-        let find = |name: &NameRef| chat.user_names().find_listed(name.name()?);
-        let (user, other) = (find(&self.user)?, find(&self.other)?);
+        let (user, other) = (chat.named_user(&self.user).ok()?, chat.named_user(&self.other).ok()?);
         let has_left = |user| chat.is_removed(user) && chat.is_suspended_by_directory(user);
         let is_missed =
             |user| self.same && !chat.is_removed(user) && !chat.is_managed(user) && !chat.is_bot(user);

@@ -60,10 +60,7 @@ impl QueryHandler for MatchDirectory {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.administrator()?;
         let chat = asker.chat;
-        let find = |name: &NameRef| {
-            name.name().and_then(|name| chat.user_names().find_listed(name)).ok_or(Refusal::NoSuchUser)
-        };
-        let person = self.person.as_ref().map(find).transpose()?;
+        let person = self.person.as_ref().map(|name| chat.named_user(name)).transpose()?;
         let source = if person.is_some() { Source::DirectoryUpdate } else { Source::Directory };
         let claims = Claims {
             external_id: self.external_id.as_deref(),

@@ -18,7 +18,7 @@ pub struct Doubles {
     pub person: Option<NameRef>,
 }
 
-/// The pairs of which at least one account is active.
+/// The pairs of which at least one account is active, and none was given up.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct DoubleList {
@@ -57,10 +57,7 @@ impl QueryHandler for Doubles {
         let mut pairs = chat.possible_twins();
         let mut reached = BTreeSet::new();
         if let Some(name) = &self.person {
-            let person = name
-                .name()
-                .and_then(|name| chat.user_names().find_listed(name))
-                .ok_or(Refusal::NoSuchUser)?;
+            let person = chat.named_user(name)?;
             pairs.retain(|(one, other), _| *one == person || *other == person);
             reached.extend(chat.active_twins(person).map(|twin| pair(person, twin)));
         }

@@ -43,16 +43,12 @@ impl SetDirectoryStatus {
         if !chat.administers(author.unwrap_or(OPERATOR)) {
             return Err(Refusal::Denied);
         }
-        let user = self.account(chat).ok_or(Refusal::NoSuchUser)?;
+        let user = chat.named_user(&self.user)?;
         let is_repeated = chat.directory_status(user) == Some(self.state);
         if !is_repeated && self.state == DirectoryStatus::Deleted && !chat.is_managed(user) {
             return Err(Refusal::Denied);
         }
         Ok(is_repeated)
-    }
-
-    fn account(&self, chat: &ChatState) -> Option<Index> {
-        chat.user_names().find_listed(self.user.name()?)
     }
 
     fn deactivates(&self, chat: &ChatState, user: Index) -> bool {
@@ -97,7 +93,7 @@ impl OperationHandler for SetDirectoryStatus {
     }
 
     fn use_state(&mut self, chat: &ChatState) {
-        let user = self.account(chat);
+        let user = chat.named_user(&self.user).ok();
         let returning = user
             .filter(|user| self.state == DirectoryStatus::Active && chat.is_suspended_by_directory(*user));
         self.reactivates = returning

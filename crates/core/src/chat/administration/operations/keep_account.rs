@@ -20,8 +20,7 @@ pub struct KeepAccount {
 impl KeepAccount {
     /// What to write first, so that a guest does not become a member.
     pub fn limits_to_carry_over(&self, chat: &ChatState) -> Option<SetGuest> {
-        let find = |name: &NameRef| chat.user_names().find_listed(name.name()?);
-        let (user, other) = (find(&self.user)?, find(&self.other)?);
+        let (user, other) = (chat.named_user(&self.user).ok()?, chat.named_user(&self.other).ok()?);
         let until = chat.guest_until(other).map(timestamp::format);
         (chat.is_guest(other) && !chat.is_guest(user) && !chat.is_removed(user)).then(|| SetGuest {
             user: self.user.clone(),
