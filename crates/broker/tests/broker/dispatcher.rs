@@ -76,6 +76,7 @@ fn queries_about_markers_presence_and_files_go_to_the_coordinator() {
             "presence",
             "save_markers",
             "accounts",
+            "directory_match",
             "file",
             "storage",
         ]

@@ -98,7 +98,10 @@ impl ChatState {
                     self.add_to_directory(user, entry);
                 }
                 self.note_history(context.author);
-                self.expire_in_logins();
+                // The steps of a restore must leave the chat as it was.
+                if operation.is_some() {
+                    self.expire_in_logins();
+                }
                 self.note_changed_people(entry);
                 self.accepted(entry, context, erases, result)
             }
