@@ -14,8 +14,15 @@ use flate2::write::GzEncoder;
 use sha2::{Digest, Sha256};
 
 /// The style sheets, in the order in which they apply.
-const STYLES: [&str; 12] = [
+const STYLES: [&str; 21] = [
+    "theme.css",
+    "parts.css",
     "style.css",
+    "login.css",
+    "conversation.css",
+    "details.css",
+    "settings.css",
+    "health.css",
     "team.css",
     "notifications.css",
     "tokens.css",
@@ -27,6 +34,8 @@ const STYLES: [&str; 12] = [
     "writing.css",
     "viewing.css",
     "forwarding.css",
+    "setup.css",
+    "admin.css",
 ];
 
 /// Contents by path.

@@ -7,7 +7,7 @@
 import { ChatPage } from './elements/chat-page.js';
 import { requiredSetup } from './elements/factor-setup.js';
 import { LoginForm } from './elements/login-form.js';
-import { raiseNotice, showNotice } from './elements/notice.js';
+import { raiseNotice, showNotice } from './parts/notice.js';
 import { reloadFailedMedia } from './elements/picture.js';
 import { confirmLogout } from './elements/settings-dialog.js';
 import { announceOutcome } from './elements/sso.js';

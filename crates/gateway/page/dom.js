@@ -33,12 +33,32 @@ function listen(element, now = {}) {
 const isShown = (child) => child !== null && child !== undefined && child !== false && child !== '';
 
 /**
- * Updates the children of `parent` to match `items`. An item with the same key keeps its element, so that the element keeps the focus.
+ * Makes the children of `parent` equal to freshly built ones. What is equal stays, and so keeps the focus, the selection and typed text.
+ * @param {HTMLElement} parent @param {...(Child | Child[])} children
+ */
+export function redraw(parent, ...children) {
+  const shown = children.flat().filter(isShown);
+  renewAll(parent, shown.map((child) => (child instanceof Node ? child : document.createTextNode(child))));
+}
+
+/**
+ * Marks an element that looks after itself, such as a form or a view. A redraw leaves it alone until it gets another identity.
+ * @template {HTMLElement} Kept
+ * @param {string} identity is unique among its siblings @param {Kept} element @returns {Kept}
+ */
+export function keep(identity, element) {
+  element.dataset.identity = identity;
+  return element;
+}
+
+/**
+ * Redraws a list. An item with the same key keeps its element, so that the element keeps the focus. In a long list, `isSame` spares
+ * building the items that have not changed.
  * @template Item
  * @param {Element} parent @param {Item[]} items
- * @param {{key: (item: Item) => string, create: (item: Item) => HTMLElement, isSame: (item: Item, before: Item) => boolean}} how
+ * @param {{key: (item: Item) => string, create: (item: Item) => HTMLElement, isSame?: (item: Item, before: Item) => boolean}} how
  */
-export function reconcile(parent, items, { key, create, isSame }) {
+export function reconcile(parent, items, { key, create, isSame = () => false }) {
   /** @type {Map<string, {element: HTMLElement, item: Item}>} */
   const before = drawn.get(parent) ?? new Map();
   // These go first. Otherwise all elements after them would be moved, and lose the focus and the selection.
@@ -69,8 +89,19 @@ const drawn = new WeakMap();
 function renew(element, model) {
   if (listeners.has(element) || listeners.has(model)) listen(element, listeners.get(model));
   for (const name of element.getAttributeNames()) if (!model.hasAttribute(name)) element.removeAttribute(name);
-  for (const { name, value } of model.attributes) if (element.getAttribute(name) !== value) element.setAttribute(name, value);
-  const [before, now] = [[...element.childNodes], [...model.childNodes]];
+  for (const { name, value } of model.attributes) {
+    if (element.getAttribute(name) === value) continue;
+    // The content security policy forbids setting this attribute.
+    if (name === 'style') element.style.cssText = model.style.cssText;
+    else element.setAttribute(name, value);
+  }
+  if (element instanceof HTMLInputElement && model instanceof HTMLInputElement) element.checked = model.checked;
+  renewAll(element, [...model.childNodes]);
+}
+
+/** @param {HTMLElement} element @param {Node[]} now its new children */
+function renewAll(element, now) {
+  const before = [...element.childNodes];
   for (const kept of before.filter(identityOf)) {
     const at = now.findIndex((child) => identityOf(child) === identityOf(kept));
     if (at >= 0) renewChildren(element, before.splice(0, before.indexOf(kept) + 1).slice(0, -1), now.splice(0, at + 1).slice(0, -1), kept);
@@ -81,7 +112,7 @@ function renew(element, model) {
 /** @param {Node} node */
 const identityOf = (node) => (node instanceof HTMLElement ? node.dataset.identity : undefined);
 
-/** @param {HTMLElement} element @param {ChildNode[]} before some of its children @param {ChildNode[]} now @param {Node | null} end what follows them */
+/** @param {HTMLElement} element @param {ChildNode[]} before some of its children @param {Node[]} now @param {Node | null} end what follows them */
 function renewChildren(element, before, now, end) {
   now.forEach((child, index) => {
     const old = before[index];
@@ -98,6 +129,7 @@ function renewChildren(element, before, now, end) {
 const ICONS = {
   alert: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M10 6.5v4M10 13.3h.01',
   archive: 'M3 4h14v3.5H3zM4.5 7.5V16h11V7.5M8.3 10.5h3.4',
+  at: 'M13 10a3 3 0 1 0-6 0 3 3 0 0 0 6 0v1a2 2 0 0 0 4 0v-1a7 7 0 1 0-3 5.7',
   back: 'M12 4 6 10l6 6',
   bell: 'M4 14h12l-1.5-2.5v-3a4.5 4.5 0 0 0-9 0v3zM8.5 16.7h3',
   bellOff: 'M12.5 14H4l1.5-2.5v-3c0-.5.1-1 .2-1.4M7.7 4.6a4.5 4.5 0 0 1 6.8 3.9v2.7M8.5 16.7h3M3.5 3.5l13 13',
@@ -106,6 +138,8 @@ const ICONS = {
   bold: 'M6 4h4.8a2.9 2.9 0 0 1 0 5.8H6zM6 9.8h5.6a3.1 3.1 0 0 1 0 6.2H6z',
   bookmark: 'M5.5 3.5h9v13L10 13l-4.5 3.5z',
   bot: 'M4.5 7h11v9h-11zM10 7V4M10 3.6h.01M7.8 10.3v.9M12.2 10.3v.9M8.3 13.6h3.4M2.3 10.3v2.4M17.7 10.3v2.4',
+  calendar: 'M3.5 5h13v11.5h-13zM3.5 8.5h13M7 3v3M13 3v3',
+  chat: 'M10 3.5c-3.9 0-7 2.6-7 5.9 0 1.5.7 2.9 1.8 3.9L4 16.5l3.6-1.5c.8.2 1.6.3 2.4.3 3.9 0 7-2.6 7-5.9s-3.1-5.9-7-5.9',
   check: 'm4.5 10.5 3.5 3.5 7.5-8',
   clip: 'm16 9.6-6 6a3.8 3.8 0 0 1-5.4-5.4l6.2-6.2a2.5 2.5 0 0 1 3.6 3.6l-6.1 6.1a1.3 1.3 0 0 1-1.8-1.8l5.6-5.6',
   clock: 'M10 3.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M10 6.5V10l2.3 1.6',
@@ -113,6 +147,9 @@ const ICONS = {
   cluster: 'M4 3.5h12v4H4zM4 12.5h12v4H4zM7 5.5h.01M7 14.5h.01M10 7.5v5',
   code: 'm7 6-4 4 4 4M13 6l4 4-4 4',
   copy: 'M7.5 7.5h9v9h-9zM12.5 7.5v-4h-9v9h4',
+  crown: 'M4 14.5 3 6l4 3 3-4.5L13 9l4-3-1 8.5z',
+  disk: 'M4 5.5c0-2.7 12-2.7 12 0s-12 2.7-12 0v9c0 2.7 12 2.7 12 0v-9M4 10c0 2.7 12 2.7 12 0',
+  expand: 'm6 8 4 4 4-4',
   eye: 'M2.5 10c3.5-6.5 11.5-6.5 15 0-3.5 6.5-11.5 6.5-15 0M10 7.7a2.3 2.3 0 1 0 0 4.6 2.3 2.3 0 0 0 0-4.6',
   down: 'M10 4v12M5 11l5 5 5-5',
   download: 'M10 3.5v9M6 9l4 4 4-4M4 16.5h12',
@@ -122,8 +159,12 @@ const ICONS = {
   gear: 'M3 6h7M14 6h3M3 14h3M10 14h7M12 4a2 2 0 1 0 0 4 2 2 0 0 0 0-4M8 12a2 2 0 1 0 0 4 2 2 0 0 0 0-4',
   hash: 'M8 3.5 6.5 16.5M13.5 3.5 12 16.5M4 7.5h12.5M3.5 12.5H16',
   help: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M8 8a2 2 0 1 1 2.8 1.9c-.5.3-.8.6-.8 1.4M10 13.8h.01',
+  home: 'M3.5 9 10 3.5 16.5 9v7.5h-4.5v-4.5H8v4.5H3.5z',
   inbox: 'M3 11l2-6.5h10l2 6.5v4.5H3zM3 11h4l1 2h4l1-2h4',
+  info: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M10 9.3v4.2M10 6.7h.01',
   italic: 'M8.5 4h6M5.5 16h6M11.5 4l-3 12',
+  key: 'M7 10a3.3 3.3 0 1 0 0 6.5 3.3 3.3 0 0 0 0-6.5M9.4 10.9 16 4.2M13.5 6.8l2.2 2.2',
+  keyboard: 'M2.5 5.5h15v9h-15zM5.5 8.5h.01M8.5 8.5h.01M11.5 8.5h.01M14.5 8.5h.01M7 11.7h6',
   leave: 'M8.5 4h-4v12h4M8.5 10H17M14 7l3 3-3 3',
   link: 'M8.7 11.3a3.2 3.2 0 0 0 4.5 0l2.6-2.6a3.2 3.2 0 0 0-4.5-4.5l-.8.8M11.3 8.7a3.2 3.2 0 0 0-4.5 0l-2.6 2.6a3.2 3.2 0 0 0 4.5 4.5l.8-.8',
   list: 'M7.5 5.5h9M7.5 10h9M7.5 14.5h9M4 5.5h.01M4 10h.01M4 14.5h.01',
@@ -135,16 +176,22 @@ const ICONS = {
   numbers: 'M9 5.5h7.5M9 10h7.5M9 14.5h7.5M3.7 4.5l1.2-.8V8M3.5 12.5c.8-1.4 3-.6 2.2 1L3.5 16H6',
   pencil: 'm4 16 .8-3.6 8.7-8.7 2.8 2.8-8.7 8.7zM11.7 5.5l2.8 2.8',
   people: 'M7.5 4a2.8 2.8 0 1 0 0 5.6 2.8 2.8 0 0 0 0-5.6M2.5 16.5c0-3 2.2-4.6 5-4.6s5 1.6 5 4.6M13 4.4a2.8 2.8 0 0 1 0 4.9M14.5 12.3c2 .6 3.2 2 3.2 4.2',
+  person: 'M10 3.5a3 3 0 1 0 0 6 3 3 0 0 0 0-6M4.2 16.5c0-3 2.5-4.6 5.8-4.6s5.8 1.6 5.8 4.6',
+  personAdd: 'M8 3.8a2.9 2.9 0 1 0 0 5.8 2.9 2.9 0 0 0 0-5.8M2.5 16.5c0-3 2.4-4.6 5.5-4.6s5.5 1.6 5.5 4.6M15.5 6.5v5M13 9h5',
   picture: 'M3.5 4h13v12h-13zM3.5 13.5l4-4 3.5 3.5 2-2 3.5 3.5M12.8 7.5h.01',
   pin: 'M7 3.5h6M8 3.5V8l-2.5 4h9L12 8V3.5M10 12v5',
   plus: 'M10 4v12M4 10h12',
+  pulse: 'M2.5 10.5h3.3l2-5.5 4 10.5 2-5h3.7',
   quote: 'M4 4v12M8 6h8.5M8 10h8.5M8 14h5',
   search: 'M9 3.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11M13 13l4 4',
   send: 'M10 16.5v-13M4.5 9 10 3.5 15.5 9',
   share: 'm12.5 4.5 4 4-4 4M16.5 8.5H8.5a5 5 0 0 0-5 5v2',
+  shield: 'M10 3 4 5.2v4.6c0 3.5 2.4 5.9 6 7.2 3.6-1.3 6-3.7 6-7.2V5.2zM7.5 10l1.8 1.8 3.2-3.6',
   smile: 'M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M7 11.5c1.4 2.4 4.6 2.4 6 0M7.5 8h.01M12.5 8h.01',
   star: 'm10 3 2.2 4.6 5 .7-3.6 3.5.8 5-4.4-2.4-4.4 2.4.8-5-3.6-3.5 5-.7z',
   strike: 'M3.5 10h13M13.6 6C13 3.3 6.4 3.2 6.4 6.8c0 .5.2.9.4 1.2M6.2 13.8c.8 3.2 8.3 3 7.3-1.3',
+  sun: 'M10 7a3 3 0 1 0 0 6 3 3 0 0 0 0-6M10 2.5V4M10 16v1.5M2.5 10H4M16 10h1.5M4.7 4.7l1 1M14.3 14.3l1 1M4.7 15.3l1-1M14.3 5.7l1-1',
+  team: 'M4 16.5V4h8v12.5M12 8.5h4v8M2.5 16.5h15M7 7h2M7 10h2M7 13h2',
   thread: 'M3.5 4.5h13v9H9.5L6 16.5v-3H3.5zM7 7.7h6M7 10.3h4',
   trash: 'M4 5.5h12M8 5.5V3.5h4v2M5.5 5.5l.8 11h7.4l.8-11M8.5 8.5v5M11.5 8.5v5',
   up: 'M10 16V4M5 9l5-5 5 5',

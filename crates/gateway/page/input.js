@@ -1,6 +1,6 @@
 /** What the whole page does with input methods, with files, and with text that misses its field. */
 import { fieldOf } from './elements/message-field.js';
-import { showNotice } from './elements/notice.js';
+import { showNotice } from './parts/notice.js';
 import { t } from './settings.js';
 
 /** Keeps the keys that compose a word from all other listeners, which would take them for commands. */

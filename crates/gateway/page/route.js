@@ -12,6 +12,8 @@ export const PEOPLE = '#/pessoas';
 export const INVITATIONS = '#/convites';
 export const AUDIT = '#/auditoria';
 export const TOKENS = '#/tokens';
+export const PRIVATE = '#/conversas';
+export const ADMIN = '#/administracao';
 
 /** @param {string | null} id of a conversation @param {Panel} [panel] */
 export function routeTo(id, panel) {

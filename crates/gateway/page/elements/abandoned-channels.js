@@ -1,7 +1,7 @@
 import { button, h, icon, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { confirm } from '../parts/dialog.js';
 import { t } from '../settings.js';
-import { confirm } from './dialog.js';
 import { isEqual } from './page.js';
 import { View } from './view.js';
 

@@ -1,13 +1,13 @@
 import { button, h, icon, iconButton } from '../dom.js';
 import { titleOf } from '../logic/store.js';
+import { confirm, openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
+import { checkbox, personInput } from '../parts/inputs.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { leavingText } from './closed.js';
-import { confirm, openDialog } from './dialog.js';
 import { drawLinked } from './formatted.js';
-import { field, form } from './forms.js';
 import { hooksSection } from './hooks.js';
-import { checkbox, personInput } from './inputs.js';
 import { managementButtons } from './manage-channel.js';
 import { retentionSection } from './retention.js';
 import { botTag, drawSymbol, guestTag, kindOfPerson } from './symbol.js';

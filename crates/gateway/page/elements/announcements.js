@@ -1,7 +1,7 @@
 import { h } from '../dom.js';
+import { ask } from '../parts/ask.js';
+import { checkbox, chipsField } from '../parts/inputs.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
-import { checkbox, chipsField } from './inputs.js';
 import { isEqual } from './page.js';
 import { pickPerson } from './pickers.js';
 

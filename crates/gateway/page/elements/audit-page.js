@@ -1,10 +1,11 @@
 import { button, h, reconcile } from '../dom.js';
 import { AuditTrail } from '../logic/audit.js';
 import { channelIn, isolate } from '../logic/names.js';
+import { dayInput, field, form, timeOn } from '../parts/forms.js';
+import { personInput } from '../parts/inputs.js';
 import { t } from '../settings.js';
-import { dayInput, field, form, timeOn } from './forms.js';
+import { timeFormat } from '../time.js';
 import { endText } from './guests.js';
-import { personInput } from './inputs.js';
 import { isEqual, page, pageHeader, setText } from './page.js';
 import { storageUse } from './storage-use.js';
 import { View } from './view.js';
@@ -13,7 +14,7 @@ import { View } from './view.js';
 /** @typedef {import('../logic/audit.js').AuditEvent} AuditEvent */
 
 const texts = t.audit;
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'medium' });
+const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'medium' });
 const list = new Intl.ListFormat(t.locale);
 
 /**

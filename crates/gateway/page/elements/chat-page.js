@@ -2,13 +2,12 @@ import { h, isTyping } from '../dom.js';
 import { labelOf } from '../logic/store.js';
 import { showCount, watchNotifications } from '../notifications.js';
 import { isRevisit } from '../revisit.js';
-import { ACTIVITY, AUDIT, CHANNELS, CLUSTER, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
+import { ACTIVITY, AUDIT, CHANNELS, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
 import { t } from '../settings.js';
 import { AccountNotices } from './account-notices.js';
 import { ActivityPage } from './activity-page.js';
-import { auditPage } from './audit-page.js';
+import { adminPage } from './admin/index.js';
 import { channelsPage } from './channel-list.js';
-import { ClusterPage } from './cluster-page.js';
 import { ConversationView } from './conversation-view.js';
 import { Home } from './home.js';
 import { invitationsPage } from './invitations-page.js';
@@ -65,8 +64,7 @@ export class ChatPage extends View {
       // Other devices' signals of what was read, and of names and roles, may be lost.
       client.markers.refresh();
       client.people.refresh();
-      client.emoji.refresh();
-      client.accountNews.refresh();
+      client.refreshExtras();
       client.retention.refresh();
       client.changed();
     };
@@ -187,6 +185,8 @@ export class ChatPage extends View {
     const { client } = this;
     const { store } = client;
     if (store.shown) return Object.assign(new ConversationView(), { client, conversation: store.get(store.shown) });
+    const administration = client.admin && adminPage(client, this.registration);
+    if (administration) return administration;
     switch (location.hash) {
       case ACTIVITY:
         return client.features.hasActivity ? new ActivityPage(client) : undefined;
@@ -204,10 +204,6 @@ export class ChatPage extends View {
         return client.guest ? undefined : invitationsPage(client, this.registration);
       case TOKENS:
         return tokensPage(client);
-      case AUDIT:
-        return client.admin && client.features.offers('audit') ? auditPage(client) : undefined;
-      case CLUSTER:
-        return client.admin ? Object.assign(new ClusterPage(), { client }) : undefined;
     }
   }
 

@@ -1,5 +1,6 @@
 import { h } from '../dom.js';
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 import { pageHeader } from './page.js';
 import { howToFinish } from './upgrade.js';
 import { View } from './view.js';
@@ -104,7 +105,7 @@ function drawServer(status, commit) {
     Object.entries(cells).map(([label, cell]) => h('td', { 'data-label': label }, cell)));
 }
 
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'short', timeStyle: 'medium' });
+const moment = timeFormat({ dateStyle: 'short', timeStyle: 'medium' });
 
 /** @param {string} name @param {string} value */
 const fact = (name, value) => h('div', null, h('dt', null, name), h('dd', null, value));

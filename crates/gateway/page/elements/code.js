@@ -1,9 +1,9 @@
 /** Asks for a code of the second factor. */
 import { button, h } from '../dom.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
-import { openDialog } from './dialog.js';
-import { field, form } from './forms.js';
 
 /** Whether a request was refused only for its code. @param {{reason?: string}} error @returns {boolean} */
 export const isAboutCode = ({ reason = '' }) => ['code_required', 'wrong_code', 'code_used', 'too_many_codes'].includes(reason);

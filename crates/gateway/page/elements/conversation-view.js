@@ -1,13 +1,13 @@
 import { button, h, icon, iconButton, isTouch } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { isWithDeleted, titleOf } from '../logic/store.js';
+import { menuItem, openMenu } from '../parts/menu.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAbout } from './about-channel.js';
 import { Composer } from './composer.js';
 import { drawLinked } from './formatted.js';
 import { openManagement } from './manage-person.js';
-import { menuItem, openMenu } from './menu.js';
 import { notificationButton } from './notification-controls.js';
 import { backButton } from './page.js';
 import { Panel } from './panel.js';

@@ -1,6 +1,6 @@
 import { button, h } from '../dom.js';
+import { field } from '../parts/forms.js';
 import { t } from '../settings.js';
-import { field } from './forms.js';
 
 /** @param {string} text @returns {Promise<boolean>} whether it was copied */
 export async function copyText(text) {

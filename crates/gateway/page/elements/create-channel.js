@@ -1,11 +1,11 @@
 import { h } from '../dom.js';
 import { channelIn } from '../logic/names.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
+import { checkbox } from '../parts/inputs.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
-import { openDialog } from './dialog.js';
-import { field, form } from './forms.js';
-import { checkbox } from './inputs.js';
 
 /**
  * Opens a dialog that creates a channel, and goes there. The chat's first channel is proposed as the default one.

@@ -3,12 +3,12 @@ import { chooseFiles } from '../choose-files.js';
 import { button, h, iconButton, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { search } from '../logic/text.js';
+import { ask } from '../parts/ask.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
 import { emojiOf } from '../pictures.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
 import { complaint } from './complaint.js';
-import { openDialog } from './dialog.js';
-import { field, form } from './forms.js';
 import { drawEmoji } from './picture.js';
 import { View } from './view.js';
 

@@ -2,10 +2,10 @@
 import { button, h, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { throttle } from '../logic/throttle.js';
+import { ask } from '../parts/ask.js';
+import { menuItem, openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
 import { explain } from './complaint.js';
-import { menuItem, openMenu } from './menu.js';
 import { isEqual, setText, warning } from './page.js';
 import { View } from './view.js';
 

@@ -1,9 +1,9 @@
 /** Downloads. On the Home Screen of iOS a link to a file opens a preview with no way back, so there the file goes to the share sheet. */
 import { button, h } from '../dom.js';
 import { addressOfFile, fetchStart, refusalIn } from '../files.js';
+import { openDialog } from '../parts/dialog.js';
+import { showNotice } from '../parts/notice.js';
 import { t } from '../settings.js';
-import { openDialog } from './dialog.js';
-import { showNotice } from './notice.js';
 
 /** @typedef {import('../logic/files/display.js').FileInfo} FileInfo */
 

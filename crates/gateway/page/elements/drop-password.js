@@ -1,11 +1,11 @@
 import { button } from '../dom.js';
+import { ask } from '../parts/ask.js';
+import { field } from '../parts/forms.js';
+import { passwordInput } from '../parts/inputs.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
-import { field } from './forms.js';
-import { passwordInput } from './inputs.js';
 
 const texts = t.logins.passwords;
 

@@ -1,11 +1,11 @@
 /** An account's e-mail address. Administrators set it, and its owner can erase it. */
 import { button, h } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { ask } from '../parts/ask.js';
+import { confirm } from '../parts/dialog.js';
+import { field } from '../parts/forms.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
 import { explain } from './complaint.js';
-import { confirm } from './dialog.js';
-import { field } from './forms.js';
 import { setText } from './page.js';
 import { View } from './view.js';
 

@@ -1,8 +1,8 @@
 import { button, h, icon } from '../dom.js';
 import { catalogOf, COMMON, findEmoji, inTone, TONES } from '../logic/emoji.js';
+import { openDialog } from '../parts/dialog.js';
 import { language, t } from '../settings.js';
 import { openCustomEmoji } from './custom-emoji.js';
-import { openDialog } from './dialog.js';
 import { drawEmoji } from './picture.js';
 
 /** @typedef {import('../logic/emoji.js').Emoji} Emoji */

@@ -1,14 +1,14 @@
 /** The second factor in the settings: the user's own, and for administrators whether the chat requires one. */
 import { h } from '../dom.js';
+import { ask } from '../parts/ask.js';
+import { confirm, openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
+import { passwordInput, ruleSwitch } from '../parts/inputs.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
 import { askCode } from './code.js';
 import { explain } from './complaint.js';
-import { confirm, openDialog } from './dialog.js';
 import { factorSetup } from './factor-setup.js';
-import { field, form } from './forms.js';
-import { passwordInput, ruleSwitch } from './inputs.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 

@@ -1,14 +1,14 @@
 /** Turns the second factor on: in a dialog, or on a screen of its own where the chat requires it. */
 import { button, h, icon } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { field, form } from '../parts/forms.js';
+import { passwordInput } from '../parts/inputs.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { codeInput } from './code.js';
 import { complaint } from './complaint.js';
 import { copyField } from './copy.js';
 import { downloadLink } from './download.js';
-import { field, form } from './forms.js';
-import { passwordInput } from './inputs.js';
 
 /** A secret that the chat proposes, with the SVG of its QR code. @typedef {{secret: string, uri: string, qr?: string}} Proposal */
 

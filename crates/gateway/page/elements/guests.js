@@ -1,11 +1,12 @@
 /** How administrators invite guests, and make somebody a guest. */
 import { h, icon } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { ask } from '../parts/ask.js';
+import { dayInput, field, localValue, timeOn } from '../parts/forms.js';
+import { checkbox, chipsField } from '../parts/inputs.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
+import { timeFormat } from '../time.js';
 import { complaint } from './complaint.js';
-import { dayInput, field, localValue, timeOn } from './forms.js';
-import { checkbox, chipsField } from './inputs.js';
 import { pickChannel } from './pickers.js';
 import { View } from './view.js';
 
@@ -13,7 +14,7 @@ const MOST_CHANNELS = 50;
 /** A guest keeps the whole last day, in the administrator's time zone. */
 const END_OF_DAY = '23:59:59';
 const texts = t.accounts.guest;
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 
 /** @param {string | undefined} until @returns {string} empty if the access has no end */
 export const endText = (until) => (until ? t.team.invite.until(moment.format(new Date(until))) : '');

@@ -1,12 +1,12 @@
 import { button, h, reconcile } from '../dom.js';
 import { isLoopback, shellWord } from '../logic/addresses.js';
 import { isolate, personIn } from '../logic/names.js';
+import { confirm } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
 import { addressOfInvitation, addressOfPage } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 import { copyField } from './copy.js';
-import { confirm } from './dialog.js';
-import { field, form } from './forms.js';
 import { endText, GuestOptions } from './guests.js';
 import { NamedInvitations } from './named-invitations.js';
 import { isEqual, momentText, page, pageHeader, setText, warning } from './page.js';

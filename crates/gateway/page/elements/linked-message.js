@@ -4,6 +4,7 @@ import { referencesOf } from '../logic/forwards.js';
 import { labelOf } from '../logic/store.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 import { drawAttachments } from './attachments.js';
 import { drawText } from './message-text.js';
 import { botTag, guestTag } from './symbol.js';
@@ -12,7 +13,7 @@ import { View } from './view.js';
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 
 /** The message that a link leads to. It follows that message by itself, since the row around it does not change. */
 class LinkedMessage extends View {

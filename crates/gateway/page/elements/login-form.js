@@ -4,14 +4,14 @@ import { codeIn, readInvitation } from '../logic/invitation.js';
 import { LANGUAGES } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { newId } from '../logic/outbox.js';
+import { field } from '../parts/forms.js';
+import { showNotice } from '../parts/notice.js';
 import { invitationOfAddress, routeTo } from '../route.js';
 import { arePasswordsOff, askSession, logIn, probe } from '../session.js';
 import { changeLanguage, language, t } from '../settings.js';
 import { takeOutcome } from '../sso.js';
 import { codeField, isAboutCode } from './code.js';
 import { complaint, explain } from './complaint.js';
-import { field } from './forms.js';
-import { showNotice } from './notice.js';
 import { beginConnecting, describeFailure, ssoLink } from './sso.js';
 
 /** `named` is an invitation for one name, which may have an account. @typedef {'login' | 'register' | 'invited' | 'named' | 'forgotten'} Mode */

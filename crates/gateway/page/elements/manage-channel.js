@@ -2,14 +2,14 @@
 import { button, h, icon } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { titleOf } from '../logic/store.js';
+import { ask } from '../parts/ask.js';
+import { confirm } from '../parts/dialog.js';
+import { field } from '../parts/forms.js';
+import { personInput } from '../parts/inputs.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAnnouncements } from './announcements.js';
-import { ask } from './ask.js';
 import { complaint } from './complaint.js';
-import { confirm } from './dialog.js';
-import { field } from './forms.js';
-import { personInput } from './inputs.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */

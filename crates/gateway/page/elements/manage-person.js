@@ -1,14 +1,14 @@
 /** What administrators do with an account. */
 import { button, h, icon } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { ask } from '../parts/ask.js';
+import { confirm, openDialog } from '../parts/dialog.js';
 import { addressOfInvitation } from '../route.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
 import { copyField } from './copy.js';
-import { confirm, openDialog } from './dialog.js';
 import { twinWarnings } from './doubles.js';
 import { editEmail } from './email.js';
 import { editGuest, endText } from './guests.js';

@@ -2,8 +2,9 @@ import { hasContent } from '../logic/entry.js';
 import { referencesOf } from '../logic/forwards.js';
 import { plainText, withDisplayNames } from '../logic/tree.js';
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 /** The most characters of a text, and of the names of files. More would keep the listener from the replies. */
 const LONGEST = 400;
 

@@ -8,6 +8,7 @@ import { isMessage } from '../logic/pending.js';
 import { isRoom, labelOf } from '../logic/store.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 import { drawAttachments } from './attachments.js';
 import { drawLinked } from './formatted.js';
 import { drawLinkedMessage } from './linked-message.js';
@@ -22,11 +23,11 @@ import { drawHeldFiles } from './upload-list.js';
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 /** @typedef {Extract<Row, {type: 'message'}> & import('../logic/thread-details.js').ThreadDetails} MessageRow */
 
-const time = new Intl.DateTimeFormat(t.locale, { timeStyle: 'short' });
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'full', timeStyle: 'medium' });
-const day = new Intl.DateTimeFormat(t.locale, { weekday: 'long', day: 'numeric', month: 'long' });
-const shortDay = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium' });
-const dayOfYear = new Intl.DateTimeFormat(t.locale, { dateStyle: 'long' });
+const time = timeFormat({ timeStyle: 'short' });
+const moment = timeFormat({ dateStyle: 'full', timeStyle: 'medium' });
+const day = timeFormat({ weekday: 'long', day: 'numeric', month: 'long' });
+const shortDay = timeFormat({ dateStyle: 'medium' });
+const dayOfYear = timeFormat({ dateStyle: 'long' });
 /** How much a reply quotes of its thread's first message, in characters. More than this fits no line. */
 const EXCERPT = 160;
 

@@ -1,6 +1,6 @@
 import { button, h, reconcile } from '../dom.js';
+import { ask } from '../parts/ask.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
 import { isEqual, momentText } from './page.js';
 import { View } from './view.js';
 

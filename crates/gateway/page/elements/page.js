@@ -2,6 +2,7 @@
 import { button, h, icon } from '../dom.js';
 import { ACTIVITY, go } from '../route.js';
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -50,7 +51,7 @@ export const page = (header, ...content) => h('div', { class: 'pane team' }, hea
 /** @param {string} text @returns {HTMLElement} */
 export const warning = (text) => h('p', { class: 'warning' }, icon('alert'), h('span', null, text));
 
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 
 /** The day and the minute of a timestamp. @param {string} timestamp @returns {string} */
 export const momentText = (timestamp) => moment.format(new Date(timestamp));

@@ -1,7 +1,7 @@
 import { h } from '../dom.js';
+import { confirm } from '../parts/dialog.js';
+import { ruleSwitch } from '../parts/inputs.js';
 import { t } from '../settings.js';
-import { confirm } from './dialog.js';
-import { ruleSwitch } from './inputs.js';
 import { warning } from './page.js';
 
 const texts = t.logins.passwords;

@@ -1,7 +1,7 @@
 import { h } from '../dom.js';
 import { channelIn, personIn } from '../logic/names.js';
 import { fold, search } from '../logic/text.js';
-import { openDialog } from './dialog.js';
+import { openDialog } from '../parts/dialog.js';
 import { botTag, drawSymbol, guestTag } from './symbol.js';
 
 /**

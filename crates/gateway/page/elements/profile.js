@@ -1,10 +1,10 @@
 import { button, h, iconButton, isTouch } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
-import { openDialog } from './dialog.js';
 import { OwnEmail } from './email.js';
-import { field, form } from './forms.js';
 import { endText } from './guests.js';
 import { ProfilePicture } from './profile-picture.js';
 import { View } from './view.js';

@@ -1,7 +1,7 @@
 import { button, h, icon } from '../dom.js';
 import { giversOf, groupsOf, mostUsed, withTone } from '../logic/reactions.js';
+import { openDialog } from '../parts/dialog.js';
 import { t } from '../settings.js';
-import { openDialog } from './dialog.js';
 import { drawEmoji } from './picture.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */

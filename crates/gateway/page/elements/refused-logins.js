@@ -1,11 +1,11 @@
 import { button, h, iconButton, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { ask } from '../parts/ask.js';
+import { field } from '../parts/forms.js';
+import { personInput } from '../parts/inputs.js';
+import { menuItem, openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
-import { ask } from './ask.js';
 import { explain } from './complaint.js';
-import { field } from './forms.js';
-import { personInput } from './inputs.js';
-import { menuItem, openMenu } from './menu.js';
 import { isEqual, momentText, setText, warning } from './page.js';
 import { View } from './view.js';
 

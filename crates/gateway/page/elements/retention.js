@@ -2,9 +2,10 @@
 import { button, h } from '../dom.js';
 import { DAY, MOST_DAYS } from '../logic/retention.js';
 import { labelOf } from '../logic/store.js';
+import { confirm, openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
 import { t } from '../settings.js';
-import { confirm, openDialog } from './dialog.js';
-import { field, form } from './forms.js';
+import { timeFormat } from '../time.js';
 import { setText } from './page.js';
 import { View } from './view.js';
 
@@ -14,7 +15,7 @@ import { View } from './view.js';
 /** What the field offers while no age is set. */
 const SUGGESTED_DAYS = 365;
 
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'long', timeStyle: 'short' });
+const moment = timeFormat({ dateStyle: 'long', timeStyle: 'short' });
 
 class RetentionSection extends View {
   #text = h('p', { class: 'hint' });

@@ -1,11 +1,12 @@
 /** Messages that the user keeps for later, and their reminders. */
 import { button, h } from '../dom.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, form, localValue } from '../parts/forms.js';
+import { menuItem } from '../parts/menu.js';
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 import { timeText } from './away-note.js';
 import { complaint } from './complaint.js';
-import { openDialog } from './dialog.js';
-import { field, form, localValue } from './forms.js';
-import { menuItem } from './menu.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
@@ -14,7 +15,7 @@ const MINUTE = 60_000;
 /** The hour of a reminder on another day. */
 const MORNING = 9;
 const texts = t.activity.saved;
-const weekday = new Intl.DateTimeFormat(t.locale, { weekday: 'short', hour: 'numeric', minute: '2-digit' });
+const weekday = timeFormat({ weekday: 'short', hour: 'numeric', minute: '2-digit' });
 
 /** The items of a message's menu. @param {Client} client @param {Entry} entry @returns {HTMLElement[]} */
 export function savingItems(client, entry) {

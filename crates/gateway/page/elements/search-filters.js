@@ -2,9 +2,9 @@
 import { button, h, icon } from '../dom.js';
 import { nameFilter } from '../logic/filters.js';
 import { isRoom } from '../logic/store.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
 import { t } from '../settings.js';
-import { openDialog } from './dialog.js';
-import { field, form } from './forms.js';
 import { pickConversation, pickPerson } from './pickers.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */

@@ -5,12 +5,13 @@ import { excerptOf, splitAtMatches } from '../logic/highlights.js';
 import { isRoom, titleOf } from '../logic/store.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 import { avatar, botTag, drawSymbol, guestTag, kindOf } from './symbol.js';
 
 /** @typedef {import('../logic/highlights.js').Part} Part */
 /** @typedef {ReturnType<typeof rowOf>} Row */
 
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 
 /** All that a hit shows, as plain data. @param {import('../logic/client.js').Client} client @param {import('../logic/search.js').Hit} hit */
 export function rowOf(client, hit) {

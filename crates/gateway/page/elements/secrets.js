@@ -1,13 +1,13 @@
 /** What tokens and hooks have in common: each is created under a name, shown once, listed and revoked. */
 import { button, h, icon, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { confirm, openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { withCode } from './code.js';
 import { complaint, explain } from './complaint.js';
 import { copyField } from './copy.js';
-import { confirm, openDialog } from './dialog.js';
-import { field, form } from './forms.js';
 import { momentText, setText } from './page.js';
 import { View } from './view.js';
 

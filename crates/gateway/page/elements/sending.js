@@ -10,11 +10,11 @@ import { channelIn, isolate } from '../logic/names.js';
 import { callToAll, flawOf } from '../logic/outgoing.js';
 import { isRoom, labelOf } from '../logic/store.js';
 import { holdsToken } from '../logic/tokens.js';
+import { choose, confirm } from '../parts/dialog.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { leavingText } from './closed.js';
 import { complaint } from './complaint.js';
-import { choose, confirm } from './dialog.js';
 import { openSearch } from './search-page.js';
 import { openHelp } from './settings-dialog.js';
 

@@ -4,16 +4,16 @@ import { isolate } from '../logic/names.js';
 import { defaultLevelOf } from '../logic/preferences.js';
 import { summarize } from '../logic/sections.js';
 import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
+import { confirm, openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
+import { menuItem, openMenu } from '../parts/menu.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
-import { confirm, openDialog } from './dialog.js';
-import { field, form } from './forms.js';
-import { menuItem, openMenu } from './menu.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
-/** @typedef {[symbol: Parameters<typeof menuItem>[1], label: string, run: () => unknown]} Action */
+/** @typedef {[symbol: Parameters<typeof import('../dom.js').icon>[0], label: string, run: () => unknown]} Action */
 
 /** The most characters in a section's name. */
 const LONGEST = 64;

@@ -1,12 +1,12 @@
 import { h } from '../dom.js';
+import { confirm } from '../parts/dialog.js';
+import { form } from '../parts/forms.js';
+import { showNotice } from '../parts/notice.js';
 import { call } from '../session.js';
 import { t } from '../settings.js';
 import { addressOfLogin, addressToReturnTo, withProvider } from '../sso.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
-import { confirm } from './dialog.js';
-import { form } from './forms.js';
-import { showNotice } from './notice.js';
 
 /** The sentence for an outcome that is a failure. Anybody can write an outcome into a link. @param {string} outcome @returns {string | undefined} */
 export const describeFailure = (outcome) => (Object.hasOwn(t.sso.failures, outcome) ? t.sso.failures[outcome] : undefined);

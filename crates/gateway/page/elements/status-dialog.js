@@ -1,8 +1,8 @@
 import { button, h } from '../dom.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, form, localValue } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
-import { openDialog } from './dialog.js';
-import { field, form, localValue } from './forms.js';
 
 /** The most characters in a status. */
 const LONGEST = 100;

@@ -1,9 +1,9 @@
 import { button, h, icon, iconButton } from '../dom.js';
 import { fetchStart } from '../files.js';
 import { decodeText, linesIn, VIEWER_BYTES } from '../logic/files/text.js';
+import { openDialog } from '../parts/dialog.js';
 import { t } from '../settings.js';
 import { copyText } from './copy.js';
-import { openDialog } from './dialog.js';
 import { downloadLink, whyNotFetched } from './download.js';
 
 /** Shows a file as plain text, whatever its name says. @param {import('./gallery.js').Gallery} gallery @returns {void} */

@@ -1,9 +1,9 @@
 import { button, h, icon, reconcile } from '../dom.js';
 import { personIn } from '../logic/names.js';
 import { curlForToken } from '../logic/tokens.js';
+import { confirm } from '../parts/dialog.js';
 import { addressOfPage } from '../route.js';
 import { t } from '../settings.js';
-import { confirm } from './dialog.js';
 import { page, pageHeader, setText } from './page.js';
 import { nameForm, SecretsView, showSecret } from './secrets.js';
 import { botTag, drawSymbol } from './symbol.js';

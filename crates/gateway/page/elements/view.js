@@ -1,3 +1,5 @@
+import { redraw } from '../dom.js';
+
 /** An element that displays a part of the chat, and is updated when the chat changes. */
 export class View extends HTMLElement {
   /** @type {import('../logic/client.js').Client} */
@@ -18,6 +20,14 @@ export class View extends HTMLElement {
   /** Creates the permanent child elements. */
   build() {}
 
-  /** Displays the current state. */
-  update() {}
+  /** Displays the current state. A view that has more to do than `render` describes overrides this. */
+  update() {
+    const children = this.render();
+    if (children) redraw(this, children);
+  }
+
+  /** Builds the children that show the current state. @returns {import('../dom.js').Child[] | undefined} */
+  render() {
+    return undefined;
+  }
 }

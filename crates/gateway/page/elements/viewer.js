@@ -1,13 +1,14 @@
 import { h, icon, iconButton } from '../dom.js';
 import { isDrawing, isPicture, MOST_PIXELS, pixelsOf } from '../logic/files/display.js';
 import { isolate } from '../logic/names.js';
+import { openDialog } from '../parts/dialog.js';
 import { t } from '../settings.js';
-import { openDialog } from './dialog.js';
+import { timeFormat } from '../time.js';
 import { downloadLink, findObstacle } from './download.js';
 import { setText } from './page.js';
 import { drawing, picture } from './picture.js';
 
-const moment = new Intl.DateTimeFormat(t.locale, { dateStyle: 'medium', timeStyle: 'short' });
+const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 /** How far a finger must move sideways to turn to another picture, in pixels. */
 const SWIPE = 50;
 

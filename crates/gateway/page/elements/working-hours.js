@@ -1,9 +1,9 @@
 /** The hours outside which nothing notifies. */
 import { button, h } from '../dom.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, form } from '../parts/forms.js';
 import { language, t } from '../settings.js';
 import { complaint } from './complaint.js';
-import { openDialog } from './dialog.js';
-import { field, form } from './forms.js';
 import { setText } from './page.js';
 import { View } from './view.js';
 

@@ -9,6 +9,7 @@ import { Features } from './features.js';
 import { HeldMessages } from './files/held.js';
 import { Uploads } from './files/uploads.js';
 import { watchFollowing } from './following.js';
+import { Health } from './health.js';
 import { LinkedMessages } from './linked.js';
 import { lifetimeOf, spreadFor } from './long-lists.js';
 import { Markers } from './markers.js';
@@ -24,6 +25,7 @@ import { Retention } from './retention.js';
 import { RoleWatcher } from './roles.js';
 import { Search } from './search.js';
 import { isWithDeleted, Store } from './store.js';
+import { Team } from './team.js';
 import { throttle } from './throttle.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
@@ -124,6 +126,10 @@ export class Client extends EventTarget {
     this.linked = new LinkedMessages(this);
     /** @type {AccountNews} */
     this.accountNews = new AccountNews(this);
+    /** @type {Team} */
+    this.team = new Team(this);
+    /** @type {Health} */
+    this.health = new Health(this);
   }
 
   /** Whether the user is an administrator. @returns {boolean} */
@@ -171,6 +177,8 @@ export class Client extends EventTarget {
     this.retention.hear(event);
     this.linked.hear(event);
     this.accountNews.hear(event);
+    this.team.hear(event);
+    this.health.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -181,7 +189,7 @@ export class Client extends EventTarget {
       case 'login':
         this.presence.reset();
         this.people.refresh();
-        this.features.refresh().then(this.emoji.refresh).then(this.accountNews.refresh);
+        this.features.refresh().then(() => this.refreshExtras());
         if (!this.directory.channels) this.directory.refresh();
         break;
       case 'offline':
@@ -250,12 +258,19 @@ export class Client extends EventTarget {
     this.#missed = 0;
   }
 
+  /** Fetches what only some cluster versions offer, and what signals announce, which may be lost. */
+  refreshExtras() {
+    this.emoji.refresh();
+    this.accountNews.refresh();
+    this.team.refresh();
+    this.health.refresh();
+  }
+
   /** The rules of another cluster version may list other conversations, and give other rights. */
   #upgraded() {
     const { store } = this;
     this.markers.refresh();
-    this.emoji.refresh();
-    this.accountNews.refresh();
+    this.refreshExtras();
     this.directory.refresh();
     this.#checkOwner();
     if (store.shown) this.#loadRights(store.shown);

@@ -12,6 +12,13 @@ import search from './search/en.js';
 import sso from './sso/en.js';
 import team from './team/en.js';
 import tokens from './tokens/en.js';
+import admin from './admin/en.js';
+import details from './details/en.js';
+import frame from './frame/en.js';
+import health from './health/en.js';
+import messages from './messages/en.js';
+import preferences from './settings/en.js';
+import setup from './setup/en.js';
 import forwarding from './forwarding/en.js';
 import viewing from './viewing/en.js';
 import writing from './writing/en.js';
@@ -26,6 +33,7 @@ const keepsTrying = 'I keep trying; what you write will be sent afterwards.';
 const errors = {
   ...tokens.factor.refusals,
   ...logins.refusals,
+  ...setup.refusals,
   wrong_password: 'Name and password do not match. Check both and try again.',
   user_exists: 'Somebody has that name. Choose another one, or log in if it is yours.',
   password_required: 'Choose a password.',
@@ -102,6 +110,13 @@ export default {
   logins,
   audit,
   customEmoji,
+  setup,
+  preferences,
+  messages,
+  health,
+  frame,
+  details,
+  admin,
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
     if (reason === 'rate_limited') {
       return `Too many attempts. Wait ${retry_after_ms ? count(Math.ceil(retry_after_ms / 1000), 'second', 'seconds') : 'a moment'} and try again.`;

@@ -12,6 +12,13 @@ import search from './search/pt-BR.js';
 import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
 import tokens from './tokens/pt-BR.js';
+import admin from './admin/pt-BR.js';
+import details from './details/pt-BR.js';
+import frame from './frame/pt-BR.js';
+import health from './health/pt-BR.js';
+import messages from './messages/pt-BR.js';
+import preferences from './settings/pt-BR.js';
+import setup from './setup/pt-BR.js';
 import forwarding from './forwarding/pt-BR.js';
 import viewing from './viewing/pt-BR.js';
 import writing from './writing/pt-BR.js';
@@ -26,6 +33,7 @@ const keepsTrying = 'Continuo tentando; o que você escrever é enviado depois.'
 const errors = {
   ...tokens.factor.refusals,
   ...logins.refusals,
+  ...setup.refusals,
   wrong_password: 'Nome ou senha não conferem. Confira os dois e tente de novo.',
   user_exists: 'Esse nome já é de alguém. Escolha outro, ou entre se ele for seu.',
   password_required: 'Escolha uma senha.',
@@ -100,6 +108,13 @@ export default {
   logins,
   audit,
   customEmoji,
+  setup,
+  preferences,
+  messages,
+  health,
+  frame,
+  details,
+  admin,
   /** @param {{reason?: string, description?: string, message?: string, retry_after_ms?: number}} error */
   errorText: ({ reason = 'other', description, message, retry_after_ms }) => {
     if (reason === 'rate_limited') {

@@ -37,6 +37,16 @@ export function form(submit, ...content) {
   return h('form', { onsubmit }, ...content, error);
 }
 
+/**
+ * A titled part of a screen or a sheet. `action` stands beside the title.
+ * @param {{title: string, hint?: string, action?: import('../dom.js').Child, level?: 'h2' | 'h3'}} caption
+ * @param {...(import('../dom.js').Child)} content @returns {HTMLElement}
+ */
+export function section({ title, hint, action, level = 'h2' }, ...content) {
+  const words = h('div', null, h(level, null, title), hint && h('p', { class: 'hint' }, hint));
+  return h('section', { class: 'section' }, h('div', { class: 'caption' }, words, action), ...content);
+}
+
 /** The value of a field for a local date and time. @param {Date} time @returns {string} */
 export const localValue = (time) => new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 

@@ -18,6 +18,20 @@ export function ruleSwitch({ name, label, hint, isOn }, change) {
   return element;
 }
 
+/**
+ * A choice among a few options, all of which are visible.
+ * @param {{name: string, label: string, options: string[][], chosen: string, hidesLabel?: boolean}} choice each option is a value and a text
+ * @param {(value: string) => void} choose @returns {HTMLElement}
+ */
+export function segments({ name, label, options, chosen, hidesLabel }, choose) {
+  const segment = (/** @type {string[]} */ [value, text]) => {
+    const radio = h('input', { type: 'radio', name, value, checked: value === chosen, onchange: () => choose(value) });
+    return h('label', null, radio, h('span', null, text));
+  };
+  const legend = h('legend', { class: hidesLabel ? 'spoken' : null }, label);
+  return h('fieldset', null, legend, h('div', { class: 'segments' }, options.map(segment)));
+}
+
 /** An input for the user's present password. @returns {HTMLInputElement} */
 export const passwordInput = () => h('input', { name: 'password', type: 'password', autocomplete: 'current-password', required: true, maxLength: 1000 });
 

@@ -7,7 +7,7 @@ let dialogs = 0;
 
 /**
  * Opens a dialog above the page. Closing it removes it.
- * @param {{title: string, kind?: 'sheet' | 'small' | 'viewer'}} options @param {...(import('../dom.js').Child)} content
+ * @param {{title: string, kind?: 'large' | 'popup' | 'sheet' | 'small' | 'viewer'}} options @param {...(import('../dom.js').Child)} content
  */
 export function openDialog({ title, kind }, ...content) {
   const heading = h('h2', { id: `dialog-${++dialogs}` }, title);

@@ -1,0 +1,3 @@
+/** @type {typeof import('./pt-BR.js').default} */
+export default {
+};

@@ -1,0 +1,4 @@
+/** @type {typeof import('./pt-BR.js').default} */
+export default {
+  refusals: {},
+};
