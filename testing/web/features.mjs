@@ -34,3 +34,4 @@ import './stories/content.mjs';
 import './stories/reactions.mjs';
 import './stories/viewing.mjs';
 import './stories/cards.mjs';
+import './stories/frame.mjs';

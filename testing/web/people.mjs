@@ -81,6 +81,16 @@ export async function point(page, selector, isPhone) {
   await page[isPhone ? 'tap' : 'hover'](selector, { position: { x: 6, y: 12 } });
 }
 
+/** Rests a finger on something until `shown` appears. @param {object} page @param {string} selector @param {string} shown */
+export async function hold(page, selector, shown) {
+  await page.locator(selector).scrollIntoViewIfNeeded();
+  const { x, y, height } = await page.locator(selector).boundingBox();
+  const debug = await page.context().newCDPSession(page);
+  await debug.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + 12, y: y + height / 2 }] });
+  await page.waitForSelector(shown);
+  await debug.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
 /** Presses a button of a message's toolbar, or of its menu. @param {object} page @param {string} selector @param {string} action */
 export async function act(page, selector, action) {
   if (!['show', 'react', 'reply', 'edit', 'more'].includes(action)) {

@@ -15,6 +15,9 @@ export const TOKENS = '#/tokens';
 export const PRIVATE = '#/conversas';
 export const ADMIN = '#/administracao';
 
+/** Whether a phone's bottom bar leads to this address. @param {string} hash @returns {boolean} */
+export const isTab = (hash) => hash.length < 3 || [PRIVATE, ACTIVITY, SEARCH].includes(hash);
+
 /** @param {string | null} id of a conversation @param {Panel} [panel] */
 export function routeTo(id, panel) {
   if (!id) return '#/';

@@ -2,23 +2,27 @@ import { h, isTyping } from '../dom.js';
 import { labelOf } from '../logic/store.js';
 import { showCount, watchNotifications } from '../notifications.js';
 import { isRevisit } from '../revisit.js';
-import { ACTIVITY, AUDIT, CHANNELS, go, INVITATIONS, linkOfAddress, PEOPLE, placeOfAddress, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
+import { ACTIVITY, ADMIN, AUDIT, CHANNELS, go, INVITATIONS, isTab, linkOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
 import { t } from '../settings.js';
 import { AccountNotices } from './account-notices.js';
 import { ActivityPage } from './activity-page.js';
 import { adminPage } from './admin/index.js';
 import { channelsPage } from './channel-list.js';
 import { ConversationView } from './conversation-view.js';
+import { HealthMark } from './health-mark.js';
 import { Home } from './home.js';
 import { invitationsPage } from './invitations-page.js';
 import { peoplePage } from './people-list.js';
 import { openSwitcher } from './pickers.js';
+import { BottomBar } from './places.js';
+import { PrivatePage } from './private-page.js';
 import { NameOffer } from './profile.js';
 import { savedPage } from './saved-page.js';
 import { SearchOrigin } from './search-origin.js';
 import { openSearch, ResultsBar, searchIn, SearchPage } from './search-page.js';
 import { openHelp } from './settings-dialog.js';
 import { Sidebar } from './sidebar.js';
+import { StartPage } from './start-page.js';
 import { ThreadsPage } from './threads-page.js';
 import { tokensPage } from './tokens-page.js';
 import { View } from './view.js';
@@ -38,7 +42,7 @@ export class ChatPage extends View {
   #isLanding = false;
   /** The last conversation, while it is unknown whether the bare address leads there. @type {string | undefined} */
   #last;
-  /** What the shown page depends on, as JSON. */
+  /** What the shown page depends on. */
   #basis = '';
   /** The address of what is shown. */
   #hash = SEARCH;
@@ -52,9 +56,10 @@ export class ChatPage extends View {
     this.content = h('div', { class: 'content' });
     client.people.deletedLabel = t.team.deletedAccount;
     this.connection = h('div', { class: 'connection', role: 'status' });
-    this.replaceChildren(this.connection, this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
+    this.replaceChildren(this.connection, Object.assign(new HealthMark(), { client }), this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
       Object.assign(new AccountNotices(), { client }),
-      Object.assign(new ResultsBar(), { client }), h('main', null, Object.assign(this.#sidebar, { client }), this.content));
+      Object.assign(new ResultsBar(), { client }), h('main', null, Object.assign(this.#sidebar, { client }), this.content),
+      Object.assign(new BottomBar(), { client }));
 
     const { signal } = this.#listening;
     const wake = () => {
@@ -143,8 +148,9 @@ export class ChatPage extends View {
   /** The pages differ by the user's role and the cluster's version, and one of them names the administrators. */
   #findBasis() {
     const { admin, guest, people, features } = this.client;
-    const admins = !admin && location.hash === INVITATIONS && people.active().filter((person) => person.admin);
-    return JSON.stringify([admin, guest, admins, features.hasActivity, location.hash === AUDIT && features.offers('audit')]);
+    const admins = !admin && location.hash === INVITATIONS && people.active().filter((person) => person.admin).map(({ user }) => people.label(user));
+    const isAdministration = location.hash === AUDIT || location.hash.startsWith(ADMIN);
+    return [admin, guest, admins, features.hasActivity, isAdministration && features.offers('audit')].join();
   }
 
   /** Shows what the address selects. @param {number} [found] the message to show there */
@@ -172,12 +178,12 @@ export class ChatPage extends View {
   #fill() {
     const { client } = this;
     const view = this.#createView();
-    const home = !view && Object.assign(new Home(), { client, isInSidebar: phone.matches });
+    const isAtList = !view && phone.matches;
     this.#basis = this.#findBasis();
     this.classList.toggle('at-list', !view);
-    this.#sidebar.home.replaceChildren((phone.matches && home) || '');
-    const start = !phone.matches && home && (client.features.hasActivity ? new ActivityPage(client, home) : home);
-    this.content?.replaceChildren(view ?? (start || ''));
+    this.classList.toggle('at-tab', !view || isTab(location.hash));
+    this.#sidebar.home.replaceChildren(isAtList ? Object.assign(new Home(), { client, isInSidebar: true }) : '');
+    this.content?.replaceChildren(view ?? (isAtList ? '' : Object.assign(new StartPage(), { client })));
   }
 
   /** @returns {HTMLElement | undefined} nothing if the address selects nothing */
@@ -190,6 +196,8 @@ export class ChatPage extends View {
     switch (location.hash) {
       case ACTIVITY:
         return client.features.hasActivity ? new ActivityPage(client) : undefined;
+      case PRIVATE:
+        return new PrivatePage(client);
       case THREADS:
         return new ThreadsPage(client);
       case SAVED:

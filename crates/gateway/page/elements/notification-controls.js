@@ -4,8 +4,10 @@ import { defaultLevelOf } from '../logic/preferences.js';
 import { isWithDeleted, labelOf } from '../logic/store.js';
 import { deviceOf } from '../notifications.js';
 import { openDialog } from '../parts/dialog.js';
+import { openPopover } from '../parts/popover.js';
+import { row } from '../parts/row.js';
 import { t } from '../settings.js';
-import { DeviceStatus, pauseText, PauseControl, Saver, setText } from './notification-parts.js';
+import { DeviceStatus, pauseText, PauseControl, Saver } from './notification-parts.js';
 import { View } from './view.js';
 import { openWorkingHours, WorkingHoursControl } from './working-hours.js';
 
@@ -90,62 +92,52 @@ class Levels extends View {
   }
 }
 
-/** Offers to turn notifications on, says why they do not work, and shows a pause. */
+/** One line that offers to turn notifications on, says that they do not work, or shows a pause. */
 class Offer extends View {
   /** Whether somebody has talked to the user. */
   #isCalled = false;
-  /** Whether the user has accepted the offer, and has yet to see the outcome. */
-  #isAccepted = false;
-  #text = h('p', { role: 'status' });
-  #accept = button(t.notifications.accept, () => this.#turnOn(), 'primary');
-  #decline = button('', () => this.#dismiss());
-  #question = h('div', { class: 'question' }, this.#text, this.#accept, this.#decline);
-  #pauseText = h('span');
-  #pause = h('div', { class: 'paused' }, icon('bellOff'), this.#pauseText,
-    button(t.notifications.resume, () => this.client.attempt(this.client.preferences.resume()), 'link'));
-  #offHours = h('div', { class: 'off-hours' }, icon('bellOff'), h('span', null, t.arranging.hours.outside),
-    button(t.arranging.hours.change, () => openWorkingHours(this.client), 'link'));
 
-  build() {
-    this.replaceChildren(this.#question, this.#pause, this.#offHours);
+  render() {
+    const { client } = this;
+    const { preferences } = client;
+    this.#isCalled ||= client.waiting() > 0;
+    if (preferences.isPaused) {
+      const resume = button(t.notifications.resume, () => client.attempt(preferences.resume()), 'link');
+      return [h('div', { class: 'paused' }, row({ symbol: 'bellOff', title: pauseText(preferences) }, { title: pauseText(preferences) }), resume)];
+    }
+    const { state } = deviceOf(client);
+    if (this.#isOffered(state)) return [this.#drawQuestion(state)];
+    const change = button(t.arranging.hours.change, () => openWorkingHours(client), 'link');
+    return [preferences.isOffHours && h('div', { class: 'off-hours' }, row({ symbol: 'bellOff', title: t.arranging.hours.outside }), change)];
   }
 
-  update() {
-    const { preferences } = this.client;
-    const { state } = deviceOf(this.client);
-    this.#isCalled ||= this.client.waiting() > 0;
-    const text = this.#textOf(state);
-    const canAsk = state === 'unasked' || state === 'unanswered';
-    this.#question.hidden = !text;
-    this.#accept.hidden = !canAsk;
-    this.#pause.hidden = !preferences.isPaused;
-    this.#offHours.hidden = preferences.isPaused || !preferences.isOffHours;
-    setText(this.#text, text);
-    setText(this.#decline, canAsk ? t.notifications.notNow : t.notifications.understood);
-    setText(this.#pauseText, pauseText(preferences));
+  /** @param {import('../logic/device.js').DeviceState} state @returns {HTMLElement} */
+  #drawQuestion(state) {
+    const texts = t.notifications;
+    const explain = (/** @type {MouseEvent} */ { currentTarget }) =>
+      openPopover(/** @type {Element} */ (currentTarget), { title: texts.title }, h('p', { tabIndex: -1, autofocus: true }, texts.states[state]));
+    const question = state === 'unasked' || state === 'unanswered'
+      ? row({ symbol: 'bell', title: texts.offer, press: () => this.#turnOn() }, { name: 'accept' })
+      : row({ symbol: 'bellOff', title: texts.limited, press: explain }, { name: 'explain' });
+    return h('div', { class: 'question' }, question, iconButton('close', texts.notNow, () => this.#dismiss(), { name: 'dismiss' }));
   }
 
-  /** @param {import('../logic/device.js').DeviceState} state @returns {string} empty if there is nothing to say */
-  #textOf(state) {
-    const { drawer, people, preferences } = this.client;
-    const { states, offer, offerCalled } = t.notifications;
-    if (state === 'subscribed' || state === 'off') this.#isAccepted = false;
-    if (this.#isAccepted) return states[state];
+  /** @param {import('../logic/device.js').DeviceState} state @returns {boolean} */
+  #isOffered(state) {
+    const { drawer, people } = this.client;
     // The first person has other steps to take, and nobody to hear from.
-    if (preferences.isPaused || people.active().length === 1) return '';
-    if (FAULTS.includes(state)) return drawer.get('knownFault') === state ? '' : states[state];
+    if (people.active().length === 1) return false;
+    if (FAULTS.includes(state)) return drawer.get('knownFault') !== state;
     // A newcomer who has declined is asked once more, when somebody talks to them.
-    if (drawer.get('quiet') || (!this.#isCalled && drawer.get('quietUntilCalled'))) return '';
-    if (state === 'unasked') return this.#isCalled ? offerCalled : offer;
-    return state === 'unanswered' || state === 'home_screen' || (state === 'insecure' && this.#isCalled) ? states[state] : '';
+    if (drawer.get('quiet') || (!this.#isCalled && drawer.get('quietUntilCalled'))) return false;
+    return ['unasked', 'unanswered', 'home_screen'].includes(state) || (state === 'insecure' && this.#isCalled);
   }
 
   /** @returns {Promise<void>} */
   async #turnOn() {
     const device = deviceOf(this.client);
-    this.#isAccepted = true;
     await device.turnOn();
-    if (device.state === 'subscribed') this.client.notice((t) => t.notifications.states.subscribed);
+    this.client.notice((t) => t.notifications.states[device.state]);
   }
 
   /** @returns {void} */
@@ -154,7 +146,6 @@ class Offer extends View {
     const { state } = deviceOf(this.client);
     if (FAULTS.includes(state)) drawer.set('knownFault', state);
     else drawer.set(this.#isCalled ? 'quiet' : 'quietUntilCalled', true);
-    this.#isAccepted = false;
     this.update();
   }
 }

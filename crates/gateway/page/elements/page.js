@@ -1,6 +1,6 @@
 /** What all that fills the place beside the list of conversations has in common. */
 import { button, h, icon } from '../dom.js';
-import { ACTIVITY, go } from '../route.js';
+import { ACTIVITY, isTab, SEARCH } from '../route.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { View } from './view.js';
@@ -8,38 +8,40 @@ import { View } from './view.js';
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../dom.js').Child} Child */
 
+/** Where the back arrow leads: the screen of the bottom bar that was shown last. */
+let lastTab = '#/';
+addEventListener('hashchange', ({ oldURL }) => {
+  const { hash } = new URL(oldURL);
+  // The search has its own way back.
+  if (isTab(hash) && hash !== SEARCH) lastTab = hash || '#/';
+});
+
 /** A phone does not show the list of conversations beside one, so its back arrow counts the messages that wait there. */
 class BackButton extends View {
-  #count = h('span', { class: 'badge calls' });
-  #button;
   #label;
+  #press;
 
   /** @param {string} label @param {() => void} press */
   constructor(label, press) {
     super();
     this.#label = label;
-    this.#button = button([icon('back'), this.#count], press, 'icon-button back', { title: label });
+    this.#press = press;
   }
 
-  build() {
-    this.replaceChildren(this.#button);
-  }
-
-  update() {
+  render() {
     const { store } = this.client;
     // The shown conversation has a count of its own, unless a panel covers it. Activity lists these very messages.
     const waiting = location.hash === ACTIVITY ? 0 : this.client.waiting(store.panel ? null : store.shown);
     const label = waiting ? `${this.#label}, ${t.sidebar.unread(waiting)}` : this.#label;
-    if (this.#button.getAttribute('aria-label') === label) return;
-    this.#button.setAttribute('aria-label', label);
-    this.#count.textContent = waiting > 99 ? '99+' : String(waiting || '');
+    const count = h('span', { class: 'badge calls' }, waiting > 99 ? '99+' : String(waiting || ''));
+    return [button([icon('back'), count], this.#press, 'icon-button back', { title: this.#label, 'aria-label': label })];
   }
 }
 
 customElements.define('papo-back', BackButton);
 
 /** @param {Client} client @param {string} [label] @param {() => void} [press] @returns {HTMLElement} */
-export const backButton = (client, label = t.sidebar.label, press = () => go(null)) => Object.assign(new BackButton(label, press), { client });
+export const backButton = (client, label = t.sidebar.label, press = () => location.assign(lastTab)) => Object.assign(new BackButton(label, press), { client });
 
 /** @param {Client} client @param {Parameters<typeof icon>[0]} symbol @param {string} title @param {Child} [action] @returns {HTMLElement} */
 export const pageHeader = (client, symbol, title, action) =>

@@ -1,4 +1,4 @@
-import { h } from '../dom.js';
+import { h, redraw } from '../dom.js';
 import { channelIn, personIn } from '../logic/names.js';
 import { fold, search } from '../logic/text.js';
 import { openDialog } from '../parts/dialog.js';
@@ -73,22 +73,23 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
     item.choose();
   }
 
-  /** @param {number} index */
-  function choose(index) {
+  /** @param {number} index @param {boolean} [scrolls] */
+  function choose(index, scrolls = true) {
     list.children[chosen]?.setAttribute('aria-selected', 'false');
     chosen = index;
     const option = list.children[index];
     option?.setAttribute('aria-selected', 'true');
-    option?.scrollIntoView({ block: 'nearest' });
+    if (scrolls) option?.scrollIntoView({ block: 'nearest' });
     input.setAttribute('aria-activedescendant', option?.id ?? '');
   }
 
-  /** @param {string} [kept] the key of the item that stays chosen */
-  function draw(kept) {
+  /** @param {boolean} [isUpdate] whether only the items have changed, so that the chosen one and the scroll position stay */
+  function draw(isUpdate) {
+    const kept = isUpdate && chosen ? found[chosen]?.key : undefined;
     const matching = find(items, input.value);
     found = [...matching.slice(0, SHOWN), ...extra(input.value.trim())];
-    list.replaceChildren(...found.map(({ kind, name, hint, picture, guest }, index) =>
-      h('div', { role: 'option', id: `${id}-${index}`, 'aria-selected': 'false' },
+    redraw(list, found.map(({ kind, name, hint, picture, guest }, index) =>
+      h('div', { role: 'option', id: `${id}-${index}`, 'data-kind': kind, 'aria-selected': 'false' },
         drawSymbol(kind, name, picture),
         h('span', { class: 'name', dir: 'auto' }, name),
         botTag(kind),
@@ -96,7 +97,7 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
         hint && h('span', { class: 'hint' }, hint))));
     list.hidden = !found.length;
     note.textContent = !found.length ? nothing : matching.length > SHOWN && more ? more(matching.length - SHOWN) : '';
-    choose(Math.max(0, kept ? found.findIndex(({ key }) => key === kept) : 0));
+    choose(Math.max(0, kept ? found.findIndex(({ key }) => key === kept) : 0), !isUpdate);
   }
 
   const dialog = openDialog({ title }, h('div', { class: 'picker' }, input, list, note), footer);
@@ -105,9 +106,8 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
     dialog,
     /** Replaces the items. @param {Item[]} present */
     update(present) {
-      if (JSON.stringify(present) === JSON.stringify(items)) return;
       items = present;
-      draw(chosen ? found[chosen]?.key : undefined);
+      draw(true);
     },
   };
 }

@@ -87,11 +87,10 @@ export function openSwitcher(client) {
   const rank = (/** @type {import('../logic/sections.js').Summary} */ one) => (one.conversation.id === shown ? (one.marked.length ? 0.5 : -1) : urgencyOf(one));
   const known = [...channels, ...people].map((conversation) => summarize(client, conversation))
     .sort((a, b) => rank(b) - rank(a) || b.conversation.last - a.conversation.last);
-  const { nothing, title, search } = t.switcher;
   /** @param {string} typed @returns {Item[]} */
-  const extra = (typed) => (/^[^#@]/.test(typed)
-    ? [{ key: 'search', kind: 'search', name: t.search.typed, choose: () => searchFor(client, typed) }] : []);
-  pickLive(client, { title, placeholder: search, nothing, extra },
+  const extra = (typed) => (/^[#@]/.test(typed)
+    ? [] : [{ key: 'search', kind: 'search', name: typed ? t.search.typed : t.frame.searchAll, choose: () => searchFor(client, typed) }]);
+  pickLive(client, { title: t.switcher.title, placeholder: t.frame.find, nothing: t.switcher.nothing, extra },
     () => distinct([...known.map(({ conversation }) => itemOf(client, conversation)), ...channelsOf(client), ...peopleOf(client)]));
   client.people.refresh();
   client.directory.refresh();
@@ -99,7 +98,7 @@ export function openSwitcher(client) {
 
 /** @param {Client} client @param {string} query */
 function searchFor(client, query) {
-  client.search.start(query);
+  if (query) client.search.start(query);
   location.assign(SEARCH);
 }
 

@@ -2,6 +2,8 @@
 import { h, icon, iconButton } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { isRoom, titleOf } from '../logic/store.js';
+import { onHold } from '../parts/hold.js';
+import { badge, row } from '../parts/row.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { statusText } from './away-note.js';
@@ -35,43 +37,32 @@ export const looksSame = (look, before) => Object.keys(look).every((key) => look
 /** @param {Parameters<typeof icon>[0]} name @param {string} label */
 const mark = (name, label) => h('span', { class: 'mark', role: 'img', 'aria-label': label, title: label }, icon(name));
 
-/** @param {number} count @param {boolean} isCall @param {string} label */
-const badge = (count, isCall, label) => count > 0 && h('span', { class: isCall ? 'badge calls' : 'badge' },
-  h('span', { 'aria-hidden': 'true' }, String(Math.min(count, 999))), h('span', { class: 'spoken' }, label));
-
 /** @param {Client} client @param {Look} look @returns {HTMLElement} */
 export function drawRow(client, look) {
   const { conversation, name, kind, picture, unread, replies, calls, thread, draft, status, isShown, isMuted } = look;
   const { id } = conversation;
   const [href, draftHref] = [routeTo(id, { thread }), routeTo(id, { thread: draft })];
   const pencil = draft !== undefined && mark('pencil', t.composer.draft);
-  const openMenu = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    openConversationMenu(client, conversation, /** @type {HTMLElement} */ (event.currentTarget));
-  };
-  const classes = [isMuted && 'muted', thread !== undefined && 'unread'].filter(Boolean).join(' ');
-  return h('li', { 'data-id': id, class: isShown ? 'shown' : '', oncontextmenu: openMenu },
-    h('a', { href, class: classes, 'aria-current': isShown ? 'page' : null, title: name },
-      drawSymbol(kind, name, picture),
-      h('span', { class: 'name', dir: 'auto' }, name),
-      botTag(kind),
-      guestTag(look.guest),
-      status && mark('moon', statusText(status)),
+  const openMenu = (/** @type {HTMLElement} */ anchor) => openConversationMenu(client, conversation, anchor);
+  const link = row({
+    symbol: drawSymbol(kind, name, picture),
+    title: name,
+    tags: [botTag(kind), guestTag(look.guest), status && mark('moon', statusText(status))],
+    end: [
       href === draftHref && pencil,
       isMuted && mark('bellOff', t.team.muted),
       !!thread && h('span', { class: 'mark' }, icon('thread')),
-      badge(calls || unread + replies, calls > 0, unreadText(look))),
-    pencil && href !== draftHref && h('a', { href: draftHref, class: 'icon-button' }, pencil),
-    // A second tab stop in every row would double the way through the list. The right arrow reaches the button.
-    iconButton('more', t.arranging.options(isolate(name)), null, { onclick: openMenu, name: 'options', tabIndex: isShown ? 0 : -1, 'aria-haspopup': 'dialog' }));
+      badge(calls || unread + replies, calls > 0, unreadText(look)),
+    ],
+    href,
+    isCurrent: isShown,
+    isUnread: thread !== undefined,
+  }, { class: isMuted && 'muted', title: name });
+  // A second tab stop in every row would double the way through the list. The right arrow reaches the button.
+  const options = iconButton('more', t.arranging.options(isolate(name)), null, {
+    name: 'options', tabIndex: isShown ? 0 : -1, 'aria-haspopup': 'dialog',
+    onclick: (/** @type {Event} */ { currentTarget }) => openMenu(/** @type {HTMLElement} */ (currentTarget)),
+  });
+  return h('li', { 'data-id': id, class: isShown ? 'shown' : '', ...onHold(openMenu) },
+    link, pencil && href !== draftHref && h('a', { href: draftHref, class: 'icon-button' }, pencil), options);
 }
-
-/**
- * A link to a page that is no conversation.
- * @typedef {{href: string, name: string, title: string, symbol: Parameters<typeof icon>[0], count: number, countText?: string, isShown: boolean}} Place
- */
-
-/** @param {Place} place @returns {HTMLElement} */
-export const drawPlace = ({ href, name, title, symbol, count, countText = t.sidebar.unread(count), isShown }) =>
-  h('a', { href, class: count ? 'unread' : '', 'aria-current': isShown ? 'page' : null, title },
-    icon(symbol), h('span', { class: 'name' }, name), badge(count, true, countText));

@@ -12,7 +12,7 @@ export class UnsentBar extends View {
     this.setAttribute('role', 'status');
   }
 
-  update() {
+  render() {
     const { store, connection, uploads } = this.client;
     const unsent = unsentElsewhere(store, connection.outbox.writes, (write) => uploads.isStuck(write));
     const [first] = unsent;
@@ -20,9 +20,8 @@ export class UnsentBar extends View {
     const count = unsent.filter((one) => one.hasFailed === hasFailed).length;
     const text = first ? `${t.unsent[hasFailed ? 'failed' : 'waiting'](count)} ` : '';
     const link = first && h('a', { href: routeTo(first.conversation.id, { thread: first.thread }) }, t.unsent.show(isolate(labelOf(first.conversation))));
-    if (this.textContent === text + (link?.textContent ?? '') && this.querySelector('a')?.href === link?.href) return;
     this.classList.toggle('has-failed', hasFailed);
-    this.replaceChildren(...(link ? [icon(hasFailed ? 'alert' : 'clock'), h('span', null, text, link)] : []));
+    return link ? [icon(hasFailed ? 'alert' : 'clock'), h('span', null, text, link)] : [];
   }
 }
 

@@ -1,4 +1,4 @@
-import { button, h, icon } from '../dom.js';
+import { button, h, icon, redraw } from '../dom.js';
 import { t } from '../settings.js';
 import { form } from './forms.js';
 
@@ -42,13 +42,10 @@ export const passwordInput = () => h('input', { name: 'password', type: 'passwor
  */
 export function personInput({ people }, name, isSuggested) {
   const list = h('datalist', { id: `${name}-people` });
-  let suggested = '';
   const suggest = () => {
     const options = people.active().filter(({ user }) => isSuggested(user))
       .map(({ user, bot, guest }) => ({ value: user, label: people.markedAuthor({ from: user, bot }) + (guest ? ` · ${t.accounts.guest.mark}` : '') }));
-    // Browsers close an open list whose options are replaced.
-    if (JSON.stringify(options) !== suggested) list.replaceChildren(...options.map((option) => h('option', option)));
-    suggested = JSON.stringify(options);
+    redraw(list, options.map((option) => h('option', option)));
   };
   people.refresh();
   suggest();

@@ -418,12 +418,12 @@ export default {
     tooMany: (n) => `There is room for ${n} people besides you. For more, create a private channel.`,
   },
 
-  switcher: { title: 'Jump to a conversation', search: 'Jump to…', nothing: 'Nothing has that name.' },
+  switcher: { title: 'Search or jump', nothing: 'Nothing has that name.' },
 
   help: {
     title: 'Keyboard shortcuts',
     keys: [
-      ['mod K', 'Jump to any conversation'],
+      ['mod K', 'Search, or jump to any conversation'],
       ['mod G', 'Search all messages'],
       ['mod F', 'Search this conversation'],
       ['Alt ↑ / Alt ↓', 'Previous or next conversation'],

@@ -479,12 +479,12 @@ export default {
     tooMany: (n) => `Cabem até ${n} pessoas além de você. Para mais, crie um canal privado.`,
   },
 
-  switcher: { title: 'Ir para uma conversa', search: 'Ir para…', nothing: 'Nada com esse nome.' },
+  switcher: { title: 'Buscar ou ir para', nothing: 'Nada com esse nome.' },
 
   help: {
     title: 'Atalhos do teclado',
     keys: [
-      ['mod K', 'Ir para qualquer conversa'],
+      ['mod K', 'Buscar, ou ir para qualquer conversa'],
       ['mod G', 'Buscar em todas as mensagens'],
       ['mod F', 'Buscar nesta conversa'],
       ['Alt ↑ / Alt ↓', 'Conversa anterior ou seguinte'],

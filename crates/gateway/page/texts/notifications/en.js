@@ -14,11 +14,9 @@ export default {
   usual: 'default',
   waiting: 'Not saved yet: there is no connection. Keep this page open.',
 
-  offer: 'Want to know when somebody talks to you?',
-  offerCalled: 'Somebody has talked to you. Want a notification next time?',
-  accept: 'Notify me',
+  offer: 'Turn on notifications',
+  limited: 'Notifications are limited',
   notNow: 'Not now',
-  understood: 'OK',
   turnOn: 'Turn on for this device',
   turnOff: 'Turn off for this device',
   retry: 'Try again',

@@ -14,11 +14,9 @@ export default {
   usual: 'padrão',
   waiting: 'Ainda não foi salvo: não há conexão. Deixe esta página aberta.',
 
-  offer: 'Quer um aviso quando falarem com você?',
-  offerCalled: 'Alguém falou com você. Quer um aviso da próxima vez?',
-  accept: 'Avisar',
+  offer: 'Ligar as notificações',
+  limited: 'Notificações limitadas',
   notNow: 'Agora não',
-  understood: 'Entendi',
   turnOn: 'Ligar neste aparelho',
   turnOff: 'Desligar neste aparelho',
   retry: 'Tentar de novo',

@@ -1,0 +1,21 @@
+import { h, icon } from '../dom.js';
+import { CLUSTER } from '../route.js';
+import { t } from '../settings.js';
+import { problemText } from './admin/health.js';
+import { View } from './view.js';
+
+/** A line over every screen that tells administrators of the cluster's first problem, and leads to its health. */
+export class HealthMark extends View {
+  build() {
+    this.setAttribute('role', 'status');
+  }
+
+  render() {
+    const { admin, health: { problems } } = this.client;
+    if (!admin || !problems.length) return [];
+    const text = problemText(problems[0]);
+    return [h('a', { href: CLUSTER, title: text }, icon('alert'), h('span', { class: 'name' }, text), h('strong', null, t.frame.showHealth(problems.length)))];
+  }
+}
+
+customElements.define('papo-health-mark', HealthMark);

@@ -1,0 +1,61 @@
+/** The screens that are no conversation: rows in the sidebar, and the bar at the bottom of a phone. */
+import { h, icon } from '../dom.js';
+import { summarize } from '../logic/sections.js';
+import { badge, row } from '../parts/row.js';
+import { ACTIVITY, isTab, PRIVATE, SAVED, SEARCH, THREADS } from '../route.js';
+import { t } from '../settings.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {{href: string, title: string, symbol: Parameters<typeof icon>[0], count: number}} Place */
+
+/** @param {Client} client @param {import('../logic/store.js').Conversation[]} conversations @param {'calls' | 'threadCalls'} key @returns {number} */
+const countIn = (client, conversations, key) => conversations.reduce((sum, conversation) => sum + summarize(client, conversation)[key], 0);
+
+/** @param {Client} client @returns {Record<'activity' | 'threads' | 'saved' | 'private', Place>} */
+function placesOf(client) {
+  const { channels, people } = client.store.list();
+  const all = [...channels, ...people];
+  const due = client.markers.reminders.length;
+  return {
+    activity: { href: ACTIVITY, title: t.activity.title, symbol: 'inbox', count: countIn(client, all, 'calls') + due },
+    threads: { href: THREADS, title: t.threads.title, symbol: 'thread', count: countIn(client, all, 'threadCalls') },
+    saved: { href: SAVED, title: t.activity.saved.title, symbol: 'bookmark', count: due },
+    private: { href: PRIVATE, title: t.frame.private, symbol: 'chat', count: countIn(client, people, 'calls') },
+  };
+}
+
+/** @param {Place} place @returns {HTMLElement | false} */
+const countOf = ({ count }) => badge(count, true, t.sidebar.unread(count));
+
+/** The rows above the conversations. */
+export class PlaceRows extends View {
+  render() {
+    const { activity, threads, saved } = placesOf(this.client);
+    const places = this.client.features.hasActivity ? [activity, threads, saved] : [threads];
+    // The bare address shows Activity beside the sidebar.
+    const shown = document.querySelector('papo-activity') ? ACTIVITY : location.hash;
+    return places.map((place) => row({ ...place, end: countOf(place), isCurrent: shown === place.href, isUnread: place.count > 0 }));
+  }
+}
+
+/** The bar at the bottom of a phone. */
+export class BottomBar extends View {
+  render() {
+    const places = placesOf(this.client);
+    /** @type {(Place | false)[]} */
+    const tabs = [
+      { href: '#/', title: t.frame.home, symbol: 'home', count: 0 },
+      places.private,
+      this.client.features.hasActivity && places.activity,
+      { href: SEARCH, title: t.search.submit, symbol: 'search', count: 0 },
+    ];
+    const shown = isTab(location.hash) && location.hash.length > 2 ? location.hash : '#/';
+    const links = tabs.map((tab) => tab && h('a', { href: tab.href, 'aria-current': shown === tab.href ? 'page' : null },
+      icon(tab.symbol), h('span', { class: 'name' }, tab.title), countOf(tab)));
+    return [h('nav', { 'aria-label': t.frame.bar }, links)];
+  }
+}
+
+customElements.define('papo-places', PlaceRows);
+customElements.define('papo-bottom-bar', BottomBar);

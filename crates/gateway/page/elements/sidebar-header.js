@@ -1,0 +1,80 @@
+/** The two ends of the sidebar: the team with its menu, and the user with theirs. */
+import { button, h, icon, iconButton } from '../dom.js';
+import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
+import { badge, row } from '../parts/row.js';
+import { ADMIN, CHANNELS, INVITATIONS, PEOPLE } from '../route.js';
+import { t } from '../settings.js';
+import { statusText } from './away-note.js';
+import { openCreation } from './create-channel.js';
+import { openSwitcher } from './pickers.js';
+import { openSelfMenu } from './self-menu.js';
+import { openNewSection } from './sidebar-menus.js';
+import { avatar } from './symbol.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+
+/** @param {Client} client @returns {string} */
+const teamName = ({ team }) => team.name || 'Papo';
+
+/** The count of the logins that wait for an administrator. @param {Client} client @returns {HTMLElement | false} */
+function waitingLogins({ accountNews }) {
+  const count = accountNews.refusedLogins.length;
+  return badge(count, true, t.logins.refused.waiting(count));
+}
+
+/** @param {Client} client @param {Element} anchor */
+function openTeamMenu(client, anchor) {
+  const { admin, guest, features } = client;
+  openMenu(anchor, [
+    !guest && menuItem('channels', 'hash', t.team.channels.title, CHANNELS),
+    menuItem('people', 'people', t.team.people.title, PEOPLE),
+    !guest && menuItem('invite', 'personAdd', t.frame.invite, INVITATIONS),
+    SEPARATOR,
+    !guest && menuItem('new-channel', 'plus', t.frame.newChannel, () => openCreation(client, '')),
+    features.hasActivity && menuItem('new-section', 'list', t.arranging.newSection, () => openNewSection(client)),
+    SEPARATOR,
+    admin && menuItem('administration', 'shield', t.frame.administration, ADMIN, waitingLogins(client)),
+  ], teamName(client));
+}
+
+/** @param {Client} client @returns {Record<string, any>} */
+const opensSelfMenu = (client) => ({
+  title: t.frame.self,
+  'aria-haspopup': 'dialog',
+  onclick: (/** @type {Event} */ { currentTarget }) => openSelfMenu(client, /** @type {HTMLElement} */ (currentTarget)),
+});
+
+/** The team's name. On a small screen, it also has what stands for the field and the footer. */
+export class SidebarHeader extends View {
+  isCompact = false;
+
+  render() {
+    const { client, isCompact } = this;
+    const { team, people, user } = client;
+    const picture = team.name || team.picture ? avatar(teamName(client), team.picture) : h('img', { class: 'avatar', src: 'icon.svg', alt: '' });
+    const onclick = (/** @type {Event} */ { currentTarget }) => openTeamMenu(client, /** @type {Element} */ (currentTarget));
+    const menu = button([picture, h('span', { class: 'name', dir: 'auto' }, teamName(client)), icon('expand'), waitingLogins(client)],
+      null, 'team-name', { name: 'team-menu', 'aria-haspopup': 'dialog', onclick });
+    const name = people.label(user);
+    return [
+      h('h1', null, menu),
+      isCompact && iconButton('search', t.frame.find, () => openSwitcher(client), { class: 'icon-button jump' }),
+      isCompact && button(avatar(name, people.pictureOf(user)), null, 'icon-button self', { 'aria-label': t.frame.self, ...opensSelfMenu(client) }),
+    ];
+  }
+}
+
+/** The user's name and status. */
+export class SidebarFooter extends View {
+  render() {
+    const { people, user } = this.client;
+    const title = people.label(user);
+    const look = { symbol: avatar(title, people.pictureOf(user)), title, detail: statusText(people.statusOf(user)), end: icon('more') };
+    const options = opensSelfMenu(this.client);
+    return [row({ ...look, press: options.onclick }, { class: 'self', ...options })];
+  }
+}
+
+customElements.define('papo-sidebar-header', SidebarHeader);
+customElements.define('papo-sidebar-footer', SidebarFooter);
