@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { copyTexts, limitOf, literalName } from '../../crates/gateway/page/logic/copies.js';
 import { forwardText, referencesOf } from '../../crates/gateway/page/logic/forwards.js';
 import { Session } from './session.mjs';
 
@@ -59,4 +60,33 @@ test('after a restore, a link is followed again, since its index may be that of 
   await session.wait(100);
   await session.answer('lookup', { index: 5, messages: [{ ...found(1), index: 4 }] });
   assert.equal(linked.get('a-1').index, 4);
+});
+
+test('a copy is offered exactly where a reader could not open the original', () => {
+  const client = { user: 'ana', people: { get: (user) => ({ guest: user === 'gil' }) } };
+  const channel = (isPrivate, ...users) => ({ isChannel: true, isPrivate, about: { users } });
+  const person = (name) => ({ isChannel: false, name });
+  const secret = channel(true, 'ana', 'bia');
+  for (const [from, to, expected] of [
+    [person('bia'), person('eva'), 'partners'],
+    [person('bia'), person('ana'), undefined],
+    [person('bia'), secret, undefined],
+    [secret, person('bia'), undefined],
+    [secret, person('eva'), 'members'],
+    [secret, channel(false, 'ana', 'bia'), 'members'],
+    [channel(false, 'ana'), person('eva'), undefined],
+    [channel(false, 'ana'), channel(true, 'ana', 'gil'), 'guests'],
+    [channel(false, 'ana', 'gil'), person('gil'), undefined],
+  ]) assert.equal(limitOf(client, from, to), expected, JSON.stringify([from, to]));
+});
+
+test('a copy silences mentions, and leaves code and addresses exact', () => {
+  const copy = (text, ...tree) => copyTexts('', 'Bia:', { text, tree }).map((one) => one.replaceAll('\u2060', '!'));
+  const code = { type: 'code', text: '@a' };
+  assert.deepEqual(copy('@eva ＠li\n`@a` a@b.example', paragraph('@eva ＠li', code, ' a@b.example')), ['Bia:\n\n> !@eva !＠li\n> `@a` a@b.example']);
+  assert.deepEqual(copy('```\n@a\n```', { type: 'block', text: '@a' }), ['Bia:\n\n```\n@a\n```']);
+  assert.deepEqual(copy('`@a`', paragraph('`@a`')), ['Bia:\n\n> `!@a`'], 'what only looks like code is silenced');
+  const longest = 'a'.repeat(8192);
+  assert.deepEqual(copy(longest, paragraph(longest)), ['Bia:', longest]);
+  assert.deepEqual(['Ana Lima', 'a_b', '@all', '*a*'].map(literalName), ['**Ana Lima**', '**a_b**', '` @all `', '` *a* `']);
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { splitAtChannels } from '../../crates/gateway/page/logic/channels.js';
 import { addressees, commandIn, correct, emote } from '../../crates/gateway/page/logic/commands.js';
-import { begunIn, complete } from '../../crates/gateway/page/logic/completion.js';
+import { begunIn, complete, endsInDoubtfulEmoji } from '../../crates/gateway/page/logic/completion.js';
 import { codeIn, readInvitation } from '../../crates/gateway/page/logic/invitation.js';
 import { callToAll, endsInBlock, flawOf, tidy, withoutControls } from '../../crates/gateway/page/logic/outgoing.js';
 import { withDisplayNames } from '../../crates/gateway/page/logic/tree.js';
@@ -68,6 +68,20 @@ test('Enter adds a line only in an open block of code', () => {
 test('a call to everybody is found outside code and addresses', () => {
   assert.deepEqual(['hi @all!', '(@Here)', '@todos', '`@all`', 'a@all.example', '@allan', '@all-stars', 'x.example/@channel'].map(callToAll),
     ['@all', '@Here', '@todos', ...Array(5).fill(undefined)]);
+});
+
+test('a sign begins a word in every script, as it does for the chat', () => {
+  for (const before of ['', '请看', 'こんにちは、', '안녕', '"', '**', ' _', 'cc:', 'oi,', '¿', '👋', '@ana/', 'https://x.example，']) {
+    for (const sign of '@＠') {
+      assert.deepEqual(begunIn(`${before}${sign}li`), ['@', 'li'], before);
+      assert.equal(callToAll(`${before}${sign}all请看`), `${sign}all`, before);
+    }
+  }
+  for (const before of ['a', 'é', 'я', 'ดู', '1', 'a_', 'x.example/', '\\', '\u2060', 'https://x.example/?to=']) assert.deepEqual(begunIn(`${before}@li`), [], before);
+  assert.deepEqual(['＃ge', '请看#ge', '「：smi', '好的:smi'].map(begunIn), [['#', 'ge'], ['#', 'ge'], [':', 'smi'], [':', 'smi']]);
+  assert.deepEqual(['color:#fa', 'std::fs', 'f(x):id'].map(begunIn), [[], [], []]);
+  assert.deepEqual(['原因：bug', '好的 :bug', '请看@li'].map(endsInDoubtfulEmoji), [true, false, false]);
+  assert.deepEqual(complete(['li', 'ana'], 'ｌ', (name) => [name]), ['li']);
 });
 
 test('words are completed from their beginning, and not in code or addresses', () => {

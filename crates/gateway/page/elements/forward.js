@@ -1,11 +1,18 @@
 import { button, h, icon, isTouch } from '../dom.js';
+import { addressOfFile } from '../files.js';
+import { copyTexts, limitOf, literalName } from '../logic/copies.js';
+import { draftOf } from '../logic/files/held.js';
+import { MOST_FILES } from '../logic/files/uploads.js';
 import { forwardText, referencesOf } from '../logic/forwards.js';
+import { isolate } from '../logic/names.js';
 import { flawOf } from '../logic/outgoing.js';
-import { isRoom, labelOf } from '../logic/store.js';
+import { labelOf } from '../logic/store.js';
 import { holdsToken } from '../logic/tokens.js';
 import { openDialog } from '../parts/dialog.js';
+import { checkbox } from '../parts/inputs.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 import { complaint } from './complaint.js';
 import { drawLinkedMessage } from './linked-message.js';
 import { MessageField } from './message-field.js';
@@ -14,10 +21,12 @@ import { confirmCall, confirmToken } from './sending.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
+/** @typedef {import('../logic/files/display.js').FileInfo} FileInfo */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
 
 /** Unsent comments, by user and link. Whoever closes the dialog, as to choose another recipient, gets theirs back. @type {Map<string, string>} */
 const comments = new Map();
+const day = timeFormat({ dateStyle: 'long' });
 
 /** Asks where a message goes, and for a comment. @param {Client} client @param {Entry} entry */
 export function forward(client, entry) {
@@ -28,42 +37,95 @@ export function forward(client, entry) {
 }
 
 /** @param {Client} client @param {Entry} entry @param {Conversation} conversation @returns {Promise<void>} */
-async function compose(client, { id, link = '' }, conversation) {
+async function compose(client, entry, conversation) {
+  const { id, link = '' } = entry;
+  const source = client.store.get(id);
   // Before the comment is written, so that none is written in vain.
   client.requireConnection();
-  await Promise.all([client.store.fetch(conversation.id, { limit: 1 }), conversation.isChannel && client.loadAbout(conversation.id)]);
+  const details = [source, conversation].map((one) => one.isChannel && client.loadAbout(one.id));
+  await Promise.all([client.store.fetch(conversation.id, { limit: 1 }), ...details]);
   if (!client.may(conversation, 'post')) throw complaint(t.forwarding.closed(labelOf(conversation)));
 
   const key = `${client.user} ${link}`;
   const submit = async (/** @type {string} */ comment) => {
-    const text = forwardText(comment, addressOfMessage(link));
-    const flaw = flawOf(text);
-    if (flaw && 'excess' in flaw) throw complaint(t.composer.tooLong(flaw.excess));
-    if (holdsToken(comment) && !(await confirmToken())) return;
+    if (action.disabled) return;
+    const copy = wantsCopy.checked ? copyOf(client, entry, comment) : undefined;
+    const texts = copy?.texts ?? [forwardText(comment, addressOfMessage(link))];
+    for (const flaw of texts.map(flawOf)) if (flaw && 'excess' in flaw) throw complaint(t.composer.tooLong(flaw.excess));
+    if (texts.some(holdsToken) && !(await confirmToken())) return;
     if (!(await confirmCall({ conversation }, comment))) return;
-    client.say(conversation.id, text);
+    drawAction(true);
+    const files = await Promise.all((copy?.files ?? []).map(download)).finally(() => drawAction(false));
+    if (!dialog.open) return;
+    const uploads = upload(client, conversation, files);
+    for (const [n, text] of texts.entries()) client.say(conversation.id, text, undefined, n === 0 ? uploads : []);
     field.setText('');
     dialog.close();
-    client.notice((t) => t.forwarding.sent(labelOf(conversation)));
+    client.notice((t) => (copy ? t.forwarding.copy : t.forwarding).sent(labelOf(conversation)));
   };
   const field = new MessageField({ client, conversation, submit, press: () => false });
   Object.assign(field.textarea, { placeholder: t.forwarding.comment, ariaLabel: t.forwarding.comment });
-  const warning = warningFor(client, client.store.get(id), conversation);
+  const action = button(t.forwarding.action, () => field.submit(), 'primary');
+  const drawAction = (/** @type {boolean} */ isBusy) => {
+    action.disabled = isBusy;
+    if (!wantsCopy.checked) action.textContent = t.forwarding.action;
+    else action.textContent = isBusy ? t.forwarding.copy.copying : t.forwarding.copy.action;
+  };
+  const wantsCopy = h('input', { type: 'checkbox', name: 'copy', onchange: () => drawAction(action.disabled) });
+  const warning = warningFor(client, source, conversation);
   const dialog = openDialog({ title: t.forwarding.to(labelOf(conversation)) }, h('div', { class: 'forward' },
     drawLinkedMessage(client, link, true),
-    warning && h('p', { class: 'hint limited' }, icon('lock'), warning),
+    warning && h('div', { class: 'limited' }, h('p', null, icon('lock'), warning), checkbox(wantsCopy, t.forwarding.copy.offer, termsOfCopy(entry))),
     field.element,
-    h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), button(t.forwarding.action, () => field.submit(), 'primary'))));
+    h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), action)));
   field.setText(comments.get(key) ?? '');
   dialog.addEventListener('close', () => comments.set(key, field.textarea.value));
   if (!isTouch()) field.textarea.focus();
 }
 
 /** Other chats send a copy, so people expect the recipient to see it. @param {Client} client @param {Conversation} from @param {Conversation} to */
-function warningFor({ people }, from, to) {
-  if (from === to) return undefined;
-  if (!isRoom(from)) return t.forwarding.onlyPartners;
-  if (from.isPrivate) return t.forwarding.onlyMembers(labelOf(from));
-  const readers = to.isChannel ? to.about?.users ?? [] : [to.name];
-  return readers.some((user) => people.get(user)?.guest) ? t.forwarding.notGuests(labelOf(from)) : undefined;
+function warningFor(client, from, to) {
+  const limit = limitOf(client, from, to);
+  if (limit === 'partners') return t.forwarding.onlyPartners;
+  if (limit === 'members') return t.forwarding.onlyMembers(labelOf(from));
+  return limit && t.forwarding.notGuests(labelOf(from));
+}
+
+/** @param {Entry} entry @returns {string} */
+const termsOfCopy = ({ files }) => (files?.length ? `${t.forwarding.copy.terms} ${t.forwarding.copy.files(files.length)}` : t.forwarding.copy.terms);
+
+/**
+ * Copies a message as the dialog shows it. It may have been edited or deleted since the dialog opened.
+ * @param {Client} client @param {Entry} entry @param {string} comment @returns {{texts: string[], files: FileInfo[]}}
+ */
+function copyOf(client, entry, comment) {
+  const shown = client.linked.get(entry.link ?? '');
+  if (shown === null) throw complaint(t.forwarding.absent);
+  const original = shown ?? entry;
+  const author = literalName(client.people.markedAuthor(original));
+  const heading = t.forwarding.copy.heading(author, day.format(new Date(original.timestamp)));
+  return { texts: copyTexts(comment, heading, original), files: original.files ?? [] };
+}
+
+/** A file belongs to one message, and only its readers can fetch it. @param {FileInfo} file @returns {Promise<File>} */
+async function download({ id, name, type }) {
+  try {
+    const response = await fetch(addressOfFile(id));
+    if (response.ok) return new File([await response.blob()], name, { type });
+  } catch {
+    // A broken connection gets the same words as a refusal.
+  }
+  throw complaint(t.forwarding.copy.noFile(isolate(name)));
+}
+
+/**
+ * Uploads files through the conversation's draft, to which they return if the user takes the message back.
+ * @param {Client} client @param {Conversation} conversation @param {File[]} files @returns {import('../logic/files/uploads.js').Upload[]}
+ */
+function upload({ uploads }, conversation, files) {
+  const draft = draftOf(conversation.id);
+  const earlier = uploads.inDraft(draft).map(({ key }) => key);
+  if (earlier.length + files.length > MOST_FILES) throw complaint(t.files.tooMany(MOST_FILES));
+  uploads.add(draft, files);
+  return uploads.inDraft(draft).filter(({ key }) => !earlier.includes(key));
 }

@@ -1,6 +1,6 @@
 import { button, h, iconButton, isTouch, modifier } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
-import { begunIn } from '../logic/completion.js';
+import { begunIn, endsInDoubtfulEmoji } from '../logic/completion.js';
 import { formatOf, FORMATS } from '../logic/formatting.js';
 import { endsInBlock, flawOf, tidy, withoutControls } from '../logic/outgoing.js';
 import { partToAttach, pasted } from '../logic/pasting.js';
@@ -279,7 +279,8 @@ export class MessageField {
     }, h('span', { class: 'image' }, suggestion.image), h('span', { class: 'name' }, suggestion.label), botTag(suggestion.kind),
     guestTag(suggestion.guest), suggestion.hint && h('span', { class: 'hint' }, suggestion.hint))));
     // Enter must send a text that ends in a lone sign.
-    this.#choose(Math.max(begun && !suggestions[0]?.isVague ? 0 : -1, chosen));
+    const isMeant = begun && !suggestions[0]?.isVague && !endsInDoubtfulEmoji(this.#beforeCursor);
+    this.#choose(Math.max(isMeant ? 0 : -1, chosen));
   }
 
   /** @param {number} index */
@@ -296,7 +297,10 @@ export class MessageField {
   /** @param {Suggestion} suggestion */
   #take({ text }) {
     const end = this.textarea.selectionStart;
-    this.replace(text, end - begunIn(this.#beforeCursor).join('').length, end);
+    const start = end - begunIn(this.#beforeCursor).join('').length;
+    // A name in colons must stand alone.
+    const space = text.startsWith(':') && endsInDoubtfulEmoji(this.#beforeCursor) ? ' ' : '';
+    this.replace(space + text, start, end);
   }
 
   /** @param {string} emoji */

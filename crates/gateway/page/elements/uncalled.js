@@ -1,5 +1,5 @@
 /** Tells the author of a message about mentions that called nobody. */
-import { button, h, icon, iconButton } from '../dom.js';
+import { button, h, icon, iconButton, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { callToAll } from '../logic/outgoing.js';
 import { labelOf } from '../logic/store.js';
@@ -8,7 +8,7 @@ import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
-/** @typedef {{text: string, user?: string, ambiguous?: boolean}} Uncalled */
+/** A mention in the message `target`. It has a `user` if that person is outside. @typedef {{text: string, user?: string, ambiguous?: boolean, target: number}} Uncalled */
 
 /** The maximum number of mentions listed. */
 const SHOWN = 4;
@@ -19,11 +19,12 @@ const latest = new WeakMap();
 /** Follows the answers to the user's messages, also after the user has gone elsewhere. @param {Client} client */
 export function watchUncalled(client) {
   client.addEventListener('heard', (event) => {
-    const { write, outcome, uncalled = [] } = /** @type {CustomEvent} */ (event).detail;
+    const { write, outcome, index, uncalled = [] } = /** @type {CustomEvent} */ (event).detail;
     if (!write?.request.message || outcome !== 'stored' || !uncalled.length) return;
     const conversation = client.store.get(client.store.idOf(write.request) ?? '');
     const earlier = (latest.get(conversation) ?? []).filter(({ text }) => !uncalled.some((/** @type {Uncalled} */ one) => one.text === text));
-    latest.set(conversation, [...uncalled, ...earlier]);
+    const target = write.request.target ?? index;
+    latest.set(conversation, [...uncalled.map((/** @type {Uncalled} */ one) => ({ ...one, target })), ...earlier]);
     const bar = document.querySelector('papo-uncalled');
     if (bar instanceof UncalledBar) bar.conversation = conversation;
     else if (conversation.id !== client.store.shown || client.store.panel?.pinned) client.notice(() => `${isolate(labelOf(conversation))}: ${sentence(client, uncalled[0])}`);
@@ -39,31 +40,55 @@ function sentence(client, { text, user, ambiguous }) {
   return t.uncalled[ambiguous ? 'ambiguous' : callToAll(text) === text ? 'everybody' : 'nobody'](isolate(text));
 }
 
+/**
+ * Lets a mention call its person, and adds them to the channel first if they are not in it. The offer returns if that fails.
+ * @param {Client} client @param {Conversation} conversation @param {Uncalled} missed @returns {Promise<void>}
+ */
+async function call(client, conversation, missed) {
+  const { user = '', target } = missed;
+  const name = isolate(client.people.label(user));
+  const isOutside = !conversation.about?.users.includes(user);
+  const canCall = client.features.offers('mention');
+  latest.set(conversation, (latest.get(conversation) ?? []).filter((other) => other !== missed));
+  client.changed();
+  try {
+    client.requireConnection();
+    if (isOutside) await client.change('invite', conversation.name, { user });
+    if (canCall) await client.connection.ask('mention', { target, user });
+  } catch (/** @type {any} */ failure) {
+    if (failure.reason !== 'no_such_message') latest.set(conversation, [missed, ...(latest.get(conversation) ?? [])]);
+    client.changed();
+    throw failure;
+  }
+  if (!canCall) client.notice((t) => t.writing.newcomer.onlyAdded(name));
+  else client.notice((t) => (isOutside ? t.writing.newcomer.added(name) : t.writing.newcomer.notified(name)));
+}
+
 /** The note above a conversation's text field. */
 export class UncalledNote {
   element = h('div', { class: 'uncalled', role: 'status' });
-  /** What the note shows, as JSON. */
-  #drawn = '';
 
   /** @param {Client} client @param {Conversation} conversation @param {boolean} isShown @param {() => void} done returns the focus */
   update(client, conversation, isShown, done) {
-    const missed = (isShown ? latest.get(conversation) ?? [] : []).filter(({ user }) => !user || !conversation.about?.users.includes(user)).slice(0, SHOWN);
-    const mayInvite = client.may(conversation, 'invite');
-    const drawn = JSON.stringify([missed, mayInvite]);
-    if (drawn === this.#drawn) return;
-    this.#drawn = drawn;
+    const hasJoined = (/** @type {Uncalled} */ { user }) => !!user && !!conversation.about?.users.includes(user);
+    const all = isShown ? latest.get(conversation) ?? [] : [];
+    const missed = all.filter((one) => !hasJoined(one) || client.features.offers('mention')).slice(0, SHOWN);
     const dismiss = () => {
       forgetUncalled(conversation);
       client.changed();
       done();
     };
-    const add = (/** @type {string} */ user) => () => {
-      client.attempt(client.change('invite', conversation.name, { user }));
-      done();
+    const line = (/** @type {Uncalled} */ one) => {
+      const name = isolate(client.people.label(one.user ?? ''));
+      const accept = () => {
+        client.attempt(call(client, conversation, one));
+        done();
+      };
+      if (hasJoined(one)) return h('p', null, t.writing.newcomer.joined(name), ' ', button(t.writing.newcomer.notify(name), accept, 'link'));
+      const mayAdd = one.user && client.may(conversation, 'invite');
+      return h('p', null, sentence(client, one), ' ', mayAdd && button(t.uncalled.add(name), accept, 'link'));
     };
-    const lines = missed.map((one) => h('p', null, sentence(client, one), ' ',
-      one.user && mayInvite && button(t.uncalled.add(isolate(client.people.label(one.user))), add(one.user), 'link')));
-    this.element.replaceChildren(...(lines.length ? [icon('alert'), h('div', null, lines), iconButton('close', t.close, dismiss)] : []));
+    redraw(this.element, missed.length > 0 && [icon('alert'), h('div', null, missed.map(line)), iconButton('close', t.close, dismiss)]);
   }
 }
 

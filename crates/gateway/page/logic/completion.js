@@ -1,15 +1,36 @@
 /** What can be completed in the text field: names, channels, emoji and commands. */
+import { AT_SIGN, WORD_LETTER, WORD_START } from './mentions.js';
 import { endsInCode } from './outgoing.js';
 import { fold } from './text.js';
 
-/** The beginning of a name, a channel or an emoji at the end of a text. Names may have a space. */
-const BEGUN = /(?:^|[\s(])(?:([@#])((?:[^\s@#:,]{1,64}(?: [^\s@#:,]{1,64})?)?)|(:)([\p{L}\p{M}\d_.+'-]{1,100}))$/u;
+/** The name of a person or a channel, as far as it is typed. It may have a space. */
+const NAME = String.raw`((?:[^\s@＠#＃:：,，]{1,64}(?: [^\s@＠#＃:：,，]{1,64})?)?)$`;
+/** The beginnings at the end of a text, by their signs. Chinese and Japanese input methods type the wide forms of the signs. */
+const BEGUN = {
+  '@': new RegExp(`${AT_SIGN}${NAME}`, 'u'),
+  // Neither `&#65` nor `color:#fa0` is a channel.
+  '#': new RegExp(`${WORD_START}(?<![&:=#])[#＃]${NAME}`, 'u'),
+  // Neither `std::fs` nor `${a}:id` is an emoji.
+  ':': new RegExp(String.raw`(?<!${WORD_LETTER}|(?![("'])[!-~])[:：]([\p{L}\p{M}\d_.+'-]{1,100})$`, 'u'),
+};
+/** A web address at the end of a text, in which no sign means anything. */
+const ADDRESS = /(?:https?:\/\/|www\.)[!-~]*$/i;
 
-/** The sign and the word that end a text, if they can be completed. @param {string} text @returns {string[]} */
+/** The sign and the word that end a text, if they can be completed. A wide sign is returned as the usual one. @param {string} text @returns {string[]} */
 export function begunIn(text) {
   if (/^\/[\p{L}-]{0,20}$/u.test(text)) return ['/', text.slice(1)];
-  const found = BEGUN.exec(text.slice(-200));
-  return found && !endsInCode(text) ? found.slice(1).filter((part) => part !== undefined) : [];
+  const end = text.slice(-200);
+  for (const [sign, pattern] of Object.entries(BEGUN)) {
+    const found = pattern.exec(end);
+    if (found) return ADDRESS.test(end.slice(0, found.index + 1)) || endsInCode(text) ? [] : [sign, found[1]];
+  }
+  return [];
+}
+
+/** Whether a text ends in an emoji's name whose colon follows a word, as ordinary colons do too. @param {string} text @returns {boolean} */
+export function endsInDoubtfulEmoji(text) {
+  const [sign, begun] = begunIn(text);
+  return sign === ':' && /[\p{L}\p{N}]$/u.test(text.slice(0, -begun.length - 1).slice(-2));
 }
 
 /**
@@ -17,10 +38,11 @@ export function begunIn(text) {
  * @template T @param {T[]} items @param {string} typed @param {(item: T) => string[]} namesOf @returns {T[]}
  */
 export function complete(items, typed, namesOf) {
-  const wanted = fold(typed);
+  // An input method may type wide letters.
+  const wanted = fold(typed.normalize('NFKC'));
   /** @param {string} name */
   const rank = (name) => {
-    const folded = fold(name);
+    const folded = fold(name.normalize('NFKC'));
     if (name.toLowerCase() === typed.toLowerCase()) return 3;
     return folded.startsWith(wanted) ? 2 : [...' _.-'].some((mark) => folded.includes(mark + wanted)) ? 1 : 0;
   };

@@ -12,9 +12,11 @@ const FORWARD = /(?:^|\n\n)↪ \S*#\/m\/([\da-f]{1,16}-[\da-f]{1,16})$/;
 /** The most linked messages that are shown under one text. */
 const MOST = 3;
 
+/** Closes a block of code that would swallow what follows the text. @param {string} text @returns {string} */
+export const withClosedBlock = (text) => (endsInBlock(text) ? `${text}\n${fenceFor(text, 4).slice(1)}` : text);
+
 /** The text of a forward. @param {string} comment @param {string} address @returns {string} */
-export const forwardText = (comment, address) =>
-  [endsInBlock(comment) ? `${comment}\n${fenceFor(comment, 4).slice(1)}` : comment, `↪ ${address}`].filter(Boolean).join('\n\n');
+export const forwardText = (comment, address) => [withClosedBlock(comment), `↪ ${address}`].filter(Boolean).join('\n\n');
 
 /**
  * Separates a message's own words from the messages that it refers to. A text has no tree until the chat has stored it.

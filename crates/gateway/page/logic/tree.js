@@ -1,10 +1,13 @@
 /** What the page finds in a message's tree beyond what the gateway has marked. */
+import { AT_SIGN, WORD_LETTER } from './mentions.js';
 
 /** @typedef {import('./entry.js').TextNode} TextNode */
 /** @typedef {import('./people.js').Person} Person */
 
 /** An at sign that begins a word, and so is not part of an e-mail address. */
-const SIGN = /(?<![\p{L}\p{N}_./@])@(?=\S)/gu;
+const SIGN = new RegExp(String.raw`${AT_SIGN}(?=\S)`, 'gu');
+/** What makes a name the beginning of a longer word. */
+const GOES_ON = new RegExp(`^[-_.]?${WORD_LETTER}`, 'u');
 /** The line below a table's heading: in Markdown, from a database's shell, or of box drawing characters. */
 const RULE = /^(?=.*[-=─━═]{3})(?=.*[|+┼╋╪╬╇])[-=+|:\s\u2500-\u257f]+$/;
 const INLINE = ['strong', 'emphasis', 'strike', 'link', 'code', 'mention', 'task', 'cell'];
@@ -27,7 +30,7 @@ function splitAtNames(text, called) {
   for (const { index } of text.matchAll(SIGN)) {
     const after = text.slice(index + 1);
     const fits = (/** @type {string} */ name) =>
-      name && after.slice(0, name.length).toLowerCase() === name.toLowerCase() && !/^[-_.]?[\p{L}\p{N}]/u.test(after.slice(name.length));
+      name && after.slice(0, name.length).toLowerCase() === name.toLowerCase() && !GOES_ON.test(after.slice(name.length));
     const [longest, next] = called.flatMap(({ user, display_name = '' }) =>
       [display_name, display_name.split(' ')[0]].filter(fits).slice(0, 1).map(({ length }) => ({ user, length }))).sort((a, b) => b.length - a.length);
     if (index < done || !longest || longest.length === next?.length) continue;

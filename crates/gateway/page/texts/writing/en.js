@@ -27,6 +27,13 @@ export default {
   callText: (address) => `📞 Join the call: ${address}`,
   noCalls: 'This chat has no meeting service. Its operator can set one (docs/calls.md).',
 
+  newcomer: {
+    added: (name) => `${name} was added, and notified of your message.`,
+    onlyAdded: (name) => `${name} was added, but not notified. Mention them again.`,
+    joined: (name) => `${name} joined after your message, and was not notified.`,
+    notify: (name) => `Notify ${name}`,
+    notified: (name) => `${name} was notified of your message.`,
+  },
   commands: {
     call: ['/call', 'Start a call'],
     message: ['/msg', 'Write to somebody in private'],

@@ -28,6 +28,13 @@ export default {
   callText: (address) => `📞 Entre na chamada: ${address}`,
   noCalls: 'Este chat não tem serviço de chamadas. Quem o opera pode definir um (docs/calls.md).',
 
+  newcomer: {
+    added: (/** @type {string} */ name) => `${name} entrou no canal, e recebeu aviso da sua mensagem.`,
+    onlyAdded: (/** @type {string} */ name) => `${name} entrou no canal, mas não recebeu aviso. Mencione essa pessoa de novo.`,
+    joined: (/** @type {string} */ name) => `${name} entrou depois da sua mensagem, e não recebeu aviso.`,
+    notify: (/** @type {string} */ name) => `Avisar ${name}`,
+    notified: (/** @type {string} */ name) => `${name} recebeu aviso da sua mensagem.`,
+  },
   commands: {
     call: ['/chamada', 'Iniciar uma chamada'],
     message: ['/msg', 'Escrever em particular'],
