@@ -6,7 +6,7 @@ import { personInput } from '../parts/inputs.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { endText } from './guests.js';
-import { isEqual, page, pageHeader, setText } from './page.js';
+import { isEqual, setText } from './page.js';
 import { storageUse } from './storage-use.js';
 import { View } from './view.js';
 
@@ -134,6 +134,5 @@ class Audit extends View {
 
 customElements.define('papo-audit', Audit);
 
-/** The page on which administrators see who did what, and whose files take the room. @param {Client} client @returns {HTMLElement} */
-export const auditPage = (client) =>
-  page(pageHeader(client, 'list', texts.title), storageUse(client), h('p', { class: 'hint' }, texts.hint), Object.assign(new Audit(), { client }));
+/** The section in which administrators see who did what. @param {Client} client @returns {HTMLElement} */
+export const auditSection = (client) => h('div', null, storageUse(client), Object.assign(new Audit(), { client }));

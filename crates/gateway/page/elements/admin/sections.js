@@ -1,0 +1,36 @@
+/** The sections of the administration, in the order of their list. A section is one line here, and the file that creates its content. */
+import { badge } from '../../parts/row.js';
+import { AUDIT, CLUSTER, INVITATIONS } from '../../route.js';
+import { t } from '../../settings.js';
+import { auditSection } from '../audit-page.js';
+import { healthSection } from './health.js';
+import { invitationsSection } from './invitations.js';
+import { teamSection } from './team.js';
+
+/** @typedef {import('../../logic/client.js').Client} Client */
+/**
+ * @typedef {object} Section
+ * @property {string} path  What follows the administration's address.
+ * @property {string} title
+ * @property {Parameters<typeof import('../../dom.js').icon>[0]} symbol
+ * @property {(client: Client, registration: string) => HTMLElement} create  The content, without a header.
+ * @property {string} [needs]  A service without which the section is not offered.
+ * @property {string} [formerly]  An address of earlier releases that leads here.
+ * @property {(client: Client) => import('../../dom.js').Child} [mark]  Shows in the list that something waits.
+ */
+
+const titles = t.admin.sections;
+
+/** @param {Client} client */
+function problems({ health }) {
+  const count = health.problems.length;
+  return badge(count, true, t.admin.problems(count));
+}
+
+/** @type {Section[]} */
+export const SECTIONS = [
+  { path: 'equipe', title: titles.team, symbol: 'team', create: teamSection, needs: 'team' },
+  { path: 'convites', title: titles.invitations, symbol: 'personAdd', create: invitationsSection, formerly: INVITATIONS },
+  { path: 'auditoria', title: t.audit.title, symbol: 'list', create: auditSection, needs: 'audit', formerly: AUDIT },
+  { path: 'saude', title: titles.health, symbol: 'pulse', create: healthSection, formerly: CLUSTER, mark: problems },
+];
