@@ -18,10 +18,16 @@ export const ADMIN = '#/administracao';
 /** Whether a phone's bottom bar leads to this address. @param {string} hash @returns {boolean} */
 export const isTab = (hash) => hash.length < 3 || [PRIVATE, ACTIVITY, SEARCH].includes(hash);
 
-/** @param {string | null} id of a conversation @param {Panel} [panel] */
-export function routeTo(id, panel) {
-  if (!id) return '#/';
-  return `#/${id[0] === '#' ? 'c' : 'p'}/${encodeURIComponent(id.slice(1))}${panel?.thread ? `/t/${panel.thread}` : panel?.pinned ? '/fixadas' : ''}`;
+/** The list of messages in the address, if any. A conversation that is open beside it follows in the address. @param {string} [hash] */
+export const listOfAddress = (hash = location.hash) => [ACTIVITY, THREADS, SAVED].find((list) => `${hash}/`.startsWith(`${list}/`));
+
+/** @param {string} hash @returns {string} */
+const withoutList = (hash) => hash.replace(listOfAddress(hash) ?? '#', '#');
+
+/** @param {string | null} id of a conversation @param {Panel} [panel] @param {string} [list] the address of the list beside which it opens */
+export function routeTo(id, panel, list) {
+  if (!id) return list ?? '#/';
+  return `${list ?? '#'}/${id[0] === '#' ? 'c' : 'p'}/${encodeURIComponent(id.slice(1))}${panel?.thread ? `/t/${panel.thread}` : panel?.pinned ? '/fixadas' : ''}`;
 }
 
 /** The whole address of the page. */
@@ -30,8 +36,8 @@ export const addressOfPage = () => `${location.origin}${location.pathname}`;
 /** The whole address that opens an invitation. @param {string} invitation */
 export const addressOfInvitation = (invitation) => `${addressOfPage()}#convite=${invitation}`;
 
-/** The whole address that opens a message. @param {string} link */
-export const addressOfMessage = (link) => `${addressOfPage()}#/m/${encodeURIComponent(link)}`;
+/** The whole address that opens a message. @param {string} link @param {string} [list] as for `routeTo` */
+export const addressOfMessage = (link, list = '#') => `${addressOfPage()}${list}/m/${encodeURIComponent(link)}`;
 
 /** @param {string | undefined} part of an address */
 function decode(part) {
@@ -44,14 +50,14 @@ function decode(part) {
 
 /** The conversation in the address, if any. @param {string} [hash] @returns {{id: string, panel?: Panel} | undefined} */
 export function placeOfAddress(hash = location.hash) {
-  const [, kind, encoded, thread, pinned] = /^#\/([cp])\/(.+?)(?:\/t\/([1-9]\d{0,14})|(\/fixadas))?$/.exec(hash) ?? [];
+  const [, kind, encoded, thread, pinned] = /^#\/([cp])\/(.+?)(?:\/t\/([1-9]\d{0,14})|(\/fixadas))?$/.exec(withoutList(hash)) ?? [];
   const name = decode(encoded);
   const panel = thread ? { thread: Number(thread) } : pinned ? { pinned: true } : undefined;
   return name ? { id: (kind === 'c' ? '#' : '@') + name, panel } : undefined;
 }
 
 /** The link to a message in the address, if any. */
-export const linkOfAddress = () => decode(/^#\/m\/(.+)$/.exec(location.hash)?.[1]);
+export const linkOfAddress = () => decode(/^#\/m\/(.+)$/.exec(withoutList(location.hash))?.[1]);
 
 /** The invitation in the address, if any. */
 export const invitationOfAddress = () => /^#convite=(.+)$/.exec(location.hash)?.[1] ?? '';

@@ -2,8 +2,9 @@ import { h, isTyping } from '../dom.js';
 import { labelOf } from '../logic/store.js';
 import { showCount, watchNotifications } from '../notifications.js';
 import { isRevisit } from '../revisit.js';
-import { ACTIVITY, ADMIN, AUDIT, CHANNELS, go, INVITATIONS, isTab, linkOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
+import { ACTIVITY, ADMIN, AUDIT, CHANNELS, go, INVITATIONS, isTab, linkOfAddress, listOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
 import { t } from '../settings.js';
+import { watchClock } from '../time.js';
 import { AccountNotices } from './account-notices.js';
 import { ActivityPage } from './activity-page.js';
 import { adminPage } from './admin/index.js';
@@ -91,6 +92,7 @@ export class ChatPage extends View {
     }, { signal });
     document.addEventListener('visibilitychange', wake, { signal });
     watchNotifications(client, signal);
+    watchClock(() => client.changed(), signal);
     client.addEventListener('alias', (event) => this.#redirect(/** @type {CustomEvent} */ (event).detail, placeOfAddress()?.panel), { signal });
     client.addEventListener('restored', () => client.store.panel && this.#redirect(client.store.shown), { signal });
 
@@ -170,7 +172,14 @@ export class ChatPage extends View {
     if (search.opened && location.hash !== SEARCH && store.get(search.opened.id).id !== store.shown) search.opened = undefined;
     if (id) client.drawer.set('last', routeTo(id));
     const view = this.content?.firstElementChild;
-    if (id && view instanceof ConversationView && view.conversation === client.store.get(id)) return view.update();
+    const list = listOfAddress();
+    // A list keeps its rows and its place while conversations open beside it.
+    if (list && this.content?.querySelector(`[data-address="${list}"]`)) {
+      this.classList.remove('at-list');
+      this.classList.toggle('at-tab', isTab(location.hash));
+      return client.dispatchEvent(new Event('change'));
+    }
+    if (id && !list && view instanceof ConversationView && view.conversation === client.store.get(id)) return view.update();
     this.#fill();
   }
 
@@ -190,10 +199,11 @@ export class ChatPage extends View {
   #createView() {
     const { client } = this;
     const { store } = client;
-    if (store.shown) return Object.assign(new ConversationView(), { client, conversation: store.get(store.shown) });
+    const list = listOfAddress();
+    if (store.shown && !list) return Object.assign(new ConversationView(), { client, conversation: store.get(store.shown) });
     const administration = client.admin && adminPage(client, this.registration);
     if (administration) return administration;
-    switch (location.hash) {
+    switch (list ?? location.hash) {
       case ACTIVITY:
         return client.features.hasActivity ? new ActivityPage(client) : undefined;
       case PRIVATE:
@@ -225,7 +235,7 @@ export class ChatPage extends View {
 
   /** Goes elsewhere without a step for the back button. @param {string | null} id @param {import('../route.js').Panel} [panel] @param {number} [found] */
   #redirect(id, panel, found) {
-    history.replaceState(null, '', routeTo(id, panel));
+    history.replaceState(null, '', routeTo(id, panel, listOfAddress()));
     this.#navigate(found);
   }
 

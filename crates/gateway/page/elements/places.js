@@ -2,7 +2,7 @@
 import { h, icon } from '../dom.js';
 import { summarize } from '../logic/sections.js';
 import { badge, row } from '../parts/row.js';
-import { ACTIVITY, isTab, PRIVATE, SAVED, SEARCH, THREADS } from '../route.js';
+import { ACTIVITY, isTab, listOfAddress, PRIVATE, SAVED, SEARCH, THREADS } from '../route.js';
 import { t } from '../settings.js';
 import { View } from './view.js';
 
@@ -34,7 +34,7 @@ export class PlaceRows extends View {
     const { activity, threads, saved } = placesOf(this.client);
     const places = this.client.features.hasActivity ? [activity, threads, saved] : [threads];
     // The bare address shows Activity beside the sidebar.
-    const shown = document.querySelector('papo-activity') ? ACTIVITY : location.hash;
+    const shown = document.querySelector('papo-activity') ? ACTIVITY : listOfAddress();
     return places.map((place) => row({ ...place, end: countOf(place), isCurrent: shown === place.href, isUnread: place.count > 0 }));
   }
 }

@@ -4,7 +4,7 @@ import { isolate } from '../logic/names.js';
 import { isRoom, titleOf } from '../logic/store.js';
 import { onHold } from '../parts/hold.js';
 import { badge, row } from '../parts/row.js';
-import { routeTo } from '../route.js';
+import { listOfAddress, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { statusText } from './away-note.js';
 import { openConversationMenu } from './sidebar-menus.js';
@@ -25,7 +25,7 @@ export function lookOf(client, { conversation, isMuted, replies, mentions, calls
   const { id, unread, isChannel, name } = conversation;
   const isShown = id === shown;
   return {
-    conversation, isMuted, isShown, unread, replies, mentions, calls, thread: marked.at(0),
+    conversation, isMuted, isShown, isBesideList: isShown && !!listOfAddress(), unread, replies, mentions, calls, thread: marked.at(0),
     name: titleOf(conversation), kind: kindOf(client, conversation), picture: pictureOf(client, conversation), guest: isWithGuest(client, conversation),
     draft: drafts.find((thread) => !isShown || (thread && thread !== panel?.thread)), status: isChannel ? undefined : client.people.statusOf(name),
   };
@@ -55,7 +55,7 @@ export function drawRow(client, look) {
       badge(calls || unread + replies, calls > 0, unreadText(look)),
     ],
     href,
-    isCurrent: isShown,
+    isCurrent: isShown && !look.isBesideList,
     isUnread: thread !== undefined,
   }, { class: isMuted && 'muted', title: name });
   // A second tab stop in every row would double the way through the list. The right arrow reaches the button.
