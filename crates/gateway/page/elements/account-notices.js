@@ -1,6 +1,6 @@
 import { button, h, reconcile } from '../dom.js';
 import { t } from '../settings.js';
-import { isEqual, momentText } from './page.js';
+import { momentText } from './page.js';
 import { View } from './view.js';
 
 const texts = t.logins.notices;
@@ -25,7 +25,7 @@ export class AccountNotices extends View {
     const rows = this.client.accountNews.notices.map((notice, n) => ({ key: String(n), time: notice.timestamp, text: this.#sentence(notice) }));
     this.hidden = !rows.length;
     reconcile(this.#list, rows, {
-      key: ({ key }) => key, isSame: isEqual, create: ({ time, text }) => h('li', null, text, ' ', h('time', { dateTime: time }, `(${momentText(time)})`)),
+      key: ({ key }) => key, create: ({ time, text }) => h('li', null, text, ' ', h('time', { dateTime: time }, `(${momentText(time)})`)),
     });
   }
 

@@ -5,7 +5,7 @@ import { excerptOf, splitAtMatches } from '../logic/highlights.js';
 import { isRoom, titleOf } from '../logic/store.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
-import { timeFormat } from '../time.js';
+import { clockVersion, timeFormat } from '../time.js';
 import { avatar, botTag, drawSymbol, guestTag, kindOf } from './symbol.js';
 
 /** @typedef {import('../logic/highlights.js').Part} Part */
@@ -25,7 +25,7 @@ export function rowOf(client, hit) {
   const picture = people.hasAccount(hit) ? people.pictureOf(from) : undefined;
   return {
     index, id, link, place, kind, author: people.author(hit), picture, bot, timestamp, isReply: !!reply_to, text: text ?? '', tree, highlights,
-    files: files.map(({ name }) => name), guest: people.isByGuest(hit),
+    files: files.map(({ name }) => name), guest: people.isByGuest(hit), clock: clockVersion(),
   };
 }
 

@@ -26,7 +26,7 @@ export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown
 export const UNDERSTANDS = {
   operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', ...HAPPENINGS],
   events: ['restored', 'tree', 'read', 'typing', 'presence', 'member_joined', 'member_left', 'person', 'preferences_changed', 'expired', 'changed',
-    'marks_changed', 'emoji_changed'],
+    'marks_changed', 'emoji_changed', 'team_changed'],
 };
 
 /** A request failed, for the reason given by the gateway. */
