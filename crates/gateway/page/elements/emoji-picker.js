@@ -1,6 +1,6 @@
 import { button, h, icon } from '../dom.js';
 import { catalogOf, COMMON, findEmoji, inTone, TONES } from '../logic/emoji.js';
-import { openDialog } from '../parts/dialog.js';
+import { openPopover } from '../parts/popover.js';
 import { language, t } from '../settings.js';
 import { openCustomEmoji } from './custom-emoji.js';
 import { drawEmoji } from './picture.js';
@@ -13,6 +13,12 @@ const COLUMNS = 8;
 const RECENT = 16;
 /** The maximum number of search results or custom emoji shown. */
 const FOUND = 160;
+/** The picker's width, and the range of its height, in pixels. */
+const WIDTH = 352;
+const TALLEST = 340;
+const LOWEST = 220;
+/** The height that a popover needs around its content. */
+const FRAME = 38;
 const GROUPS = /** @type {const} */ ([
   ['common', '🕘'], ['smileys', '😀'], ['people', '👋'], ['nature', '🌱'], ['food', '🍕'], ['travel', '🚗'], ['activities', '⚽'],
   ['objects', '💡'], ['symbols', '🔣'], ['flags', '🏁'], ['custom', '🧩'],
@@ -36,11 +42,23 @@ export function loadEmoji() {
 /** @param {Emoji} item @returns {string} */
 export const nameOf = ({ word, name }) => (language === 'en' ? name : word?.replace('_', ' ') ?? name);
 
+/** The strip at a button that the picker leaves free. It spans the button's message or text field. @param {Element} anchor @returns {DOMRect} */
+function stripAt(anchor) {
+  const control = anchor.getBoundingClientRect();
+  const subject = (anchor.closest('.writing, article') ?? anchor).getBoundingClientRect();
+  const top = Math.min(control.top, subject.top);
+  const bottom = Math.max(control.bottom, subject.bottom);
+  // A message that fills the window leaves no room around it.
+  if (Math.max(top, innerHeight - bottom) < LOWEST + FRAME) return control;
+  return new DOMRect(control.left, top, control.width, bottom - top);
+}
+
 /**
- * Opens a dialog to choose an emoji: by group, or by typing its name.
+ * Opens a popover to choose an emoji: by group, or by typing its name.
  * @param {import('../logic/client.js').Client} client @param {string} title @param {(emoji: string) => void} use
+ * @param {Element} [anchor] its button @returns {HTMLDialogElement}
  */
-export function pickEmoji(client, title, use) {
+export function pickEmoji(client, title, use, anchor = document.activeElement ?? document.body) {
   const { drawer, emoji: custom } = client;
   let [group, chosen, version] = ['common', 0, custom.version];
   /** @type {Emoji[]} */
@@ -132,9 +150,13 @@ export function pickEmoji(client, title, use) {
     choose(Math.max(0, shown.findIndex(({ emoji }) => emoji === kept?.emoji)));
   }
 
-  const dialog = openDialog({ title, kind: 'small' }, h('div', { class: 'picker emoji' },
+  const picker = h('div', { class: 'picker emoji' },
     h('div', { class: 'row' }, input, tone), h('div', { class: 'groups', role: 'group', 'aria-label': t.emoji.group }, tabs), list, more,
-    h('div', { class: 'row foot' }, note, manage)));
+    h('div', { class: 'row foot' }, note, manage));
+  const strip = stripAt(anchor);
+  const room = Math.max(strip.top, innerHeight - strip.bottom) - FRAME;
+  picker.style.setProperty('--height', `${Math.max(LOWEST, Math.min(TALLEST, room))}px`);
+  const dialog = openPopover(/** @type {Element} */ ({ getBoundingClientRect: () => strip }), { title, width: WIDTH }, picker);
   client.addEventListener('change', followCustom);
   dialog.addEventListener('close', () => client.removeEventListener('change', followCustom));
   custom.refresh();
@@ -142,4 +164,5 @@ export function pickEmoji(client, title, use) {
   draw();
   const known = catalog;
   loadEmoji().then(() => catalog !== known && draw());
+  return dialog;
 }

@@ -81,6 +81,13 @@ const drawVerbatim = (nodes, client) => drawCode(client, nodes.map((node) => {
   return node.href ? drawLink(node.href, childrenOf(node).map(String)) : h(node.user === client.user ? 'mark' : 'span', { class: 'mention' }, node.text);
 }));
 
+/** `MessageActions` opens the card. A real button could not be selected with the text. @param {string} user @param {Client} client @param {boolean} isInLink */
+function drawMention(user, client, isInLink) {
+  const opensCard = !isInLink && !!client.people.get(user) && { role: 'button', tabIndex: -1, 'data-action': 'person', 'data-person': user };
+  const look = { class: 'mention', dir: 'auto', title: `@${user}`, ...opensCard };
+  return h(user === client.user ? 'mark' : 'span', look, `@${client.people.label(user)}`);
+}
+
 /** Each item gets the mark that a copy has in place of its bullet. @param {number | null | undefined} start @param {(Node | string)[]} items */
 function drawList(start, items) {
   const list = start == null ? h('ul', null, items) : h('ol', { start }, items);
@@ -120,10 +127,9 @@ function drawNode({ type, children = [], text, href, user, start, level, done, a
       return h('code', { dir: 'ltr' }, text);
     case 'block':
       return drawCode(client, drawTokens(text ?? '', tokens), language);
-    // A mention without a user calls everybody.
     case 'mention':
-      return h(!user || user === client.user ? 'mark' : 'span', { class: 'mention', dir: 'auto', title: user ? `@${user}` : null },
-        user ? `@${client.people.label(user)}` : text);
+      // A mention without a user calls everybody.
+      return user ? drawMention(user, client, isInLink) : h('mark', { class: 'mention', dir: 'auto' }, text);
     case 'break':
       return '\n';
     case 'rule':

@@ -4,11 +4,12 @@ import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { menuItem, openMenu } from '../parts/menu.js';
-import { addressOfMessage, go } from '../route.js';
+import { addressOfMessage, listOfAddress, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { copyField, copyText } from './copy.js';
 import { pickEmoji } from './emoji-picker.js';
 import { forward } from './forward.js';
+import { openPersonCard } from './person-card.js';
 import { offerQuickReactions } from './quick-reactions.js';
 import { quote } from './quoting.js';
 import { showWhoReacted } from './reactions.js';
@@ -85,7 +86,7 @@ export class MessageActions {
     const { client, feed } = this.#timeline;
     const conversation = client.store.get(entry.id);
     switch (action) {
-      case 'talk':
+      case 'person':
       case 'retry':
       case 'discard':
       case 'take_back':
@@ -122,11 +123,13 @@ export class MessageActions {
 
   /** @param {Element} target */
   #click(target) {
-    const [button, message] = [target.closest('button'), messageAt(target)];
-    if (!button?.dataset.action || !message) return;
+    const control = /** @type {HTMLButtonElement | null} */ (target.closest('[data-action]'));
+    const message = messageAt(target);
+    if (!control?.dataset.action || !message) return;
+    const { action, emoji, file, person } = control.dataset;
     // The button may be gone when a dialog returns the focus.
     message.focus({ preventScroll: true });
-    this.#act(button.dataset.action, message, button.dataset.emoji ?? button.dataset.file ?? button.value);
+    this.#act(action, message, emoji ?? file ?? person ?? control.value, control);
   }
 
   /** @param {KeyboardEvent} event */
@@ -138,26 +141,28 @@ export class MessageActions {
     const action = KEYS[key.toLowerCase()];
     if (key === 'ArrowUp' || key === 'ArrowDown') this.focusMessage(message, key === 'ArrowUp' ? -1 : 1);
     else if (!message || /** @type {Element} */ (target).matches('pre, .cells, .tabular, audio, video')) return;
+    else if ((key === 'Enter' || key === ' ') && /** @type {Element} */ (target).matches('.mention')) this.#click(/** @type {Element} */ (target));
     else if (key === 'ArrowLeft' || key === 'ArrowRight') focusControl(message, key === 'ArrowLeft' ? -1 : 1);
     else if (!action || (key.length === 1 && !this.#isBrowsing) || !this.#act(action, message)) return;
     event.preventDefault();
   }
 
   /**
-   * @param {string} action @param {HTMLElement} message @param {string} [part] the emoji, the file or the selected text that it is about
-   * @returns {boolean} whether the action is allowed
+   * @param {string} action @param {HTMLElement} message @param {string} [part] the emoji, file, person or selected text that it is about
+   * @param {Element} [control] what was pressed @returns {boolean} whether the action is allowed
    */
-  #act(action, message, part = '') {
+  #act(action, message, part = '', control = this.#toolbar) {
     const timeline = this.#timeline;
     const { client } = timeline;
     const { key } = message.dataset;
     const entry = timeline.entryOf(key);
     if (!entry || !this.#allows(action, entry)) return false;
     const { id } = entry;
-    const openThread = () => go(id, { thread: entry.reply_to ?? entry.index });
+    const list = timeline.feed.address ?? listOfAddress();
+    const openThread = () => location.assign(routeTo(id, { thread: entry.reply_to ?? entry.index }, list));
     /** @type {Record<string, () => unknown>} */
     const actions = {
-      talk: () => go(`@${entry.from}`),
+      person: () => openPersonCard(client, part, control),
       retry: () => client.retry(entry.write?.request.request_id ?? ''),
       discard: () => client.discard(entry.write?.request.request_id ?? ''),
       take_back: () => {
@@ -165,7 +170,7 @@ export class MessageActions {
         if (!isTouch()) timeline.focusField();
       },
       toggle: () => client.react(id, entry, part),
-      react: () => pickEmoji(client, t.actions.react, (chosen) => client.react(id, timeline.entryOf(key) ?? entry, chosen)),
+      react: () => this.#holdFor(pickEmoji(client, t.actions.react, (chosen) => client.react(id, timeline.entryOf(key) ?? entry, chosen), control)),
       reply: openThread,
       thread: openThread,
       edit: () => timeline.edit(entry),
@@ -197,7 +202,13 @@ export class MessageActions {
     const selected = selectedIn(message);
     const items = MENU.filter(([action]) => this.#allows(action, entry))
       .map(([action, symbol]) => menuItem(action, symbol, LABELS[action], () => this.#act(action, message, selected)));
-    openMenu(this.#toolbar, [...savingItems(this.#timeline.client, entry), ...items], t.actions.label);
+    this.#holdFor(openMenu(this.#toolbar, [...savingItems(this.#timeline.client, entry), ...items], t.actions.label));
+  }
+
+  /** Keeps the toolbar in sight while its popover is open. @param {HTMLDialogElement} popover */
+  #holdFor(popover) {
+    this.#toolbar.classList.add('is-held');
+    popover.addEventListener('close', () => this.#toolbar.classList.remove('is-held'));
   }
 }
 
@@ -206,7 +217,7 @@ const messageAt = (target) => /** @type {Element} */ (target).closest('article')
 
 /** Moves the focus among a message and its buttons. @param {HTMLElement} message @param {number} step */
 function focusControl(message, step) {
-  const controls = /** @type {HTMLElement[]} */ ([...message.querySelectorAll('a, button:not(.author)')]);
+  const controls = /** @type {HTMLElement[]} */ ([...message.querySelectorAll('a, button, [role=button]')]);
   const all = [message, ...controls.filter(({ offsetParent }) => offsetParent)];
   all.at((all.findIndex((control) => control === document.activeElement) + step) % all.length)?.focus();
 }

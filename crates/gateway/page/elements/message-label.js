@@ -3,6 +3,7 @@ import { referencesOf } from '../logic/forwards.js';
 import { plainText, withDisplayNames } from '../logic/tree.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
+import { savedText } from './saved-mark.js';
 
 const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 /** The most characters of a text, and of the names of files. More would keep the listener from the replies. */
@@ -13,10 +14,11 @@ const shorten = (text) => (text.length > LONGEST ? `${text.slice(0, LONGEST).rep
 
 /**
  * What a screen reader says after the author when a message gets the focus.
- * @param {{entry: import('../logic/entry.js').Entry, replies: number, unread: number}} row
+ * @param {{entry: import('../logic/entry.js').Entry, replies: number, unread: number} & import('./saved-mark.js').SavedState} row
  * @param {import('../logic/client.js').Client} client @returns {string}
  */
-export function describeMessage({ entry, replies, unread }, { people }) {
+export function describeMessage(row, { people }) {
+  const { entry, replies, unread } = row;
   const { files = [], mentions = [], write } = entry;
   const { words, forwarded } = referencesOf(entry);
   const reactions = Object.values(entry.reactions ?? {}).flat().length;
@@ -31,6 +33,7 @@ export function describeMessage({ entry, replies, unread }, { people }) {
     unread && t.threads.unread(unread),
     reactions && t.viewing.reactions(reactions),
     entry.pinned && t.pins.mark,
+    savedText(row),
     moment.format(new Date(entry.timestamp)),
   ].filter(Boolean).join('; ');
 }

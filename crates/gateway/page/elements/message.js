@@ -5,6 +5,7 @@ import { gistOf, referencesOf } from '../logic/forwards.js';
 import { withoutDayPeriod } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
+import { isMention } from '../logic/progress.js';
 import { isRoom, labelOf } from '../logic/store.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
@@ -15,13 +16,14 @@ import { drawLinkedMessage } from './linked-message.js';
 import { describeMessage } from './message-label.js';
 import { drawText } from './message-text.js';
 import { drawReactions } from './reactions.js';
+import { drawSavedMark } from './saved-mark.js';
 import { avatar, botTag, drawSymbol, guestTag } from './symbol.js';
 import { drawHeldFiles } from './upload-list.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/rows.js').Row} Row */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
-/** @typedef {Extract<Row, {type: 'message'}> & import('../logic/thread-details.js').ThreadDetails} MessageRow */
+/** @typedef {Extract<Row, {type: 'message'}> & import('../logic/thread-details.js').ThreadDetails & import('./saved-mark.js').SavedState} MessageRow */
 
 const time = timeFormat({ timeStyle: 'short' });
 const moment = timeFormat({ dateStyle: 'full', timeStyle: 'medium' });
@@ -38,7 +40,7 @@ const EXCERPT = 160;
 export function drawRow(row, client) {
   switch (row.type) {
     case 'day':
-      return h('div', { class: 'day' }, h('span', null, dayName(row.date)));
+      return drawDay(row);
     case 'place':
       return drawPlace(row.entry, client);
     case 'line':
@@ -52,6 +54,13 @@ export function drawRow(row, client) {
     case 'message':
       return drawMessage(row, client);
   }
+}
+
+/** The timeline opens the menu of an element with `data-date`. @param {Extract<Row, {type: 'day'}>} row */
+function drawDay({ date, hasMenu }) {
+  const name = h('span', null, dayName(date));
+  const opens = { tabIndex: -1, title: t.messages.dates.title, 'aria-haspopup': 'dialog', 'data-date': date.toISOString() };
+  return h('div', { class: 'day' }, hasMenu ? button([name, icon('expand')], null, '', opens) : name);
 }
 
 /** Says where and on which day a message was written, and why it is listed. It leads there. @param {Entry} entry @param {Client} client */
@@ -70,12 +79,20 @@ function drawReplyTo({ entry: { id, reply_to, link }, root }) {
     icon('thread'), h('span', { class: 'name' }, t.activity.threads.replyTo(excerpt && isolate([...excerpt].slice(0, EXCERPT).join('')))));
 }
 
+/** @param {string} user @param {Client} client */
+function drawFace(user, { people }) {
+  const name = people.label(user);
+  return people.get(user)?.bot ? drawSymbol('bot', name, people.pictureOf(user)) : avatar(name, people.pictureOf(user));
+}
+
 /** What is under the first message of a thread. @param {MessageRow} row @param {Client} client */
-function drawThreadSummary({ entry: { last_reply: last }, replies, unread, hasDraft }, { people }) {
+function drawThreadSummary({ entry: { last_reply: last }, replies, unread, hasDraft, repliers }, client) {
+  const { people } = client;
+  const faces = repliers ? h('span', { class: 'faces' }, repliers.split('\n').map((user) => drawFace(user, client))) : icon('thread');
   const opens = { tabIndex: -1, 'data-action': 'thread' };
   const date = new Date(last?.timestamp ?? 0);
   return h('div', { class: 'thread-summary' },
-    replies > 0 && button([icon('thread'), t.threads.replies(replies), unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread))],
+    replies > 0 && button([faces, t.threads.replies(replies), unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread))],
       null, 'replies', opens),
     last && h('span', { class: 'last-reply name', title: moment.format(date), 'aria-live': 'off' },
       t.activity.threads.lastReply(people.inSentence(last.user), timeOrDay(date))),
@@ -87,9 +104,11 @@ function drawMessage(row, client) {
   const { key, entry, first, isFound, replies, reacts, isInThread, hasDraft } = row;
   const { from, text, timestamp, edited, pinned, write, bot, color } = entry;
   const [author, own] = [client.people.author(entry), client.isAuthor(entry)];
-  // A guest cannot write to an author who has left their channels.
-  const name = client.people.hasAccount(entry) && (!client.guest || client.people.get(from))
-    ? button(author, null, 'author', { tabIndex: -1, dir: 'auto', title: `@${from}`, 'data-action': 'talk' })
+  // A guest cannot see an author who has left their channels.
+  const hasCard = client.people.hasAccount(entry) && (!client.guest || !!client.people.get(from));
+  const opensCard = { 'data-action': 'person', 'data-person': from };
+  const name = hasCard
+    ? button(author, null, 'author', { tabIndex: -1, dir: 'auto', title: `@${from}`, 'aria-haspopup': 'dialog', ...opensCard })
     : h('span', { class: 'author', dir: 'auto' }, author);
   const date = new Date(timestamp);
   // There is no room for AM and PM beside the text.
@@ -97,9 +116,9 @@ function drawMessage(row, client) {
   const when = h('time', { dateTime: timestamp, title: moment.format(date) }, clock);
   const failure = write?.failure;
   const isPending = !!write && !write.index && !failure;
-  const mark = isPending ? state('clock', t.timeline.pending) : state('check', t.timeline.stored);
+  const mark = isPending ? state('clock', t.timeline.pending) : state(row.isLatestOwn ? 'check' : undefined, t.timeline.stored);
   const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && 'colored',
-    reacts && 'reacts'];
+    reacts && 'reacts', isMention(entry, client.user) && 'calls'];
   const spoken = { 'aria-label': client.people.markedAuthor(entry), 'aria-description': describeMessage(row, client) };
   // A hook may have the name of a person.
   const picture = client.people.hasAccount(entry) ? client.people.pictureOf(from) : undefined;
@@ -107,8 +126,10 @@ function drawMessage(row, client) {
   const files = write?.isHeld ? client.uploads.inWrite(write).flatMap(({ info }) => info ?? []) : entry.files;
   const canRemove = client.features.hasActivity && client.may(client.store.get(entry.id), 'delete', entry);
   const { words, forwarded, linked } = referencesOf(entry);
+  const face = first && (bot ? drawSymbol('bot', author, picture) : avatar(author, picture));
+  if (face && hasCard) for (const [attribute, value] of Object.entries(opensCard)) face.setAttribute(attribute, value);
   const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, ...spoken },
-    first ? (bot ? drawSymbol('bot', author, picture) : avatar(author, picture)) : when,
+    face || when,
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), guestTag(client.people.isByGuest(entry)), when),
       !!entry.reply_to && !isInThread && drawReplyTo(row),
@@ -125,6 +146,7 @@ function drawMessage(row, client) {
       own && !text && hasContent(entry) && !failure && !isWaiting && mark,
       linked.map((link) => drawLinkedMessage(client, link)),
       pinned && drawPin(entry, client),
+      drawSavedMark(row),
       isInThread && entry.also_to_channel
         && h('p', { class: 'also-sent' }, t.activity.threads[isRoom(client.store.get(entry.id)) ? 'alsoSent' : 'alsoSentToConversation']),
       drawReactions(entry, client),
@@ -137,10 +159,10 @@ function drawMessage(row, client) {
 
 /**
  * Shows the status of a message. Screen readers can find it, but do not announce it.
- * @param {'clock' | 'check'} name @param {string} label
+ * @param {'clock' | 'check' | undefined} name of its icon. Without one, only screen readers show it. @param {string} label
  */
 const state = (name, label) =>
-  h('span', { class: 'state', role: 'img', 'aria-live': 'off', 'aria-label': label, title: label }, icon(name));
+  h('span', { class: name ? 'state' : 'state spoken', role: 'img', 'aria-live': 'off', 'aria-label': label, title: label }, name && icon(name));
 
 /** Says why a message with files is not sent yet. @param {boolean} isStuck */
 const drawHeld = (isStuck) => h('p', { class: isStuck ? 'failure' : 'held' }, `${isStuck ? t.files.stuck : t.files.held} `,

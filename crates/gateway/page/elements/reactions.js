@@ -1,6 +1,7 @@
 import { button, h, icon } from '../dom.js';
 import { giversOf, groupsOf, mostUsed, withTone } from '../logic/reactions.js';
 import { openDialog } from '../parts/dialog.js';
+import { onHold } from '../parts/hold.js';
 import { t } from '../settings.js';
 import { drawEmoji } from './picture.js';
 
@@ -9,11 +10,7 @@ import { drawEmoji } from './picture.js';
 /** @typedef {import('../logic/reactions.js').ReactionGroup} ReactionGroup */
 
 const QUICK = 3;
-/** How long a finger rests on a reaction until it shows who gave it, in milliseconds. */
-const HOLD = 450;
 
-/** The finger on a reaction. It is kept here because the message may be drawn again meanwhile. */
-const hold = { timer: 0, hasOpened: false };
 /** @type {{client: Client, place: unknown, ranking: string[]} | undefined} */
 let quick;
 
@@ -42,29 +39,6 @@ export function drawReactions(entry, client) {
   });
   const add = { tabIndex: -1, title: t.actions.react, 'aria-label': t.actions.react, 'data-action': 'react' };
   return chips.length > 0 && h('div', { class: 'reactions', 'aria-live': 'off' }, chips, button(icon('smile'), null, 'add-reaction', add));
-}
-
-/** The listeners for a long press, a right click and the menu key. Safari on a phone sends no `contextmenu`. @param {() => void} show */
-function onHold(show) {
-  const cancel = () => clearTimeout(hold.timer);
-  const open = () => {
-    hold.hasOpened = true;
-    if (!document.querySelector('.givers')) show();
-  };
-  return {
-    onpointerdown: (/** @type {PointerEvent} */ { pointerType }) => {
-      cancel();
-      Object.assign(hold, { hasOpened: false, timer: pointerType === 'mouse' ? 0 : setTimeout(open, HOLD) });
-    },
-    onpointerup: cancel,
-    onpointerleave: cancel,
-    // Lifting the finger must neither react nor close the dialog.
-    ontouchend: (/** @type {Event} */ event) => hold.hasOpened && event.cancelable && event.preventDefault(),
-    oncontextmenu: (/** @type {Event} */ event) => {
-      event.preventDefault();
-      open();
-    },
-  };
 }
 
 /** Lists who gave each reaction. @param {Client} client @param {Entry} entry @param {string} [wanted] the emoji that is scrolled into sight */

@@ -1,8 +1,10 @@
 /** Messages that the user keeps for later, and their reminders. */
-import { button, h } from '../dom.js';
+import { button, h, redraw } from '../dom.js';
+import { savingOf } from '../logic/saved.js';
 import { openDialog } from '../parts/dialog.js';
 import { field, form, localValue } from '../parts/forms.js';
 import { menuItem } from '../parts/menu.js';
+import { row } from '../parts/row.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { timeText } from './away-note.js';
@@ -20,20 +22,19 @@ const weekday = timeFormat({ weekday: 'short', hour: 'numeric', minute: '2-digit
 /** The items of a message's menu. @param {Client} client @param {Entry} entry @returns {HTMLElement[]} */
 export function savingItems(client, entry) {
   if (!client.features.hasActivity || !entry.link || entry.deleted) return [];
-  const isSaved = client.connection.ask('saved', { limit: 1 }).then(({ all = [] }) => all.includes(entry.index));
-  const toggle = async () => {
-    client.requireConnection();
-    if (item.dataset.action === 'unsave') return save(client, entry, { remove: true }, texts.removed);
-    // The user may be faster than the answer, and saving again would remove a reminder.
-    return (await isSaved) ? client.notice(() => texts.done) : save(client, entry, {}, texts.done);
-  };
-  const item = menuItem('save', 'bookmark', texts.save, () => client.attempt(toggle()));
-  isSaved.then((isListed) => {
-    if (!isListed) return;
-    item.dataset.action = 'unsave';
-    item.lastElementChild?.replaceChildren(texts.unsave);
-  }, () => {});
-  return [item, menuItem('remind', 'clock', texts.remind, () => openReminder(client, entry))];
+  const saving = savingOf(client, entry.index);
+  const toggle = saving
+    ? menuItem('unsave', 'bookmark', texts.unsave, () => client.attempt(save(client, entry, { remove: true }, texts.removed)))
+    : menuItem('save', 'bookmark', texts.save, () => client.attempt(saveOnce(client, entry)));
+  return [toggle, menuItem('remind', 'clock', saving?.remindAt ? texts.change : texts.remind, () => openReminder(client, entry))];
+}
+
+/** Saving again would remove a reminder that another device has just set. @param {Client} client @param {Entry} entry @returns {Promise<void>} */
+async function saveOnce(client, entry) {
+  client.requireConnection();
+  const { all = [] } = await client.connection.ask('saved', { limit: 1 });
+  if (all.includes(entry.index)) client.notice(() => texts.done);
+  else await save(client, entry, {}, texts.done);
 }
 
 /** @param {Client} client @param {Entry} entry @param {{remove?: boolean, remind_at?: string}} keys @param {string} outcome @returns {Promise<void>} */
@@ -62,7 +63,7 @@ const PRESETS = [
 
 /** @param {Client} client @param {Entry} entry */
 export function openReminder(client, entry) {
-  const current = entry.listing?.remind_at;
+  const current = entry.listing?.remind_at ?? savingOf(client, entry.index)?.remindAt;
   /** @param {Date} [time] without one, the message stays saved */
   const set = async (time) => {
     if (time && !(time.getTime() > Date.now())) throw complaint(texts.past);
@@ -71,10 +72,15 @@ export function openReminder(client, entry) {
   };
   const value = localValue(current && Date.parse(current) > Date.now() ? new Date(current) : morningIn(1));
   const input = h('input', { type: 'datetime-local', name: 'remind_at', required: true, value, max: '9998-12-31T23:59' });
-  const presets = PRESETS.map(([label, time], n) =>
-    button([label, h('span', { class: 'hint' }, weekday.format(time()))], () => client.attempt(set(time())), 'quiet', { autofocus: n === 0 }));
-  const dialog = openDialog({ title: texts.remind, kind: 'small' }, h('div', { class: 'menu' }, presets),
+  const presets = h('div', { class: 'menu' });
+  // The device may change its time zone while the dialog is open.
+  const drawPresets = () => redraw(presets, PRESETS.map(([title, time], n) =>
+    row({ title, end: h('span', { class: 'hint' }, weekday.format(time())), press: () => client.attempt(set(time())) }, { autofocus: n === 0 })));
+  drawPresets();
+  const dialog = openDialog({ title: texts.remind, kind: 'small' }, presets,
     form(() => set(new Date(input.value)), field(texts.chosen, input), h('div', { class: 'buttons' },
       current && button(texts.cancel, () => client.attempt(set()), '', { name: 'no-reminder' }),
       h('button', { type: 'submit', class: 'primary' }, texts.set))));
+  client.addEventListener('change', drawPresets);
+  dialog.addEventListener('close', () => client.removeEventListener('change', drawPresets));
 }

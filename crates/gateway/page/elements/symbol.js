@@ -1,4 +1,5 @@
 import { h, icon } from '../dom.js';
+import { colourOf, initialsOf } from '../logic/initials.js';
 import { t } from '../settings.js';
 import { picture } from './picture.js';
 
@@ -22,14 +23,11 @@ export const botTag = (kind) => kind === 'bot' && h('span', { class: 'bot-tag' }
 /** The same for a guest. @param {boolean | undefined} isGuest @returns {HTMLElement | false} */
 export const guestTag = (isGuest) => !!isGuest && h('span', { class: 'guest-tag' }, t.accounts.guest.mark);
 
-/** A person's picture, over the first letter of the name on a colour that depends only on the name. @param {string} name @param {string} [id] of the picture */
+/** A person's picture, over initials on a colour that depends only on the name. @param {string} name @param {string} [id] of the picture */
 export function avatar(name, id) {
-  const hue = [...name.toLowerCase()].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 360, 7);
-  const letter = name === t.team.deletedAccount ? '?' : /[^\p{Cf}\s]/u.exec(name)?.[0] ?? '';
-  const element = h('span', { class: 'avatar', 'aria-hidden': 'true' }, letter.toUpperCase());
-  element.style.setProperty('--hue', String(hue));
-  if (id) element.append(picture(id, ''));
-  return element;
+  const isDeleted = name === t.team.deletedAccount;
+  const look = { class: 'avatar', 'aria-hidden': 'true', 'data-colour': isDeleted ? null : colourOf(name) };
+  return h('span', look, isDeleted ? '?' : initialsOf(name), id && picture(id, ''));
 }
 
 /** @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} conversation @returns {boolean} */

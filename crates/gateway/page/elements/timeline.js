@@ -5,10 +5,13 @@ import { awaitedIn, withChanges } from '../logic/pending.js';
 import { isSame, keyOf, positionOf, rowsOf, rowStarts } from '../logic/rows.js';
 import { withThreadDetails } from '../logic/thread-details.js';
 import { t } from '../settings.js';
+import { clockVersion } from '../time.js';
 import { createEditor } from './editor.js';
 import { MessageActions } from './message-actions.js';
 import { drawRow } from './message.js';
+import { savedStateOf } from './saved-mark.js';
 import { Anchor } from './timeline-anchor.js';
+import { openDateMenu } from './timeline-dates.js';
 import { createDayLabel } from './timeline-day.js';
 import { drawIntro } from './timeline-intro.js';
 import { measure, watchAttention } from './timeline-sight.js';
@@ -20,7 +23,7 @@ import { View } from './view.js';
 /**
  * What a timeline shows: a `Feed`, a `Collection`, or any other list with these properties.
  * @typedef {Pick<import('../logic/feed.js').Feed, 'entries' | 'loaded' | 'version' | 'failure' | 'reset'>
- *   & Partial<import('../logic/feed.js').Feed> & {decorate?: (row: HTMLElement, entry: Entry) => void}} MessageList
+ *   & Partial<import('../logic/feed.js').Feed> & {address?: string, decorate?: (row: HTMLElement, entry: Entry) => void}} MessageList
  */
 /**
  * The timeline of one conversation, which takes new messages.
@@ -57,7 +60,7 @@ export class Timeline extends View {
   #edits = new Map();
   /** The feed's version that the range belongs to. */
   #version = 0;
-  /** The versions of the people and channels that the rows name. */
+  /** The versions of the people and channels that the rows name, and of the clock. */
   #names = '';
   /** The entries that have elements, including the user's writes. @type {Entry[]} */
   #drawn = [];
@@ -97,6 +100,11 @@ export class Timeline extends View {
     return this.client.reading.visits.get(this.feed);
   }
 
+  /** Whether the user can go to a date here. Threads and lists are short. @returns {boolean} */
+  get #hasDates() {
+    return this.feed === this.conversation?.feed;
+  }
+
   build() {
     this.#listening = new AbortController();
     this.#isAtEnd &&= !!this.conversation;
@@ -104,6 +112,8 @@ export class Timeline extends View {
     const { signal } = this.#listening;
     if (this.feed.pinned) this.#log.ariaLabel = t.pins.title;
     this.#log.addEventListener('scroll', () => this.#scrolled(), { passive: true, signal });
+    this.#day.element.disabled = !this.#hasDates;
+    this.addEventListener('click', ({ target }) => this.#offerDates(/** @type {Element} */ (target)), { signal });
     if (this.conversation) watchAttention(this.client, () => this.#attend(), signal);
     this.#anchor.watchFolds(() => this.#scrolled(), signal);
     this.#resizing.observe(this.#log);
@@ -204,6 +214,12 @@ export class Timeline extends View {
       .filter(([index]) => this.edits.isStored(index) && (index !== this.#editor?.index || !this.#editor.element.isConnected));
   }
 
+  /** @param {Element} pressed */
+  #offerDates(pressed) {
+    const day = pressed.closest('[data-date]');
+    if (day instanceof HTMLElement && this.conversation) openDateMenu(this.client, this.conversation, day);
+  }
+
   /** Starts with the entries around an index, or with the newest. @param {number} [start] */
   #begin(start) {
     const { version } = this.feed;
@@ -240,20 +256,22 @@ export class Timeline extends View {
     const conversationOf = (/** @type {Entry} */ { id }) => conversation ?? client.store.get(id);
     const writes = [...new Set(conversation ? [conversation] : drawn.map(conversationOf))].flatMap((one) => client.writes(one));
     const isApart = !conversation || feed.pinned;
-    const awaited = this.#to === Infinity && !feed.newer && !isApart ? awaitedIn(feed, writes, client.user, client.people.get(client.user)?.bot) : [];
+    const hasEnd = this.#to === Infinity && !feed.newer && !isApart;
+    const awaited = hasEnd ? awaitedIn(feed, writes, client.user, client.people.get(client.user)?.bot) : [];
     this.#drawn = withChanges([...drawn, ...awaited], writes, client.user);
     const isOldest = drawn[0] === entries[0];
     const after = this.visit?.line ?? null;
     // The line is left out while the place where it belongs is not drawn.
     const line = (isOldest && !feed.older) || drawn[0]?.index <= (after ?? 0) + 1 ? after : null;
-    const layout = { line, thread, isApart, found, editing: this.#editor?.index, showsPlaces: !conversation, conversationOf };
-    const rows = withThreadDetails(rowsOf(this.#drawn, layout), client, feed);
+    const layout = { line, thread, isApart, hasDates: this.#hasDates, hasEnd, found, editing: this.#editor?.index, showsPlaces: !conversation, conversationOf };
+    const rows = withThreadDetails(rowsOf(this.#drawn, layout), client, feed)
+      .map((row) => (row.type === 'message' && !row.entry.deleted ? { ...row, ...savedStateOf(client, row.entry.index) } : row));
     const create = (/** @type {Row} */ row) => {
       const element = row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client);
       if (row.type === 'message') feed.decorate?.(element, row.entry);
       return element;
     };
-    const names = `${client.people.version} ${client.directory.version} ${client.emoji.version}`;
+    const names = `${client.people.version} ${client.directory.version} ${client.emoji.version} ${clockVersion()}`;
     const isRenamed = names !== this.#names;
     this.#names = names;
     reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame: isRenamed ? ({ type }) => type === 'editor' : isSame });

@@ -3,17 +3,19 @@ import { hasContent } from './entry.js';
 /** @typedef {import('./entry.js').Entry} Entry */
 /**
  * A row of the timeline. Rows with the same key share an element, even if their content has changed.
- * @typedef {{key: string, type: 'day', date: Date} | {key: string, type: 'line'} | {key: string, type: 'replies', count: number}
+ * @typedef {{key: string, type: 'day', date: Date, hasMenu?: boolean} | {key: string, type: 'line'} | {key: string, type: 'replies', count: number}
  *   | {key: string, type: 'event', entry: Entry} | {key: string, type: 'joins', users: string[]} | {key: string, type: 'editor'}
  *   | {key: string, type: 'place', entry: Entry}
  *   | {key: string, type: 'message', entry: Entry, first: boolean, isFound: boolean, replies: number, unread: number,
- *      reacts: boolean}} Row
+ *      reacts: boolean, isLatestOwn?: boolean}} Row
  */
 /**
  * @typedef {object} Layout
  * @property {number | null} [line]  Entries after this index are new.
  * @property {number} [thread]  The first message, if the entries are a thread.
  * @property {boolean} [isApart]  Whether the messages do not follow each other, and so form no groups.
+ * @property {boolean} [hasDates]  Whether the lines between days lead to other dates.
+ * @property {boolean} [hasEnd]  Whether the entries include the newest ones.
  * @property {number} [found]  The message that a link has led to.
  * @property {number} [editing]  The message that the user is editing.
  * @property {boolean} [showsPlaces]  Whether each message names its conversation and its day.
@@ -29,6 +31,9 @@ export const keyOf = (entry) => (entry.own && entry.request_id) || String(entry.
 /** What the entries of a list are sorted by. @param {Entry} entry */
 export const positionOf = ({ position, index }) => position ?? index;
 
+/** @param {Entry} entry */
+const isStored = ({ index, write }) => index !== Infinity || !!write?.index;
+
 /** Messages of one author within this time are shown as a group. */
 const GROUP = 5 * 60_000;
 
@@ -39,13 +44,14 @@ export const rowStarts = (entries) => entries.filter(({ service }, n) => service
  * Turns entries into rows: groups messages by author and joins that follow each other, and adds a line between days and one before the new messages.
  * @param {Entry[]} entries @param {Layout} layout @returns {Row[]}
  */
-export function rowsOf(entries, { line = null, thread, isApart, found, editing, showsPlaces, conversationOf }) {
+export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd, found, editing, showsPlaces, conversationOf }) {
   /** @type {Row[]} */
   const rows = [];
   let day = '';
   /** The first message of the current group. @type {Entry | undefined} */
   let group;
   let drawsLine = line !== null;
+  const latestOwn = hasEnd ? entries.findLast((entry) => entry.own && !entry.service && hasContent(entry) && isStored(entry)) : undefined;
 
   /** Adds a row that ends the group. @param {Row} row */
   const separate = (row) => {
@@ -61,7 +67,7 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
     if (showsPlaces) separate({ key: `place ${index}`, type: 'place', entry });
     else if (day !== date.toDateString()) {
       day = date.toDateString();
-      separate({ key: `day ${day}`, type: 'day', date });
+      separate({ key: `day ${day}`, type: 'day', date, hasMenu: hasDates });
     }
     if (drawsLine && line !== null && index > line && !service) {
       separate({ key: 'line', type: 'line' });
@@ -77,7 +83,8 @@ export function rowsOf(entries, { line = null, thread, isApart, found, editing, 
         || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
       if (first && !isApart) group = entry;
       const counts = thread ? { replies: 0, unread: 0 } : { replies, unread };
-      rows.push({ key: keyOf(entry), type: 'message', entry, first, isFound: index === found, reacts: !!may?.others.includes('react'), ...counts });
+      const marks = { isFound: index === found, isLatestOwn: entry === latestOwn };
+      rows.push({ key: keyOf(entry), type: 'message', entry, first, reacts: !!may?.others.includes('react'), ...marks, ...counts });
     }
     if (index === thread) separate({ key: 'replies', type: 'replies', count: replies });
   }

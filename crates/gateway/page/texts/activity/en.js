@@ -38,7 +38,7 @@ export default {
     done: 'Saved for later.',
     removed: 'Removed from Saved.',
     remind: 'Remind me',
-    change: 'Change or remove the reminder',
+    change: 'Change the reminder',
     inMinutes: (n) => `In ${n} minutes`,
     inHours: (n) => (n === 1 ? 'In 1 hour' : `In ${n} hours`),
     tomorrow: 'Tomorrow',

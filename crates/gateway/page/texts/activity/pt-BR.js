@@ -43,7 +43,7 @@ export default {
     done: 'Salva para depois.',
     removed: 'Removida das salvas.',
     remind: 'Lembrar-me',
-    change: 'Mudar ou remover o lembrete',
+    change: 'Mudar o lembrete',
     /** @param {number} n */
     inMinutes: (n) => `Em ${n} minutos`,
     /** @param {number} n */

@@ -1,0 +1,54 @@
+/** The line that says that a message is saved, or when its reminder is due. */
+import { h, icon, keep } from '../dom.js';
+import { savingOf } from '../logic/saved.js';
+import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** What a message shows. All its values are plain, so that rows can be compared. @typedef {{isSaved?: boolean, remindAt?: string, isDue?: boolean}} SavedState */
+
+const clock = timeFormat({ timeStyle: 'short' });
+const thisYear = timeFormat({ weekday: 'short', day: 'numeric', month: 'short' });
+const otherYear = timeFormat({ dateStyle: 'medium' });
+
+/** @param {Client} client @param {number} index @returns {SavedState} */
+export function savedStateOf(client, index) {
+  const saving = savingOf(client, index);
+  return { isSaved: !!saving, remindAt: saving?.remindAt, isDue: !!saving && client.markers.reminders.includes(index) };
+}
+
+/** @param {Date} date @returns {string} */
+function dayText(date) {
+  const today = new Date();
+  const tomorrow = new Date(today.getFullYear(), today.getMonth(), today.getDate() + 1);
+  if (date.toDateString() === today.toDateString()) return t.messages.saved.today;
+  if (date.toDateString() === tomorrow.toDateString()) return t.messages.saved.tomorrow;
+  return (date.getFullYear() === today.getFullYear() ? thisYear : otherYear).format(date);
+}
+
+/** @param {SavedState} state @returns {string} empty for a message that is not saved */
+export function savedText({ isSaved, remindAt, isDue }) {
+  const texts = t.messages.saved;
+  if (!remindAt) return isSaved ? texts.mark : '';
+  const date = new Date(remindAt);
+  const sentence = isDue || date.getTime() <= Date.now() ? texts.wasDue : texts.due;
+  return sentence(dayText(date), clock.format(date));
+}
+
+/** @param {SavedState} state @returns {HTMLElement | false} */
+export const drawSavedMark = (state) => !!state.isSaved
+  && h('p', { class: state.isDue ? 'saved-mark is-due' : 'saved-mark', 'aria-live': 'off' }, icon(state.remindAt ? 'clock' : 'bookmark'), savedText(state));
+
+class SavedMark extends View {
+  index = 0;
+
+  render() {
+    return [drawSavedMark(savedStateOf(this.client, this.index))];
+  }
+}
+
+customElements.define('papo-saved-mark', SavedMark);
+
+/** The same line for a message outside a timeline. It keeps itself current. @param {Client} client @param {number} index @returns {HTMLElement} */
+export const savedMark = (client, index) => keep(`saved ${index}`, Object.assign(new SavedMark(), { client, index }));
