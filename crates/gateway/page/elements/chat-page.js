@@ -4,6 +4,7 @@ import { showCount, watchNotifications } from '../notifications.js';
 import { isRevisit } from '../revisit.js';
 import { ACTIVITY, ADMIN, AUDIT, CHANNELS, go, INVITATIONS, isTab, linkOfAddress, listOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
 import { t } from '../settings.js';
+import { shareTimeZone } from '../time-zone.js';
 import { watchClock } from '../time.js';
 import { AccountNotices } from './account-notices.js';
 import { ActivityPage } from './activity-page.js';
@@ -93,6 +94,7 @@ export class ChatPage extends View {
     document.addEventListener('visibilitychange', wake, { signal });
     watchNotifications(client, signal);
     watchClock(() => client.changed(), signal);
+    shareTimeZone(client, signal);
     client.addEventListener('alias', (event) => this.#redirect(/** @type {CustomEvent} */ (event).detail, placeOfAddress()?.panel), { signal });
     client.addEventListener('restored', () => client.store.panel && this.#redirect(client.store.shown), { signal });
 
