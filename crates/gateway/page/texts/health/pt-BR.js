@@ -1,2 +1,121 @@
+/**
+ * What a problem names. `silence` and `behind` are durations, and `reason` is what an archiver says.
+ * @typedef {{servidor: string, other: string, place: string, reason: string, silence: string, behind: string}} Facts
+ */
+/** One sentence with the next step. Commands are between backticks. @typedef {(facts: Facts) => string} Sentence */
+
+/** @param {number} n */
+const entries = (n) => (n === 1 ? '1 registro' : `${n.toLocaleString('pt-BR')} registros`);
+const START_ARCHIVER = 'inicie `papo archive` para ele, ou desista dele com `papo archives retire`';
+
+/** By their kinds. @satisfies {Record<string, Sentence>} */
+const problems = {
+  no_answer: () => 'Nenhum servidor responde: inicie os servidores, ou veja com `papo status` o que os impede.',
+  no_coordinator: () => 'Não há coordenador: inicie a maioria dos servidores e deixe que se comuniquem.',
+  missing: ({ servidor }) => `${servidor} não responde: inicie-o, ou veja \`papo members --help\` se ele se perdeu de vez.`,
+  not_ready: ({ servidor }) => `${servidor} está no ar, mas não está pronto: espere que se atualize e, se demorar, leia o log dele.`,
+  cut_off: ({ servidor, other }) => `${servidor} não ouve ${other}, que está no ar: verifique a rede entre os dois.`,
+  keys_refused: ({ servidor }) => `As chaves de ${servidor} são recusadas: dê a todos os serviços chaves do mesmo conjunto.`,
+  diverged: ({ servidor, other }) => `${servidor} e ${other} têm históricos diferentes: pare o que difere da maioria e guarde o disco dele.`,
+  disk_full: ({ servidor }) => `O disco de ${servidor} está cheio e não grava mais nada: libere espaço ou aumente-o.`,
+  disk_fills_up: ({ servidor }) => `O disco de ${servidor} está quase cheio: libere espaço ou aumente-o.`,
+  rehearsal: () => 'Este chat é um ensaio de restauração e não envia notificações: se ele substitui o original, rode `papo promote`.',
+  no_key: () => 'Sem a chave de operador, o arquivamento não pode ser visto: rode `papo status` com `--keys`.',
+};
+
+/** The problems of a place of the archive, by their flaws. @satisfies {Record<string, Sentence>} */
+const flaws = {
+  unheard: ({ place }) => `Nenhum arquivador deu notícias do destino ${place}: ${START_ARCHIVER}.`,
+  silent: ({ place, silence }) => `O arquivador do destino ${place} está calado há ${silence}: ${START_ARCHIVER}.`,
+  failing: ({ place, reason }) => `O arquivador de ${place} avisa “${reason}”: leia o log dele.`,
+  behind: ({ place, behind }) => `O destino ${place} está incompleto há pelo menos ${behind}: se não se atualizar, verifique a conexão com o armazenamento.`,
+  shared_name: ({ place }) => `Vários arquivadores usam o nome ${place}: deixe só um, ou dê a cada um o seu \`--place-name\`.`,
+  not_remembered: ({ place }) => `O chat tem destinos demais para se lembrar de ${place}: desista de um com \`papo archives retire\`.`,
+  unverified: ({ place }) => `O destino ${place} ainda não foi conferido: espere que o arquivador o releia.`,
+};
+
 export default {
+  asking: 'Consultando os servidores…',
+  well: 'Tudo em ordem',
+  /** @param {number} n */
+  problemCount: (n) => (n === 1 ? '1 problema pede atenção' : `${n} problemas pedem atenção`),
+  cannotWrite: 'Nada pode ser gravado agora',
+  down: 'O chat está fora do ar',
+  offline: { title: 'Esta página está sem conexão', detail: 'Até que ela volte, use `papo status` para ver os servidores.' },
+  unsupported: { title: 'O chat roda uma versão anterior', detail: 'Até que seja atualizado, use `papo status` para ver os servidores.' },
+  /** @param {number} n @param {number} all */
+  answering: (n, all) => (all === 1 ? 'O servidor responde' : `${n} de ${all} servidores ${n === 1 ? 'responde' : 'respondem'}`),
+  /** @param {string} name */
+  coordinates: (name) => `${name} coordena`,
+  problemsLabel: 'Problemas',
+  /** @type {Record<keyof typeof problems, Sentence>} */
+  problems,
+  /** @type {Record<keyof typeof flaws, Sentence>} */
+  flaws,
+  /** @param {string} kind */
+  unknownProblem: (kind) => `Há um problema do tipo “${kind}”: rode \`papo status\` para saber mais.`,
+
+  picture: 'Servidores',
+  roles: { coordinator: 'Coordenador', follower: 'Seguidor', learner: 'Ainda sem voto', candidate: 'Candidato', starting: 'Sem coordenador' },
+  noCoordinator: 'Sem coordenador',
+  electing: 'Há uma eleição em curso.',
+  /** @param {number} n @param {number} all */
+  majority: (n, all) => (all === 1 ? 'O único servidor precisa estar no ar.' : `Uma eleição precisa de ${n} dos ${all} servidores.`),
+  alone: 'Este é o único servidor, e o chat para quando ele para. Com três, um pode falhar.',
+  silent: 'Não responde',
+  unknown: 'Sem notícias',
+  /** @param {number} n */
+  rank: (n) => `rank\u00a0${n}`,
+  /** @param {string} time */
+  uptime: (time) => `no ar há ${time}`,
+  /** @param {string} time */
+  lastHeard: (time) => `Última resposta: ${time}`,
+  /** @param {number} n */
+  missed: (n) => `${entries(n)} a recuperar`,
+  log: 'Histórico',
+  lag: 'Atraso',
+  upToDate: 'Em dia',
+  entries,
+  clock: 'Ajuste do relógio',
+  disk: 'Disco',
+  /** @param {string} size */
+  free: (size) => `${size} livres`,
+  /** @param {number} percent @param {string} left */
+  catchingUp: (percent, left) => `Recuperando o atraso: ${percent}%${left ? `, mais ${left}` : ''}`,
+  /** @param {string} name */
+  progressOf: (name) => `Recuperação de ${name}`,
+  /** @param {number} n */
+  caughtUp: (n) => `Voltou e recuperou ${entries(n)}`,
+  back: 'Voltou sem ter perdido nada',
+
+  elections: 'Eleições recentes',
+  noElections: 'Nenhuma desde que estes servidores foram iniciados.',
+  /** @param {string} name */
+  elected: (name) => `${name} foi eleito`,
+  /** @param {string} name */
+  electedAgain: (name) => `${name} foi eleito de novo`,
+  /** @param {string} name @param {string} previous */
+  electedAfterLoss: (name, previous) => `${name} foi eleito após a perda de ${previous}`,
+  /** @param {string} name @param {string} previous */
+  tookOver: (name, previous) => `${name} assumiu o lugar de ${previous}`,
+  /** @param {number} epoch */
+  epoch: (epoch) => `época ${epoch}`,
+
+  archive: 'Arquivamento contínuo',
+  archiveUnknown: 'Ele aparece quando a maioria dos servidores responde.',
+  notArchived: 'Este chat não é arquivado em outro lugar.',
+  howToArchive: 'Para sobreviver à perda de todos os discos, crie uma chave com `papo archive-key` e deixe `papo archive` rodando.',
+  unnamed: 'sem nome',
+  /** @param {string} behind @param {string} time */
+  placeIsWell: (behind, time) => `Completo até ${behind} atrás · conferido: ${time}`,
+  placeIsOriginals: 'É do chat original. Um ensaio não grava nada lá.',
+  flawNames: {
+    unheard: 'Sem arquivador',
+    silent: 'O arquivador está calado',
+    failing: 'Com falha',
+    behind: 'Incompleto',
+    shared_name: 'Vários arquivadores',
+    not_remembered: 'Não registrado no chat',
+    unverified: 'Ainda não conferido',
+  },
 };

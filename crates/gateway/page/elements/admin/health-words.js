@@ -1,0 +1,52 @@
+/** Puts the problems and the figures of the cluster into words. */
+import { h } from '../../dom.js';
+import { t } from '../../settings.js';
+import { timeFormat } from '../../time.js';
+
+const texts = t.health;
+const TIME = timeFormat({ timeStyle: 'medium' });
+const DAY_AND_TIME = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
+/** Units of time with their milliseconds, the largest first. @type {[string, number][]} */
+const UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', 60_000], ['s', 1000]];
+
+/** Commands in it are between backticks. @param {import('../../logic/health.js').Problem} problem @returns {string} */
+export function problemSentence(problem) {
+  const isAboutPlace = problem.kind === 'archive';
+  /** @type {Record<string, (facts: import('../../texts/health/pt-BR.js').Facts) => string>} */
+  const sentences = isAboutPlace ? texts.flaws : texts.problems;
+  const name = (isAboutPlace && problem.flaw) || problem.kind;
+  // A later release may know more problems than this page.
+  if (!Object.hasOwn(sentences, name)) return problem.text || texts.unknownProblem(name);
+  return sentences[name]({
+    servidor: problem.servidor ?? '',
+    other: problem.other ?? '',
+    place: problem.place || texts.unnamed,
+    reason: (problem.reason ?? '').replace(/\.$/, ''),
+    silence: durationText(problem.silent_ms ?? 0),
+    behind: durationText(problem.behind_ms ?? 0),
+  });
+}
+
+/** Shows what is between backticks as code. @param {string} sentence @returns {(string | HTMLElement)[]} */
+export const withCommands = (sentence) => sentence.split('`').map((part, position) => (position % 2 ? h('code', null, part) : part));
+
+/** In its largest unit. @param {number} milliseconds @returns {string} */
+export function durationText(milliseconds) {
+  const [unit, length] = UNITS.find(([, one]) => milliseconds >= one) ?? UNITS[UNITS.length - 1];
+  return `${Math.floor(milliseconds / length)}\u00a0${unit}`;
+}
+
+/** With its day, unless that is today. @param {string | number} moment @returns {string} */
+export function momentText(moment) {
+  const time = new Date(moment);
+  if (Number.isNaN(time.getTime())) return '–';
+  return (time.toDateString() === new Date().toDateString() ? TIME : DAY_AND_TIME).format(time);
+}
+
+/** A correction of a clock, which is usually far below a second. @param {number} nanoseconds @returns {string} */
+export function offsetText(nanoseconds) {
+  const milliseconds = Math.abs(nanoseconds) / 1e6;
+  if (milliseconds >= 10_000) return durationText(milliseconds);
+  if (milliseconds < 1) return `${Math.round(milliseconds * 1000)}\u00a0µs`;
+  return `${milliseconds.toLocaleString(t.locale, { maximumFractionDigits: milliseconds < 10 ? 1 : 0 })}\u00a0ms`;
+}

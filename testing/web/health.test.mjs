@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { setImmediate as turn } from 'node:timers/promises';
+import { Health } from '../../crates/gateway/page/logic/health.js';
+import texts from '../../crates/gateway/page/texts/health/en.js';
+import { Clock } from './stand-ins.mjs';
+
+const MISSING = { kind: 'missing', servidor: 'servidor-3' };
+const report = (needs_operator, servidores = []) => ({ needs_operator, servidores, cluster_version: 4, supported_version: 4 });
+
+/** An administrator's page. Its chat gives `chat.answer`, or nothing while that is undefined. */
+function openPage(admin = true) {
+  const clock = new Clock();
+  const chat = { answer: report([]), asked: 0 };
+  const askOnce = () => {
+    chat.asked += 1;
+    return new Promise((resolve) => chat.answer && resolve(chat.answer));
+  };
+  const features = { offers: () => true, isUpgrading: false };
+  const health = new Health({ admin, features, connection: { askOnce }, changed() {} });
+  const pass = async (milliseconds, check = () => {}) => {
+    for (let passed = 0; passed < milliseconds; passed += 100) {
+      clock.tick(100);
+      await turn();
+      check();
+    }
+  };
+  health.watch(true);
+  return { chat, health, pass };
+}
+
+test('a short failover sets no mark, and a problem that lasts does', async () => {
+  const { chat, health, pass } = openPage();
+  const hasNoMark = () => assert.deepEqual(health.problems, []);
+  chat.answer = report([MISSING]);
+  await pass(2000, hasNoMark);
+  assert.deepEqual(health.presentProblems, [MISSING]);
+  chat.answer = report([]);
+  await pass(8000, hasNoMark);
+  chat.answer = report([MISSING]);
+  await pass(8000);
+  assert.deepEqual(health.problems, [MISSING]);
+  chat.answer = report([]);
+  await pass(1000);
+  hasNoMark();
+});
+
+test('silence is a problem, but a page without a connection claims nothing', async () => {
+  const { chat, health, pass } = openPage();
+  await pass(1000);
+  chat.answer = undefined;
+  await pass(7000);
+  assert.deepEqual(health.problems, [{ kind: 'no_answer' }]);
+  health.hear({ event: 'offline' });
+  assert.deepEqual([health.state, health.problems], ['offline', []]);
+});
+
+test('a servidor that returns is followed until it has caught up', async () => {
+  const { chat, health, pass } = openPage();
+  const show = (keys) => {
+    chat.answer = report([], [{ name: 'a', answered: true, role: 'follower', uptime_ms: 1, ...keys }]);
+    return pass(1000);
+  };
+  await show({ applied: 100 });
+  await show({ answered: false });
+  await show({ applied: 5000, catch_up_to: 20_100 });
+  assert.equal(health.sightings.get('a').leftAt, 100);
+  await show({ applied: 20_100 });
+  assert.equal(health.sightings.get('a').caughtUp.entries, 20_000);
+});
+
+test('members never ask', async () => {
+  const { chat, pass } = openPage(false);
+  await pass(6000);
+  assert.equal(chat.asked, 0);
+});
+
+test('every kind and flaw of the manual has a sentence', () => {
+  const manual = readFileSync(new URL('../../docs/status.md', import.meta.url), 'utf8');
+  const namesUnder = (heading) => {
+    const rows = manual.split(`| \`${heading}\` | meaning |`)[1].split('\n\n')[0].split('\n');
+    return rows.flatMap((row) => row.split('|')[1]?.match(/[a-z_]+/g) ?? []).sort();
+  };
+  assert.deepEqual([...Object.keys(texts.problems), 'archive'].sort(), namesUnder('kind'));
+  assert.deepEqual(Object.keys(texts.flaws).sort(), namesUnder('flaw'));
+});
