@@ -10,6 +10,9 @@ import { LoginForm } from './elements/login-form.js';
 import { raiseNotice, showNotice } from './parts/notice.js';
 import { reloadFailedMedia } from './elements/picture.js';
 import { confirmLogout } from './elements/settings-dialog.js';
+import { opensSetupLink, SetupLink } from './elements/setup-link.js';
+import { isAtSetup, SetupSteps } from './elements/setup-steps.js';
+import { sharing } from './elements/sharing.js';
 import { announceOutcome } from './elements/sso.js';
 import { watchUncalled } from './elements/uncalled.js';
 import { UnsentBar } from './elements/unsent.js';
@@ -60,13 +63,15 @@ async function start() {
     await finishLogout();
     who = (await earlySession) ?? (await session('GET'));
   } catch (/** @type {any} */ error) {
-    if (error.reason === 'invalid_session') return showLogin({ registration: error.registration });
+    if (error.reason === 'invalid_session' && opensSetupLink()) return showSetupLink(error.registration);
+    if (error.reason === 'invalid_session') return showLogin({ registration: error.registration, isEmpty: !!error.empty });
     showWaiting(['offline', 'unavailable'].includes(error.reason) ? t.login.unreachableHint : t.errorText(error));
     return void setTimeout(start, PAUSE);
   } finally {
     earlySession = undefined;
     clearTimeout(slow);
   }
+  if (opensSetupLink()) return showSetupLink(who.registration, who);
   // An invitation may be opened by a member, or by a newcomer on a member's computer.
   if (invitationOfAddress()) return showLogin({ registration: who.registration, current: who });
   const outcome = takeOutcome();
@@ -89,8 +94,16 @@ function showLogin(options) {
   show(Object.assign(new LoginForm(), { ...options, done: showChat }));
 }
 
+/** @param {string} registration @param {Session} [current] */
+function showSetupLink(registration, current) {
+  // It may carry the cookie of another account.
+  earlySocket?.close();
+  const done = (/** @type {Session | undefined} */ who) => (who ? showChat(who) : showLogin({ registration }));
+  show(Object.assign(new SetupLink(), { registration, current, done }));
+}
+
 /** Shows the chat once the user has turned on the second factor that it requires. @param {Session} who @param {boolean} [isNewcomer] */
-async function showSetup(who, isNewcomer) {
+async function showFactorSetup(who, isNewcomer) {
   const done = () => showChat({ ...who, second_factor_required: false }, isNewcomer);
   const logOut = async () => {
     const drawer = new Drawer(who.user, browserShelf);
@@ -113,9 +126,10 @@ async function showSetup(who, isNewcomer) {
 
 /** @param {Session} who @param {boolean} [isNewcomer] whether the account is new */
 function showChat(who, isNewcomer = false) {
-  if (who.second_factor_required) return void showSetup(who, isNewcomer);
+  if (who.second_factor_required) return void showFactorSetup(who, isNewcomer);
   const { user, admin, guest, registration } = who;
   meetingService.template = who.call_url ?? '';
+  sharing.command = who.share_command ?? '';
   const diagnosis = new Diagnosis(async () => ((await endIfOver()) ? 'invalid_session' : probe()), (cause) => {
     client.connection.explain(cause);
     client.changed();
@@ -131,7 +145,8 @@ function showChat(who, isNewcomer = false) {
     return socket;
   };
   const client = new Client({ user, admin, guest, connect, shelf: browserShelf, fileTools: { prepare, put } });
-  const page = Object.assign(new ChatPage(), { client, registration, isNewcomer });
+  const isSettingUp = admin && isAtSetup();
+  const page = isSettingUp ? Object.assign(new SetupSteps(), { client }) : Object.assign(new ChatPage(), { client, registration, isNewcomer });
   const listening = new AbortController();
   const { signal } = listening;
 
@@ -151,7 +166,7 @@ function showChat(who, isNewcomer = false) {
     if (now?.user !== user) end({ user, reason: 'invalid_session' });
     else if (now.second_factor_required) {
       stop();
-      showSetup(now);
+      showFactorSetup(now);
     }
     return signal.aborted;
   };
@@ -170,6 +185,12 @@ function showChat(who, isNewcomer = false) {
     stop();
     showChat(who, isNewcomer);
   }, { signal });
+  // The steps of the setup take the place of the whole chat.
+  addEventListener('hashchange', () => {
+    if (isSettingUp === (client.admin && isAtSetup())) return void client.changed();
+    stop();
+    showChat({ ...who, admin: client.admin });
+  }, { signal });
   client.addEventListener('notice', (event) => showNotice(/** @type {CustomEvent} */ (event).detail(t)), { signal });
   addEventListener('storage', ({ key }) => {
     if (!/^(outbox|upload):/.test(client.drawer.keyOf(key) ?? '')) return;
@@ -182,7 +203,7 @@ function showChat(who, isNewcomer = false) {
   client.addEventListener('login', reloadFailedMedia, { signal });
 
   show(page);
-  page.prepend(Object.assign(new UnsentBar(), { client }));
+  if (!isSettingUp) page.prepend(Object.assign(new UnsentBar(), { client }));
   watchUncalled(client);
   followUpdates(client);
   client.connection.start();

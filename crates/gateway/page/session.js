@@ -5,7 +5,8 @@ import { browserShelf } from './storage.js';
 
 /**
  * The user whom the cookie identifies.
- * @typedef {{user: string, admin: boolean, registration: string, guest?: boolean, call_url?: string, second_factor_required?: boolean}} Session
+ * @typedef {{user: string, admin: boolean, registration: string, guest?: boolean, call_url?: string, second_factor_required?: boolean,
+ *   share_command?: string}} Session
  */
 
 /** The gateway answers within 20 s. In milliseconds. */
@@ -90,6 +91,12 @@ export async function askSession(service, keys) {
     throw error;
   }
 }
+
+/**
+ * Asks what the login form may tell the holder of a link. The form works without the answer.
+ * @param {string} invitation @returns {Promise<{empty?: boolean, team?: string, ended?: string}>}
+ */
+export const askGreeting = (invitation) => call('session/greeting', 'POST', { invitation }).catch(() => ({}));
 
 /** Logs in or registers, and checks that the browser has kept the cookie. @param {object} attempt @returns {Promise<Session>} */
 export async function logIn(attempt) {

@@ -1,63 +1,94 @@
-import { button, h, icon } from '../dom.js';
+import { h, icon, keep } from '../dom.js';
+import { section } from '../parts/forms.js';
+import { row } from '../parts/row.js';
 import { CHANNELS, INVITATIONS, PEOPLE } from '../route.js';
 import { t } from '../settings.js';
 import { ChannelList } from './channel-list.js';
 import { openCreation } from './create-channel.js';
-import { setText } from './page.js';
+import { commandHint } from './entrance.js';
 import { PeopleList } from './people-list.js';
+import { SETUP } from './setup-steps.js';
 import { View } from './view.js';
 
 /** The number of channels, and of people, that are listed. */
 const LISTED = 6;
 
-/** @param {string} name @param {string[]} texts a title and a hint @param {() => void} start @returns {HTMLElement} */
-const step = (name, [title, hint], start) => h('li', null,
-  button([h('span', { class: 'mark' }, icon('check')), h('span', { class: 'lines' }, h('strong', null, title), h('span', { class: 'hint' }, hint))],
-    start, 'entry', { name }));
+/** A first step. Its texts are a title and a hint. @typedef {{name: string, texts: string[], isDone: boolean, start: () => void}} Step */
 
-/** @param {string} title @param {string} href @param {string} all @param {HTMLElement} list @returns {HTMLElement} */
-const section = (title, href, all, list) => h('section', null, h('div', { class: 'caption' }, h('h2', null, title), h('a', { href }, all)), list);
+/** @param {Step} step @param {number} index @returns {HTMLElement} */
+function drawStep({ name, texts: [title, detail], isDone, start }, index) {
+  const symbol = h('span', { class: 'mark' }, isDone ? icon('check') : String(index + 1));
+  return h('li', { class: isDone ? 'done' : null }, row({ symbol, title, detail, press: start }, { name }));
+}
 
 /** What is shown while no conversation is: the first steps in a new chat, or else its channels and people. */
 export class Home extends View {
   /** Whether it is in the list of conversations, on a phone. Somebody who has channels then needs no lists. */
   isInSidebar = false;
-  /** Whether the chat or the user is so new that it is shown even beside activity. */
-  isNeeded = false;
 
-  #title = h('h2', { class: 'greeting' });
-  #text = h('p', { class: 'hint' });
-  #channelStep = step('first-channel', t.team.home.channelStep, () => openCreation(this.client, t.team.home.firstChannel));
-  #invitationStep = step('first-invitation', t.team.home.invitationStep, () => location.assign(INVITATIONS));
-  #steps = h('ol', { class: 'steps' }, this.#channelStep, this.#invitationStep);
-  #lists = h('div', { class: 'lists' });
+  /** Whether the chat or the user is so new that it is shown instead of Activity. @returns {boolean} */
+  get isNeeded() {
+    const { isKnown, isNew, isMember } = this.#findState();
+    return isNew || (isKnown && !isMember);
+  }
 
   build() {
-    if (!this.closest('papo-sidebar, papo-activity')) this.#title = h('h1', { class: 'greeting' });
-    this.replaceChildren(h('div', null, this.#title, this.#text), this.#steps, this.#lists);
     this.client.directory.refresh();
   }
 
-  update() {
-    const { client } = this;
-    const { directory: { channels }, people, store, user, guest } = client;
-    const texts = t.team.home;
+  #findState() {
+    const { directory: { channels }, people, store, guest } = this.client;
     const isKnown = !!channels && people.hasAnswer;
-    const [hasChannel, hasCompany, isMember] = [!!channels?.length, people.active().filter(({ bot }) => !bot).length > 1, store.list().channels.length > 0];
-    const isNew = isKnown && !guest && !(hasChannel && hasCompany);
+    const hasChannel = !!channels?.length;
+    const hasCompany = people.active().filter(({ bot }) => !bot).length > 1;
+    const isMember = store.list().channels.length > 0;
+    return { isKnown, hasChannel, hasCompany, isMember, isNew: isKnown && !guest && !(hasChannel && hasCompany) };
+  }
+
+  render() {
+    const { people, user, guest, admin, features } = this.client;
+    const texts = t.team.home;
+    const { isKnown, hasChannel, hasCompany, isMember, isNew } = this.#findState();
     const hasLists = isKnown && !guest && (hasChannel || hasCompany) && !(this.isInSidebar && isMember);
-    this.isNeeded = isNew || (isKnown && !isMember);
+    const lacksAdmin = isNew && !admin && features.offers('setup') && !people.active().some((person) => person.admin);
     if (this.isInSidebar) this.hidden = !this.isNeeded && !hasLists;
-    setText(this.#title, isNew || !isMember ? texts.greeting(people.inSentence(user)) : t.welcome.title);
-    setText(this.#text, !isKnown ? '' : isNew ? texts.begin : isMember ? t.welcome.text : guest ? t.accounts.guest.noChannel : texts.join);
-    this.#steps.hidden = !isNew;
-    this.#channelStep.classList.toggle('done', hasChannel);
-    this.#invitationStep.classList.toggle('done', hasCompany);
-    if (hasLists === this.#lists.hasChildNodes()) return;
-    this.#lists.replaceChildren(...(hasLists ? [
-      section(texts.channels, CHANNELS, t.team.channels.title, Object.assign(new ChannelList(), { client, limit: LISTED })),
-      section(texts.people, PEOPLE, t.team.people.title, Object.assign(new PeopleList(), { client, limit: LISTED })),
-    ] : []));
+    const title = isNew || !isMember ? texts.greeting(people.inSentence(user)) : t.welcome.title;
+    return [
+      h('div', null, h(this.isInSidebar ? 'h2' : 'h1', { class: 'greeting' }, title), h('p', { class: 'hint' }, isKnown && this.#advice(isNew, isMember))),
+      isNew && h('ol', { class: 'steps' }, this.#steps(hasChannel, hasCompany).map(drawStep)),
+      lacksAdmin && commandHint(t.setup.noAdmin),
+      hasLists && keep('lists', this.#lists()),
+    ];
+  }
+
+  /** @param {boolean} isNew @param {boolean} isMember @returns {string} */
+  #advice(isNew, isMember) {
+    if (isNew) return t.setup.home.begin;
+    if (isMember) return t.welcome.text;
+    return this.client.guest ? t.accounts.guest.noChannel : t.team.home.join;
+  }
+
+  /** @param {boolean} hasChannel @param {boolean} hasCompany @returns {Step[]} */
+  #steps(hasChannel, hasCompany) {
+    const { client } = this;
+    const texts = t.team.home;
+    const steps = [
+      { name: 'first-channel', texts: texts.channelStep, isDone: hasChannel, start: () => openCreation(client, hasChannel ? '' : texts.firstChannel) },
+      { name: 'first-invitation', texts: texts.invitationStep, isDone: hasCompany, start: () => location.assign(INVITATIONS) },
+    ];
+    if (!client.admin || !client.team.hasAnswer) return steps;
+    return [{ name: 'team-step', texts: t.setup.home.teamStep, isDone: !!client.team.name, start: () => location.assign(SETUP) }, ...steps];
+  }
+
+  /** @returns {HTMLElement} */
+  #lists() {
+    const { client } = this;
+    const texts = t.team.home;
+    const channels = Object.assign(new ChannelList(), { client, limit: LISTED });
+    const people = Object.assign(new PeopleList(), { client, limit: LISTED });
+    return h('div', { class: 'sections' },
+      section({ title: texts.channels, action: h('a', { href: CHANNELS }, t.team.channels.title) }, channels),
+      section({ title: texts.people, action: h('a', { href: PEOPLE }, t.team.people.title) }, people));
   }
 }
 

@@ -1,20 +1,20 @@
 import { button, h, icon, iconButton } from '../dom.js';
 import { REFUSALS } from '../logic/diagnosis.js';
 import { codeIn, readInvitation } from '../logic/invitation.js';
-import { LANGUAGES } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { newId } from '../logic/outbox.js';
 import { field } from '../parts/forms.js';
 import { showNotice } from '../parts/notice.js';
-import { invitationOfAddress, routeTo } from '../route.js';
-import { arePasswordsOff, askSession, logIn, probe } from '../session.js';
-import { changeLanguage, language, t } from '../settings.js';
+import { addressOfInvitation, invitationOfAddress, routeTo } from '../route.js';
+import { arePasswordsOff, askGreeting, askSession, logIn, probe } from '../session.js';
+import { t } from '../settings.js';
 import { takeOutcome } from '../sso.js';
 import { codeField, isAboutCode } from './code.js';
 import { complaint, explain } from './complaint.js';
+import { commandHint, entrance, setupProgress } from './entrance.js';
 import { beginConnecting, describeFailure, ssoLink } from './sso.js';
 
-/** `named` is an invitation for one name, which may have an account. @typedef {'login' | 'register' | 'invited' | 'named' | 'forgotten'} Mode */
+/** `named` is an invitation for one name, which may have an account. @typedef {'login' | 'register' | 'invited' | 'named' | 'forgotten' | 'setup' | 'setupLogin'} Mode */
 /** @typedef {import('../session.js').Session} Session */
 
 /** The texts of the form in each mode. @type {Record<Mode, {title: string, action: string, hint?: string}>} */
@@ -24,9 +24,16 @@ const MODES = {
   invited: { title: t.login.invited, action: t.login.register, hint: t.login.invitedHint },
   named: { title: t.login.named, action: t.login.enter, hint: t.login.namedHint },
   forgotten: { title: t.login.forgotten, action: t.login.reset, hint: t.login.resetHint },
+  setup: { title: t.setup.account.title, action: t.login.register, hint: t.setup.account.newHint },
+  setupLogin: { title: t.setup.account.title, action: t.login.enter, hint: t.setup.account.loginHint },
 };
+/** What a refusal means for the account of the first administrator. @type {Record<string, string>} */
+const SETUP_REFUSALS = { user_exists: t.setup.account.taken, invitation_used: t.setup.account.used };
 /** The field that each refusal is about. @type {Record<string, string>} */
 const MISTAKEN = { wrong_password: 'password', weak_password: 'password', invitation_used: 'invitation', invitation_required: 'invitation' };
+
+/** Whether the form is for an existing account and its present password. @param {Mode} mode @returns {boolean} */
+const isLogin = (mode) => mode === 'login' || mode === 'setupLogin';
 
 /** For what fails after the login, when the form is gone. @param {{reason?: string}} failure */
 const showFailure = (failure) => showNotice(t.errorText(failure));
@@ -35,6 +42,8 @@ const showFailure = (failure) => showNotice(t.errorText(failure));
 export class LoginForm extends HTMLElement {
   /** Who may register: everybody (`open`), or people with an invitation (`invite`). */
   registration = 'open';
+  /** Whether the chat has no accounts yet. */
+  isEmpty = false;
   /** The name that the form begins with. @type {string | undefined} */
   user;
   /** Why the user must log in again. @type {string | undefined} */
@@ -54,15 +63,19 @@ export class LoginForm extends HTMLElement {
   #isSpent = this.#invitation.hasExpired;
   /** How the visit to the provider that has led here has ended. */
   #outcome = takeOutcome();
+  /** @type {(string | HTMLElement)[]} */
+  #tagline = [t.login.tagline];
 
   connectedCallback() {
     // Nobody should have to type a password to learn that no login can work.
     probe().then((reason) => REFUSALS.includes(reason) && this.#complain({ reason }));
     this.user ||= this.#invitation.user;
+    if (this.#code && !this.#invitation.isSetup) this.#greet();
     if (this.current && !this.#invitation.user && !this.#invitation.isAdmin) return this.#showCurrent(this.current);
-    if (this.#code) this.#show(this.#invitedMode);
+    if (this.#invitation.isSetup) this.#show(this.isEmpty ? 'setup' : 'setupLogin');
+    else if (this.#code) this.#show(this.#invitedMode);
     else if (arePasswordsOff() && !this.#connects) this.#showSignOn();
-    else this.#show('login');
+    else this.#show(this.isEmpty ? 'register' : 'login');
     if (this.reason) this.#complain({ reason: this.reason });
     const failure = describeFailure(this.#outcome);
     if (failure) this.#complain(complaint(failure));
@@ -80,12 +93,16 @@ export class LoginForm extends HTMLElement {
 
   /** @param {...(import('../dom.js').Child)} content */
   #frame(...content) {
-    const others = LANGUAGES.filter(([tag]) => tag !== language);
-    this.replaceChildren(h('main', { class: 'login' },
-      h('div', { class: 'brand' }, h('img', { src: 'icon.svg', alt: '' }), 'Papo'),
-      h('p', { class: 'tagline' }, t.login.tagline),
-      ...content,
-      h('p', { class: 'languages' }, others.map(([tag, name]) => button(name, () => changeLanguage(tag), 'link', { lang: tag })))));
+    const tagline = h('p', { class: 'tagline' }, this.#tagline);
+    this.replaceChildren(entrance(this.#invitation.isSetup ? setupProgress(1) : tagline, ...content));
+  }
+
+  /** Names the team, which only the holder of a working invitation is told. @returns {Promise<void>} */
+  async #greet() {
+    const { team } = await askGreeting(this.#code);
+    if (!team) return;
+    this.#tagline = [t.setup.invitedTo, ' ', h('strong', { dir: 'auto' }, team)];
+    this.querySelector('.tagline')?.replaceChildren(...this.#tagline);
   }
 
   /** @param {Session} current */
@@ -116,7 +133,7 @@ export class LoginForm extends HTMLElement {
   /** @param {Mode} mode */
   #show(mode) {
     const { title, action, hint = this.note } = MODES[mode];
-    const isNew = mode !== 'login';
+    const isNew = !isLogin(mode);
     const isInvited = mode === 'invited' || mode === 'named';
     const asksInvitation = isInvited || mode === 'forgotten' || (mode === 'register' && this.registration !== 'open');
     const invitation = field(t.login.invitation, h('input', { name: 'invitation', value: this.#code, autocomplete: 'off', spellcheck: false }),
@@ -139,9 +156,10 @@ export class LoginForm extends HTMLElement {
       h('form', { noValidate: true, onsubmit: (/** @type {SubmitEvent} */ event) => this.#submit(event, mode) },
         h('h1', null, hasExpired ? t.login.expired : title),
         hint && h('p', { class: 'hint' }, hasExpired ? t.login.expiredHint : hint),
-        (mode === 'login' || mode === 'register' || (mode === 'invited' && arePasswordsOff())) && ssoLink(),
+        mode === 'register' && this.isEmpty && commandHint(t.setup.emptyChat),
+        (!isNew || mode === 'register' || mode === 'setup' || (mode === 'invited' && arePasswordsOff())) && ssoLink(),
         asksInvitation && invitation,
-        field(t.login.name, name, mode === 'register' || mode === 'invited' ? t.login.nameHint : ''),
+        field(t.login.name, name, ['register', 'invited', 'setup'].includes(mode) ? t.login.nameHint : ''),
         field(isNew ? t.login.newPassword : t.login.password, h('span', { class: 'with-button' }, password, reveal), isNew ? t.logins.passwords.hint : ''),
         h('p', { class: 'error', role: 'alert' }),
         h('button', { class: 'primary', type: 'submit' }, !isNew && this.#connects ? t.sso.enterAndConnect : action),
@@ -157,6 +175,10 @@ export class LoginForm extends HTMLElement {
     const { current } = this;
     /** @param {string} text @param {Mode} to */
     const link = (text, to) => button(text, () => this.#show(to), 'link');
+    if (mode === 'setup') return h('div', { class: 'others' }, h('p', null, t.login.toLogin, ' ', link(t.login.enter, 'setupLogin')));
+    if (mode === 'setupLogin') {
+      return h('div', { class: 'others' }, h('p', null, t.login.toRegister, ' ', link(t.login.register, 'setup')), h('p', null, t.setup.account.imported));
+    }
     return h('div', { class: 'others' },
       mode === 'login' ? [
         h('p', null, t.login.toRegister, ' ', link(t.login.register, this.#code && !this.#isSpent ? this.#invitedMode : 'register')),
@@ -172,10 +194,10 @@ export class LoginForm extends HTMLElement {
     const form = /** @type {HTMLFormElement} */ (event.target);
     const { user = '', password, invitation = '', code: factor } = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form)));
     if (!user.trim() || !password) return this.#complain({ description: t.login.missing, reason: 'missing' });
-    const code = codeIn(invitation);
+    const code = mode === 'setup' ? this.#code : codeIn(invitation);
     // Without a code, a mistyped name would become a new account.
     if (mode === 'forgotten' && !code) return this.#complain({ description: t.login.resetHint, reason: 'missing' });
-    const attempt = { user: user.trim(), password, register: mode !== 'login', ...(code && { invitation: code }), ...(factor && { code: factor }) };
+    const attempt = { user: user.trim(), password, register: !isLogin(mode), ...(code && { invitation: code }), ...(factor && { code: factor }) };
     const text = JSON.stringify(attempt);
     if (this.#attempt.text !== text) this.#attempt = { text, id: newId() };
     const submit = /** @type {HTMLButtonElement} */ (form.querySelector('[type=submit]'));
@@ -183,6 +205,9 @@ export class LoginForm extends HTMLElement {
     this.#complain(null);
     try {
       const who = await logIn({ ...attempt, request_id: this.#attempt.id });
+      if (this.#invitation.isSetup) return this.done(who, false);
+      // A setup link that was pasted as an invitation has yet to make the administrator.
+      if (readInvitation(code).isSetup) return location.assign(addressOfInvitation(code));
       // The form for a new account also logs in to an existing one. If it has made the account, the link may be used up.
       await this.#addChannels(who, code || this.#code).catch((failure) => mode === 'login' && showFailure(failure));
       this.#finish(who, mode === 'register' || mode === 'invited');
@@ -190,7 +215,7 @@ export class LoginForm extends HTMLElement {
     } catch (/** @type {any} */ error) {
       // Being asked for a code is no mistake.
       if (error.reason === 'code_required' && factor === undefined) form.querySelector('[role=alert]')?.before(codeField());
-      else this.#complain(error);
+      else this.#complain(mode === 'setup' && SETUP_REFUSALS[error.reason] ? complaint(SETUP_REFUSALS[error.reason]) : error);
       submit.disabled = false;
       // After a refusal, the next attempt needs a new id, since the old id would get the same answer.
       if (error.status < 500) this.#attempt.text = '';

@@ -1,7 +1,9 @@
-import { button, h, reconcile } from '../dom.js';
+import { button } from '../dom.js';
 import { ask } from '../parts/ask.js';
+import { section } from '../parts/forms.js';
+import { row, rowList } from '../parts/row.js';
 import { t } from '../settings.js';
-import { isEqual, momentText } from './page.js';
+import { momentText } from './page.js';
 import { View } from './view.js';
 
 /** As the service `named_invitations` reports it. @typedef {{id: number, user: string, by?: string, admin?: boolean, until: string}} Invitation */
@@ -12,15 +14,10 @@ const texts = t.logins.invitations;
 export class NamedInvitations extends View {
   /** @type {Invitation[]} */
   #invitations = [];
-  #list = h('ul', { class: 'listing' });
 
-  build() {
-    this.replaceChildren(h('section', null, h('h2', null, texts.title), this.#list));
-  }
-
-  update() {
+  render() {
     this.hidden = !this.#invitations.length;
-    reconcile(this.#list, this.#invitations, { key: ({ id }) => String(id), isSame: isEqual, create: (invitation) => this.#draw(invitation) });
+    return [section({ title: texts.title }, rowList(this.#invitations.map((invitation) => this.#draw(invitation))))];
   }
 
   /** @returns {Promise<void>} */
@@ -33,7 +30,7 @@ export class NamedInvitations extends View {
     this.update();
   }
 
-  /** @param {Invitation} invitation @returns {HTMLElement} */
+  /** @param {Invitation} invitation @returns {HTMLElement[]} */
   #draw({ id, user, by, admin, until }) {
     const { client } = this;
     const { invite } = t.team;
@@ -43,8 +40,10 @@ export class NamedInvitations extends View {
       await client.connection.ask('revoke_invitation', { id }).finally(() => this.fetch());
     });
     const facts = [texts.by(by ? client.people.inSentence(by) : ''), admin && t.team.people.admin, invite.until(momentText(until))];
-    return h('li', null, h('div', { class: 'particulars' }, h('strong', null, name), h('p', { class: 'hint' }, facts.filter(Boolean).join(' · '))),
-      button(invite.revoke, revoke, 'danger quiet', { name: 'revoke-named', 'aria-label': texts.revoke(name) }));
+    return [
+      row({ symbol: 'personAdd', title: name, detail: facts.filter(Boolean).join(' · ') }),
+      button(invite.revoke, revoke, 'danger quiet', { name: 'revoke-named', 'aria-label': texts.revoke(name) }),
+    ];
   }
 }
 

@@ -3,6 +3,26 @@
 /** Whether a host leads every computer to itself. @param {string} hostname as `URL` normalizes it @returns {boolean} */
 export const isLoopback = (hostname) => /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|\[::ffff:7f[\da-f]{2}:[\da-f]+\])$/.test(hostname);
 
+/**
+ * The address at which other computers open a page that this one opens at a loopback address. What is not typed stays as it is here.
+ * @param {string} typed a host, perhaps with a port, or a whole address @param {string} page @returns {string | undefined}
+ */
+export function addressForOthers(typed, page) {
+  const own = new URL(page);
+  const text = typed.trim();
+  const isWhole = /^https?:\/\//i.test(text);
+  let other;
+  try {
+    other = new URL(isWhole ? text : `${own.protocol}//${text}`);
+  } catch {
+    return undefined;
+  }
+  if (isLoopback(other.hostname)) return undefined;
+  if (isWhole) return `${other.origin}${other.pathname}`;
+  if (!/:\d+\/?$/.test(text)) other.port = own.port;
+  return `${other.origin}${own.pathname}`;
+}
+
 /** A name as the last argument of a command, which neither the shell nor the program takes for anything else. @param {string} name @returns {string} */
 export function shellWord(name) {
   const word = /^[\p{L}\p{N}_.-]+$/u.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;

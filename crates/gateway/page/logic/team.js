@@ -4,6 +4,8 @@ export class Team {
   name;
   /** The id of its picture. @type {string | undefined} */
   picture;
+  /** Whether the chat has answered. It does not while an upgrade is unfinished. */
+  hasAnswer = false;
 
   /** @param {import('./client.js').Client} client */
   constructor(client) {
@@ -11,9 +13,39 @@ export class Team {
   }
 
   /** @param {import('./connection.js').ChatEvent} event */
-  hear(event) {
-    void event;
+  hear({ event }) {
+    if (event === 'team_changed') this.refresh();
   }
 
-  refresh() {}
+  /** Fetches the team. After a failure, what is known stays until the next login. */
+  refresh() {
+    this.#fetch().catch(() => {});
+  }
+
+  /** An empty name removes it. @param {string} name @returns {Promise<void>} */
+  rename(name) {
+    return this.#change('team_name', { name });
+  }
+
+  /** @param {string | undefined} file an uploaded picture, or nothing to remove it @returns {Promise<void>} */
+  setPicture(file) {
+    return this.#change('team_picture', { file });
+  }
+
+  /** @param {string} service @param {object} keys @returns {Promise<void>} */
+  async #change(service, keys) {
+    this.client.requireConnection();
+    await this.client.connection.ask(service, keys);
+    await this.#fetch();
+  }
+
+  /** @returns {Promise<void>} */
+  async #fetch() {
+    if (!this.client.features.offers('team')) return;
+    const { name, picture } = await this.client.connection.ask('team');
+    this.name = name;
+    this.picture = picture;
+    this.hasAnswer = true;
+    this.client.changed();
+  }
 }

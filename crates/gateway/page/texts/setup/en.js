@@ -1,4 +1,64 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
-  refusals: {},
+  refusals: {
+    setup_ended: 'This chat has an administrator already, so the setup link no longer works.',
+  },
+  progress: 'Steps of the setup',
+  steps: ['Account', 'Team', 'Invitation'],
+  invitedTo: 'You are invited to',
+  emptyChat: 'Nobody is here yet. To administer this chat, open the link that `papo setup` prints.',
+  noAdmin: 'This chat has no administrator. To become one, open the link that `papo setup` prints.',
+  ended: { title: 'This chat is set up already', hint: 'It has an administrator, who can invite you or give you that role.' },
+  expired: { title: 'This setup link no longer works', hint: 'Run `papo setup` where the chat runs, and open the link that it prints.' },
+
+  account: {
+    title: 'Set up your chat',
+    newHint: 'Create your account. It will administer this chat.',
+    loginHint: 'Log in with the account that will administer this chat. Its password stays.',
+    imported: 'If your account was imported, create it under that name. Its messages stay.',
+    loggedIn: (name) => `You are logged in as ${name}.`,
+    become: 'Become the administrator',
+    another: 'Use another account',
+    taken: 'This name has an account. If it is yours, log in. If it has no password yet, give it one in the terminal with /password.',
+    used: 'This link has created an account already, or has ended. Log in with that account, or run “papo setup” for a new link.',
+  },
+
+  team: {
+    title: 'Name your team',
+    name: 'Name of the team',
+    nameHint: 'Everybody in the chat sees it, and so do the people whom you invite.',
+    needsName: 'Give the team a name.',
+    saved: 'Saved.',
+    picture: 'Picture',
+    afterUpgrade: 'The team can get a name and a picture once the upgrade is finished.',
+    channel: 'First channel',
+    channelHint: 'Everybody who comes starts there.',
+    guard: 'Require good passwords in programs too',
+    guardHint: 'Present passwords keep working. Older programs may be unable to change one.',
+    next: 'Continue',
+    skip: 'Skip this step',
+  },
+
+  invite: {
+    title: 'Invite your team',
+    link: 'Send everybody this link',
+    signOn: 'People log in there with single sign-on.',
+    closed: 'Registration is closed in this chat. For each person, run `papo invite` where the chat runs, and send them the code with this page’s address.',
+    finish: 'Open the chat',
+  },
+
+  sharing: {
+    onlyHere: (host) => `Only this computer can open ${host}.`,
+    restart: 'To let others in, restart the chat with this command:',
+    everybody: 'Everybody on your network can then reach the page.',
+    host: 'At which address do others reach the chat?',
+    hostAfterRestart: 'Then enter this computer’s address',
+    hostHint: 'On Linux, `hostname -I` prints it.',
+    localLink: 'Link for this computer only',
+  },
+
+  home: {
+    begin: 'A few steps, and your team is talking.',
+    teamStep: ['Name your team', 'Everybody sees the name at the top.'],
+  },
 };

@@ -9,7 +9,6 @@ export default {
 
   home: {
     greeting: (name) => `Welcome, ${name}`,
-    begin: 'Two steps, and your team is talking.',
     join: 'Join a channel, or write to a colleague.',
     channelStep: ['Create a first channel', 'Everybody who comes later can start there.'],
     invitationStep: ['Invite your team', 'One link is enough for all of them.'],
@@ -127,9 +126,6 @@ export default {
     address: 'Address of the chat',
     onlyAdmins: 'Only administrators can invite people to this chat',
     ask: (names) => `Ask ${either.format(names)} for a link.`,
-    becomeAdmin: ['To become an administrator, run ', ' where the chat runs, and open ', ' followed by what it prints.'],
-    loopback: (host) => `Others cannot open an address with “${host}”: it works only on this computer. `
-      + 'Let the chat listen on the network, as its README shows, and invite from that address.',
   },
 
   copy: { action: 'Copy', done: 'Copied.', failed: 'The browser does not let the page copy. The text is selected: copy it yourself.' },

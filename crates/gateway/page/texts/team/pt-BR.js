@@ -12,7 +12,6 @@ export default {
   home: {
     /** @type {Named} */
     greeting: (name) => `Boas-vindas, ${name}`,
-    begin: 'Em dois passos, sua equipe está conversando.',
     join: 'Entre em um canal, ou escreva para alguém da equipe.',
     channelStep: ['Crie o primeiro canal', 'Quem chegar depois pode começar por ele.'],
     invitationStep: ['Convide sua equipe', 'Um link basta para todo mundo.'],
@@ -153,10 +152,6 @@ export default {
     onlyAdmins: 'Só quem administra este chat pode convidar pessoas',
     /** @param {string[]} names */
     ask: (names) => `Peça um link a ${either.format(names)}.`,
-    becomeAdmin: ['Para administrar o chat, execute ', ' onde ele roda, e abra ', ' seguido do que aparecer.'],
-    /** @type {Named} */
-    loopback: (host) => `Os outros não conseguem abrir um endereço com “${host}”: ele só funciona neste computador. `
-      + 'Ponha o chat na rede, como mostra o README, e convide por aquele endereço.',
   },
 
   copy: { action: 'Copiar', done: 'Copiado.', failed: 'O navegador não deixa a página copiar. O texto está selecionado: copie-o você.' },

@@ -1,0 +1,152 @@
+import { button, h, keep, redraw } from '../dom.js';
+import { channelIn } from '../logic/names.js';
+import { field, form } from '../parts/forms.js';
+import { checkbox } from '../parts/inputs.js';
+import { routeTo } from '../route.js';
+import { t } from '../settings.js';
+import { complaint } from './complaint.js';
+import { commandHint, entrance, setupProgress } from './entrance.js';
+import { sharedLink } from './sharing.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+
+/** Each step has an address, so a reload continues it. */
+export const SETUP = '#/comecar';
+const INVITING = `${SETUP}/convidar`;
+
+/** Whether the address selects a step of the setup. @returns {boolean} */
+export const isAtSetup = () => [SETUP, INVITING].includes(location.hash);
+
+/** An input for the team's name. @param {Client} client @returns {HTMLInputElement} */
+export const teamNameInput = ({ team }) =>
+  h('input', { name: 'team-name', value: team.name ?? '', dir: 'auto', maxLength: 64, autocomplete: 'organization' });
+
+/** The steps of the setup that follow the account: naming the team, and inviting it. They fill the whole page. */
+export class SetupSteps extends View {
+  /** The rules for passwords, once they are known. @type {import('../logic/connection.js').ChatEvent | undefined} */
+  #rules;
+  #isAsking = false;
+  /** Whether the first answers have come. A later change must not take a form away. */
+  #isReady = false;
+
+  update() {
+    const { client } = this;
+    const { connection, directory, team, features } = client;
+    // This is so while an upgrade is unfinished.
+    if (features.offers('people') && !features.offers('team')) return this.#leave();
+    if (connection.state === 'online' && team.hasAnswer && !this.#rules) this.#askRules();
+    this.#isReady ||= !!this.#rules && !!directory.channels;
+    const isInviting = location.hash === INVITING;
+    const status = connection.state === 'online' ? '' : t.status[connection.state];
+    /** @type {HTMLElement} */
+    let step = h('div', { class: 'setup-card' }, h('h1', null, t.loading));
+    if (this.#isReady) step = isInviting ? keep('invite', this.#inviteStep()) : keep('team', this.#teamStep());
+    redraw(this, entrance(setupProgress(isInviting ? 3 : 2), step, h('p', { class: 'hint', role: 'status' }, status)));
+    if (document.activeElement === document.body) /** @type {HTMLElement | null} */ (this.querySelector('[data-first]'))?.focus();
+  }
+
+  /** After a failure, the next change of the connection asks again. @returns {Promise<void>} */
+  async #askRules() {
+    if (this.#isAsking) return;
+    this.#isAsking = true;
+    this.#rules = await this.client.connection.ask('login_rules').catch(() => undefined);
+    this.#isAsking = false;
+    if (this.#rules) this.update();
+  }
+
+  /** @returns {HTMLElement} */
+  #teamStep() {
+    const { client } = this;
+    const texts = t.setup.team;
+    const channels = client.directory.channels ?? [];
+    // A single channel that nobody joins by default may be the work of an interrupted attempt.
+    const lone = channels.length === 1 && !channels[0].default && !channels[0].private && !channels[0].archived ? channels[0] : undefined;
+    const asksChannel = !channels.length || !!lone;
+    const name = teamNameInput(client);
+    name.required = true;
+    name.dataset.first = '';
+    const channel = h('input', { name: 'channel', value: lone?.channel ?? t.team.home.firstChannel, required: true, maxLength: 100, autocomplete: 'off' });
+    const guard = h('input', { type: 'checkbox', name: 'guard' });
+    const save = async () => {
+      if (!name.value.trim()) throw complaint(texts.needsName);
+      if (name.value !== client.team.name) await client.team.rename(name.value);
+      if (asksChannel) await this.#makeDefault(channelIn(channel.value));
+      if (guard.checked) await client.connection.ask('password_rules', { guarded: true });
+      this.#goToInviting();
+    };
+    return form(save,
+      h('h1', null, texts.title),
+      field(texts.name, name),
+      asksChannel && field(texts.channel, channel, texts.channelHint),
+      !this.#rules?.guarded && checkbox(guard, texts.guard, texts.guardHint),
+      h('button', { class: 'primary', type: 'submit' }, texts.next),
+      button(texts.skip, () => this.#goToInviting(), 'quiet', { name: 'skip' }));
+  }
+
+  /** Each request can be repeated, so the form can be sent again after any failure. @param {string} channel @returns {Promise<void>} */
+  async #makeDefault(channel) {
+    const { connection, directory } = this.client;
+    if (!channel) throw complaint(t.team.channels.needsName);
+    await connection.ask('channel', { channel }).catch((failure) => {
+      if (failure.reason !== 'channel_exists') throw failure;
+    });
+    await connection.ask('join', { channel });
+    await connection.ask('default_channel', { channel });
+    directory.refresh();
+  }
+
+  #goToInviting() {
+    location.hash = INVITING;
+    this.update();
+  }
+
+  /** @returns {HTMLElement} */
+  #inviteStep() {
+    const invitation = Object.assign(new FirstInvitation(), { client: this.client, arePasswordsOff: !!this.#rules?.off });
+    return h('div', { class: 'setup-card' },
+      h('h1', { tabIndex: -1, 'data-first': '' }, t.setup.invite.title),
+      invitation,
+      button(t.setup.invite.finish, () => this.#leave(), 'primary', { name: 'finish' }));
+  }
+
+  #leave() {
+    const first = this.client.directory.channels?.find((listing) => listing.default && listing.joined);
+    location.replace(routeTo(first ? `#${first.channel}` : null));
+  }
+}
+
+customElements.define('papo-setup', SetupSteps);
+
+/** Shows a way in for the whole team. */
+class FirstInvitation extends View {
+  arePasswordsOff = false;
+
+  build() {
+    this.#show();
+  }
+
+  /** @returns {Promise<void>} */
+  async #show() {
+    const texts = t.setup.invite;
+    if (this.arePasswordsOff) return this.replaceChildren(sharedLink('address', t.team.invite.address), h('p', { class: 'hint' }, texts.signOn));
+    this.replaceChildren(h('p', { class: 'hint', role: 'status' }, t.loading));
+    try {
+      this.replaceChildren(sharedLink('invitation', texts.link, await this.#findOrCreate()));
+    } catch (/** @type {any} */ failure) {
+      if (failure.reason === 'denied') return this.replaceChildren(commandHint(texts.closed));
+      this.replaceChildren(h('p', { class: 'error', role: 'alert' }, t.errorText(failure)), button(t.retry, () => this.#show()));
+    }
+  }
+
+  /** A reload must not make a further link. @returns {Promise<string>} */
+  async #findOrCreate() {
+    const { connection, user } = this.client;
+    /** @type {import('./admin/invitations.js').Link[]} */
+    const invitations = (await connection.ask('invitations')).invitations;
+    const own = invitations.findLast((link) => link.by === user && !link.guest_of && !link.uses);
+    return (own ?? (await connection.ask('invitation_link'))).invitation;
+  }
+}
+
+customElements.define('papo-first-invitation', FirstInvitation);

@@ -1,0 +1,60 @@
+/** Links for other people. A loopback address leads each computer to itself, so there the page first says how to let others in. */
+import { h, redraw } from '../dom.js';
+import { addressForOthers, isLoopback } from '../logic/addresses.js';
+import { field } from '../parts/forms.js';
+import { addressOfInvitation, addressOfPage } from '../route.js';
+import { t } from '../settings.js';
+import { copyField } from './copy.js';
+import { commandHint } from './entrance.js';
+
+export const sharing = {
+  /** The command that lets other computers in, if the gateway knows one. */
+  command: '',
+  /** What the user has typed as this computer's address. */
+  typed: '',
+};
+
+/** The page's address for other people, if one is known. @returns {string | undefined} */
+const reachableAddress = () => (isLoopback(location.hostname) ? addressForOthers(sharing.typed, addressOfPage()) : addressOfPage());
+
+/** Says how to let others in, and asks for the address that they will use. @param {() => void} changed @returns {HTMLElement | false} */
+export function loopbackNotice(changed) {
+  if (!isLoopback(location.hostname)) return false;
+  const texts = t.setup.sharing;
+  const oninput = () => {
+    sharing.typed = host.value;
+    changed();
+  };
+  const host = h('input', {
+    name: 'host', value: sharing.typed, placeholder: '192.168.1.20', autocomplete: 'off', autocapitalize: 'none', spellcheck: false, oninput,
+  });
+  const hint = h('span', null, [...commandHint(texts.hostHint).childNodes]);
+  return h('div', { class: 'loopback' },
+    h('p', null, h('strong', null, texts.onlyHere(location.hostname))),
+    sharing.command && h('div', { class: 'field' },
+      h('p', null, texts.restart),
+      h('code', { class: 'share-command' }, sharing.command),
+      h('p', { class: 'hint' }, texts.everybody)),
+    field(sharing.command ? texts.hostAfterRestart : texts.host, host, hint));
+}
+
+/**
+ * An invitation to pass on, or else the page's address. While it would work only on this computer, it is folded away.
+ * @param {string} name of the input @param {string} label @param {string} [invitation] @returns {HTMLElement}
+ */
+export function linkField(name, label, invitation) {
+  const own = invitation ? addressOfInvitation(invitation) : addressOfPage();
+  const address = reachableAddress();
+  if (address) return copyField(name, label, address + own.slice(addressOfPage().length));
+  const folded = h('details', { class: 'local-link' }, h('summary', null, t.setup.sharing.localLink), copyField(name, label, own));
+  folded.dataset.identity = own;
+  return folded;
+}
+
+/** The same, below the notice that it may need. @param {string} name @param {string} label @param {string} [invitation] @returns {HTMLElement} */
+export function sharedLink(name, label, invitation) {
+  const link = h('div');
+  const draw = () => redraw(link, linkField(name, label, invitation));
+  draw();
+  return h('div', { class: 'shared-link' }, loopbackNotice(draw), link);
+}

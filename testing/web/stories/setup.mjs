@@ -1,0 +1,113 @@
+/** The first run, in a chat of its own: from the link that `papo local` prints at a terminal to a colleague's first message. */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { program } from '../chat.mjs';
+import { inspect } from '../inspect.mjs';
+import { eventually, go, logIn, open, PHONE, say, WIDE } from '../people.mjs';
+import { browser, message } from '../stage.mjs';
+
+/** Within the hundred ports of the run, above those of its shared chat. */
+const LOWEST = Number(process.env.WITH_LOCAL_PORTS) + 60;
+const LOGO = Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==', 'base64');
+
+/** Starts a chat at a terminal, which `script` provides. @param {object} context @returns {Promise<string>} the link that it prints */
+async function startAtTerminal(context) {
+  const data = mkdtempSync(join(tmpdir(), 'papo-setup-'));
+  const command = `exec '${program('papo')}' local --no-client --servidores 1 --registration invite --ports ${LOWEST} --data '${data}'`;
+  const terminal = spawn('script', ['--quiet', '--command', command, '/dev/null'], { env: { ...process.env, PAPO_KEYS: undefined, SHELL: '/bin/sh' } });
+  const ended = once(terminal, 'exit');
+  context.after(async () => {
+    terminal.stdin.end('\x03');
+    await ended;
+    rmSync(data, { recursive: true });
+  });
+  let screen = '';
+  terminal.stdout.on('data', (bytes) => (screen += bytes));
+  await eventually(() => assert.match(screen, /#convite=\S+\s/));
+  const [link] = /http\S+#convite=\S+/.exec(screen);
+  await eventually(() => fetch(link));
+  return link;
+}
+
+/** @param {object} context @param {string} address @param {object} options */
+async function visit(context, address, options) {
+  const page = await open(browser, address, options);
+  context.after(() => page.context().close());
+  return page;
+}
+
+/** Also looks at the screen as a phone would show it. @param {object} page @param {string} name */
+async function inspectInBothSizes(page, name) {
+  await page.setViewportSize(PHONE.viewport);
+  await inspect(page, `${name}-phone`);
+  await page.setViewportSize(WIDE.viewport);
+  await inspect(page, name);
+}
+
+test('the printed link leads, through interruptions, to a named team and a colleague’s first message', async (context) => {
+  const link = await startAtTerminal(context);
+  const { origin } = new URL(link);
+  const stranger = await visit(context, origin, { ...PHONE, locale: 'pt-BR' });
+  await stranger.waitForSelector('.with-command:has-text("papo setup")');
+  await inspect(stranger, 'setup-empty-chat');
+  await stranger.goto(link);
+  await stranger.waitForSelector('.setup-progress');
+
+  // The connection is lost between the account and the role.
+  const first = await visit(context, link, { locale: 'en' });
+  await first.fill('[name=user]', 'Ana');
+  await first.fill('[name=password]', 'uma senha comprida');
+  await inspectInBothSizes(first, 'setup-account');
+  await first.route('**/session/setup', (route) => route.abort(), { times: 1 });
+  await first.keyboard.press('Enter');
+  await first.waitForSelector('[name=become-admin] ~ .error:not(:empty)');
+  await first.reload();
+  await first.click('[name=become-admin]');
+
+  await first.waitForSelector('[name=team-name]');
+  await first.reload();
+  await first.waitForSelector('[name=team-name]:focus');
+  assert.equal(await first.locator('[name=guard]').count(), 0, 'a new chat has the rules for passwords already');
+  await first.keyboard.type('Obras Lima');
+  await inspectInBothSizes(first, 'setup-team');
+  await first.keyboard.press('Enter');
+
+  assert.match(await first.textContent('.share-command'), new RegExp(`local .*--ports ${LOWEST} .* --web 0\\.0\\.0\\.0:${LOWEST + 4}$`));
+  assert.ok(!(await first.isVisible('.copy')), 'a link that only this computer can open is offered');
+  const invitation = await first.inputValue('[name=invitation]');
+  await inspectInBothSizes(first, 'setup-invite');
+  await first.reload();
+  await first.fill('[name=host]', '192.0.2.7');
+  await first.waitForSelector('.copy');
+  assert.equal(await first.inputValue('[name=invitation]'), invitation.replace('127.0.0.1', '192.0.2.7'));
+  await first.click('[name=finish]');
+  await first.waitForSelector('h1[title=general], h1:has-text("general")');
+
+  await stranger.reload();
+  await stranger.waitForSelector('[name=leave-setup]');
+  await inspect(stranger, 'setup-ended');
+  await stranger.goto(invitation);
+  await stranger.waitForSelector('.tagline:has-text("Obras Lima")');
+  await inspect(stranger, 'setup-invited');
+  await logIn(stranger, 'Bia');
+  await say(stranger, 'Bom dia!');
+  await first.waitForSelector(message('Bom dia!'));
+
+  await go(stranger, '#/');
+  await go(first, '#/administracao');
+  await first.fill('[name=team-name]', 'Lima & Filhas');
+  await first.keyboard.press('Enter');
+  await stranger.waitForSelector('[name=team-menu]:has-text("Lima & Filhas")');
+  const [chooser] = await Promise.all([first.waitForEvent('filechooser'), first.click('[name=choose-picture]')]);
+  await chooser.setFiles({ name: 'logo.png', mimeType: 'image/png', buffer: LOGO });
+  await stranger.waitForSelector('[name=team-menu] .picture[data-state=shown]');
+  await inspect(first, 'setup-admin-team');
+  await go(first, '#/convites');
+  await first.waitForSelector('.links .usage:has-text("Used once")');
+  await inspect(first, 'setup-admin-invitations');
+});
