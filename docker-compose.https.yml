@@ -2,7 +2,7 @@
 #
 #   echo PAPO_DOMAIN=chat.example.org >> .env
 #   docker compose -f docker-compose.https.yml up --build -d --wait
-#   docker compose exec broker papo invite --admin
+#   docker compose exec broker papo setup
 #
 # docs/https.md has the details. Name files of your own after this one, because it replaces the services of those before it.
 

@@ -1,6 +1,7 @@
 # The whole chat in containers. Only the web page is published on the host:
 #
 #   docker compose up --build -d --wait           # the chat, a client to attach to, and the page: http://127.0.0.1:8080
+#   docker compose exec broker papo setup         # the link that sets up a new chat, and makes you its administrator
 #   docker compose attach cliente                 # the client that is already running; Ctrl-P Ctrl-Q leaves it there
 #   docker compose run --rm cliente               # another one
 #   echo PAPO_BROKERS=2 >> .env && docker compose up -d      # .env keeps settings; --scale lasts only until the next `up` or `run`
@@ -205,7 +206,7 @@ services:
       PAPO_PUSH_CONTACT: ${PAPO_PUSH_CONTACT:-}
       PAPO_PUSH_DELAY: ${PAPO_PUSH_DELAY:-}
       PAPO_PUSH_ALLOW: ${PAPO_PUSH_ALLOW:-}
-      # The address at which people open the page, for links to files. Set it if you set PAPO_WEB.
+      # The address at which people open the page, for links to files and the setup link. Set it if you set PAPO_WEB.
       PAPO_PAGE_URL: *page-url
       # Files: docs/files.md. Empty is the default.
       PAPO_MAX_FILE_SIZE: ${PAPO_MAX_FILE_SIZE:-}
@@ -264,10 +265,15 @@ services:
           '' | 127.* | '[::1]':*) ;;
           *) echo "PAPO_WEB=$$WEB_BESIDE_HTTPS would serve the page without HTTPS, although PAPO_DOMAIN is set: remove it from .env" >&2; exit 78 ;;
         esac
+        # The page shows this instead of links that only this computer can open.
+        case $$PAPO_BEHIND_PROXY,$$WEB in
+          ,127.* | ,'[::1]':*) export PAPO_SHARE_COMMAND="echo PAPO_WEB=0.0.0.0:$${WEB##*:} >> .env && docker compose up -d" ;;
+        esac
         exec gateway --registration="$${PAPO_REGISTRATION:-open}"
     environment:
       <<: *environment
       WEB_BESIDE_HTTPS: ${PAPO_DOMAIN:+${PAPO_WEB:-}}
+      WEB: ${PAPO_WEB:-127.0.0.1:8080}
       PAPO_KEYS: /keys/gateways.yaml
       PAPO_REGISTRATION: *registration
       # How many logins one address may make at once. Empty is the default: see `gateway --help`.

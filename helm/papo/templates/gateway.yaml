@@ -41,6 +41,10 @@ env:
   - { name: PAPO_CERTIFICATE, value: /tls/tls.crt }
   - { name: PAPO_CERTIFICATE_KEY, value: /tls/tls.key }
   {{- end }}
+  {{- if and (eq .Values.gateway.service.type "ClusterIP") (not (include "papo.gateway.isBehindProxy" .)) }}
+  - name: PAPO_SHARE_COMMAND
+    value: kubectl -n {{ .Release.Namespace }} port-forward --address 0.0.0.0 svc/{{ include "papo.fullname" . }}-gateway 8080:{{ ternary 443 80 (not (empty $certificate)) }}
+  {{- end }}
   {{- include "papo.oidc.env" . | nindent 2 }}
 ports:
   - { name: web, containerPort: 8080 }

@@ -71,10 +71,13 @@ def refuses_strangers(check: Checks, machine: Machine) -> None:
 
 def administrator(check: Checks, machine: Machine) -> None:
     refuses_strangers(check, machine)
-    invitation = machine.run(documented("https.md", "invite --admin")).strip()
+    printed = machine.run(documented("https.md", "papo setup"))
+    start, _, invitation = next(word for word in printed.split() if "#convite=" in word).partition("#convite=")
+    check.that("the setup link has the domain", start == f"https://{DOMAIN}/", start)
     login = machine.request("/session", json.dumps({**ANA, "invitation": invitation, "register": True, "request_id": "first"}).encode(), FROM_THE_PAGE)
     cookie = login.headers.get("Set-Cookie", "")
     check.that("the invitation lets its person in, with a secure cookie", "; Secure" in cookie, login.read())
+    machine.request("/session/setup", json.dumps({"invitation": invitation}).encode(), {**FROM_THE_PAGE, "Cookie": cookie.split(";")[0]}).read()
     people = machine.run("docker compose exec broker papo people")
     check.that("that person is an administrator", any("ana" in line and "admin" in line for line in people.splitlines()), people)
 
