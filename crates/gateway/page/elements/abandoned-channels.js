@@ -1,30 +1,24 @@
-import { button, h, icon, reconcile } from '../dom.js';
+import { button, h } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { confirm } from '../parts/dialog.js';
+import { row } from '../parts/row.js';
 import { t } from '../settings.js';
-import { isEqual } from './page.js';
-import { View } from './view.js';
+import { Review } from './admin/review.js';
 
 /** Lets an administrator delete the private channels and groups in which no active person is left. Nobody can read them. */
-export class AbandonedChannels extends View {
-  #list = h('ul', { class: 'listing' });
-
-  build() {
-    const { title, hint } = t.team.abandoned;
-    this.replaceChildren(h('section', null, h('h2', null, title), h('p', { class: 'hint' }, hint), this.#list));
+export class AbandonedChannels extends Review {
+  constructor() {
+    super(t.team.abandoned);
   }
 
   update() {
-    const { abandoned } = this.client.directory;
-    this.hidden = !abandoned.length;
-    reconcile(this.#list, abandoned, { key: (name) => name, isSame: isEqual, create: (name) => this.#draw(name) });
+    this.show(this.client.directory.abandoned, { key: (name) => name, isSame: () => true, create: (name) => this.#draw(name) });
   }
 
   /** @param {string} name @returns {HTMLElement} */
   #draw(name) {
     const label = t.team.abandoned.deleteNamed(isolate(name));
-    return h('li', { 'data-abandoned': name },
-      h('span', { class: 'entry' }, icon('lock'), h('span', { class: 'name', dir: 'auto' }, name)),
+    return h('li', { 'data-abandoned': name }, row({ symbol: 'lock', title: name }),
       button(t.actions.delete, () => this.client.attempt(this.#delete(name)), 'danger quiet', { name: 'delete_channel', 'aria-label': label }));
   }
 

@@ -1,4 +1,4 @@
-import { button, h, reconcile } from '../dom.js';
+import { button, h, reconcile, redraw } from '../dom.js';
 import { AuditTrail } from '../logic/audit.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { dayInput, field, form, timeOn } from '../parts/forms.js';
@@ -6,8 +6,6 @@ import { personInput } from '../parts/inputs.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { endText } from './guests.js';
-import { isEqual, setText } from './page.js';
-import { storageUse } from './storage-use.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -54,12 +52,11 @@ function sentence({ people }, event) {
 class Audit extends View {
   /** @type {AuditTrail | undefined} */
   #trail;
-  #list = h('ul', { class: 'listing audit' });
-  #note = h('p', { role: 'status' });
-  #more = button('', () => this.#trail?.more(), '', { name: 'more' });
+  #list = h('ul', { class: 'row-list ruled audit' });
+  #end = h('div', { class: 'audit-end' });
 
   build() {
-    this.replaceChildren(this.#filterForm(), this.#list, this.#note, this.#more);
+    this.replaceChildren(this.#filterForm(), this.#list, this.#end);
     this.#show({});
   }
 
@@ -73,14 +70,14 @@ class Audit extends View {
     const { events, hasMore, isLoading, failure } = this.#trail;
     const rows = events.map((event) => ({ key: String(event.index), time: event.timestamp, text: sentence(this.client, event), deleted: deletedIn(event) }));
     reconcile(this.#list, rows, {
-      key: ({ key }) => key, isSame: isEqual,
+      key: ({ key }) => key, isSame: (row, before) => row.text === before.text,
       create: ({ time, text, deleted }) =>
-        h('li', null, h('span', null, this.#withLinks(text, deleted)), h('time', { class: 'hint', dateTime: time }, moment.format(new Date(time)))),
+        h('li', null, h('span', { class: 'list-row particulars' }, this.#withLinks(text, deleted)), h('time', { class: 'hint', dateTime: time }, moment.format(new Date(time)))),
     });
-    this.#note.className = failure ? 'error' : 'hint';
-    setText(this.#note, failure ? t.errorText(failure) : isLoading ? t.loading : events.length ? '' : texts.nothing);
-    setText(this.#more, failure ? t.retry : texts.more);
-    this.#more.hidden = !hasMore || !events.length;
+    const note = isLoading ? t.loading : !events.length && texts.nothing;
+    redraw(this.#end,
+      h('p', { class: failure ? 'error' : 'hint', role: 'status' }, failure ? t.errorText(failure) : note),
+      hasMore && events.length > 0 && button(failure ? t.retry : texts.more, () => this.#trail?.more(), '', { name: 'more' }));
   }
 
   /** Turns the labels of what is deleted into links that filter by it. @param {string} text @param {Record<string, string>} deleted @returns {(string | HTMLElement)[]} */
@@ -127,7 +124,7 @@ class Audit extends View {
       since: timeOn(since, '00:00'), until: timeOn(until, '23:59:59.999'),
     });
     const fields = Object.entries({ actor, person, channel, action, since, until }).map(([name, input]) => field(texts.filters[name], input));
-    return form(apply, h('div', { class: 'options' }, fields, actors, people), h('div', { class: 'buttons' },
+    return form(apply, h('div', { class: 'audit-filters' }, fields, actors, people), h('div', { class: 'buttons' }, h('p', { class: 'hint' }, texts.hint),
       button(texts.clear, () => this.#show({}), 'quiet', { type: 'reset' }), h('button', { class: 'primary' }, texts.apply)));
   }
 }
@@ -135,4 +132,4 @@ class Audit extends View {
 customElements.define('papo-audit', Audit);
 
 /** The section in which administrators see who did what. @param {Client} client @returns {HTMLElement} */
-export const auditSection = (client) => h('div', null, storageUse(client), Object.assign(new Audit(), { client }));
+export const auditSection = (client) => Object.assign(new Audit(), { client });

@@ -1,11 +1,11 @@
-import { button, h, icon, iconButton, reconcile } from '../dom.js';
+import { button, h, icon, reconcile, redraw } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { search } from '../logic/text.js';
-import { go } from '../route.js';
+import { row } from '../parts/row.js';
+import { go, routeTo } from '../route.js';
 import { t } from '../settings.js';
-import { AbandonedChannels } from './abandoned-channels.js';
 import { openCreation } from './create-channel.js';
-import { filterField, isEqual, page, pageHeader, setText } from './page.js';
+import { filterField, page, pageHeader } from './page.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -15,21 +15,25 @@ import { View } from './view.js';
 const PAUSE = 5000;
 const byName = new Intl.Collator(t.locale, { numeric: true }).compare;
 
-/** @param {Listing} listing */
-const nameOf = ({ channel, title }) => title ?? channel;
+/** @param {Listing} listing @returns {string} */
+export const nameOf = ({ channel, title }) => title ?? channel;
 
 /** Lists the channels that the user can see. Each can be looked at or joined. */
 export class ChannelList extends View {
   typed = '';
   /** The maximum number of channels shown. */
   limit = 200;
-  /** Whether this is the whole list, in which administrators choose default channels. */
-  manages = false;
+  /** A short list begins with the largest channels, and the whole list is in the order of the names. */
+  isWhole = false;
+  /** Selects the channels to list. @type {(listing: Listing) => boolean | undefined} */
+  includes = () => true;
 
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
-  #list = h('ul', { class: 'listing' });
-  #note = h('p', { class: 'hint', role: 'status' });
+  /** The sorted list, and the answer that it was made of. @type {{source?: Listing[], channels: Listing[]}} */
+  #sorted = { channels: [] };
+  #list = h('ul', { class: 'row-list ruled' });
+  #note = h('p', { class: 'hint list-note', role: 'status' });
 
   build() {
     const { directory } = this.client;
@@ -44,52 +48,62 @@ export class ChannelList extends View {
   }
 
   update() {
-    const { store, directory: { channels, failure }, admin } = this.client;
-    // A short list has the largest channels.
-    const size = (/** @type {Listing} */ { members = 0 }) => (this.manages ? 0 : members);
-    const sorted = [...(channels ?? [])].sort((a, b) => +!!a.archived - +!!b.archived || size(b) - size(a) || byName(nameOf(a), nameOf(b)));
-    const found = search(sorted, channelIn(this.typed), (listing) => `${nameOf(listing)} ${listing.subject ?? ''}`);
-    const manages = this.manages && admin;
-    const items = found.slice(0, this.limit).map((listing) => ({ listing, manages, isJoined: !!store.find(`#${listing.channel}`)?.joined }));
-    // A button keeps its listener while its row is drawn again, so a row whose buttons change is replaced.
+    const { store } = this.client;
+    const found = search(this.#sort().filter(this.includes), channelIn(this.typed), (listing) => `${nameOf(listing)} ${listing.subject ?? ''}`);
+    const items = found.slice(0, this.limit).map((listing) => ({ listing, isJoined: !!store.find(`#${listing.channel}`)?.joined }));
     reconcile(this.#list, items, {
-      key: ({ listing, isJoined }) => JSON.stringify([listing.channel, listing.archived, isJoined]), isSame: isEqual, create: (item) => this.#draw(item),
+      key: ({ listing }) => listing.channel,
+      isSame: (item, before) => item.listing === before.listing && item.isJoined === before.isJoined,
+      create: ({ listing, isJoined }) => h('li', { 'data-channel': listing.channel }, this.#drawRow(listing), this.drawControl(listing, isJoined)),
     });
-    const nothing = this.typed ? t.browse.nothing : t.team.channels.none;
-    setText(this.#note, !channels ? (failure ? t.errorText(failure) : t.loading)
-      : !found.length ? nothing : found.length > this.limit ? t.about.more(found.length - this.limit) : '');
+    redraw(this.#note, this.#noteFor(found.length));
   }
 
-  /** @param {{listing: Listing, isJoined: boolean, manages: boolean}} item @returns {HTMLElement} */
-  #draw({ listing, isJoined, manages }) {
+  /** What stands beside a channel's row. @param {Listing} listing @param {boolean} isJoined @returns {HTMLElement | false} */
+  drawControl(listing, isJoined) {
     const { client } = this;
-    const { channel, subject, members, archived } = listing;
-    const [name, id] = [nameOf(listing), `#${channel}`];
-    const facts = [members && t.about.members(members), listing.default && t.team.channels.isDefault,
-      listing.announcements && t.team.announcements.title, archived && t.browse.archived];
-    const join = () => client.attempt(client.change('join', channel).then(() => go(id)));
-    const toggle = () => {
-      const remove = !!client.directory.channels?.find((other) => other.channel === channel)?.default;
-      client.attempt(client.change('default_channel', channel, { remove }));
-    };
-    return h('li', { 'data-channel': channel },
-      button([icon(archived ? 'archive' : listing.private ? 'lock' : 'hash'), h('span', { class: 'lines' },
-        h('span', { class: 'name', dir: 'auto' }, name),
-        subject && h('span', { class: 'name hint', dir: 'auto' }, subject),
-        h('span', { class: 'hint' }, facts.filter(Boolean).join(' · ')))], () => go(id), 'entry'),
-      isJoined ? h('span', { class: 'hint joined' }, icon('check'), h('span', null, t.browse.joined))
-        : !archived && button(t.team.channels.join, join, '', { name: 'join', 'aria-label': t.team.channels.joinNamed(isolate(name)) }),
-      manages && !listing.private && !archived
-        && iconButton('star', t.team.channels.makeDefault(isolate(name)), toggle, { name: 'default', 'aria-pressed': String(!!listing.default) }));
+    const { channel, archived } = listing;
+    if (isJoined) return h('span', { class: 'hint joined' }, icon('check'), h('span', null, t.browse.joined));
+    const join = () => client.attempt(client.change('join', channel).then(() => go(`#${channel}`)));
+    return !archived && button(t.team.channels.join, join, '', { name: 'join', 'aria-label': t.team.channels.joinNamed(isolate(nameOf(listing))) });
+  }
+
+  /** @param {Listing} listing @returns {HTMLElement} */
+  #drawRow(listing) {
+    const { channel, subject, members = 0, archived, announcements } = listing;
+    const symbol = archived ? 'archive' : listing.private ? 'lock' : 'hash';
+    const facts = [archived && t.browse.archived, t.about.members(members), announcements && t.team.announcements.title, subject && isolate(subject)];
+    return row({ symbol, title: nameOf(listing), detail: facts.filter(Boolean).join(' · '), href: routeTo(`#${channel}`) });
+  }
+
+  /** @returns {Listing[]} */
+  #sort() {
+    const source = this.client.directory.channels;
+    if (source !== this.#sorted.source) {
+      const size = (/** @type {Listing} */ { members = 0 }) => (this.isWhole ? 0 : members);
+      const channels = [...(source ?? [])];
+      channels.sort((a, b) => +!!a.archived - +!!b.archived || size(b) - size(a) || byName(nameOf(a), nameOf(b)));
+      this.#sorted = { source, channels };
+    }
+    return this.#sorted.channels;
+  }
+
+  /** @param {number} found @returns {string} */
+  #noteFor(found) {
+    const { channels, failure } = this.client.directory;
+    if (!channels) return failure ? t.errorText(failure) : t.loading;
+    if (found > this.limit) return t.about.more(found - this.limit);
+    if (found) return '';
+    if (this.typed) return t.browse.nothing;
+    return channels.length ? t.team.channels.noneHere : t.team.channels.none;
   }
 }
 
 customElements.define('papo-channel-list', ChannelList);
 
-/** The page of all channels. @param {Client} client @returns {HTMLElement} */
+/** The directory of all channels. @param {Client} client @returns {HTMLElement} */
 export function channelsPage(client) {
-  const list = Object.assign(new ChannelList(), { client, manages: true });
+  const list = Object.assign(new ChannelList(), { client, isWhole: true });
   const create = button(t.browse.createButton, () => openCreation(client, channelIn(list.typed)), 'primary', { name: 'create' });
-  return page(pageHeader(client, 'hash', t.team.channels.title, create), filterField(list, t.browse.search), list,
-    client.admin && h('p', { class: 'hint' }, t.team.channels.starHint), Object.assign(new AbandonedChannels(), { client }));
+  return page(pageHeader(client, 'hash', t.team.channels.title, create), filterField(list, t.browse.search), list);
 }

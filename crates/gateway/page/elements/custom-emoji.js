@@ -1,11 +1,12 @@
 /** The dialog in which members add and remove custom emoji. */
 import { chooseFiles } from '../choose-files.js';
-import { button, h, iconButton, reconcile } from '../dom.js';
+import { button, h, iconButton, reconcile, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { search } from '../logic/text.js';
 import { ask } from '../parts/ask.js';
 import { openDialog } from '../parts/dialog.js';
 import { field, form } from '../parts/forms.js';
+import { row } from '../parts/row.js';
 import { emojiOf } from '../pictures.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -22,7 +23,7 @@ const SHOWN = 50;
 /** Forgives capitals, spaces and colons. @param {string} typed @returns {string} */
 const nameIn = (typed) => typed.normalize().toLowerCase().trim().replace(/^:|:$/g, '').replace(/[\s.]+/g, '_').replaceAll('’', "'");
 
-/** @param {Client} client @param {() => void} added is called when the dialog has closed with a new emoji @returns {void} */
+/** @param {Client} client @param {() => void} [added] is called when the dialog has closed with a new emoji @returns {void} */
 export function openCustomEmoji(client, added) {
   /** @type {Promise<Blob | undefined> | undefined} */
   let picture;
@@ -49,7 +50,7 @@ export function openCustomEmoji(client, added) {
     if (!blob) throw complaint(texts.needsPicture);
     await add(client, nameIn(name.value), blob);
     dialog.close();
-    added();
+    added?.();
   }
 
   const dialog = openDialog({ title: texts.title }, form(submit,
@@ -76,9 +77,10 @@ async function add(client, name, blob) {
 /** All custom emoji, with who has added them. */
 class EmojiList extends View {
   #filter = h('input', { name: 'filter', placeholder: texts.filter, 'aria-label': texts.filter, autocomplete: 'off', oninput: () => this.update() });
-  #list = h('ul');
+  #list = h('ul', { class: 'row-list' });
   #note = h('p', { class: 'hint', role: 'status' });
-  #drawn = '';
+  /** The result of the last search, which is too slow to repeat at each change. */
+  #found = { version: -1, typed: '', emoji: /** @type {Listed[]} */ ([]) };
 
   build() {
     this.replaceChildren(this.#filter, this.#list, this.#note);
@@ -88,12 +90,14 @@ class EmojiList extends View {
   update() {
     const { emoji: { all, version }, people } = this.client;
     const typed = this.#filter.value.replaceAll(':', '');
-    if (this.#drawn === `${version} ${typed}`) return;
-    this.#drawn = `${version} ${typed}`;
+    if (this.#found.version !== version || this.#found.typed !== typed) {
+      const emoji = search([...all].reverse(), typed, ({ name, user }) => `${name} ${user ? people.label(user) : ''}`);
+      this.#found = { version, typed, emoji };
+    }
+    const found = this.#found.emoji;
     this.hidden = !all.length;
-    const found = search([...all].reverse(), typed, ({ name, user }) => `${name} ${user ? people.label(user) : ''}`);
     reconcile(this.#list, found.slice(0, SHOWN), { key: ({ file }) => file, create: (item) => this.#draw(item), isSame: Object.is });
-    this.#note.textContent = found.length > SHOWN ? texts.more(found.length - SHOWN) : found.length ? '' : texts.nothing;
+    redraw(this.#note, found.length > SHOWN ? texts.more(found.length - SHOWN) : !found.length && texts.nothing);
   }
 
   /** @param {Listed} item @returns {HTMLElement} */
@@ -105,8 +109,8 @@ class EmojiList extends View {
       await client.connection.ask('remove_emoji', { file });
       await client.emoji.fetch();
     });
-    return h('li', { class: 'emoji-line' }, drawEmoji('', file), h('span', { class: 'name', dir: 'auto' }, `:${name}:`),
-      h('span', { class: 'hint name', dir: 'auto' }, user && client.people.label(user)), may_remove && iconButton('trash', title, remove, { name: 'remove' }));
+    const author = user && h('span', { class: 'hint name', dir: 'auto' }, client.people.label(user));
+    return h('li', null, row({ symbol: h('span', null, drawEmoji('', file)), title: `:${name}:`, tags: author }), may_remove && iconButton('trash', title, remove, { name: 'remove' }));
   }
 }
 

@@ -1,13 +1,13 @@
 /** Pairs of accounts that may belong to one person. */
-import { button, h, reconcile } from '../dom.js';
+import { button, h } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { throttle } from '../logic/throttle.js';
 import { ask } from '../parts/ask.js';
 import { menuItem, openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
+import { Review } from './admin/review.js';
 import { explain } from './complaint.js';
-import { isEqual, setText, warning } from './page.js';
-import { View } from './view.js';
+import { warning } from './page.js';
 
 /** As the service `doubles` reports it. @typedef {{user: string, other: string, reason: string, confirmed?: boolean}} Pair */
 
@@ -31,19 +31,17 @@ export async function twinWarnings(client, person) {
 }
 
 /** Lets an administrator decide about each pair. */
-export class Doubles extends View {
+export class Doubles extends Review {
   /** @type {Pair[]} */
   #pairs = [];
   #total = 0;
   /** The version of the people for which the pairs were requested. */
   #version = -1;
   #refresh = throttle(() => this.#fetch(), PAUSE);
-  #summary = h('summary');
-  #list = h('ul', { class: 'listing' });
-  #note = h('p', { class: 'hint' });
+  #note = '';
 
-  build() {
-    this.replaceChildren(h('details', { class: 'review' }, this.#summary, h('p', { class: 'hint' }, texts.hint), this.#list, this.#note));
+  constructor() {
+    super(texts);
   }
 
   update() {
@@ -53,19 +51,22 @@ export class Doubles extends View {
       this.#refresh();
     }
     const rows = this.#pairs.map((pair) => ({ pair, ...this.#describe(pair) }));
-    this.hidden = !rows.length && !this.#note.textContent;
-    setText(this.#summary, this.#total ? `${texts.title} (${this.#total})` : texts.title);
-    reconcile(this.#list, rows, { key: ({ pair }) => `${pair.user}:${pair.other}`, isSame: isEqual, create: (row) => this.#draw(row) });
+    this.show(rows, {
+      key: ({ pair }) => `${pair.user}:${pair.other}`,
+      isSame: (row, before) => row.names === before.names && row.facts === before.facts,
+      create: (row) => this.#draw(row),
+    }, { total: this.#total, note: this.#note });
   }
 
   /** @returns {Promise<void>} */
   async #fetch() {
     try {
       const { doubles, total } = await this.client.connection.ask('doubles');
-      [this.#pairs, this.#total] = [doubles, total];
-      setText(this.#note, total > doubles.length ? t.sidebar.more(total - doubles.length) : '');
+      this.#pairs = doubles;
+      this.#total = total;
+      this.#note = total > doubles.length ? t.about.more(total - doubles.length) : '';
     } catch (/** @type {any} */ failure) {
-      setText(this.#note, t.errorText(failure));
+      this.#note = t.errorText(failure);
     }
     this.update();
   }
@@ -81,7 +82,7 @@ export class Doubles extends View {
   /** @param {{pair: Pair, names: string, facts: string}} row @returns {HTMLElement} */
   #draw({ pair, names, facts }) {
     const onclick = (/** @type {Event} */ { currentTarget }) => openMenu(/** @type {HTMLElement} */ (currentTarget), this.#choices(pair, names), names);
-    return h('li', null, h('div', { class: 'particulars' }, h('strong', null, names), h('p', { class: 'hint' }, facts)),
+    return h('li', null, h('div', { class: 'list-row particulars' }, h('strong', null, names), h('p', { class: 'hint' }, facts)),
       button(texts.decide, null, '', { onclick, name: 'decide', 'aria-haspopup': 'dialog' }));
   }
 

@@ -1,29 +1,38 @@
 /** What administrators do with an account. */
-import { button, h, icon } from '../dom.js';
+import { h } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { ask } from '../parts/ask.js';
 import { confirm, openDialog } from '../parts/dialog.js';
-import { addressOfInvitation } from '../route.js';
+import { row } from '../parts/row.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
-import { copyField } from './copy.js';
 import { twinWarnings } from './doubles.js';
 import { editEmail } from './email.js';
 import { editGuest, endText } from './guests.js';
 import { drawHandover } from './handover.js';
-import { loopbackWarning, whyNoInvitation } from './invitations-page.js';
+import { whyNoInvitation } from './invitations-page.js';
 import { warning } from './page.js';
-import { guestTag } from './symbol.js';
+import { sharedLink } from './sharing.js';
+import { botTag, guestTag } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** An action on an account. It resolves to whether it was done, or cancelled. @typedef {(client: Client, user: string) => Promise<boolean>} Action */
+/** @typedef {import('../logic/people.js').Person} Person */
 
-/** What is said about an account under its name. @param {import('../logic/people.js').Person} person @returns {string[]} */
-export const accountFacts = ({ admin, removed, unclaimed, guest_until, email }) => [
-  admin && t.team.people.admin, removed && t.team.people.removed, unclaimed && t.accounts.unclaimed, endText(guest_until), email && isolate(email),
-].flatMap((fact) => fact || []);
+/** The marks after an account's name. @param {Person} person @returns {(HTMLElement | false)[]} */
+export const accountTags = ({ admin, guest, bot }) =>
+  [!!admin && h('span', { class: 'admin-tag' }, t.team.people.adminMark), guestTag(guest), botTag(bot ? 'bot' : undefined)];
+
+/** What is said about an account under its name. @param {Client} client @param {Person} person @returns {string} */
+export function accountFacts({ people }, { user, removed, unclaimed, bot, owner, guest_until, email }) {
+  const facts = [
+    isolate(`@${user}`), removed && t.team.people.removed, unclaimed && !bot && !removed && t.accounts.unclaimed,
+    owner && t.tokens.botOf(people.inSentence(owner)), endText(guest_until), email && isolate(email),
+  ];
+  return facts.filter(Boolean).join(' · ');
+}
 
 /** Opens a dialog with what the user may do with an account. @param {Client} client @param {string} user */
 export function openManagement(client, user) {
@@ -36,13 +45,13 @@ export function openManagement(client, user) {
   const isMember = !admin && !isSelf;
   const isActive = !bot && !removed;
   const actions = /** @type {const} */ ([
-    ['appoint', 'star', isMember && isActive && !guest && !unclaimed, appoint],
-    ['dismiss', 'star', admin && !isProtected, dismiss],
-    ['makeGuest', 'people', isMember && isActive && !guest && features.offers('guest'), editGuest],
+    ['appoint', 'shield', isMember && isActive && !guest && !unclaimed, appoint],
+    ['dismiss', 'shield', admin && !isProtected, dismiss],
+    ['makeGuest', 'person', isMember && isActive && !guest && features.offers('guest'), editGuest],
     ['guestUntil', 'clock', guest && isActive, editGuest],
     ['makeMember', 'people', guest && isActive, makeMember],
     ['email', 'mail', !bot && features.offers('email'), editEmail],
-    ['reset', 'link', isMember && isActive && !isProtected && !unclaimed, showLink('reset')],
+    ['reset', 'key', isMember && isActive && !isProtected && !unclaimed, showLink('reset')],
     ['claim', 'link', isMember && isActive && unclaimed, showLink('claim')],
     // Administrators may do this since the cluster version that brought `end_sessions`.
     ['resetFactor', 'lock', isMember && !isProtected && second_factor && features.offers('end_sessions'), resetFactor],
@@ -68,12 +77,14 @@ export function openManagement(client, user) {
     isBusy = false;
     client.people.refresh();
   };
-  const facts = [isolate(`@${user}`), ...accountFacts(person), second_factor && t.accounts.secondFactor];
+  const offered = actions.filter(([, , isOffered]) => isOffered);
+  const rows = offered.map(([name, symbol, , action]) =>
+    row({ symbol, title: texts[name], press: () => run(action), isDangerous: name === 'remove' || symbol === 'trash' }, { name }));
+  const facts = [accountFacts(client, person), second_factor && t.accounts.secondFactor];
   const dialog = openDialog({ title: client.people.label(user), kind: 'small' },
-    h('p', { class: 'hint' }, guestTag(guest), ' ', facts.filter(Boolean).join(' · ')),
+    h('p', { class: 'hint account-facts' }, accountTags(person), facts.filter(Boolean).join(' · ')),
     admin && !isSelf && h('p', { class: 'hint' }, isProtected ? texts.byOperator : texts.dismissFirst),
-    h('div', { class: 'menu' }, actions.filter(([, , isOffered]) => isOffered).map(([name, symbol, , action]) =>
-      button([icon(symbol), texts[name]], () => run(action), name === 'remove' || symbol === 'trash' ? 'danger quiet' : 'quiet', { name }))),
+    h('div', { class: 'menu' }, rows),
     error);
 }
 
@@ -168,9 +179,9 @@ function deleteAccount(client, user) {
 const showLink = (purpose) => async (client, user) => {
   const { invitation } = await client.connection.ask('invitation', { for: user }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
   const texts = t.team.manage;
-  const dialog = openDialog({ title: texts[purpose], kind: 'small' }, h('p', null, texts.linkText(client.people.inFull(user))), loopbackWarning(),
+  const dialog = openDialog({ title: texts[purpose], kind: 'small' }, h('p', null, texts.linkText(client.people.inFull(user))),
     client.people.get(user)?.sso && warning(t.logins.passwords.disconnects),
-    copyField('personal-link', texts.link, addressOfInvitation(invitation)));
+    sharedLink('personal-link', texts.link, invitation));
   // The dialog below must close last, or the focus would have no place to return to.
   return new Promise((resolve) => dialog.addEventListener('close', () => resolve(true)));
 };

@@ -1,37 +1,39 @@
-import { button, h, iconButton, reconcile } from '../dom.js';
+import { button, h, reconcile, redraw } from '../dom.js';
 import { isolate, personIn } from '../logic/names.js';
 import { search } from '../logic/text.js';
-import { go, INVITATIONS } from '../route.js';
+import { row } from '../parts/row.js';
+import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
 import { statusText } from './away-note.js';
-import { Doubles } from './doubles.js';
-import { accountFacts, openManagement } from './manage-person.js';
-import { filterField, isEqual, page, pageHeader, setText } from './page.js';
-import { RefusedLogins } from './refused-logins.js';
+import { filterField, page, pageHeader } from './page.js';
+import { openPersonCard } from './person-card.js';
 import { botTag, drawSymbol, guestTag, kindOfPerson } from './symbol.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
-/** @typedef {import('../logic/people.js').Person & {label: string, kind: import('./symbol.js').SymbolKind, manages: boolean}} Item */
+/** @typedef {import('../logic/people.js').Person} Person */
+/** @typedef {Person & {label: string}} Labelled */
+/** @typedef {{person: Labelled, kind: import('./symbol.js').SymbolKind, status: string}} Item */
 
 /** How often the list is fetched while it is shown, in milliseconds. */
 const PAUSE = 15_000;
 const byName = new Intl.Collator(t.locale, { numeric: true }).compare;
 
-/** Lists the people of the chat. Each can be written to. */
+/** Lists the people of the chat. A row opens a person's card. */
 export class PeopleList extends View {
   typed = '';
   /** The maximum number of people shown. */
   limit = 150;
-  /** Whether administrators manage people here, and see those who were removed. */
-  manages = false;
+  /** Selects the people to list. @type {(person: Person) => boolean | undefined} */
+  includes = ({ removed }) => !removed;
 
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
-  /** The sorted list, and the version of the people that it was made of. */
-  #sorted = { version: -1, people: /** @type {(import('../logic/people.js').Person & {label: string})[]} */ ([]) };
-  #list = h('ul', { class: 'listing' });
-  #note = h('p', { class: 'hint', role: 'status' });
+  /** Sorting and searching thousands of people take too long to repeat at each change, so each result is kept with what it depends on. */
+  #sorted = { version: -1, people: /** @type {Labelled[]} */ ([]) };
+  #found = { typed: '', includes: this.includes, people: /** @type {Labelled[]} */ ([]) };
+  #list = h('ul', { class: 'row-list ruled' });
+  #note = h('p', { class: 'hint list-note', role: 'status' });
 
   build() {
     const { people } = this.client;
@@ -48,44 +50,71 @@ export class PeopleList extends View {
 
   update() {
     const { client } = this;
-    const { people, presence } = client;
-    const manages = this.manages && client.admin;
-    if (this.#sorted.version !== people.version) {
-      const labelled = people.all().map((person) => ({ ...person, label: people.label(person.user) }));
-      this.#sorted = { version: people.version, people: labelled.sort((a, b) => +!!a.removed - +!!b.removed || byName(a.label, b.label)) };
-    }
-    const all = this.#sorted.people.filter(({ removed }) => manages || !removed);
-    const found = search(all, personIn(this.typed), ({ label, user, email = '' }) => `${label} ${user} ${email}`);
-    const items = found.slice(0, this.limit).map((person) => ({ ...person, manages, status: people.statusOf(person.user), kind: kindOfPerson(client, person.user) }));
-    reconcile(this.#list, items, { key: ({ user }) => user, isSame: isEqual, create: (item) => this.#draw(item) });
-    setText(this.#note, found.length > this.limit ? t.about.more(found.length - this.limit) : found.length ? '' : people.hasAnswer ? t.people.nothing : t.loading);
-    const listed = items.map(({ user }) => user);
-    if (isEqual(listed, presence.listed)) return;
-    presence.listed = listed;
-    client.changed();
+    const found = this.#find();
+    const shown = found.slice(0, this.limit);
+    const items = shown.map((person) => ({ person, kind: kindOfPerson(client, person.user), status: statusText(client.people.statusOf(person.user)) }));
+    reconcile(this.#list, items, {
+      key: ({ person }) => person.user,
+      isSame: (item, before) => item.person === before.person && item.kind === before.kind && item.status === before.status,
+      create: (item) => h('li', { 'data-user': item.person.user }, this.drawRow(item)),
+    });
+    redraw(this.#note, this.#noteFor(found.length));
+    this.#watch(shown.map(({ user }) => user));
   }
 
   /** @param {Item} item @returns {HTMLElement} */
-  #draw(item) {
-    const { user, label, kind, guest, removed, manages, owner, avatar, status } = item;
+  drawRow({ person, kind, status }) {
     const { client } = this;
-    const facts = [isolate(`@${user}`), ...accountFacts(item),
-      owner && t.tokens.botOf(client.people.inSentence(owner)), user === client.user && t.about.you, statusText(status)];
-    return h('li', { 'data-user': user },
-      button([drawSymbol(kind, label, avatar),
-        h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, label),
-          h('span', { class: 'hint' }, guestTag(guest), guest && ' ', facts.filter(Boolean).join(' · '))),
-        botTag(kind), !removed && h('span', { class: 'write' }, t.team.people.write)], () => go(`@${user}`), 'entry'),
-      manages && iconButton('gear', t.team.people.manage(isolate(label)), () => openManagement(client, user), { name: 'manage' }));
+    const { user, label, guest, admin, owner, avatar } = person;
+    const facts = [
+      isolate(`@${user}`), user === client.user && t.about.you, admin && t.team.people.admin,
+      owner && t.tokens.botOf(client.people.inSentence(owner)), status,
+    ];
+    return row({
+      symbol: drawSymbol(kind, label, avatar), title: label, tags: [guestTag(guest), botTag(kind)], detail: facts.filter(Boolean).join(' · '),
+      press: ({ currentTarget }) => openPersonCard(client, user, /** @type {HTMLElement} */ (currentTarget)),
+    }, { 'aria-haspopup': 'dialog' });
+  }
+
+  /** @returns {Labelled[]} */
+  #find() {
+    const { people } = this.client;
+    const { typed, includes } = this;
+    const hasChanged = this.#sorted.version !== people.version;
+    if (hasChanged) {
+      const labelled = people.all().map((person) => ({ ...person, label: people.label(person.user) }));
+      labelled.sort((a, b) => +!!a.removed - +!!b.removed || byName(a.label, b.label));
+      this.#sorted = { version: people.version, people: labelled };
+    }
+    if (hasChanged || this.#found.typed !== typed || this.#found.includes !== includes) {
+      const found = search(this.#sorted.people.filter(includes), personIn(typed), ({ label, user, email = '' }) => `${label} ${user} ${email}`);
+      this.#found = { typed, includes, people: found };
+    }
+    return this.#found.people;
+  }
+
+  /** @param {number} found @returns {string} */
+  #noteFor(found) {
+    if (found > this.limit) return t.about.more(found - this.limit);
+    if (found) return '';
+    if (!this.client.people.hasAnswer) return t.loading;
+    return this.typed ? t.people.nothing : t.team.people.none;
+  }
+
+  /** Lets the chat say which of these people are online. @param {string[]} users */
+  #watch(users) {
+    const { presence } = this.client;
+    if (users.length === presence.listed.length && users.every((user, n) => user === presence.listed[n])) return;
+    presence.listed = users;
+    this.client.changed();
   }
 }
 
 customElements.define('papo-people-list', PeopleList);
 
-/** The page of all people. @param {Client} client @returns {HTMLElement} */
+/** The directory of all people. @param {Client} client @returns {HTMLElement} */
 export function peoplePage(client) {
-  const list = Object.assign(new PeopleList(), { client, manages: true });
+  const list = Object.assign(new PeopleList(), { client });
   const invite = !client.guest && button(t.about.inviteButton, () => location.assign(INVITATIONS), 'primary');
-  const reviews = client.admin ? [new RefusedLogins(), new Doubles()].map((view) => Object.assign(view, { client })) : [];
-  return page(pageHeader(client, 'people', t.team.people.title, invite), ...reviews, filterField(list, t.people.search), list);
+  return page(pageHeader(client, 'people', t.team.people.title, invite), filterField(list, t.people.search), list);
 }

@@ -1,13 +1,13 @@
-import { button, h, iconButton, reconcile } from '../dom.js';
+import { button, h, iconButton } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { ask } from '../parts/ask.js';
 import { field } from '../parts/forms.js';
 import { personInput } from '../parts/inputs.js';
 import { menuItem, openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
+import { Review } from './admin/review.js';
 import { explain } from './complaint.js';
-import { isEqual, momentText, setText, warning } from './page.js';
-import { View } from './view.js';
+import { momentText, warning } from './page.js';
 
 /** With the sentence for its reason. @typedef {import('../logic/account-news.js').RefusedLogin & {why: string}} Login */
 
@@ -19,19 +19,20 @@ const nameOf = ({ display_name, user_name, email }) => display_name || user_name
 /** The person may have chosen these names, so each is kept apart from what the page says about it. @param {Login} login @returns {HTMLElement} */
 function drawLogin(login) {
   const { user_name, email, verified, why, timestamp } = login;
-  return h('div', { class: 'particulars' },
+  return h('div', { class: 'list-row particulars' },
     h('p', null, h('strong', { dir: 'auto' }, nameOf(login)), ' ', user_name !== nameOf(login) && h('bdi', { class: 'hint' }, user_name)),
     email && h('p', { class: 'hint' }, h('bdi', null, email), ' · ', verified ? texts.verified : h('strong', { class: 'failure' }, texts.unverified)),
     h('p', { class: 'hint' }, why, ' ', h('time', { dateTime: timestamp }, momentText(timestamp))));
 }
 
 /** Lets an administrator decide whose the refused logins of single sign-on are. */
-export class RefusedLogins extends View {
-  #summary = h('summary');
-  #list = h('ul', { class: 'listing' });
+export class RefusedLogins extends Review {
+  constructor() {
+    super({ title: texts.title, hint: texts.hint, isUrgent: true });
+  }
 
   build() {
-    this.replaceChildren(h('details', { class: 'review', open: true }, this.#summary, h('p', { class: 'hint' }, texts.hint), this.#list));
+    super.build();
     this.client.accountNews.refresh();
   }
 
@@ -41,9 +42,7 @@ export class RefusedLogins extends View {
       const account = login.account ? people.inFull(login.account) : people.deletedLabel;
       return { ...login, why: texts.reasons[login.reason]?.(account) ?? '' };
     });
-    this.hidden = !logins.length;
-    setText(this.#summary, `${texts.title} (${logins.length})`);
-    reconcile(this.#list, logins, { key: ({ identity }) => identity, isSame: isEqual, create: (login) => this.#draw(login) });
+    this.show(logins, { key: ({ identity }) => identity, create: (login) => this.#draw(login) });
   }
 
   /** @param {Login} login @returns {HTMLElement} */

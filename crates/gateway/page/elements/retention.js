@@ -3,10 +3,9 @@ import { button, h } from '../dom.js';
 import { DAY, MOST_DAYS } from '../logic/retention.js';
 import { labelOf } from '../logic/store.js';
 import { confirm, openDialog } from '../parts/dialog.js';
-import { field, form } from '../parts/forms.js';
+import { field, form, section } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
-import { setText } from './page.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -17,37 +16,40 @@ const SUGGESTED_DAYS = 365;
 
 const moment = timeFormat({ dateStyle: 'long', timeStyle: 'short' });
 
-class RetentionSection extends View {
-  #text = h('p', { class: 'hint' });
-  #change = button(t.retention.change, () => openRetention(this.client, this.#channel), '', { name: 'retention' });
-  #channel;
+/** @param {Client} client @param {Conversation} [channel] @returns {string} */
+function describe({ retention }, channel) {
+  if (!channel) return t.retention.ofChat(retention.days);
+  const days = retention.daysOf(channel);
+  return days === retention.ownDaysOf(channel) ? t.retention.here(days) : `${t.retention.here(days)} ${t.retention.byChat}`;
+}
 
-  /** @param {Conversation} [channel] */
-  constructor(channel) {
-    super();
-    this.#channel = channel;
-  }
+/** The present limit, for a view to render. @param {Client} client @param {Conversation} [channel] without one, it is about the whole chat @returns {HTMLElement} */
+export function retentionPart(client, channel) {
+  const mayChange = channel ? client.may(channel, 'retention') : client.retention.maySet;
+  const options = { name: 'retention', 'aria-label': t.retention.changeFully };
+  const action = mayChange && button(t.retention.change, () => openRetention(client, channel), '', options);
+  return section({ title: t.retention.title, hint: describe(client, channel), action, level: channel ? 'h3' : 'h2' });
+}
+
+class RetentionSection extends View {
+  /** @type {Conversation | undefined} */
+  channel;
 
   build() {
-    this.replaceChildren(h('h3', null, t.retention.title), this.#text, this.#change);
+    this.classList.add('section');
     this.client.retention.refresh();
   }
 
-  update() {
-    const [{ client }, channel] = [this, this.#channel];
-    const { retention } = client;
-    this.hidden = !retention.hasAnswer;
-    this.#change.hidden = !(channel ? client.may(channel, 'retention') : retention.maySet);
-    if (!channel) return setText(this.#text, t.retention.ofChat(retention.days));
-    const [days, own] = [retention.daysOf(channel), retention.ownDaysOf(channel)];
-    setText(this.#text, days === own ? t.retention.here(days) : `${t.retention.here(days)} ${t.retention.byChat}`);
+  render() {
+    this.hidden = !this.client.retention.hasAnswer;
+    return [retentionPart(this.client, this.channel)];
   }
 }
 
 customElements.define('papo-retention', RetentionSection);
 
-/** @param {Client} client @param {Conversation} [channel] without one, it is about the whole chat @returns {HTMLElement} */
-export const retentionSection = (client, channel) => Object.assign(new RetentionSection(channel), { client });
+/** The same as an element that looks after itself. @param {Client} client @param {Conversation} [channel] @returns {HTMLElement} */
+export const retentionSection = (client, channel) => Object.assign(new RetentionSection(), { client, channel });
 
 /** @param {Client} client @param {Conversation} [channel] */
 function openRetention(client, channel) {

@@ -1,14 +1,17 @@
 /** What tokens and hooks have in common: each is created under a name, shown once, listed and revoked. */
-import { button, h, icon, reconcile } from '../dom.js';
+import { button, h, icon, keep, reconcile, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { curlForToken } from '../logic/tokens.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { field, form } from '../parts/forms.js';
+import { row } from '../parts/row.js';
+import { addressOfPage } from '../route.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { withCode } from './code.js';
 import { complaint, explain } from './complaint.js';
 import { copyField } from './copy.js';
-import { momentText, setText } from './page.js';
+import { momentText } from './page.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/tokens.js').Token & {by?: string}} Token */
@@ -45,9 +48,9 @@ export class SecretsView extends View {
     try {
       const { tokens = [], bots, may_create_bot } = await this.client.connection.ask('tokens', this.keys);
       if (number === this.#fetches) this.answer = { tokens, bots, may_create_bot };
-      setText(this.note, '');
+      redraw(this.note);
     } catch (/** @type {any} */ failure) {
-      setText(this.note, t.errorText(failure));
+      redraw(this.note, t.errorText(failure));
     }
     this.update();
   }
@@ -65,10 +68,42 @@ export class SecretsView extends View {
     return token;
   }
 
+  /** Creates a token, and shows it. @param {string} name @param {string} [bot] without one, the token is the user's @returns {Promise<void>} */
+  async createToken(name, bot) {
+    const { people, user } = this.client;
+    const texts = t.tokens.token;
+    const secret = await this.create('token', { name, bot });
+    const command = curlForToken(addressOfPage(), secret, { dst: user, message: t.tokens.hello });
+    showSecret({ title: texts.shownTitle(people.inFull(bot ?? user)), warning: texts.once, label: texts.label, secret, command, usage: texts.terminal });
+  }
+
+  /** @param {string} account @returns {Token[]} */
+  tokensOf(account) {
+    return this.answer?.tokens.filter(({ user }) => user === account) ?? [];
+  }
+
+  /** @returns {HTMLElement | false} */
+  drawNote() {
+    return !!this.note.textContent && h('p', { class: 'hint', role: 'status' }, this.note.textContent);
+  }
+
+  /** An account's tokens, and the form that creates one. @param {string} [bot] without one, they are the user's @returns {import('../dom.js').Child[]} */
+  drawTokens(bot) {
+    const { name: label, create: action, example, needsPassword } = t.tokens.token;
+    const options = { kind: 'token', label, action, example: bot ? undefined : example, refusals: { no_password: needsPassword } };
+    const tokens = this.tokensOf(bot ?? this.client.user);
+    return [
+      this.drawNote(),
+      tokens.length > 0 && h('ul', { class: 'row-list ruled secrets' }, tokens.map((token) => this.#draw(token))),
+      keep('create', nameForm(options, (name) => this.createToken(name, bot))),
+    ];
+  }
+
   /** @param {HTMLElement} list @param {Token[]} tokens */
   drawList(list, tokens) {
+    list.classList.add('row-list', 'ruled', 'secrets');
     list.hidden = !tokens.length;
-    reconcile(list, tokens, { key: ({ id, created }) => `${id} ${created}`, isSame: () => true, create: (token) => this.#draw(token) });
+    reconcile(list, tokens, { key: ({ id, created }) => `${id} ${created}`, create: (token) => this.#draw(token) });
   }
 
   /** @param {Token} token @returns {HTMLElement} */
@@ -78,8 +113,7 @@ export class SecretsView extends View {
     const revoke = async () => {
       if (await confirm({ title: texts.revokeTitle(isolate(name)), text: texts.revokeText, action: texts.revoke })) await this.change('revoke_token', { id });
     };
-    return h('li', null,
-      h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, name), h('span', { class: 'hint' }, origin)),
+    return h('li', null, row({ symbol: 'key', title: name, detail: origin }),
       button(texts.revoke, () => this.client.attempt(revoke()), 'danger quiet', { name: 'revoke', 'aria-label': texts.revokeNamed(isolate(name)) }));
   }
 }

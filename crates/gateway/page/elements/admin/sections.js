@@ -3,8 +3,13 @@ import { badge } from '../../parts/row.js';
 import { AUDIT, CLUSTER, INVITATIONS } from '../../route.js';
 import { t } from '../../settings.js';
 import { auditSection } from '../audit-page.js';
+import { channelsSection } from './channels.js';
 import { healthSection } from './health.js';
 import { invitationsSection } from './invitations.js';
+import { peopleSection } from './people.js';
+import { programsSection } from './programs.js';
+import { securitySection } from './security.js';
+import { storageSection } from './storage.js';
 import { teamSection } from './team.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
@@ -27,10 +32,21 @@ function problems({ health }) {
   return badge(count, true, t.admin.problems(count));
 }
 
+/** @param {Client} client */
+function waitingLogins({ accountNews }) {
+  const count = accountNews.refusedLogins.length;
+  return badge(count, true, t.logins.refused.waiting(count));
+}
+
 /** @type {Section[]} */
 export const SECTIONS = [
   { path: 'equipe', title: titles.team, symbol: 'team', create: teamSection, needs: 'team' },
+  { path: 'pessoas', title: titles.people, symbol: 'people', create: peopleSection, mark: waitingLogins },
   { path: 'convites', title: titles.invitations, symbol: 'personAdd', create: invitationsSection, formerly: INVITATIONS },
+  { path: 'canais', title: titles.channels, symbol: 'hash', create: channelsSection },
+  { path: 'programas', title: titles.programs, symbol: 'bot', create: programsSection, needs: 'tokens' },
+  { path: 'seguranca', title: titles.security, symbol: 'key', create: securitySection },
+  { path: 'armazenamento', title: titles.storage, symbol: 'disk', create: storageSection, needs: 'storage' },
   { path: 'auditoria', title: t.audit.title, symbol: 'list', create: auditSection, needs: 'audit', formerly: AUDIT },
   { path: 'saude', title: titles.health, symbol: 'pulse', create: healthSection, formerly: CLUSTER, mark: problems },
 ];

@@ -45,7 +45,7 @@ export default {
 
   deactivate: {
     title: (name) => `Deactivate ${name}?`,
-    text: 'Their sessions, password, tokens and notifications end at once. Their messages stay. You can reactivate the account in the list of all people.',
+    text: 'Their sessions, password, tokens and notifications end at once. Their messages stay. You can reactivate the account later.',
     done: (name) => `${name} was deactivated.`,
   },
 

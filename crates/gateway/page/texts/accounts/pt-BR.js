@@ -57,7 +57,7 @@ export default {
   deactivate: {
     /** @type {Named} */
     title: (name) => `Desativar a conta de ${name}?`,
-    text: 'As sessões, a senha, os tokens e os avisos dessa pessoa terminam na hora. As mensagens continuam. Você pode reativar a conta na lista de todas as pessoas.',
+    text: 'As sessões, a senha, os tokens e os avisos dessa pessoa terminam na hora. As mensagens continuam. Você pode reativar a conta depois.',
     /** @type {Named} */
     done: (name) => `A conta de ${name} foi desativada.`,
   },

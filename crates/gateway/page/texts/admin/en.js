@@ -6,4 +6,52 @@ export default {
     health: 'Health',
   },
   problems: (n) => (n === 1 ? '1 problem' : `${n} problems`),
+  show: 'Show',
+
+  people: {
+    search: 'Find by name or e-mail address',
+    filters: { all: 'All', admins: 'Administrators', guests: 'Guests', bots: 'Bots', unused: 'Unused', deactivated: 'Deactivated' },
+  },
+
+  channels: {
+    filters: { all: 'All', default: 'Default', private: 'Private', archived: 'Archived' },
+    hint: 'Newcomers join the default channels. You see only the private channels that you are in.',
+    default: 'Default',
+    defaultNamed: (name) => `Default for newcomers: #${name}`,
+    unarchive: 'Unarchive',
+  },
+
+  programs: {
+    hooksHint: 'Addresses through which other tools post to a channel.',
+    addHook: 'Add a webhook',
+    noHooks: 'None of the channels that you can see has a webhook.',
+    unsearched: (n) => (n === 1 ? '1 channel has not been searched yet.' : `${n.toLocaleString('en')} channels have not been searched yet.`),
+    searchOn: 'Continue the search',
+    tokens: 'Personal tokens',
+    tokensHint: 'People see only their own. Ending somebody’s sessions, under People, also revokes their tokens.',
+  },
+
+  security: {
+    registration: 'Registration',
+    modes: {
+      open: 'Open: anybody who reaches this page can create an account.',
+      invite: 'By invitation: a new account needs an invitation from an administrator.',
+      closed: 'Closed: only the operator of the servers can invite people.',
+    },
+    changeTo: { invite: 'How the operator changes it to “by invitation”', open: 'How the operator opens it to everybody' },
+    passwords: 'Passwords',
+    signOn: (label) => `People can log in with ${label}.`,
+    noSignOn: 'Not set up. The operator can add a provider (docs/single-sign-on.md).',
+  },
+
+  storage: {
+    files: 'Files',
+    total: (used, quota) => `${used}${quota && ` of ${quota}`} used`,
+    fileLimit: (size) => `A file can have up to ${size}.`,
+    noFiles: 'This chat takes no new files.',
+    accountLimit: (size) => `An account can use up to ${size}.`,
+    largest: 'Whose files take the room',
+    emoji: (n) => (n ? `The chat has ${n.toLocaleString('en')}.` : 'The chat has none yet.'),
+    manageEmoji: 'Manage',
+  },
 };

@@ -1,3 +1,5 @@
+/** @typedef {(name: string) => string} Named */
+
 export default {
   title: 'Administração',
   sections: {
@@ -5,4 +7,61 @@ export default {
     health: 'Saúde',
   },
   problems: (/** @type {number} */ n) => (n === 1 ? '1 problema' : `${n} problemas`),
+  show: 'Mostrar',
+
+  people: {
+    search: 'Procurar por nome ou e-mail',
+    /** @type {Record<string, string>} */
+    filters: { all: 'Todas', admins: 'Administração', guests: 'Convidados', bots: 'Bots', unused: 'Sem uso', deactivated: 'Desativadas' },
+  },
+
+  channels: {
+    /** @type {Record<string, string>} */
+    filters: { all: 'Todos', default: 'Padrão', private: 'Privados', archived: 'Arquivados' },
+    hint: 'Quem chega já entra nos canais padrão. Você só vê os canais privados em que está.',
+    default: 'Padrão',
+    /** @type {Named} */
+    defaultNamed: (name) => `Padrão para quem chega: #${name}`,
+    unarchive: 'Desarquivar',
+  },
+
+  programs: {
+    hooksHint: 'Endereços pelos quais outras ferramentas publicam em um canal.',
+    addHook: 'Adicionar webhook',
+    noHooks: 'Nenhum dos canais que você vê tem um webhook.',
+    /** @param {number} n */
+    unsearched: (n) => (n === 1 ? 'Falta procurar em 1 canal.' : `Falta procurar em ${n.toLocaleString('pt-BR')} canais.`),
+    searchOn: 'Continuar a busca',
+    tokens: 'Tokens pessoais',
+    tokensHint: 'Cada pessoa só vê os seus. Encerrar as sessões de alguém, em Pessoas, também revoga os tokens dessa pessoa.',
+  },
+
+  security: {
+    registration: 'Cadastro',
+    /** @type {Record<string, string>} */
+    modes: {
+      open: 'Aberto: quem chega a esta página pode criar uma conta.',
+      invite: 'Por convite: uma conta nova precisa de um convite da administração.',
+      closed: 'Fechado: só quem opera os servidores pode convidar.',
+    },
+    changeTo: { invite: 'Como quem opera os servidores muda para “por convite”', open: 'Como quem opera os servidores abre o cadastro' },
+    passwords: 'Senhas',
+    /** @type {Named} */
+    signOn: (label) => `As pessoas podem entrar com ${label}.`,
+    noSignOn: 'Não está configurado. Quem opera os servidores pode adicionar um provedor (docs/single-sign-on.md).',
+  },
+
+  storage: {
+    files: 'Arquivos',
+    /** @param {string} used @param {string} quota */
+    total: (used, quota) => `${used}${quota && ` de ${quota}`} em uso`,
+    /** @type {Named} */
+    fileLimit: (size) => `Um arquivo pode ter até ${size}.`,
+    noFiles: 'Este chat não aceita arquivos novos.',
+    /** @type {Named} */
+    accountLimit: (size) => `Uma conta pode usar até ${size}.`,
+    largest: 'Quem ocupa o espaço',
+    emoji: (/** @type {number} */ n) => (n ? `O chat tem ${n.toLocaleString('pt-BR')}.` : 'O chat ainda não tem nenhum.'),
+    manageEmoji: 'Gerenciar',
+  },
 };

@@ -9,7 +9,7 @@ const age = (days) => (days === 1 ? '1 dia' : days ? `${days} dias` : 'sem limit
 
 export default {
   title: 'Auditoria',
-  hint: 'O que fez quem administra o chat, cuida de canais ou opera os servidores. Canais privados só aparecem se você pode vê-los.',
+  hint: 'Canais privados só aparecem se você pode vê-los.',
   /** @type {Record<string, string>} */
   filters: { actor: 'Quem fez', person: 'Com quem', channel: 'Canal', action: 'Ação', since: 'Primeiro dia', until: 'Último dia' },
   anyAction: 'Qualquer uma',
@@ -17,9 +17,6 @@ export default {
   clear: 'Limpar os filtros',
   nothing: 'Nenhum evento corresponde a esses filtros.',
   more: 'Mostrar eventos mais antigos',
-  storage: 'Quem ocupa o espaço com arquivos',
-  /** @param {string} used @param {string} quota */
-  storageTotal: (used, quota) => `Juntos, os arquivos ocupam ${used}${quota && ` de ${quota}`}.`,
   numberedAccount: (/** @type {number} */ number) => `(conta apagada ${number})`,
   numberedChannel: (/** @type {number} */ number) => `(canal apagado ${number})`,
   deletedChannel: '(canal apagado)',
@@ -82,6 +79,8 @@ export default {
     relax_passwords: ['Regras de senha relaxadas', () => 'dispensou os programas das regras de senha'],
     passwords_off: ['Senhas desativadas', () => 'desativou as senhas'],
     passwords_on: ['Senhas ativadas', () => 'ativou as senhas'],
+    team_name: ['Nome da equipe alterado', () => 'mudou o nome da equipe'],
+    team_picture: ['Imagem da equipe alterada', () => 'mudou a imagem da equipe'],
     export: ['Exportação', () => 'exportou o chat'],
     import: ['Importação', () => 'importou dados para o chat'],
     restore: ['Restauração', () => 'restaurou o chat'],

@@ -11,7 +11,7 @@ export default {
 
   refused: {
     title: 'Refused logins',
-    hint: 'These people tried single sign-on, and may have an account already. They stay out until it is clear who they are.',
+    hint: 'These people tried single sign-on, and may have an account already.',
     waiting: (n) => (n === 1 ? '1 refused login' : `${n} refused logins`),
     nameless: 'Somebody without a name',
     verified: 'verified',
@@ -42,7 +42,7 @@ export default {
 
   doubles: {
     title: 'Possibly doubled accounts',
-    hint: 'Each pair may belong to one person. Deactivating an account reaches the other one only if the pair is confirmed.',
+    hint: 'Deactivating an account reaches the other one only if the pair is confirmed.',
     pair: (name, other) => `${name} and ${other}`,
     reasons: { address: 'Same e-mail address', name: 'Similar names', administrator: 'Paired by an administrator' },
     confirmed: 'confirmed',
@@ -76,7 +76,6 @@ export default {
 
   passwords: {
     hint: 'At least 8 characters. A few words make a good one.',
-    title: 'Passwords in this chat',
     guard: 'Guard passwords in programs too',
     guardHint: 'This page always asks for a reasonable new password, and for the current one. Older programs may be unable to change a password then.',
     off: 'Turn passwords off',

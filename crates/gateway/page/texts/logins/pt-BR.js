@@ -13,7 +13,7 @@ export default {
 
   refused: {
     title: 'Logins recusados',
-    hint: 'Estas pessoas tentaram o login único, e talvez já tenham conta. Elas só entram quando estiver claro quem são.',
+    hint: 'Estas pessoas tentaram o login único, e talvez já tenham conta.',
     /** @param {number} n @returns {string} */
     waiting: (n) => (n === 1 ? '1 login recusado' : `${n} logins recusados`),
     nameless: 'Alguém sem nome',
@@ -47,7 +47,7 @@ export default {
 
   doubles: {
     title: 'Possíveis contas duplicadas',
-    hint: 'Cada par pode ser de uma só pessoa. Desativar uma conta só alcança a outra se o par estiver confirmado.',
+    hint: 'Desativar uma conta só alcança a outra se o par estiver confirmado.',
     /** @type {Paired} */
     pair: (name, other) => `${name} e ${other}`,
     /** @type {Record<string, string>} */
@@ -92,7 +92,6 @@ export default {
 
   passwords: {
     hint: 'Ao menos 8 caracteres. Algumas palavras dão uma boa senha.',
-    title: 'Senhas neste chat',
     guard: 'Proteger as senhas também nos programas',
     guardHint: 'Esta página sempre pede uma senha nova razoável, e a atual. Programas antigos podem deixar de conseguir trocar senhas.',
     off: 'Desativar as senhas',

@@ -4,7 +4,8 @@ const age = (days) => (days === 1 ? '1 day' : `${days.toLocaleString('en')} days
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   title: 'Message retention',
-  change: 'Change retention',
+  change: 'Change',
+  changeFully: 'Change retention',
   brief: (days) => `Kept for ${age(days)}`,
   here: (days) => (days ? `Messages and files here are erased after ${age(days)}.` : 'Messages and files here are kept for ever.'),
   byChat: 'That applies to the whole chat.',

@@ -3,7 +3,8 @@ const age = (days) => (days === 1 ? '1 dia' : `${days.toLocaleString('pt-BR')} d
 
 export default {
   title: 'Retenção de mensagens',
-  change: 'Mudar a retenção',
+  change: 'Mudar',
+  changeFully: 'Mudar a retenção',
   brief: (/** @type {number} */ days) => `Retenção: ${age(days)}`,
   here: (/** @type {number} */ days) =>
     (days ? `Aqui, mensagens e arquivos são apagados após ${age(days)}.` : 'Aqui, mensagens e arquivos ficam guardados para sempre.'),

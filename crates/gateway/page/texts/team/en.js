@@ -31,14 +31,12 @@ export default {
   channels: {
     title: 'All channels',
     none: 'There is no channel yet.',
+    noneHere: 'There is no such channel.',
     needsName: 'Give the channel a name.',
     join: 'Join',
     joinNamed: (name) => `Join #${name}`,
-    isDefault: 'default for newcomers',
     default: 'Default channel',
     defaultHint: 'Everybody who creates an account from now on joins it.',
-    makeDefault: (name) => `Newcomers join #${name}`,
-    starHint: 'Everybody who creates an account joins the channels that you mark with a star.',
   },
 
   announcements: {
@@ -62,9 +60,10 @@ export default {
 
   people: {
     title: 'All people',
+    none: 'There is no such account.',
     admin: 'administrator',
+    adminMark: 'Admin',
     removed: 'deactivated',
-    write: 'Write',
     manage: (name) => `Manage ${name}`,
   },
 
@@ -105,7 +104,7 @@ export default {
     linkHint: 'Everybody who opens it can create an account.',
     namedTitle: 'Invite one person by name',
     namedHint: 'The link creates an account with this name only. It works once, within 7 days.',
-    hasAccount: (name) => `${name} has an account already. For a new password, use the list of all people.`,
+    hasAccount: (name) => `${name} has an account already. For a new password, use People in the administration.`,
     uses: 'For how many people',
     unlimited: 'No limit',
     expiry: 'Valid for',

@@ -37,16 +37,13 @@ export default {
   channels: {
     title: 'Todos os canais',
     none: 'Ainda não há nenhum canal.',
+    noneHere: 'Não há nenhum canal assim.',
     needsName: 'Dê um nome ao canal.',
     join: 'Entrar',
     /** @type {Named} */
     joinNamed: (name) => `Entrar em #${name}`,
-    isDefault: 'padrão para quem chega',
     default: 'Canal padrão',
     defaultHint: 'Quem criar uma conta de agora em diante já entra nele.',
-    /** @type {Named} */
-    makeDefault: (name) => `Quem chega entra em #${name}`,
-    starHint: 'Quem cria uma conta já entra nos canais que você marca com uma estrela.',
   },
 
   announcements: {
@@ -74,9 +71,10 @@ export default {
 
   people: {
     title: 'Todas as pessoas',
+    none: 'Não há nenhuma conta assim.',
     admin: 'administra o chat',
+    adminMark: 'Admin',
     removed: 'conta desativada',
-    write: 'Escrever',
     /** @type {Named} */
     manage: (name) => `Gerenciar ${name}`,
   },
@@ -126,7 +124,7 @@ export default {
     namedTitle: 'Convidar uma pessoa pelo nome',
     namedHint: 'O link só cria uma conta com este nome. Ele vale uma vez, por 7 dias.',
     /** @type {Named} */
-    hasAccount: (name) => `${name} já tem conta. Para uma senha nova, use a lista de todas as pessoas.`,
+    hasAccount: (name) => `${name} já tem conta. Para uma senha nova, use Pessoas, na administração.`,
     uses: 'Para quantas pessoas',
     unlimited: 'Sem limite',
     expiry: 'Vale por',

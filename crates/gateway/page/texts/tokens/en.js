@@ -31,10 +31,12 @@ export default {
 
   bot: {
     title: 'Bots',
-    hint: 'A bot is an account for a program. Its messages are marked, and it begins in no channel.',
+    hint: 'A bot is an account for a program. It begins in no channel.',
     onlyAdmins: 'Only administrators can create bots.',
     name: 'Name of a new bot',
     create: 'Create bot',
+    tokens: (n) => ['no token', '1 token'][n] ?? `${n} tokens`,
+    showAll: (n) => `Show all ${n} bots`,
     firstToken: 'first token',
     delete: 'Delete the bot',
     deleteTitle: (name) => `Delete the bot ${name}?`,

@@ -30,10 +30,12 @@ export default {
 
   bot: {
     title: 'Bots',
-    hint: 'Um bot é uma conta para um programa. As mensagens dele são marcadas, e ele começa sem nenhum canal.',
+    hint: 'Um bot é uma conta para um programa. Ele começa sem nenhum canal.',
     onlyAdmins: 'Só quem administra o chat pode criar bots.',
     name: 'Nome do novo bot',
     create: 'Criar bot',
+    tokens: (/** @type {number} */ n) => ['nenhum token', '1 token'][n] ?? `${n} tokens`,
+    showAll: (/** @type {number} */ n) => `Mostrar todos os ${n} bots`,
     firstToken: 'primeiro token',
     delete: 'Apagar o bot',
     deleteTitle: (/** @type {string} */ name) => `Apagar o bot ${name}?`,

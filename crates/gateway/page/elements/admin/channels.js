@@ -1,0 +1,75 @@
+/** The section Channels: which channels newcomers join, and the archived and abandoned ones. */
+import { button, h, redraw } from '../../dom.js';
+import { isolate } from '../../logic/names.js';
+import { t } from '../../settings.js';
+import { AbandonedChannels } from '../abandoned-channels.js';
+import { ChannelList, nameOf } from '../channel-list.js';
+import { filterField } from '../page.js';
+import { View } from '../view.js';
+import { filterBar } from './filters.js';
+
+/** @typedef {import('../../logic/directory.js').Listing} Listing */
+
+const texts = t.admin.channels;
+
+/** @type {Record<string, (listing: Listing) => boolean | undefined>} */
+const FILTERS = {
+  all: () => true,
+  default: (listing) => listing.default,
+  private: (listing) => listing.private,
+  archived: (listing) => listing.archived,
+};
+
+class ManagedChannels extends ChannelList {
+  isWhole = true;
+
+  /** @param {Listing} listing @returns {HTMLElement | false} */
+  drawControl(listing) {
+    const { client } = this;
+    const { channel, archived } = listing;
+    const name = isolate(nameOf(listing));
+    if (archived) {
+      const unarchive = () => client.attempt(client.change('unarchive', channel));
+      return button(texts.unarchive, unarchive, '', { name: 'unarchive', 'aria-label': `${texts.unarchive} #${name}` });
+    }
+    if (listing.private) return false;
+    const isOn = !!listing.default;
+    const toggle = () => client.attempt(client.change('default_channel', channel, { remove: isOn }));
+    return button([texts.default, h('span', { class: 'knob' })], toggle, 'quiet', {
+      name: 'default', role: 'switch', 'aria-checked': String(isOn), 'aria-label': texts.defaultNamed(name),
+    });
+  }
+}
+
+customElements.define('papo-managed-channels', ManagedChannels);
+
+class ChannelsSection extends View {
+  #chosen = 'all';
+  #filters = h('div');
+  #list = new ManagedChannels();
+
+  build() {
+    const { client } = this;
+    const abandoned = Object.assign(new AbandonedChannels(), { client });
+    this.#list.client = client;
+    this.replaceChildren(abandoned, filterField(this.#list, t.browse.search), this.#filters, h('p', { class: 'hint' }, texts.hint), this.#list);
+  }
+
+  update() {
+    const { channels = [] } = this.client.directory;
+    const filters = Object.entries(FILTERS).map(([name, includes]) => ({ name, label: texts.filters[name], count: channels.filter(includes).length }));
+    redraw(this.#filters, filterBar(filters, this.#chosen, (name) => this.#choose(name)));
+  }
+
+  /** @param {string} name */
+  #choose(name) {
+    this.#chosen = name;
+    this.#list.includes = FILTERS[name];
+    this.client.changed();
+  }
+}
+
+customElements.define('papo-admin-channels', ChannelsSection);
+
+/** @param {import('../../logic/client.js').Client} client @returns {HTMLElement} */
+export const channelsSection = (client) => Object.assign(new ChannelsSection(), { client });

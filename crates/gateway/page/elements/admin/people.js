@@ -1,0 +1,73 @@
+/** The section People: all accounts, and the logins and doubled accounts that wait for a decision. */
+import { h, icon, redraw } from '../../dom.js';
+import { isolate } from '../../logic/names.js';
+import { row } from '../../parts/row.js';
+import { t } from '../../settings.js';
+import { Doubles } from '../doubles.js';
+import { accountFacts, accountTags, openManagement } from '../manage-person.js';
+import { filterField } from '../page.js';
+import { PeopleList } from '../people-list.js';
+import { RefusedLogins } from '../refused-logins.js';
+import { drawSymbol } from '../symbol.js';
+import { View } from '../view.js';
+import { filterBar } from './filters.js';
+
+/** @type {Record<string, (person: import('../../logic/people.js').Person) => boolean | undefined>} */
+const FILTERS = {
+  all: () => true,
+  admins: ({ admin, removed }) => admin && !removed,
+  guests: ({ guest, removed }) => guest && !removed,
+  bots: ({ bot, removed }) => bot && !removed,
+  unused: ({ unclaimed, bot, removed }) => unclaimed && !bot && !removed,
+  deactivated: ({ removed }) => removed,
+};
+
+/** A row opens what administrators do with the account. */
+class AccountList extends PeopleList {
+  includes = FILTERS.all;
+
+  /** @param {import('../people-list.js').Item} item @returns {HTMLElement} */
+  drawRow({ person, kind }) {
+    const { client } = this;
+    const { user, label, avatar, removed } = person;
+    return row({
+      symbol: drawSymbol(kind, label, avatar), title: label, tags: accountTags(person), detail: accountFacts(client, person), end: icon('more'),
+      press: () => openManagement(client, user),
+    }, { name: 'manage', class: removed && 'is-past', title: t.team.people.manage(isolate(label)), 'aria-haspopup': 'dialog' });
+  }
+}
+
+customElements.define('papo-account-list', AccountList);
+
+class PeopleSection extends View {
+  #chosen = 'all';
+  #filters = h('div');
+  #list = new AccountList();
+
+  build() {
+    const { client } = this;
+    const refused = Object.assign(new RefusedLogins(), { client });
+    const doubles = Object.assign(new Doubles(), { client });
+    this.#list.client = client;
+    this.replaceChildren(refused, doubles, filterField(this.#list, t.admin.people.search), this.#filters, this.#list);
+  }
+
+  update() {
+    const everybody = this.client.people.all();
+    const labels = t.admin.people.filters;
+    const filters = Object.entries(FILTERS).map(([name, includes]) => ({ name, label: labels[name], count: everybody.filter(includes).length }));
+    redraw(this.#filters, filterBar(filters, this.#chosen, (name) => this.#choose(name)));
+  }
+
+  /** @param {string} name */
+  #choose(name) {
+    this.#chosen = name;
+    this.#list.includes = FILTERS[name];
+    this.client.changed();
+  }
+}
+
+customElements.define('papo-admin-people', PeopleSection);
+
+/** @param {import('../../logic/client.js').Client} client @returns {HTMLElement} */
+export const peopleSection = (client) => Object.assign(new PeopleSection(), { client });
