@@ -1,6 +1,10 @@
 import { button, h, icon, redraw } from '../dom.js';
+import { search } from '../logic/text.js';
 import { t } from '../settings.js';
 import { form } from './forms.js';
+
+/** The most people that a field suggests. A list of all would be slow in a large company. */
+const SUGGESTED = 50;
 
 /** @param {HTMLInputElement} input @param {string} label @param {string} hint @returns {HTMLElement} */
 export const checkbox = (input, label, hint) => h('label', { class: 'check' }, input, h('span', null, label, h('span', { class: 'hint' }, hint)));
@@ -43,13 +47,15 @@ export const passwordInput = () => h('input', { name: 'password', type: 'passwor
 export function personInput({ people }, name, isSuggested) {
   const list = h('datalist', { id: `${name}-people` });
   const suggest = () => {
-    const options = people.active().filter(({ user }) => isSuggested(user))
+    const candidates = people.active().filter(({ user }) => isSuggested(user));
+    const options = search(candidates, input.value, ({ user }) => `${user} ${people.label(user)}`).slice(0, SUGGESTED)
       .map(({ user, bot, guest }) => ({ value: user, label: people.markedAuthor({ from: user, bot }) + (guest ? ` · ${t.accounts.guest.mark}` : '') }));
     redraw(list, options.map((option) => h('option', option)));
   };
+  const input = h('input', { name, list: list.id, required: true, autocomplete: 'off', onfocus: suggest, oninput: suggest });
   people.refresh();
   suggest();
-  return [h('input', { name, list: list.id, required: true, autocomplete: 'off', onfocus: suggest, oninput: suggest }), list];
+  return [input, list];
 }
 
 /**
