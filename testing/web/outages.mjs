@@ -23,13 +23,12 @@ process.once('exit', revive);
 
 /**
  * Crashes the coordinator under an administrator's page that shows the health, and waits until the picture has the new one.
- * @param {object} page @returns {Promise<{lost: string, elected: string}>}
+ * @param {object} page @returns {Promise<string>} the servidor that has crashed
  */
 export async function stageFailover(page) {
-  const coordinator = () => page.getAttribute('.health-lead [data-role=coordinator]', 'data-servidor');
   await page.waitForSelector('.health-verdict[data-health=good]');
-  const lost = await coordinator();
+  const lost = await page.getAttribute('.health-lead [data-role=coordinator]', 'data-servidor');
   crash(lost);
   await page.waitForSelector(`papo-cluster:has(.health-verdict[data-health=warning]) [data-servidor="${lost}"][data-condition=silent]`);
-  return { lost, elected: await coordinator() };
+  return lost;
 }

@@ -19,8 +19,9 @@ test('the picture shows a failover, the catching up and a lost majority, and the
   await helena.waitForSelector('.health-verdict[data-health=good]');
   await inspect(helena, 'health-well');
 
-  const { lost, elected } = await stageFailover(helena);
-  await helena.waitForSelector(`.health-elections li:first-child:has-text("${texts.electedAfterLoss(elected, lost)}")`);
+  const lost = await stageFailover(helena);
+  // The winner may hand over to a higher rank at once.
+  await helena.waitForSelector(`.health-elections .failover:nth-child(-n+2):has-text("was elected after ${lost} was lost")`);
   await say(hugo, 'Still here');
   await settled(hugo, 'Still here');
   await inspect(helena, 'health-failover');

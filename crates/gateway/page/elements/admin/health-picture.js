@@ -104,8 +104,10 @@ function facts(report, { name, applied, behind, clock_offset_ns, clock_bound_ns,
 /** @param {string} name @param {string} value @param {string} [note] */
 const fact = (name, value, note) => h('div', null, h('dt', null, name), h('dd', null, value, ' ', note && h('small', null, note)));
 
-/** @param {Servidor} servidor @param {number} from the entry at which it began to catch up */
-function progress({ name, applied, behind, catch_up_to, catch_up_seconds }, from) {
+/** @param {Servidor} servidor @param {number} leftAt the entry at which it fell behind */
+function progress({ name, applied, behind, catch_up_to, catch_up_seconds }, leftAt) {
+  // A long way may have begun before this page was opened, so it is measured as `papo status` does.
+  const from = catch_up_to === undefined ? leftAt : 0;
   const goal = catch_up_to ?? applied + behind;
   const percent = Math.min(100, Math.floor((100 * (applied - from)) / Math.max(1, goal - from)));
   const left = catch_up_seconds === undefined ? '' : durationText(Math.max(1, catch_up_seconds) * 1000);

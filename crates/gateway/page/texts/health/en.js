@@ -39,7 +39,7 @@ export default {
   unknownProblem: (kind) => `There is a problem of the kind “${kind}”: run \`papo status\` to learn more.`,
 
   picture: 'Servers',
-  roles: { coordinator: 'Coordinator', follower: 'Follower', learner: 'No vote yet', candidate: 'Candidate', starting: 'No coordinator' },
+  roles: { coordinator: 'Coordinator', follower: 'Follower', learner: 'No vote yet', candidate: 'Candidate', starting: 'Waiting' },
   noCoordinator: 'No coordinator',
   electing: 'An election is under way.',
   majority: (n, all) => (all === 1 ? 'The only server must run.' : `An election needs ${n} of the ${all} servers.`),

@@ -56,7 +56,7 @@ export default {
   unknownProblem: (kind) => `Há um problema do tipo “${kind}”: rode \`papo status\` para saber mais.`,
 
   picture: 'Servidores',
-  roles: { coordinator: 'Coordenador', follower: 'Seguidor', learner: 'Ainda sem voto', candidate: 'Candidato', starting: 'Sem coordenador' },
+  roles: { coordinator: 'Coordenador', follower: 'Seguidor', learner: 'Ainda sem voto', candidate: 'Candidato', starting: 'À espera' },
   noCoordinator: 'Sem coordenador',
   electing: 'Há uma eleição em curso.',
   /** @param {number} n @param {number} all */
