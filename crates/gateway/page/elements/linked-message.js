@@ -4,9 +4,10 @@ import { referencesOf } from '../logic/forwards.js';
 import { labelOf } from '../logic/store.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
-import { timeFormat } from '../time.js';
+import { clockVersion, timeFormat } from '../time.js';
 import { drawAttachments } from './attachments.js';
 import { drawText } from './message-text.js';
+import { savedMark } from './saved-mark.js';
 import { botTag, guestTag } from './symbol.js';
 import { View } from './view.js';
 
@@ -34,7 +35,7 @@ class LinkedMessage extends View {
   update() {
     const { client, link } = this;
     const entry = client.linked.get(link);
-    const names = `${client.people.version} ${client.directory.version} ${client.emoji.version} ${entry && placeOf(entry, client)}`;
+    const names = `${client.people.version} ${client.directory.version} ${client.emoji.version} ${clockVersion()} ${entry && placeOf(entry, client)}`;
     const absent = () => h('p', { class: 'hint' }, entry === null ? t.forwarding.absent : h('a', { href: addressOfMessage(link) }, t.forwarding.open));
     reconcile(this, entry || this.isForward ? [{ entry, names }] : [], {
       key: () => (entry ? 'card' : 'absent'),
@@ -69,7 +70,8 @@ function drawCard(entry, client) {
     entry.edited && h('span', { class: 'edited' }, t.timeline.edited),
     // A card holds no cards, so messages that refer to each other cannot fill the page.
     forwarded && h('a', { class: 'forwarded', href: addressOfMessage(forwarded) }, icon('share'), t.forwarding.mark),
-    drawAttachments(entry.files));
+    drawAttachments(entry.files),
+    savedMark(client, entry.index));
 }
 
 /** Only the directory knows the present name of a channel that the user is not in. @param {Entry} entry @param {Client} client @returns {string} */

@@ -79,7 +79,7 @@ export class MessageField {
   /** @param {import('./suggestions.js').Place & Handlers} owner @param {HTMLElement} [end] is shown after the text @param {HTMLElement[]} [start] and these before it */
   constructor(owner, end, start) {
     this.#owner = owner;
-    const smile = iconButton('smile', t.composer.emoji, () => pickEmoji(owner.client, t.composer.emoji, (emoji) => this.#insert(emoji)));
+    const smile = iconButton('smile', t.composer.emoji, () => pickEmoji(owner.client, t.composer.emoji, (emoji) => this.#insert(emoji), smile));
     this.#preview = new TextPreview(owner.client, this.textarea);
     const bar = createFormatBar(owner.client.drawer, (format) => this.#format(format), this.#preview);
     this.element = h('div', { class: 'writing' }, this.#list, this.#error, this.#hint, this.#preview.element, bar.element,

@@ -10,7 +10,7 @@ export default {
   onlyMembers: (channel) => `Only the members of ${channel} will see this message.`,
   notGuests: (channel) => `Guests will see this message only if they are in ${channel}.`,
   copy: {
-    offer: 'Send a copy that everybody there can read',
+    offer: 'Send a copy instead',
     terms: 'It names the author, and notifies nobody whom it mentions. It stays if the original is edited or deleted.',
     files: (n) => (n === 1 ? 'The file is copied too.' : `The ${n} files are copied too.`),
     action: 'Send a copy',

@@ -9,8 +9,8 @@ export default {
   onlyMembers: (/** @type {string} */ channel) => `Só os membros de ${channel} vão ver esta mensagem.`,
   notGuests: (/** @type {string} */ channel) => `Convidados só vão ver esta mensagem se estiverem em ${channel}.`,
   copy: {
-    offer: 'Enviar uma cópia que todos lá possam ler',
-    terms: 'Ela diz quem escreveu, e não avisa as pessoas mencionadas. Ela fica mesmo se a original for editada ou apagada.',
+    offer: 'Enviar uma cópia no lugar dela',
+    terms: 'A cópia diz quem escreveu, e não avisa as pessoas mencionadas. Ela fica mesmo se a original for editada ou apagada.',
     files: (/** @type {number} */ n) => (n === 1 ? 'O arquivo também é copiado.' : `Os ${n} arquivos também são copiados.`),
     action: 'Enviar uma cópia',
     copying: 'Copiando…',
