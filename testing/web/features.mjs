@@ -35,3 +35,8 @@ import './stories/reactions.mjs';
 import './stories/viewing.mjs';
 import './stories/cards.mjs';
 import './stories/frame.mjs';
+import './stories/admin-home.mjs';
+import './stories/reaching.mjs';
+import './stories/setup.mjs';
+// This story stops all servidores for a moment.
+import './stories/health.mjs';

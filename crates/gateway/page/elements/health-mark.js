@@ -12,7 +12,8 @@ export class HealthMark extends View {
 
   render() {
     const { admin, health: { problems } } = this.client;
-    if (!admin || !problems.length) return [];
+    // The picture of the cluster has the same sentence.
+    if (!admin || !problems.length || document.querySelector('papo-cluster')) return [];
     const text = problemText(problems[0]);
     return [h('a', { href: CLUSTER, title: text }, icon('alert'), h('span', { class: 'name' }, text), h('strong', null, t.frame.showHealth(problems.length)))];
   }
