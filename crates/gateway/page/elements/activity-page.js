@@ -1,11 +1,13 @@
-import { button, h, icon } from '../dom.js';
+import { button, h, icon, keep, redraw } from '../dom.js';
 import { ActivityList } from '../logic/paged-list.js';
 import { isRoom } from '../logic/store.js';
+import { ACTIVITY, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { Composer } from './composer.js';
-import { itemButton, ListPage, readButton } from './list-page.js';
+import { emptyState, itemButton, ListPage, readButton } from './list-page.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
+/** @typedef {import('../logic/items.js').Item} Item */
 
 /** What is new for the user. Showing it marks nothing as read. */
 export class ActivityPage extends ListPage {
@@ -13,44 +15,87 @@ export class ActivityPage extends ListPage {
   #replying;
   /** What the user has answered here, by message. @type {Map<number, string>} */
   #answers = new Map();
-  #filters = /** @type {const} */ (['unread', 'all']).map((value) => {
-    const radio = h('input', { type: 'radio', name: 'activity', value, onchange: () => this.#filter(value === 'unread') });
-    return { radio, label: h('label', null, radio, h('span', null, t.activity[value])) };
-  });
-  #markAll = button([icon('check'), t.activity.markAll], () => this.#markAllRead(), 'quiet', { name: 'mark-all', title: t.activity.markAllHint });
-  #tools = h('div', { class: 'tools' },
-    h('div', { class: 'segments', role: 'radiogroup', 'aria-label': t.activity.filter }, this.#filters.map(({ label }) => label)), this.#markAll);
+  #tools = h('div', { class: 'tools' });
   #list;
-  #home;
 
-  /** @param {import('../logic/client.js').Client} client @param {import('./home.js').Home} [home] if this is the start page */
-  constructor(client, home) {
+  /** @param {import('../logic/client.js').Client} client */
+  constructor(client) {
     const list = new ActivityList(client);
-    super(list, { symbol: 'inbox', title: t.activity.title, emptyText: '', buttonsOf: (entry) => this.#buttonsOf(entry) });
-    this.drawBelow = (/** @type {Entry} */ entry) => this.#drawAnswer(entry);
+    super(list, {
+      address: ACTIVITY,
+      symbol: 'inbox',
+      title: t.activity.title,
+      drawEmpty: () => this.#drawEmpty(),
+      buttonsOf: (item) => this.#buttonsOf(item),
+      drawBelow: (entry) => this.#drawAnswer(entry),
+    });
     this.#list = list;
-    this.#home = home;
   }
 
   build() {
     super.build();
     this.header.append(this.#tools);
-    this.append(this.#home ?? '');
   }
 
   update() {
-    const [list, home] = [this.#list, this.#home];
-    this.timeline.emptyText = list.unreadOnly ? t.activity.nothingUnread : t.activity.nothing;
+    // The conversation beside the list has a field of its own, which may hold the same draft.
+    if (this.#replying && this.client.store.shown) {
+      this.#list.redraw(this.#replying);
+      this.#replying = undefined;
+    }
     super.update();
-    for (const { radio } of this.#filters) radio.checked = (radio.value === 'unread') === list.unreadOnly;
-    const isEmpty = list.loaded === 'yes' && !list.entries.length;
-    this.classList.toggle('is-empty', isEmpty);
-    if (home) home.hidden = !isEmpty && !home.isNeeded;
+    const hadFocus = this.#tools.matches(':focus-within');
+    redraw(this.#tools, this.#drawTools());
+    if (hadFocus && !this.#tools.matches(':focus-within')) this.log.focus();
   }
 
   showArrivals() {
     this.#setReplying(undefined);
     super.showArrivals();
+  }
+
+  #drawEmpty() {
+    if (!this.#list.unreadOnly) return emptyState('inbox', t.activity.nothingYet, t.activity.nothing);
+    const showAll = () => {
+      this.#filter(false);
+      this.log.focus();
+    };
+    return [...emptyState('check', t.activity.nothingUnread), button(t.activity.showRead, showAll, '', { name: 'show-all' })];
+  }
+
+  /** @param {Item} item */
+  #buttonsOf(item) {
+    const { entry } = item.lines[item.lines.length - 1];
+    const isReplying = entry.index === this.#replying;
+    const reply = () => {
+      if (this.client.store.shown) location.assign(routeTo(entry.id, { thread: this.#threadOfAnswer(entry) }, this.address));
+      else this.#setReplying(isReplying ? undefined : entry.index);
+    };
+    return [itemButton('thread', t.activity.reply, reply, { name: 'answer', 'aria-expanded': String(isReplying) }), readButton(this.client, item)];
+  }
+
+  /** @param {Entry} entry */
+  #drawAnswer(entry) {
+    if (entry.index === this.#replying) return h('div', { class: 'answer', 'aria-live': 'off' }, this.#createComposer(entry));
+    const answer = this.#answers.get(entry.index);
+    return answer ? h('div', { class: 'answer' }, h('p', { class: 'hint name' }, t.activity.answered(answer))) : undefined;
+  }
+
+  /** @returns {import('../dom.js').Child[]} nothing above an empty list */
+  #drawTools() {
+    const { unreadOnly, loaded, entries, items } = this.#list;
+    if (unreadOnly === undefined || (loaded === 'yes' && !entries.length)) return [];
+    const filters = /** @type {const} */ (['unread', 'all']).map((value) => {
+      const isUnread = value === 'unread';
+      const radio = h('input', { type: 'radio', name: 'activity', value, checked: isUnread === unreadOnly, onchange: () => this.#filter(isUnread) });
+      return h('label', null, radio, h('span', null, t.activity[value]));
+    });
+    const hasUnread = this.client.waiting() > 0 || [...items.values()].some((item) => this.#list.unreadIn(item));
+    const label = [icon('check'), h('span', null, t.activity.markAll)];
+    return [
+      h('div', { class: 'segments', role: 'radiogroup', 'aria-label': t.activity.filter }, filters),
+      hasUnread && button(label, () => this.#markAllRead(), 'quiet', { name: 'mark-all', title: t.activity.markAllHint }),
+    ];
   }
 
   /** @param {boolean} unreadOnly */
@@ -66,46 +111,37 @@ export class ActivityPage extends ListPage {
     if (this.#list.unreadOnly && this.isConnected) this.#filter(true);
   }
 
-  /** @param {Entry} entry */
-  #buttonsOf(entry) {
-    const isOpen = entry.index === this.#replying;
-    const toggle = () => this.#setReplying(isOpen ? undefined : entry.index);
-    return [itemButton('thread', t.activity.reply, toggle, { name: 'answer', 'aria-expanded': String(isOpen) }), readButton(this.client, entry)];
-  }
-
   /** @param {number | undefined} index */
   #setReplying(index) {
     // The field that has the focus is about to go.
-    if (!index) this.querySelector('papo-composer')?.closest('article')?.focus({ preventScroll: true });
+    if (!index) this.log.querySelector('papo-composer')?.closest('article')?.focus({ preventScroll: true });
     for (const changed of [this.#replying, index]) if (changed) this.#list.redraw(changed);
     this.#replying = index;
     this.update();
-    const field = this.querySelector('papo-composer');
+    const field = this.log.querySelector('papo-composer');
     field?.querySelector('textarea')?.focus({ preventScroll: true });
     field?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** @param {Entry} entry @returns {HTMLElement | undefined} */
-  #drawAnswer(entry) {
-    if (entry.index === this.#replying) return h('div', { class: 'answer', 'aria-live': 'off' }, this.#createComposer(entry));
-    const answer = this.#answers.get(entry.index);
-    return answer ? h('div', { class: 'answer' }, h('p', { class: 'hint name' }, t.activity.answered(answer))) : undefined;
+  /** An answer goes where its message is. In a channel, which may have moved on, it begins a thread. @param {Entry} entry */
+  #threadOfAnswer({ id, index, reply_to }) {
+    return reply_to ?? (isRoom(this.client.store.get(id)) ? index : undefined);
   }
 
-  /** An answer goes where its message is. In a channel, which may have moved on, it begins a thread. @param {Entry} entry */
+  /** @param {Entry} entry */
   #createComposer(entry) {
     const { client } = this;
     const conversation = client.store.get(entry.id);
-    const thread = entry.reply_to ?? (isRoom(conversation) ? entry.index : undefined);
+    const thread = this.#threadOfAnswer(entry);
     const close = () => this.#setReplying(undefined);
     const sent = (/** @type {string} */ summary) => {
       this.#answers.set(entry.index, summary);
-      client.markers.markOne(entry);
+      // A folded line was not on the screen, and another mention in a channel is not answered in this thread.
+      const answered = this.#list.entries.filter((line) => line.listing?.item === entry.listing?.item && this.#threadOfAnswer(line) === thread);
+      for (const line of answered) if (line.listing?.unread) client.markers.markOne(line);
       close();
     };
-    const composer = Object.assign(new Composer(), { client, destination: { client, conversation, thread, sent, close } });
-    composer.dataset.identity = 'composer';
-    return composer;
+    return keep('composer', Object.assign(new Composer(), { client, destination: { client, conversation, thread, sent, close } }));
   }
 }
 

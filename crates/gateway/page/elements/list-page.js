@@ -1,43 +1,81 @@
-import { button, h, icon, isTouch } from '../dom.js';
+import { button, h, icon, isTouch, redraw } from '../dom.js';
+import { isOpen } from '../logic/items.js';
+import { labelOf } from '../logic/store.js';
+import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
-import { pageHeader, setText } from './page.js';
+import { pageHeader } from './page.js';
+import { Panel } from './panel.js';
 import { Timeline } from './timeline.js';
 import { UncalledBar } from './uncalled.js';
 import { View } from './view.js';
 
 /** @typedef {import('../dom.js').Child} Child */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
+/** @typedef {import('../logic/items.js').Item} Item */
 /** @typedef {import('../logic/paged-list.js').PagedList} PagedList */
+/** @typedef {Parameters<typeof icon>[0]} IconName */
+/**
+ * @typedef {object} Options
+ * @property {string} address
+ * @property {IconName} symbol
+ * @property {string} title
+ * @property {() => Child[]} drawEmpty  What an empty list says.
+ * @property {(item: Item) => Child[]} [buttonsOf]  The buttons in an item's heading.
+ * @property {(entry: Entry) => HTMLElement | undefined} [drawBelow]  What belongs under a message.
+ */
 
-/** A page of messages from several conversations. While the user works in it, new ones wait behind a button, so that no row moves. */
+/** What does something of its own when it is pressed in a message. */
+const CONTROLS = 'a, button, [data-action], audio, video, papo-composer, .actions';
+
+/**
+ * A list of messages from several conversations, and beside it the conversation of the pressed item. While the user works in the list, new
+ * messages wait behind a button, so that no row moves.
+ */
 export class ListPage extends View {
   #isPointedAt = false;
-  #arrivals = button('', () => this.showArrivals(), 'primary arrivals', { hidden: true });
-  #hear = (/** @type {Event} */ event) => this.list.hear(/** @type {CustomEvent} */ (event).detail);
+  #arrivals = h('div', { class: 'floating' });
+  #footer = h('div', { class: 'list-footer' });
+  /** @type {Panel | undefined} */
+  #beside;
+  #listening = new AbortController();
+  #buttonsOf;
 
-  /** @param {PagedList} list @param {{symbol: Parameters<typeof icon>[0], title: string, emptyText: string, buttonsOf: (entry: Entry) => Child[]}} options */
-  constructor(list, { symbol, title, emptyText, buttonsOf }) {
+  /** @param {PagedList} list @param {Options} options */
+  constructor(list, { address, symbol, title, drawEmpty, buttonsOf, drawBelow }) {
     super();
-    const client = this.client = list.client;
+    const { client } = list;
     /** @param {HTMLElement} row @param {Entry} entry */
     const decorate = (row, entry) => {
-      row.classList.toggle('unread', !!entry.listing?.unread);
-      row.append(h('div', { class: 'item-buttons', 'aria-live': 'off' }, buttonsOf(entry)), this.drawBelow?.(entry) ?? '');
+      const { unread, isLast, isOpen: isCurrent } = entry.listing ?? {};
+      row.classList.toggle('unread', !!unread);
+      row.classList.toggle('last', !!isLast);
+      row.classList.toggle('current', !!isCurrent);
+      row.append(drawBelow?.(entry) ?? '');
     };
+    const drawHeading = (/** @type {string} */ key) => this.#drawHeading(/** @type {Item} */ (list.items.get(key)));
+    this.client = client;
     this.list = list;
+    this.address = address;
+    this.#buttonsOf = buttonsOf;
     this.header = pageHeader(client, symbol, title);
-    this.timeline = Object.assign(new Timeline(), { client, feed: Object.assign(list, { decorate }), emptyText });
+    this.timeline = Object.assign(new Timeline(), { client, feed: Object.assign(list, { address, decorate, drawHeading }), drawEmpty });
   }
 
-  /** Draws what belongs under a message. @type {((entry: Entry) => HTMLElement | undefined) | undefined} */
-  drawBelow;
+  /** The address that opens an item beside the list. @param {Item} item @param {Entry} [entry] the message to show @returns {string} */
+  addressOf({ id, thread, lines, folded }, entry = (lines.find(({ listing }) => listing.unread) ?? lines[folded]).entry) {
+    const opensAtMessage = !!entry.link && thread !== entry.index;
+    return opensAtMessage ? addressOfMessage(entry.link ?? '', this.address) : routeTo(id, { thread }, this.address);
+  }
 
   build() {
     const { client, timeline } = this;
-    client.addEventListener('heard', this.#hear);
+    const { signal } = this.#listening;
+    client.addEventListener('heard', (event) => this.list.hear(/** @type {CustomEvent} */ (event).detail), { signal });
     this.classList.add('list-page');
-    this.replaceChildren(this.header, timeline, Object.assign(new UncalledBar(), { client }));
+    this.dataset.address = this.address;
+    this.replaceChildren(h('div', { class: 'pane list-pane' }, this.header, timeline, Object.assign(new UncalledBar(), { client })));
     timeline.prepend(this.#arrivals);
+    this.log.append(this.#footer);
     /** @param {PointerEvent} event */
     const point = ({ target, pointerType }) => {
       this.#isPointedAt = pointerType !== 'touch' && !!(/** @type {Element} */ (target).closest('.rows, .arrivals'));
@@ -47,28 +85,33 @@ export class ListPage extends View {
       point(event);
       if (this.list.arrivals) client.changed();
     });
+    // In the capture phase, since a control may leave its message when it is pressed.
+    timeline.addEventListener('click', ({ target }) => this.#open(/** @type {Element} */ (target)), { capture: true });
+    document.addEventListener('keydown', (event) => this.#press(event), { signal });
   }
 
   disconnectedCallback() {
     super.disconnectedCallback();
-    this.client.removeEventListener('heard', this.#hear);
+    this.#listening.abort();
   }
 
   update() {
     // A finger gives no warning, so a row that it has touched counts.
-    const isPointedAt = document.hasFocus() && (this.#isPointedAt || (isTouch() && !!this.querySelector('.rows:focus-within')));
-    this.#draw(isPointedAt || this.#log.scrollTop > 0 || !!this.#log.querySelector('textarea') || !!document.querySelector('dialog[open]'));
+    const isPointedAt = document.hasFocus() && (this.#isPointedAt || (isTouch() && !!this.timeline.querySelector('.rows:focus-within')));
+    this.#showBeside();
+    this.#draw(isPointedAt || this.log.scrollTop > 0 || !!this.log.querySelector('textarea') || !!document.querySelector('dialog[open]'));
   }
 
   showArrivals() {
     // Near its end, the timeline would drop the first rows again.
-    this.#log.scrollTop = 0;
+    this.log.scrollTop = 0;
     this.list.version += 1;
     this.#draw(false);
-    this.#log.focus();
+    this.log.focus();
   }
 
-  get #log() {
+  /** The element in which the list scrolls. */
+  get log() {
     return /** @type {HTMLElement} */ (this.timeline.querySelector('.log'));
   }
 
@@ -78,19 +121,78 @@ export class ListPage extends View {
     list.update(isHeld);
     this.timeline.update();
     // A timeline keeps its first visible row in place, which would hide those that are added above it.
-    if (!isHeld) this.#log.scrollTop = 0;
-    this.#arrivals.hidden = !list.arrivals;
-    setText(this.#arrivals, t.activity.arrivals(list.arrivals));
+    if (!isHeld) this.log.scrollTop = 0;
+    redraw(this.#arrivals, list.arrivals > 0 && button(t.activity.arrivals(list.arrivals), () => this.showArrivals(), 'primary arrivals'));
+    redraw(this.#footer, list.isPaused && button(t.activity.older, () => list.resume(), '', { name: 'older' }));
+  }
+
+  /** Shows the conversation or thread that the address selects. */
+  #showBeside() {
+    const { client } = this;
+    const { store } = client;
+    const conversation = store.shown ? store.get(store.shown) : undefined;
+    const feed = conversation && (store.panel ?? conversation.feed);
+    if (feed === this.#beside?.timeline.feed) return;
+    this.#beside?.remove();
+    this.#beside = conversation && feed && new Panel(client, conversation, feed, this.address);
+    if (this.#beside) this.append(this.#beside);
+    else if (!isTouch()) /** @type {HTMLElement} */ (this.log.querySelector('.origin[aria-current]') ?? this.log).focus({ preventScroll: true });
+  }
+
+  /** Names an item's conversation, and says why it is listed. @param {Item} item @returns {HTMLElement} */
+  #drawHeading(item) {
+    const { store } = this.client;
+    const { key, id, lines, folded } = item;
+    const conversation = store.get(id);
+    const isCurrent = isOpen(item, store);
+    const calls = [...new Set(lines.flatMap(({ listing }) => listing.call ?? []))];
+    const unread = this.list.unreadIn(item);
+    // The name of the other person stands above their lines.
+    const isNamedBelow = !conversation.isChannel && !lines[folded].entry.own;
+    const reasons = calls.filter((call) => call !== 'private').map((call) => t.activity.calls[call]);
+    const link = h('a', { class: 'origin', href: this.addressOf(item), 'aria-current': isCurrent ? 'true' : null },
+      h('strong', { class: 'name' }, isNamedBelow ? t.activity.calls.private : labelOf(conversation)),
+      isNamedBelow && h('span', { class: 'spoken' }, labelOf(conversation)),
+      reasons.length > 0 && h('span', { class: 'name why' }, reasons.join(' · ')),
+      unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread)));
+    const unfold = () => {
+      this.list.unfolded.add(key);
+      this.#draw(true);
+      this.log.focus({ preventScroll: true });
+    };
+    return h('div', { class: isCurrent ? 'item-heading current' : 'item-heading', 'aria-live': 'off' },
+      link,
+      h('div', { class: 'item-buttons' }, this.#buttonsOf?.(item)),
+      folded > 0 && h('p', null, button(t.activity.earlier(folded), unfold, 'unfold', { name: 'earlier' })));
+  }
+
+  /** Opens a message in its conversation, unless the press was meant for a part of it. @param {Element} pressed */
+  #open(pressed) {
+    if (pressed.closest(CONTROLS) || (getSelection()?.type === 'Range' && !pressed.matches(':focus-visible'))) return;
+    const entry = this.timeline.entryOf(pressed.closest('article')?.dataset.key);
+    const item = this.list.items.get(entry?.listing?.item ?? '');
+    if (entry && item) location.assign(this.addressOf(item, entry));
+  }
+
+  /** @param {KeyboardEvent} event */
+  #press({ key, target, shiftKey, defaultPrevented }) {
+    if (defaultPrevented || shiftKey || document.querySelector('dialog[open]')) return;
+    if (key === 'Escape' && this.#beside) location.assign(this.address);
+    if (key === 'Enter' && target instanceof Element && target.matches('.list-pane article')) this.#open(target);
   }
 }
 
 customElements.define('papo-list', ListPage);
 
-/** A button beside a listed message. @param {Parameters<typeof icon>[0]} symbol @param {string} label @param {(() => void) | null} press @param {object} options */
-export const itemButton = (symbol, label, press, options) => button([icon(symbol), label], press, 'quiet', options);
+/** What an empty list shows. @param {IconName} symbol @param {string} title @param {Child} [text] @returns {Child[]} */
+export const emptyState = (symbol, title, text) => [h('span', { class: 'emblem' }, icon(symbol)), h('h2', null, title), text && h('p', null, text)];
 
-/** Marks a call as read. It stays afterwards, and so keeps the focus. @param {import('../logic/client.js').Client} client @param {Entry} entry */
-export function readButton({ markers }, entry) {
-  if (entry.listing?.unread) return itemButton('check', t.activity.markOne, () => markers.markOne(entry), { name: 'mark-read' });
-  return itemButton('check', t.activity.isRead, null, { name: 'mark-read', 'aria-disabled': 'true', tabIndex: -1 });
+/** A narrow list shows only its icon. @param {IconName} symbol @param {string} label @param {(() => void) | null} press @param {object} options */
+export const itemButton = (symbol, label, press, options) => button([icon(symbol), h('span', null, label)], press, 'quiet', { title: label, ...options });
+
+/** Marks the calls of an item as read. It stays afterwards, and so keeps the focus. @param {import('../logic/client.js').Client} client @param {Item} item */
+export function readButton({ markers }, { lines }) {
+  const unread = lines.filter(({ listing }) => listing.unread);
+  if (!unread.length) return itemButton('check', t.activity.isRead, null, { name: 'mark-read', 'aria-disabled': 'true', tabIndex: -1 });
+  return itemButton('check', t.activity.markOne, () => unread.forEach(({ entry }) => markers.markOne(entry)), { name: 'mark-read' });
 }

@@ -4,7 +4,7 @@ import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { menuItem, openMenu } from '../parts/menu.js';
-import { addressOfMessage, listOfAddress, routeTo } from '../route.js';
+import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { copyField, copyText } from './copy.js';
 import { pickEmoji } from './emoji-picker.js';
@@ -158,8 +158,7 @@ export class MessageActions {
     const entry = timeline.entryOf(key);
     if (!entry || !this.#allows(action, entry)) return false;
     const { id } = entry;
-    const list = timeline.feed.address ?? listOfAddress();
-    const openThread = () => location.assign(routeTo(id, { thread: entry.reply_to ?? entry.index }, list));
+    const openThread = () => location.assign(routeTo(id, { thread: entry.reply_to ?? entry.index }, timeline.list));
     /** @type {Record<string, () => unknown>} */
     const actions = {
       person: () => openPersonCard(client, part, control),

@@ -6,7 +6,7 @@ import { withoutDayPeriod } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
 import { isMention } from '../logic/progress.js';
-import { isRoom, labelOf } from '../logic/store.js';
+import { isRoom } from '../logic/store.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
@@ -35,14 +35,12 @@ const EXCERPT = 160;
 
 /**
  * Creates the element for a row of the timeline. Its buttons have no listeners: `MessageActions` handles their `data-action`.
- * @param {Exclude<Row, {type: 'editor'}>} row @param {Client} client @returns {HTMLElement}
+ * @param {Exclude<Row, {type: 'editor' | 'heading'}>} row @param {Client} client @returns {HTMLElement}
  */
 export function drawRow(row, client) {
   switch (row.type) {
     case 'day':
       return drawDay(row);
-    case 'place':
-      return drawPlace(row.entry, client);
     case 'line':
       return h('div', { class: 'line' }, h('span', null, t.timeline.newMessages));
     case 'replies':
@@ -63,19 +61,10 @@ function drawDay({ date, hasMenu }) {
   return h('div', { class: 'day' }, hasMenu ? button([name, icon('expand')], null, '', opens) : name);
 }
 
-/** Says where and on which day a message was written, and why it is listed. It leads there. @param {Entry} entry @param {Client} client */
-function drawPlace({ id, index, link, replies, timestamp, listing }, { store }) {
-  const { call, unread } = listing ?? {};
-  return h('a', { class: 'origin', href: link && (call || !replies) ? addressOfMessage(link) : routeTo(id, { thread: index }) },
-    h('strong', { class: 'name' }, labelOf(store.get(id))),
-    h('span', { class: 'name why' }, [call && t.activity.calls[call], dayName(new Date(timestamp))].filter(Boolean).join(' · ')),
-    unread && h('span', { class: 'badge' }, t.activity.isUnread));
-}
-
 /** Leads from a reply to its thread, where that is not shown. @param {MessageRow} row */
-function drawReplyTo({ entry: { id, reply_to, link }, root }) {
+function drawReplyTo({ entry: { id, reply_to, link }, root, list }) {
   const excerpt = root ? summaryOf(gistOf(root, t.forwarding.mark), root.files) : '';
-  return h('a', { class: 'reply-to', tabIndex: -1, href: link ? addressOfMessage(link) : routeTo(id, { thread: reply_to }) },
+  return h('a', { class: 'reply-to', tabIndex: -1, href: link ? addressOfMessage(link, list) : routeTo(id, { thread: reply_to }, list) },
     icon('thread'), h('span', { class: 'name' }, t.activity.threads.replyTo(excerpt && isolate([...excerpt].slice(0, EXCERPT).join('')))));
 }
 
@@ -113,7 +102,9 @@ function drawMessage(row, client) {
   const date = new Date(timestamp);
   // There is no room for AM and PM beside the text.
   const clock = first ? time.format(date) : withoutDayPeriod(time, date);
-  const when = h('time', { dateTime: timestamp, title: moment.format(date) }, clock);
+  // A list has no lines between days.
+  const needsDay = first && !!entry.listing && dayName(date) !== t.timeline.today;
+  const when = h('time', { dateTime: timestamp, title: moment.format(date) }, needsDay && `${shortDayName(date)}, `, clock);
   const failure = write?.failure;
   const isPending = !!write && !write.index && !failure;
   const mark = isPending ? state('clock', t.timeline.pending) : state(row.isLatestOwn ? 'check' : undefined, t.timeline.stored);
@@ -132,7 +123,7 @@ function drawMessage(row, client) {
     face || when,
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), guestTag(client.people.isByGuest(entry)), when),
-      !!entry.reply_to && !isInThread && drawReplyTo(row),
+      !!entry.reply_to && !isInThread && entry.listing?.isFirst !== false && drawReplyTo(row),
       words.length ? drawText(words, entry, client, { isSought: isFound })
         : !hasContent(entry) && h('p', { class: 'deleted' }, text === '' ? t.timeline.fileRemoved : t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
@@ -190,6 +181,9 @@ function dayName(date) {
   if (days === 1) return t.timeline.yesterday;
   return (days < 300 ? day : dayOfYear).format(date);
 }
+
+/** @param {Date} date */
+const shortDayName = (date) => (dayName(date) === t.timeline.yesterday ? t.timeline.yesterday : shortDay.format(date));
 
 /** The sentence for an operation that is not a message. @param {Entry} entry @param {Client} client */
 function sentence(entry, { people }) {

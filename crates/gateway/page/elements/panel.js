@@ -1,53 +1,83 @@
-import { button, h, icon, iconButton } from '../dom.js';
-import { labelOf } from '../logic/store.js';
-import { go } from '../route.js';
+import { button, h, icon, iconButton, keep, redraw } from '../dom.js';
+import { labelOf, titleOf } from '../logic/store.js';
+import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { Composer } from './composer.js';
 import { backButton } from './page.js';
+import { drawSymbol, kindOf, pictureOf } from './symbol.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
 
-/** A thread, or the pinned messages, beside their conversation. On a narrow screen it covers the conversation. */
+/** A thread or the pinned messages beside their conversation, or a thread or a conversation beside a list. On a narrow screen it covers those. */
 export class Panel extends View {
-  #place = h('p', { class: 'subject' });
-  #follow = button('', () => this.client.attempt(this.#toggleFollowing()), 'quiet', { name: 'follow', title: t.activity.threads.followHint });
+  #header = h('header');
   #conversation;
+  #list;
 
-  /** @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} conversation @param {import('../logic/feed.js').Feed} feed */
-  constructor(client, conversation, feed) {
+  /**
+   * @param {import('../logic/client.js').Client} client @param {import('../logic/store.js').Conversation} conversation
+   * @param {import('../logic/feed.js').Feed} feed @param {string} [list] the address of the list, if it is beside one
+   */
+  constructor(client, conversation, feed, list) {
     super();
     this.client = client;
     this.#conversation = conversation;
-    this.timeline = Object.assign(new Timeline(), { client, conversation, feed, emptyText: feed.pinned ? t.pins.nothing : '' });
+    this.#list = list;
+    const drawEmpty = feed.pinned ? () => [h('p', null, t.pins.nothing)] : undefined;
+    this.timeline = Object.assign(new Timeline(), { client, conversation, feed, drawEmpty });
+  }
+
+  /** Whether it shows the conversation itself. @returns {boolean} */
+  get #isWhole() {
+    return this.timeline.feed === this.#conversation.feed;
   }
 
   build() {
     const { client, timeline } = this;
-    const close = () => go(this.#conversation.id);
     const { pinned } = timeline.feed;
-    const title = pinned ? t.pins.title : t.threads.one;
-    Object.assign(this, { className: 'pane', role: 'region', ariaLabel: title });
-    this.replaceChildren(
-      h('header', null,
-        backButton(client, t.close, close),
-        h('div', { class: 'title' }, h('h1', null, title), this.#place),
-        this.#follow,
-        iconButton('close', t.close, close, { class: 'icon-button close' })),
-      timeline,
-      pinned ? '' : Object.assign(new Composer(), { client, timeline }),
-    );
+    Object.assign(this, { className: this.#isWhole ? 'pane whole' : 'pane', role: 'region' });
+    this.replaceChildren(this.#header, timeline, pinned ? '' : Object.assign(new Composer(), { client, timeline }));
     if (pinned) /** @type {HTMLElement} */ (this.querySelector('.log')).focus();
   }
 
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    // A thread of the same conversation may take its place, and the conversation's new messages are then news again.
+    if (this.#isWhole) this.client.store.attentive = false;
+  }
+
   update() {
-    const label = labelOf(this.#conversation);
-    if (this.#place.textContent !== label) this.#place.textContent = label;
+    const { client } = this;
+    const conversation = this.#conversation;
+    const close = () => location.assign(this.#list ?? routeTo(conversation.id));
+    const title = this.#isWhole ? titleOf(conversation) : this.timeline.feed.pinned ? t.pins.title : t.threads.one;
+    if (this.ariaLabel !== title) this.ariaLabel = title;
+    redraw(this.#header,
+      keep('back', backButton(client, t.close, close)),
+      this.#isWhole && h('span', { class: 'symbol' }, drawSymbol(kindOf(client, conversation), title, pictureOf(client, conversation))),
+      this.#drawTitle(title),
+      this.#drawFollowing(),
+      keep('close', iconButton('close', t.close, close, { class: 'icon-button close' })));
+  }
+
+  /** Beside a list, the conversation's name leads to its own screen. @param {string} title @returns {HTMLElement} */
+  #drawTitle(title) {
+    const conversation = this.#conversation;
+    const href = routeTo(conversation.id, { thread: this.timeline.feed.thread });
+    const linked = (/** @type {string} */ name) =>
+      (this.#list ? h('a', { href, title: t.activity.openWhole }, h('span', { class: 'name' }, name), icon('forward')) : name);
+    if (this.#isWhole) return h('div', { class: 'title' }, h('h1', null, linked(title)));
+    return h('div', { class: 'title' }, h('h1', null, title), h('p', { class: 'subject' }, linked(labelOf(conversation))));
+  }
+
+  /** @returns {HTMLElement | false} */
+  #drawFollowing() {
+    const { client } = this;
     const { thread, loaded, following } = this.timeline.feed;
-    const action = t.activity.threads[following ? 'unfollow' : 'follow'];
-    this.#follow.hidden = !thread || loaded !== 'yes' || !this.#conversation.joined || !this.client.features.hasActivity;
-    if (this.#follow.ariaLabel === action) return;
-    this.#follow.ariaLabel = action;
-    this.#follow.replaceChildren(icon(following ? 'bellOff' : 'bell'), action);
+    if (!thread || loaded !== 'yes' || !this.#conversation.joined || !client.features.hasActivity) return false;
+    const texts = t.activity.threads;
+    const content = following ? [icon('bellOff'), texts.unfollow] : [icon('bell'), texts.follow];
+    return button(content, () => client.attempt(this.#toggleFollowing()), 'quiet', { name: 'follow', title: texts.followHint });
   }
 
   /** @returns {Promise<void>} */

@@ -1,26 +1,26 @@
 /** The list of the messages that the user keeps for later. */
 import { PagedList } from '../logic/paged-list.js';
+import { SAVED } from '../route.js';
 import { t } from '../settings.js';
-import { timeText } from './away-note.js';
-import { itemButton, ListPage, readButton } from './list-page.js';
+import { emptyState, itemButton, ListPage, readButton } from './list-page.js';
 import { openReminder, save } from './saved.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
-/** @typedef {import('../logic/entry.js').Entry} Entry */
 
 const texts = t.activity.saved;
 
 /** @param {Client} client @returns {HTMLElement} */
 export function savedPage(client) {
-  /** @param {Entry} entry */
-  const buttonsOf = (entry) => {
-    const { call, remind_at } = entry.listing ?? {};
-    const label = remind_at ? timeText(new Date(remind_at)) : texts.remind;
+  /** @param {import('../logic/items.js').Item} item */
+  const buttonsOf = (item) => {
+    const { entry, listing } = item.lines[0];
+    const remind = () => openReminder(client, { ...entry, listing });
     return [
-      call && readButton(client, entry),
-      itemButton('clock', label, () => openReminder(client, entry), { name: 'remind', title: remind_at && texts.change }),
+      listing.call && readButton(client, item),
+      itemButton('clock', listing.remind_at ? texts.change : texts.remind, remind, { name: 'remind' }),
       itemButton('close', texts.remove, () => client.attempt(save(client, entry, { remove: true }, texts.removed)), { name: 'unsave' }),
     ];
   };
-  return new ListPage(new PagedList(client, 'saved'), { symbol: 'bookmark', title: texts.title, emptyText: texts.nothing, buttonsOf });
+  const drawEmpty = () => emptyState('bookmark', texts.nothingYet, texts.nothing);
+  return new ListPage(new PagedList(client, 'saved'), { address: SAVED, symbol: 'bookmark', title: texts.title, drawEmpty, buttonsOf });
 }

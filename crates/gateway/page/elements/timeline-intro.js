@@ -1,5 +1,5 @@
 /** What is above the first message of a timeline: a heading, a placeholder while it loads, or an error. */
-import { button, h, icon } from '../dom.js';
+import { button, h, icon, redraw } from '../dom.js';
 import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
 import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
@@ -9,36 +9,37 @@ import { openAbout } from './about-channel.js';
 
 /** @param {HTMLElement} intro @param {Timeline} timeline @param {boolean} isOldest whether the list's first entry is drawn */
 export function drawIntro(intro, timeline, isOldest) {
-  const { client, conversation, feed, emptyText } = timeline;
-  const { failure } = feed;
   const kind = kindOf(timeline, isOldest);
-  const heading = kind === 'begin' && conversation ? headingOf(client, conversation) : undefined;
-  const drawn = JSON.stringify([kind, heading, failure?.reason]);
-  if (intro.dataset.drawn === drawn) return;
-  Object.assign(intro.dataset, { kind, drawn });
+  if (intro.dataset.kind !== kind) intro.dataset.kind = kind;
+  redraw(intro, contentOf(kind, timeline));
+}
+
+/** @param {ReturnType<typeof kindOf>} kind @param {Timeline} timeline @returns {import('../dom.js').Child[]} */
+function contentOf(kind, timeline) {
+  const { client, conversation, feed: { failure } } = timeline;
   if (failure) {
     const text = failure.reason === 'no_such_channel' ? t.timeline.gone : t.errorText(failure);
-    intro.replaceChildren(h('p', null, text), button(t.retry, () => retry(timeline)));
-  } else if (kind === 'loading') {
-    const skeleton = () => h('div', { class: 'skeleton' }, h('i'), h('b'), h('s'));
-    intro.replaceChildren(h('span', { class: 'spoken' }, t.loading), skeleton(), skeleton(), skeleton());
-  } else if (kind === 'empty') {
-    intro.replaceChildren(h('p', null, emptyText));
-  } else if (heading && conversation) {
-    const { title, hint, offer } = heading;
-    const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
-      : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation, 'invite'));
-    intro.replaceChildren(h('h2', null, title), h('p', null, hint), action);
+    return [h('p', null, text), button(t.retry, () => retry(timeline))];
   }
+  if (kind === 'loading') {
+    const skeleton = () => h('div', { class: 'skeleton' }, h('i'), h('b'), h('s'));
+    return [h('span', { class: 'spoken' }, t.loading), skeleton(), skeleton(), skeleton()];
+  }
+  if (kind === 'empty') return timeline.drawEmpty?.() ?? [];
+  if (kind !== 'begin' || !conversation) return [];
+  const { title, hint, offer } = headingOf(client, conversation);
+  const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
+    : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation, 'invite'));
+  return [h('h2', null, title), h('p', null, hint), action];
 }
 
 /** @param {Timeline} timeline @param {boolean} isOldest @returns {'hidden' | 'failed' | 'loading' | 'begin' | 'empty'} */
-function kindOf({ conversation, feed, emptyText }, isOldest) {
+function kindOf({ conversation, feed, drawEmpty }, isOldest) {
   // The place of the text field says why a conversation has ended.
   if (feed.failure) return conversation?.ending && conversation.ending.reason !== 'deleted' ? 'hidden' : 'failed';
   if (feed.older || feed.loaded !== 'yes') return 'loading';
   if (isOldest && feed === conversation?.feed) return 'begin';
-  return emptyText && !feed.entries.length ? 'empty' : 'hidden';
+  return drawEmpty && !feed.entries.length ? 'empty' : 'hidden';
 }
 
 /**

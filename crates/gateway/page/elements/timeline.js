@@ -4,6 +4,7 @@ import { hasContent } from '../logic/entry.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
 import { isSame, keyOf, positionOf, rowsOf, rowStarts } from '../logic/rows.js';
 import { withThreadDetails } from '../logic/thread-details.js';
+import { listOfAddress } from '../route.js';
 import { t } from '../settings.js';
 import { clockVersion } from '../time.js';
 import { createEditor } from './editor.js';
@@ -23,7 +24,8 @@ import { View } from './view.js';
 /**
  * What a timeline shows: a `Feed`, a `Collection`, or any other list with these properties.
  * @typedef {Pick<import('../logic/feed.js').Feed, 'entries' | 'loaded' | 'version' | 'failure' | 'reset'>
- *   & Partial<import('../logic/feed.js').Feed> & {address?: string, decorate?: (row: HTMLElement, entry: Entry) => void}} MessageList
+ *   & Partial<import('../logic/feed.js').Feed>
+ *   & {address?: string, decorate?: (row: HTMLElement, entry: Entry) => void, drawHeading?: (item: string) => HTMLElement}} MessageList
  */
 /**
  * The timeline of one conversation, which takes new messages.
@@ -53,8 +55,8 @@ export class Timeline extends View {
   /** @type {MessageList} */
   // @ts-ignore: set right after the element is created.
   feed;
-  /** What an empty list says. */
-  emptyText = '';
+  /** Draws what an empty list says. @type {(() => import('../dom.js').Child[]) | undefined} */
+  drawEmpty;
 
   /** By conversation and thread. @type {Map<string, UnfinishedEdits>} */
   #edits = new Map();
@@ -98,6 +100,11 @@ export class Timeline extends View {
   /** Only conversations and threads have one. @returns {import('../logic/visit.js').Visit | undefined} */
   get visit() {
     return this.client.reading.visits.get(this.feed);
+  }
+
+  /** The address of the list that this is, or that this is shown beside. Threads then open beside that list. @returns {string | undefined} */
+  get list() {
+    return this.feed.address ?? listOfAddress();
   }
 
   /** Whether the user can go to a date here. Threads and lists are short. @returns {boolean} */
@@ -263,10 +270,11 @@ export class Timeline extends View {
     const after = this.visit?.line ?? null;
     // The line is left out while the place where it belongs is not drawn.
     const line = (isOldest && !feed.older) || drawn[0]?.index <= (after ?? 0) + 1 ? after : null;
-    const layout = { line, thread, isApart, hasDates: this.#hasDates, hasEnd, found, editing: this.#editor?.index, showsPlaces: !conversation, conversationOf };
+    const layout = { line, thread, isApart, hasDates: this.#hasDates, hasEnd, found, editing: this.#editor?.index, list: this.list, conversationOf };
     const rows = withThreadDetails(rowsOf(this.#drawn, layout), client, feed)
       .map((row) => (row.type === 'message' && !row.entry.deleted ? { ...row, ...savedStateOf(client, row.entry.index) } : row));
     const create = (/** @type {Row} */ row) => {
+      if (row.type === 'heading') return feed.drawHeading?.(row.item) ?? h('div');
       const element = row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client);
       if (row.type === 'message') feed.decorate?.(element, row.entry);
       return element;

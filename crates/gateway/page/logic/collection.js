@@ -4,7 +4,9 @@ import { afterEvent, isIncomplete, ofMessage } from './entry.js';
 /** @typedef {import('./entry.js').Entry} Entry */
 /**
  * What a list says about one of its messages. Lists are sorted by `at`.
- * @typedef {{index: number, at: number, call?: string, unread?: boolean, remind_at?: string}} Listing
+ * The page adds the key of the `item` that shows the message, its place there, and whether the item is open beside the list.
+ * @typedef {{index: number, at: number, call?: string, unread?: boolean, remind_at?: string,
+ *   item?: string, isFirst?: boolean, isLast?: boolean, isOpen?: boolean}} Listing
  */
 
 /** The most messages in one request `lookup`. */
@@ -33,9 +35,14 @@ export class Collection {
     this.client = client;
   }
 
-  /** Chooses the messages, and fetches those that are missing. @param {Listing[]} listings */
-  show(listings) {
-    const missing = listings.map(({ index }) => index).filter((index) => !this.#known.has(index) || this.#stale.has(index));
+  /** @param {number} index @returns {Entry | undefined} nothing for a message that is missing or gone */
+  get(index) {
+    return this.#known.get(index) ?? undefined;
+  }
+
+  /** Chooses the messages, and fetches those that are missing. @param {Listing[]} listings @param {Listing[]} [needed] if more must be known */
+  show(listings, needed = listings) {
+    const missing = needed.map(({ index }) => index).filter((index) => !this.#known.has(index) || this.#stale.has(index));
     if (missing.length && !this.#isLookingUp && !this.failure) this.#lookUp(missing.slice(0, BATCH));
     this.entries = listings.flatMap((listing, position) => {
       const entry = this.#known.get(listing.index);

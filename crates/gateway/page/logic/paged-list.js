@@ -1,13 +1,17 @@
 import { Collection } from './collection.js';
+import { groupCalls, isOpen, itemOf } from './items.js';
 import { callsOf, isRoom } from './store.js';
 import { throttle } from './throttle.js';
 
 /** @typedef {import('./client.js').Client} Client */
 /** @typedef {import('./collection.js').Listing} Listing */
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
-/** @typedef {import('./entry.js').Entry} Entry */
+/** @typedef {import('./items.js').Item} Item */
+/** @typedef {import('./items.js').Line} Line */
 
 const PAGE = 40;
+/** Folded lines fill no screen, so after this many, only the user asks for further pages. */
+const MOST_FOLDED = 200;
 /** The minimum time between two fetches, in milliseconds. */
 const PAUSE = 300;
 
@@ -21,6 +25,10 @@ export class PagedList extends Collection {
   isOutdated = true;
   /** The first messages of the threads whose replies are listed. */
   roots;
+  /** By their keys, in the order of the rows. @type {Map<string, Item>} */
+  items = new Map();
+  /** The keys of the items that the user has unfolded. @type {Set<string>} */
+  unfolded = new Set();
 
   /** The chat's list, as far as it was fetched. @type {Listing[] | undefined} */
   #listed;
@@ -29,6 +37,9 @@ export class PagedList extends Collection {
   /** Where the next page begins. */
   #next = Infinity;
   #wantsMore = false;
+  #mostFolded = MOST_FOLDED;
+  /** The messages that the items are made of, also those that are still missing. @type {Listing[]} */
+  #needed = [];
   #fingerprint = '';
   #load = throttle(() => this.#fetchPages(), PAUSE);
   #service;
@@ -50,9 +61,52 @@ export class PagedList extends Collection {
     const wanted = new Map(this.arrange(this.#listed).map((listing) => [listing.index, listing]));
     if (!isHeld || !this.entries.length) this.#placed = new Map([...wanted].map(([index, { at }]) => [index, at]));
     this.arrivals = [...wanted].filter(([index, { at }]) => at > (this.#placed.get(index) ?? 0)).length;
-    this.show([...this.#placed.keys()].flatMap((index) => wanted.get(index) ?? []));
-    this.entries = this.entries.filter((entry) => this.accepts(entry));
-    this.roots.show([...new Set(this.entries.flatMap(({ reply_to }) => reply_to ?? []))].map((index) => ({ index, at: index })));
+    this.#needed = [];
+    const items = this.group(this.linesOf([...this.#placed.keys()].flatMap((index) => wanted.get(index) ?? [])));
+    this.items = new Map(items.map((item) => [item.key, item]));
+    this.show(items.flatMap((item) => this.#listingsOf(item)), this.#needed);
+    const roots = new Set(items.flatMap(({ lines }) => lines[0].entry.reply_to ?? []));
+    this.roots.show([...roots].map((index) => ({ index, at: index })));
+  }
+
+  /** Joins listings with their messages. The missing ones are fetched for a later update. @param {Listing[]} listings @returns {Line[]} */
+  linesOf(listings) {
+    this.#needed.push(...listings);
+    return listings.flatMap((listing) => {
+      const entry = this.get(listing.index);
+      return entry && this.accepts({ entry, listing }) ? { entry, listing } : [];
+    });
+  }
+
+  /** @param {Item} item @returns {Listing[]} those of the lines that are shown */
+  #listingsOf(item) {
+    const shown = item.lines.slice(item.folded);
+    const common = { item: item.key, isOpen: isOpen(item, this.client.store) };
+    return shown.map(({ listing }, n) => ({ ...listing, ...common, isFirst: n === 0, isLast: n === shown.length - 1 }));
+  }
+
+  /** Decides which messages stand under one heading. @param {Line[]} lines @returns {Item[]} */
+  group(lines) {
+    return lines.map(itemOf);
+  }
+
+  /** @param {Item} item @returns {number} */
+  unreadIn({ lines }) {
+    return lines.filter(({ listing }) => listing.unread).length;
+  }
+
+  /** Whether a further page waits for `resume`. @returns {boolean} */
+  get isPaused() {
+    return this.newer && this.#countFolded() >= this.#mostFolded;
+  }
+
+  resume() {
+    this.#mostFolded = this.#countFolded() + MOST_FOLDED;
+    this.loadNewer();
+  }
+
+  #countFolded() {
+    return [...this.items.values()].reduce((sum, { folded }) => sum + folded, 0);
   }
 
   /** The part of the page's state that changes when the list does. @returns {string} */
@@ -65,9 +119,9 @@ export class PagedList extends Collection {
     return listed;
   }
 
-  /** Whether a listed message still belongs here. @param {Entry} entry @returns {boolean} */
-  accepts({ deleted }) {
-    return !deleted;
+  /** Whether a listed message still belongs here. @param {Line} line @returns {boolean} */
+  accepts({ entry }) {
+    return !entry.deleted;
   }
 
   /** @param {{before?: number, unread?: boolean}} keys @returns {Promise<ChatEvent | undefined>} */
@@ -77,12 +131,14 @@ export class PagedList extends Collection {
 
   /** @returns {Promise<void>} */
   async loadNewer() {
-    this.#wantsMore = this.newer;
-    if (this.newer) this.#load();
+    this.#wantsMore = this.newer && !this.isPaused;
+    if (this.#wantsMore) this.#load();
   }
 
   reset() {
     super.reset();
+    this.items = new Map();
+    this.#mostFolded = MOST_FOLDED;
     [this.#listed, this.#next, this.#wantsMore, this.newer, this.arrivals, this.isOutdated] = [undefined, Infinity, false, false, 0, true];
   }
 
@@ -151,9 +207,14 @@ export class ActivityList extends PagedList {
     return [...this.#kept.values()].map((listing) => ({ ...listing, unread: unread.has(listing) })).sort((a, b) => b.at - a.at);
   }
 
-  /** The rows that were kept go when the user leaves their channel. @param {Entry} entry */
-  accepts(entry) {
-    return super.accepts(entry) && (!!entry.listing?.unread || this.client.store.get(entry.id).joined || !this.unreadOnly);
+  /** The rows that were kept go when the user leaves their channel. @param {Line} line */
+  accepts(line) {
+    return super.accepts(line) && (!!line.listing.unread || this.client.store.get(line.entry.id).joined || !this.unreadOnly);
+  }
+
+  /** Without days, all calls would make one item of a colleague's lines over months. @param {Line[]} lines */
+  group(lines) {
+    return groupCalls(lines, { isByDay: !this.unreadOnly, unfolded: this.unfolded });
   }
 
   /** @param {{before?: number}} keys */
@@ -176,39 +237,10 @@ export class ActivityList extends PagedList {
     // The page's counts are ahead of the account's, so they do not change again when a marker arrives there.
     const { store } = this.client;
     const id = store.find(store.idOf(event) ?? '')?.id;
-    this.isOutdated ||= this.loaded !== 'yes' || this.entries.some((entry) => entry.id === id && entry.listing?.unread);
-  }
-}
-
-/** The first messages of the user's threads: those with unread replies, and then the others. */
-export class ThreadList extends PagedList {
-  /** @param {Client} client */
-  constructor(client) {
-    super(client, 'threads');
-  }
-
-  fingerprint() {
-    return JSON.stringify(unreadThreads(this.client));
-  }
-
-  /** The counts also name the unread threads of pages that were not fetched. @param {Listing[]} listed */
-  arrange(listed) {
-    const unread = unreadThreads(this.client).map(({ index, at }) => ({ index, at, unread: true })).sort((a, b) => b.at - a.at);
-    const roots = new Set(unread.map(({ index }) => index));
-    return [...unread, ...listed.filter(({ index }) => !roots.has(index)).map(({ index, at }) => ({ index, at }))];
-  }
-
-  /** A thread outlives its first message. @param {Entry} entry */
-  accepts({ deleted, replies }) {
-    return !deleted || !!replies;
-  }
-
-  /** @param {ChatEvent} event */
-  hear(event) {
-    super.hear(event);
-    this.isOutdated ||= event.event === 'message' && !!event.reply_to && event.from === this.client.user;
+    this.isOutdated ||= this.loaded !== 'yes' || [...this.items.values()].some((item) => item.id === id && this.unreadIn(item));
   }
 }
 
 /** @param {Client} client */
-const unreadThreads = ({ store }) => store.unreadThreads().map(({ root, counter }) => ({ index: root, at: counter.last || root, count: counter.unread }));
+export const unreadThreads = ({ store }) =>
+  store.unreadThreads().map(({ root, counter }) => ({ index: root, at: counter.last || root, count: counter.unread }));

@@ -5,9 +5,9 @@ import { hasContent } from './entry.js';
  * A row of the timeline. Rows with the same key share an element, even if their content has changed.
  * @typedef {{key: string, type: 'day', date: Date, hasMenu?: boolean} | {key: string, type: 'line'} | {key: string, type: 'replies', count: number}
  *   | {key: string, type: 'event', entry: Entry} | {key: string, type: 'joins', users: string[]} | {key: string, type: 'editor'}
- *   | {key: string, type: 'place', entry: Entry}
+ *   | {key: string, type: 'heading', item: string}
  *   | {key: string, type: 'message', entry: Entry, first: boolean, isFound: boolean, replies: number, unread: number,
- *      reacts: boolean, isLatestOwn?: boolean}} Row
+ *      reacts: boolean, isLatestOwn?: boolean, list?: string}} Row
  */
 /**
  * @typedef {object} Layout
@@ -18,7 +18,7 @@ import { hasContent } from './entry.js';
  * @property {boolean} [hasEnd]  Whether the entries include the newest ones.
  * @property {number} [found]  The message that a link has led to.
  * @property {number} [editing]  The message that the user is editing.
- * @property {boolean} [showsPlaces]  Whether each message names its conversation and its day.
+ * @property {string} [list]  The address of the list beside which links open.
  * @property {(entry: Entry) => import('./store.js').Conversation} conversationOf
  */
 
@@ -37,6 +37,9 @@ const isStored = ({ index, write }) => index !== Infinity || !!write?.index;
 /** Messages of one author within this time are shown as a group. */
 const GROUP = 5 * 60_000;
 
+/** Whether a message comes too late for a group. An item of a list names its author once a day. @param {Date} time @param {Date} start @param {boolean} isInItem */
+const isLater = (time, start, isInItem) => (isInItem ? time.toDateString() !== start.toDateString() : time.getTime() - start.getTime() > GROUP);
+
 /** The entries that begin a row. Hundreds of joins may share one, so entries say little about height. @param {Entry[]} entries @returns {Entry[]} */
 export const rowStarts = (entries) => entries.filter(({ service }, n) => service !== 'join' || entries[n - 1]?.service !== 'join');
 
@@ -44,10 +47,12 @@ export const rowStarts = (entries) => entries.filter(({ service }, n) => service
  * Turns entries into rows: groups messages by author and joins that follow each other, and adds a line between days and one before the new messages.
  * @param {Entry[]} entries @param {Layout} layout @returns {Row[]}
  */
-export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd, found, editing, showsPlaces, conversationOf }) {
+export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd, found, editing, list, conversationOf }) {
   /** @type {Row[]} */
   const rows = [];
   let day = '';
+  /** In a list of several conversations, the key of the current item. @type {string | undefined} */
+  let item;
   /** The first message of the current group. @type {Entry | undefined} */
   let group;
   let drawsLine = line !== null;
@@ -64,8 +69,10 @@ export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd
     const date = new Date(entry.timestamp);
     const { threads, may } = conversationOf(entry);
     const unread = threads.get(index)?.unread ?? 0;
-    if (showsPlaces) separate({ key: `place ${index}`, type: 'place', entry });
-    else if (day !== date.toDateString()) {
+    if (entry.listing?.item) {
+      if (item !== entry.listing.item) separate({ key: `heading ${entry.listing.item}`, type: 'heading', item: entry.listing.item });
+      item = entry.listing.item;
+    } else if (day !== date.toDateString()) {
       day = date.toDateString();
       separate({ key: `day ${day}`, type: 'day', date, hasMenu: hasDates });
     }
@@ -80,10 +87,10 @@ export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd
     else if (index === editing && hasContent(entry)) separate({ key: `editor ${index}`, type: 'editor' });
     else {
       const first = group?.from !== from || !group.bot !== !entry.bot || (!thread && group.reply_to !== entry.reply_to)
-        || date.getTime() - new Date(group.timestamp).getTime() > GROUP;
-      if (first && !isApart) group = entry;
+        || isLater(date, new Date(group.timestamp), !!item);
+      if (first && (item || !isApart)) group = entry;
       const counts = thread ? { replies: 0, unread: 0 } : { replies, unread };
-      const marks = { isFound: index === found, isLatestOwn: entry === latestOwn };
+      const marks = { isFound: index === found, isLatestOwn: entry === latestOwn, list };
       rows.push({ key: keyOf(entry), type: 'message', entry, first, reacts: !!may?.others.includes('react'), ...marks, ...counts });
     }
     if (index === thread) separate({ key: 'replies', type: 'replies', count: replies });
@@ -95,7 +102,8 @@ export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd
 /** Whether a row looks the same as before. @param {Row} row @param {Row} before */
 export function isSame(row, before) {
   if (row.type === 'joins') return JSON.stringify(row) === JSON.stringify(before);
-  // An editor keeps what the user has typed. Days and places are always drawn again, because today becomes yesterday.
-  if (row.type === 'place') return false;
+  // A heading shows more than its row holds.
+  if (row.type === 'heading') return false;
+  // An editor keeps what the user has typed.
   return row.type === 'editor' || Object.entries(row).every(([key, value]) => value === /** @type {any} */ (before)[key]);
 }

@@ -4,10 +4,14 @@ export default {
   filter: 'Show',
   unread: 'Unread',
   all: 'All',
+  nothingYet: 'Nothing for you yet',
   nothing: 'Mentions, private messages and replies for you appear here.',
-  nothingUnread: 'You are all caught up.',
+  nothingUnread: 'You are all caught up',
+  showRead: 'Show earlier activity',
+  older: 'Show older messages',
+  earlier: (n) => `Show ${n} earlier messages`,
+  openWhole: 'Go to the conversation',
   calls: { mention: 'Mention', private: 'Private message', reply: 'Reply', reminder: 'Reminder' },
-  isUnread: 'Unread',
   isRead: 'Read',
   arrivals: (n) => `Show ${n} new`,
   reply: 'Reply',
@@ -18,6 +22,7 @@ export default {
   actions: { more: 'More actions', unread: 'Mark as unread' },
 
   threads: {
+    nothingYet: 'No threads yet',
     follow: 'Follow',
     unfollow: 'Unfollow',
     followHint: 'Replies in threads that you follow appear in Activity',
@@ -31,7 +36,8 @@ export default {
 
   saved: {
     title: 'Saved',
-    nothing: 'Nothing is saved yet. Choose “Save for later” or “Remind me” in the menu of a message. Only you see this list.',
+    nothingYet: 'Nothing is saved yet',
+    nothing: 'Choose “Save for later” or “Remind me” in the menu of a message. Only you see this list.',
     save: 'Save for later',
     unsave: 'Remove from Saved',
     remove: 'Remove',

@@ -3,11 +3,16 @@ export default {
   filter: 'Mostrar',
   unread: 'Não lidas',
   all: 'Todas',
+  nothingYet: 'Nada para você ainda',
   nothing: 'Aqui aparecem menções, mensagens particulares e respostas para você.',
-  nothingUnread: 'Você está em dia.',
+  nothingUnread: 'Você está em dia',
+  showRead: 'Mostrar novidades anteriores',
+  older: 'Mostrar mensagens mais antigas',
+  /** @param {number} n */
+  earlier: (n) => `Mostrar ${n} mensagens anteriores`,
+  openWhole: 'Ir para a conversa',
   /** Why a message is listed. @type {Record<string, string>} */
   calls: { mention: 'Menção', private: 'Mensagem particular', reply: 'Resposta', reminder: 'Lembrete' },
-  isUnread: 'Não lida',
   isRead: 'Lida',
   /** @param {number} n */
   arrivals: (n) => (n === 1 ? 'Mostrar 1 nova' : `Mostrar ${n} novas`),
@@ -20,6 +25,7 @@ export default {
   actions: { more: 'Mais ações', unread: 'Marcar como não lida' },
 
   threads: {
+    nothingYet: 'Nenhuma resposta ainda',
     follow: 'Seguir',
     unfollow: 'Deixar de seguir',
     followHint: 'As respostas que você segue aparecem em Novidades',
@@ -36,7 +42,8 @@ export default {
 
   saved: {
     title: 'Salvas',
-    nothing: 'Nada salvo ainda. Escolha “Salvar para depois” ou “Lembrar-me” no menu de uma mensagem. Só você vê esta lista.',
+    nothingYet: 'Nada salvo ainda',
+    nothing: 'Escolha “Salvar para depois” ou “Lembrar-me” no menu de uma mensagem. Só você vê esta lista.',
     save: 'Salvar para depois',
     unsave: 'Remover das salvas',
     remove: 'Remover',
