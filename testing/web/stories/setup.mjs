@@ -86,13 +86,13 @@ test('the printed link leads, through interruptions, to a named team and a colle
   await first.waitForSelector('.copy');
   assert.equal(await first.inputValue('[name=invitation]'), invitation.replace('127.0.0.1', '192.0.2.7'));
   await first.click('[name=finish]');
-  await first.waitForSelector('h1[title=general], h1:has-text("general")');
+  await first.waitForSelector('papo-conversation h1:has-text("general")');
 
   await stranger.reload();
   await stranger.waitForSelector('[name=leave-setup]');
   await inspect(stranger, 'setup-ended');
   await stranger.goto(invitation);
-  await stranger.waitForSelector('.tagline:has-text("Obras Lima")');
+  await stranger.waitForSelector('h1:has-text("Obras Lima")');
   await inspect(stranger, 'setup-invited');
   await logIn(stranger, 'Bia');
   await say(stranger, 'Bom dia!');

@@ -63,8 +63,8 @@ export class LoginForm extends HTMLElement {
   #isSpent = this.#invitation.hasExpired;
   /** How the visit to the provider that has led here has ended. */
   #outcome = takeOutcome();
-  /** @type {(string | HTMLElement)[]} */
-  #tagline = [t.login.tagline];
+  /** The title for an invited person, once the team's name is known. */
+  #welcome = '';
 
   connectedCallback() {
     // Nobody should have to type a password to learn that no login can work.
@@ -93,7 +93,7 @@ export class LoginForm extends HTMLElement {
 
   /** @param {...(import('../dom.js').Child)} content */
   #frame(...content) {
-    const tagline = h('p', { class: 'tagline' }, this.#tagline);
+    const tagline = h('p', { class: 'tagline' }, t.login.tagline);
     this.replaceChildren(entrance(this.#invitation.isSetup ? setupProgress(1) : tagline, ...content));
   }
 
@@ -101,8 +101,8 @@ export class LoginForm extends HTMLElement {
   async #greet() {
     const { team } = await askGreeting(this.#code);
     if (!team) return;
-    this.#tagline = [t.setup.invitedTo, ' ', h('strong', { dir: 'auto' }, team)];
-    this.querySelector('.tagline')?.replaceChildren(...this.#tagline);
+    this.#welcome = t.setup.join(isolate(team));
+    this.querySelector('h1.invited')?.replaceChildren(this.#welcome);
   }
 
   /** @param {Session} current */
@@ -154,7 +154,7 @@ export class LoginForm extends HTMLElement {
     const hasExpired = isInvited && this.#invitation.hasExpired;
     this.#frame(
       h('form', { noValidate: true, onsubmit: (/** @type {SubmitEvent} */ event) => this.#submit(event, mode) },
-        h('h1', null, hasExpired ? t.login.expired : title),
+        h('h1', { class: isInvited ? 'invited' : null }, hasExpired ? t.login.expired : (isInvited && this.#welcome) || title),
         hint && h('p', { class: 'hint' }, hasExpired ? t.login.expiredHint : hint),
         mode === 'register' && this.isEmpty && commandHint(t.setup.emptyChat),
         (!isNew || mode === 'register' || mode === 'setup' || (mode === 'invited' && arePasswordsOff())) && ssoLink(),

@@ -1,10 +1,11 @@
 /** Links for other people. A loopback address leads each computer to itself, so there the page first says how to let others in. */
-import { h, redraw } from '../dom.js';
+import { h, iconButton, redraw } from '../dom.js';
 import { addressForOthers, isLoopback } from '../logic/addresses.js';
 import { field } from '../parts/forms.js';
+import { showNotice } from '../parts/notice.js';
 import { addressOfInvitation, addressOfPage } from '../route.js';
 import { t } from '../settings.js';
-import { copyField } from './copy.js';
+import { copyField, copyText } from './copy.js';
 import { commandHint } from './entrance.js';
 
 export const sharing = {
@@ -17,6 +18,18 @@ export const sharing = {
 /** The page's address for other people, if one is known. @returns {string | undefined} */
 const reachableAddress = () => (isLoopback(location.hostname) ? addressForOthers(sharing.typed, addressOfPage()) : addressOfPage());
 
+/** @param {string} command @returns {HTMLElement} */
+function commandBox(command) {
+  // Otherwise lines would break between the dashes of a flag.
+  const words = command.split(' ').flatMap((word, index) => [index ? ' ' : '', h('span', null, word)]);
+  const code = h('code', { class: 'share-command' }, words);
+  const copy = async () => {
+    getSelection()?.selectAllChildren(code);
+    showNotice((await copyText(command)) ? t.team.copy.done : t.team.copy.failed);
+  };
+  return h('div', { class: 'command-box' }, code, iconButton('copy', t.setup.sharing.copyCommand, copy, { name: 'copy-command' }));
+}
+
 /** Says how to let others in, and asks for the address that they will use. @param {() => void} changed @returns {HTMLElement | false} */
 export function loopbackNotice(changed) {
   if (!isLoopback(location.hostname)) return false;
@@ -26,14 +39,14 @@ export function loopbackNotice(changed) {
     changed();
   };
   const host = h('input', {
-    name: 'host', value: sharing.typed, placeholder: '192.168.1.20', autocomplete: 'off', autocapitalize: 'none', spellcheck: false, oninput,
+    name: 'host', value: sharing.typed, placeholder: texts.example, autocomplete: 'off', autocapitalize: 'none', spellcheck: false, oninput,
   });
   const hint = h('span', null, [...commandHint(texts.hostHint).childNodes]);
   return h('div', { class: 'loopback' },
     h('p', null, h('strong', null, texts.onlyHere(location.hostname))),
     sharing.command && h('div', { class: 'field' },
       h('p', null, texts.restart),
-      h('code', { class: 'share-command' }, sharing.command),
+      commandBox(sharing.command),
       h('p', { class: 'hint' }, texts.everybody)),
     field(sharing.command ? texts.hostAfterRestart : texts.host, host, hint));
 }

@@ -5,7 +5,7 @@ export default {
   },
   progress: 'Steps of the setup',
   steps: ['Account', 'Team', 'Invitation'],
-  invitedTo: 'You are invited to',
+  join: (team) => `Welcome to ${team}`,
   emptyChat: 'Nobody is here yet. To administer this chat, open the link that `papo setup` prints.',
   noAdmin: 'This chat has no administrator. To become one, open the link that `papo setup` prints.',
   ended: { title: 'This chat is set up already', hint: 'It has an administrator, who can invite you or give you that role.' },
@@ -54,6 +54,8 @@ export default {
     host: 'At which address do others reach the chat?',
     hostAfterRestart: 'Then enter this computer’s address',
     hostHint: 'On Linux, `hostname -I` prints it.',
+    example: 'For example, 192.168.1.20',
+    copyCommand: 'Copy the command',
     localLink: 'Link for this computer only',
   },
 

@@ -4,7 +4,8 @@ export default {
   },
   progress: 'Passos da configuração',
   steps: ['Conta', 'Equipe', 'Convite'],
-  invitedTo: 'Você recebeu um convite de',
+  /** @param {string} team @returns {string} */
+  join: (team) => `Boas-vindas à equipe ${team}`,
   emptyChat: 'Ainda não há ninguém aqui. Para administrar este chat, abra o link que `papo setup` mostra.',
   noAdmin: 'Este chat não tem administrador. Para assumir esse papel, abra o link que `papo setup` mostra.',
   ended: { title: 'Este chat já está configurado', hint: 'Ele tem um administrador, que pode convidar você ou lhe dar esse papel.' },
@@ -55,6 +56,8 @@ export default {
     host: 'Em que endereço os outros alcançam o chat?',
     hostAfterRestart: 'Depois, informe o endereço deste computador',
     hostHint: 'No Linux, `hostname -I` o mostra.',
+    example: 'Por exemplo, 192.168.1.20',
+    copyCommand: 'Copiar o comando',
     localLink: 'Link só para este computador',
   },
 
