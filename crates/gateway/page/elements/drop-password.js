@@ -1,4 +1,3 @@
-import { button } from '../dom.js';
 import { ask } from '../parts/ask.js';
 import { field } from '../parts/forms.js';
 import { passwordInput } from '../parts/inputs.js';
@@ -9,8 +8,8 @@ import { explain } from './complaint.js';
 
 const texts = t.logins.passwords;
 
-/** Lets somebody with single sign-on remove their password. @param {import('../logic/client.js').Client} client @param {() => void} done @returns {HTMLElement} */
-export const dropPasswordButton = (client, done) => button(texts.drop, async () => {
+/** Lets somebody with single sign-on remove their password. @param {import('../logic/client.js').Client} client @returns {Promise<void>} */
+export async function dropPassword(client) {
   // The chat needs none while passwords are off.
   const input = Object.assign(passwordInput(), { required: false, autofocus: true });
   const password = field(t.settings.currentPassword, input);
@@ -19,5 +18,4 @@ export const dropPasswordButton = (client, done) => button(texts.drop, async () 
   if (!(await ask({ title: `${texts.drop}?`, text: texts.dropText, action: texts.drop, isDangerous: true }, password, drop).isDone)) return;
   client.people.refresh();
   client.notice(() => texts.dropped);
-  done();
-}, '', { name: 'drop-password' });
+}

@@ -3,10 +3,9 @@ import { button, h } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { ask } from '../parts/ask.js';
 import { confirm } from '../parts/dialog.js';
-import { field } from '../parts/forms.js';
+import { field, section } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { explain } from './complaint.js';
-import { setText } from './page.js';
 import { View } from './view.js';
 
 const texts = t.accounts.email;
@@ -31,21 +30,19 @@ export async function editEmail(client, user) {
 
 /** The user's own address, if the account has one. */
 export class OwnEmail extends View {
-  #address = h('p');
-
   build() {
-    const erase = async () => {
-      if (await confirm({ title: texts.eraseTitle, text: texts.eraseText, action: texts.erase })) await save(this.client, {});
-    };
-    this.replaceChildren(h('div', null, this.#address, h('p', { class: 'hint' }, texts.own)),
-      button(texts.erase, () => this.client.attempt(erase()), '', { name: 'erase-email' }));
     this.client.people.refresh();
   }
 
-  update() {
-    const { email = '' } = this.client.people.get(this.client.user) ?? {};
-    this.hidden = !email;
-    setText(this.#address, isolate(email));
+  render() {
+    const { client } = this;
+    const email = client.people.get(client.user)?.email;
+    if (!email) return [];
+    const erase = async () => {
+      if (await confirm({ title: texts.eraseTitle, text: texts.eraseText, action: texts.erase })) await save(client, {});
+    };
+    const action = button(texts.erase, () => client.attempt(erase()), '', { name: 'erase-email' });
+    return [section({ title: texts.label, hint: texts.own, action, level: 'h3' }, h('p', null, isolate(email)))];
   }
 }
 

@@ -1,50 +1,81 @@
-/** The second factor in the settings: the user's own, and for administrators whether the chat requires one. */
-import { h } from '../dom.js';
+/** The user's own second factor, in the settings. */
+import { button } from '../dom.js';
 import { ask } from '../parts/ask.js';
-import { confirm, openDialog } from '../parts/dialog.js';
-import { field, form } from '../parts/forms.js';
-import { passwordInput, ruleSwitch } from '../parts/inputs.js';
+import { openDialog } from '../parts/dialog.js';
+import { field, section } from '../parts/forms.js';
+import { passwordInput } from '../parts/inputs.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { askCode } from './code.js';
 import { explain } from './complaint.js';
 import { factorSetup } from './factor-setup.js';
-
-/** @typedef {import('../logic/client.js').Client} Client */
+import { View } from './view.js';
 
 const texts = t.tokens.factor;
 
-/** @param {Client} client @returns {HTMLElement} */
-export function factorSection(client) {
-  const title = h('h3', null, texts.title);
-  const section = h('section', { class: 'factor-settings' }, title, h('p', { class: 'hint' }, t.loading));
-  const turnOn = async () => {
+export class FactorSettings extends View {
+  /** The chat's answer to `second_factor`. @type {Record<string, any> | undefined} */
+  #state;
+  #failure = '';
+  #isBusy = false;
+
+  build() {
+    this.className = 'factor-settings';
+    // Over the WebSocket, so that opening the settings does not count as a login.
+    this.#show(this.client.connection.ask('second_factor'));
+  }
+
+  render() {
+    const caption = /** @type {const} */ ({ title: texts.title, level: 'h3' });
+    if (!this.#state) return [section({ ...caption, hint: this.#failure || t.loading })];
+    const { enabled, available, recovery_codes_left = 0 } = this.#state;
+    if (!enabled && !available) return [section({ ...caption, hint: texts.needsPassword })];
+    if (!enabled) return [section({ ...caption, hint: t.preferences.factorHint, action: this.#button('factor-on', texts.setUp, () => this.#turnOn()) })];
+    const turnOff = () => askCode((code) => askSession('disable_second_factor', { code }), texts.disableTitle);
+    // Chats take the password here since the cluster version that brought `drop_password`.
+    const takesPassword = !recovery_codes_left && this.client.features.offers('drop_password');
+    return [section({ ...caption, hint: texts.isOn(recovery_codes_left), action: this.#button('factor-off', texts.disable, turnOff) },
+      takesPassword && this.#button('factor-off-by-password', t.logins.factor.byPassword, turnOffByPassword))];
+  }
+
+  /** @param {string} name @param {string} label @param {() => Promise<unknown>} change @returns {HTMLElement} */
+  #button(name, label, change) {
+    return button(label, () => this.client.attempt(this.#run(change)), '', { name });
+  }
+
+  /** @param {() => Promise<unknown>} change @returns {Promise<void>} */
+  async #run(change) {
+    // A second press must not open a second dialog.
+    if (this.#isBusy) return;
+    this.#isBusy = true;
+    await change().finally(() => (this.#isBusy = false));
+    await this.#show(askSession('second_factor'));
+    this.querySelector('button')?.focus();
+  }
+
+  /** @param {Promise<Record<string, any>>} answer @returns {Promise<void>} */
+  async #show(answer) {
+    try {
+      this.#state = await answer;
+    } catch (/** @type {any} */ failure) {
+      this.#state = undefined;
+      this.#failure = t.errorText(failure);
+    }
+    this.update();
+  }
+
+  /** @returns {Promise<void>} once the dialog has closed */
+  async #turnOn() {
     const proposal = await askSession('second_factor');
-    if (!proposal.secret) return draw(proposal);
-    const dialog = openDialog({ title: texts.title }, factorSetup(client.user, proposal, () => dialog.close()));
+    if (!proposal.secret) return;
+    const dialog = openDialog({ title: texts.title }, factorSetup(this.client.user, proposal, () => dialog.close()));
     // A stray click must not take the recovery codes away.
     dialog.addEventListener('mousedown', (event) => event.target === dialog && event.stopImmediatePropagation(), { capture: true });
-    dialog.addEventListener('close', redraw);
-  };
-  const turnOff = () => askCode((code) => askSession('disable_second_factor', { code }), texts.disableTitle).then(redraw);
-  /** @param {Record<string, any>} state */
-  const draw = ({ enabled, required, available, recovery_codes_left = 0 }) => {
-    const hint = enabled ? texts.isOn(recovery_codes_left) : available ? texts.hint : texts.needsPassword;
-    section.replaceChildren(title, h('p', { class: 'hint' }, hint));
-    if (enabled) section.append(form(turnOff, h('button', { name: 'factor-off' }, texts.disable)));
-    else if (available) section.append(form(turnOn, h('button', { name: 'factor-on' }, texts.setUp)));
-    // Chats take the password here since the cluster version that brought `drop_password`.
-    if (enabled && !recovery_codes_left && client.features.offers('drop_password')) {
-      section.append(form(() => turnOffByPassword().then(redraw), h('button', { name: 'factor-off-by-password' }, t.logins.factor.byPassword)));
-    }
-    if (client.admin) section.append(ruleSwitch({ name: 'factor-required', label: texts.require, hint: texts.requireHint, isOn: !!required }, setRequired));
-  };
-  const showFailure = (/** @type {any} */ error) => section.replaceChildren(title, h('p', { class: 'hint' }, t.errorText(error)));
-  const redraw = () => askSession('second_factor').then(draw, showFailure).then(() => section.querySelector('button')?.focus());
-  // Over the WebSocket, so that opening the settings does not count as a login.
-  client.connection.ask('second_factor').then(draw, showFailure);
-  return section;
+    await new Promise((resolve) => dialog.addEventListener('close', resolve));
+  }
 }
+
+customElements.define('papo-factor', FactorSettings);
 
 /** @returns {Promise<boolean>} */
 function turnOffByPassword() {
@@ -53,11 +84,4 @@ function turnOffByPassword() {
   const submit = () => askSession('disable_second_factor', { password: input.value })
     .catch(explain({ wrong_password: t.settings.wrongPassword, code_required: tooLate }));
   return ask({ title: texts.disableTitle, text: byPasswordText, action: texts.disable }, field(t.settings.currentPassword, input), submit).isDone;
-}
-
-/** @param {boolean} isRequired @returns {Promise<boolean>} whether it was done */
-async function setRequired(isRequired) {
-  if (isRequired && !(await confirm({ title: texts.requireTitle, text: texts.requireText, action: texts.requireAction, isSafe: true }))) return false;
-  await askSession('require_second_factor', { remove: !isRequired }).catch(explain({ second_factor_required: texts.ownFirst }));
-  return true;
 }

@@ -5,22 +5,25 @@ import { isViewable } from '../logic/files/display.js';
 /** The most pages of messages that one step fetches in search of a picture. */
 const PAGES = 10;
 
-/** The file that a viewer shows, among those of its timeline. A file of a linked or unsent message has only its own message's around it. */
+/** The file that a viewer shows, among those of its timeline or its list. A file of a linked or unsent message has only its own message's around it. */
 export class Gallery {
   #origin;
   #own;
   #timeline;
+  #list;
 
   /** @param {HTMLElement} origin shows the files of a message @param {FileInfo[]} own those files @param {FileInfo} file */
   constructor(origin, own, file) {
     this.#origin = origin;
     this.#own = own;
     this.#timeline = /** @type {import('./timeline.js').Timeline | null} */ (origin.closest('papo-timeline'));
-    this.client = /** @type {import('./view.js').View | null} */ (origin.closest('papo-timeline, papo-linked'))?.client;
+    this.#list = /** @type {import('./file-list.js').FileList | null} */ (origin.closest('papo-files'));
+    this.client = /** @type {import('./view.js').View | null} */ (origin.closest('papo-timeline, papo-linked, papo-files'))?.client;
     this.file = file;
   }
 
   get #entries() {
+    if (this.#list) return this.#list.entries;
     return this.#timeline?.isConnected ? this.#timeline.feed.entries : [];
   }
 

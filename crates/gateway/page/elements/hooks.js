@@ -1,6 +1,7 @@
 import { h } from '../dom.js';
 import { isolate, personIn } from '../logic/names.js';
 import { addressOfHook, curlForHook } from '../logic/tokens.js';
+import { section } from '../parts/forms.js';
 import { addressOfPage } from '../route.js';
 import { t } from '../settings.js';
 import { nameForm, SecretsView, showSecret } from './secrets.js';
@@ -11,8 +12,8 @@ class Hooks extends SecretsView {
 
   build() {
     const { title, name: label, create: action, hint, taken } = t.tokens.hook;
-    this.replaceChildren(h('h3', null, title), this.note, this.#list,
-      nameForm({ kind: 'hook', label, action, hint, refusals: { user_exists: taken } }, (name) => this.#createHook(personIn(name))));
+    this.replaceChildren(section({ title, hint, level: 'h3' }, this.note, this.#list,
+      nameForm({ kind: 'hook', label, action, refusals: { user_exists: taken } }, (name) => this.#createHook(personIn(name)))));
   }
 
   update() {
@@ -29,5 +30,5 @@ class Hooks extends SecretsView {
 
 customElements.define('papo-hooks', Hooks);
 
-/** The hooks in a channel's dialog. @param {import('../logic/client.js').Client} client @param {string} channel @returns {HTMLElement} */
+/** The hooks in a channel's settings. @param {import('../logic/client.js').Client} client @param {string} channel @returns {HTMLElement} */
 export const hooksSection = (client, channel) => Object.assign(new Hooks(), { client, keys: { channel } });

@@ -1,30 +1,134 @@
-/** Renaming, archiving, handing over and deleting a channel. */
-import { button, h, icon } from '../dom.js';
+/** The last tab of a conversation's details: its notifications, and what its owner or an administrator can change. */
+import { h, keep } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { titleOf } from '../logic/store.js';
 import { ask } from '../parts/ask.js';
 import { confirm } from '../parts/dialog.js';
 import { field } from '../parts/forms.js';
-import { personInput } from '../parts/inputs.js';
+import { checkbox, personInput } from '../parts/inputs.js';
+import { row, rowList } from '../parts/row.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAnnouncements } from './announcements.js';
+import { leavingText } from './closed.js';
 import { complaint } from './complaint.js';
+import { hasLevel, levelChoice } from './conversation-level.js';
+import { hooksSection } from './hooks.js';
+import { openManagement } from './manage-person.js';
+import { retentionSection } from './retention.js';
+import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
 
-/** The buttons for what the user may do with a channel. @param {Client} client @param {Conversation} channel @returns {HTMLElement[]} */
-export function managementButtons(client, channel) {
-  const actions = /** @type {const} */ ([
-    ['announcements', 'megaphone', openAnnouncements], ['rename', 'pencil', rename], ['transfer', 'people', transfer],
-    ['archive', 'archive', archive], ['unarchive', 'archive', unarchive], ['delete_channel', 'trash', remove],
-  ]);
-  const may = (/** @type {string} */ service) =>
-    service === 'announcements' ? client.features.offers(service) && client.may(channel, 'rename') : client.may(channel, service);
-  return actions.filter(([service]) => may(service)).map(([service, name, act]) =>
-    button([icon(name), t.manage[service]], () => client.attempt(act(client, channel)), service === 'delete_channel' ? 'danger quiet' : 'quiet',
-      { name: service }));
+/** Whether the user may manage the other account of a private conversation. @param {Client} client @param {Conversation} conversation @returns {boolean} */
+export function mayManageAccount(client, { isChannel, name }) {
+  const other = !isChannel && client.people.get(name);
+  return client.admin && !!other && other.user !== client.user;
+}
+
+/** @param {Client} client @param {Conversation} conversation @returns {boolean} */
+export const hasSettings = (client, conversation) => hasLevel(conversation) || client.may(conversation, 'delete_channel');
+
+export class ConversationSettings extends View {
+  #conversation;
+  /** Whether newcomers are to join the channel, while that is being saved. @type {boolean | undefined} */
+  #wantsDefault;
+
+  /** @param {Conversation} conversation */
+  constructor(conversation) {
+    super();
+    this.#conversation = conversation;
+    this.className = 'sections divided';
+  }
+
+  render() {
+    const { client } = this;
+    const conversation = this.#conversation;
+    const may = (/** @type {string} */ action) => conversation.isChannel && client.may(conversation, action);
+    const actions = conversation.isChannel ? channelActions(client, conversation) : accountActions(client, conversation);
+    return [
+      hasLevel(conversation) && keep('level', levelChoice(client, conversation)),
+      rowList(actions),
+      may('default_channel') && this.#drawDefault(),
+      may('retention') && keep('retention', retentionSection(client, conversation)),
+      may('hook') && keep('hooks', hooksSection(client, conversation.name)),
+      rowList(conversation.isChannel ? endingActions(client, conversation) : []),
+    ];
+  }
+
+  /** @returns {HTMLElement} */
+  #drawDefault() {
+    const checked = this.#wantsDefault ?? !!this.#conversation.about?.isDefault;
+    const box = h('input', { type: 'checkbox', name: 'default', checked, onchange: () => this.client.attempt(this.#setDefault(!checked)) });
+    return checkbox(box, t.team.channels.default, t.team.channels.defaultHint);
+  }
+
+  /** @param {boolean} isDefault @returns {Promise<void>} */
+  async #setDefault(isDefault) {
+    this.#wantsDefault = isDefault;
+    this.update();
+    try {
+      await this.client.change('default_channel', this.#conversation.name, { remove: !isDefault });
+    } finally {
+      this.#wantsDefault = undefined;
+      this.update();
+    }
+  }
+}
+
+customElements.define('papo-conversation-settings', ConversationSettings);
+
+/** What changes a channel, by its service. */
+const ACTIONS = /** @type {const} */ ({
+  rename: { symbol: 'pencil', act: rename },
+  announcements: { symbol: 'megaphone', act: openAnnouncements },
+  transfer: { symbol: 'crown', act: transfer },
+  archive: { symbol: 'archive', act: archive },
+  unarchive: { symbol: 'archive', act: unarchive },
+  delete_channel: { symbol: 'trash', act: remove },
+});
+
+/** The row for an action, if the user may take it. @param {Client} client @param {Conversation} channel @param {keyof typeof ACTIONS} service @returns {HTMLElement | false} */
+function actionRow(client, channel, service) {
+  const { symbol, act } = ACTIONS[service];
+  const isAllowed = service === 'announcements' ? client.features.offers(service) && client.may(channel, 'rename') : client.may(channel, service);
+  const press = () => client.attempt(act(client, channel));
+  return isAllowed && row({ symbol, title: t.manage[service], press, isDangerous: service === 'delete_channel' }, { name: service });
+}
+
+/** @param {Client} client @param {Conversation} channel @returns {(HTMLElement | false)[]} */
+const channelActions = (client, channel) => [
+  actionRow(client, channel, 'rename'),
+  actionRow(client, channel, 'announcements'),
+  actionRow(client, channel, 'transfer'),
+];
+
+/** @param {Client} client @param {Conversation} channel @returns {(HTMLElement | false)[]} */
+function endingActions(client, channel) {
+  const title = channel.group ? t.about.leaveGroup : t.about.leave;
+  return [
+    actionRow(client, channel, 'archive'),
+    actionRow(client, channel, 'unarchive'),
+    channel.joined && row({ symbol: 'leave', title, press: () => client.attempt(leave(client, channel)) }, { name: 'leave' }),
+    actionRow(client, channel, 'delete_channel'),
+  ];
+}
+
+/** @param {Client} client @param {Conversation} conversation @returns {HTMLElement[]} */
+function accountActions(client, conversation) {
+  if (!mayManageAccount(client, conversation)) return [];
+  const title = t.team.people.manage(isolate(titleOf(conversation)));
+  return [row({ symbol: 'gear', title, press: () => openManagement(client, conversation.name) }, { name: 'manage' })];
+}
+
+/** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
+async function leave(client, channel) {
+  const { leave, leaveTitle, leaveGroup } = t.about;
+  const question = channel.group ? { title: `${leaveGroup}?`, action: leaveGroup } : { title: leaveTitle, action: leave };
+  if (!(await confirm({ ...question, text: leavingText(client, channel) }))) return;
+  await client.endings.end('leave', channel);
+  go(null);
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
@@ -59,7 +163,9 @@ async function archive(client, channel) {
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
-const unarchive = (client, channel) => client.change('unarchive', channel.name);
+async function unarchive(client, channel) {
+  await client.change('unarchive', channel.name);
+}
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
 async function remove(client, channel) {

@@ -1,25 +1,30 @@
-/** The controls that the settings and a conversation's bell have in common. */
+/** The controls that the settings, the user's menu and a conversation's bell have in common. */
 import { button, h } from '../dom.js';
 import { secondsUntilMorning } from '../logic/preferences.js';
 import { deviceOf } from '../notifications.js';
+import { section } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { View } from './view.js';
 
+const texts = t.notifications;
+
+/** The lengths of a pause. One without seconds lasts until the user resumes. @type {{name: string, label: string, seconds: () => number | undefined}[]} */
+export const PAUSES = [
+  { name: 'half-hour', label: texts.halfHour, seconds: () => 1800 },
+  { name: 'hour', label: texts.hour, seconds: () => 3600 },
+  { name: 'morning', label: texts.morning, seconds: () => secondsUntilMorning(new Date()) },
+  { name: 'until-resumed', label: texts.untilResumed, seconds: () => undefined },
+];
+
 /** @param {import('../logic/preferences.js').Preferences} preferences @returns {string} */
 export function pauseText({ pausedUntil }) {
-  if (!pausedUntil) return t.notifications.paused;
+  if (!pausedUntil) return texts.paused;
   const isToday = pausedUntil.toDateString() === new Date().toDateString();
-  return t.notifications.pausedUntil(pausedUntil.toLocaleString(t.locale, { hour: 'numeric', minute: '2-digit', weekday: isToday ? undefined : 'short' }));
-}
-
-/** Leaves an equal text alone, so that screen readers do not repeat it. @param {HTMLElement} element @param {string} text @returns {void} */
-export function setText(element, text) {
-  if (element.textContent !== text) element.textContent = text;
+  return texts.pausedUntil(pausedUntil.toLocaleString(t.locale, { hour: 'numeric', minute: '2-digit', weekday: isToday ? undefined : 'short' }));
 }
 
 /** Says that a change of the preferences waits for the connection, or why it has failed. */
 export class Saver {
-  element = h('p', { class: 'error', role: 'alert' });
   #open = 0;
   #failure = '';
   #view;
@@ -44,62 +49,51 @@ export class Saver {
     this.#view.update();
   }
 
-  /** @returns {void} */
-  update() {
-    setText(this.element, this.isBusy && this.#view.client.connection.state !== 'online' ? t.notifications.waiting : this.#failure);
+  /** @returns {HTMLElement} */
+  render() {
+    const isWaiting = this.isBusy && this.#view.client.connection.state !== 'online';
+    return h('p', { class: 'error', role: 'alert' }, isWaiting ? texts.waiting : this.#failure);
   }
 }
 
 /** Says whether this device notifies, and if not, why. Turns it on and off. */
 export class DeviceStatus extends View {
-  #text = h('p', { class: 'hint', role: 'status' });
-  #retry = button(t.notifications.retry, () => deviceOf(this.client).turnOn());
-  #toggle = button('', () => {
+  render() {
     const device = deviceOf(this.client);
-    return device.isOn ? device.turnOff() : device.turnOn();
-  });
-
-  build() {
-    this.replaceChildren(this.#text, h('div', { class: 'choices' }, this.#retry, this.#toggle));
-  }
-
-  update() {
-    const { state, isOn } = deviceOf(this.client);
+    const { state, isOn } = device;
     this.dataset.state = state;
-    setText(this.#text, t.notifications.states[state]);
-    setText(this.#toggle, isOn ? t.notifications.turnOff : t.notifications.turnOn);
-    this.#toggle.hidden = !isOn && !['unasked', 'unanswered', 'off'].includes(state);
-    this.#retry.hidden = !['no_worker', 'subscription_failed', 'not_stored'].includes(state);
+    const canToggle = isOn || ['unasked', 'unanswered', 'off'].includes(state);
+    const canRetry = ['no_worker', 'subscription_failed', 'not_stored'].includes(state);
+    const toggle = () => (device.isOn ? device.turnOff() : device.turnOn());
+    return [section({ title: t.preferences.thisDevice, level: 'h3' },
+      h('p', { class: 'hint', role: 'status' }, texts.states[state]),
+      h('div', { class: 'offers' },
+        canToggle && button(isOn ? texts.turnOff : texts.turnOn, toggle, '', { name: 'device' }),
+        canRetry && button(texts.retry, () => device.turnOn(), '', { name: 'retry' })))];
   }
 }
 
 /** Pauses and resumes the notifications of the whole account. */
 export class PauseControl extends View {
+  /** @type {Saver} */
   #saver = new Saver(this);
-  #text = h('p', { role: 'status' });
-  #choices = h('div', { class: 'choices', role: 'group', 'aria-label': t.notifications.pause });
-  /** @type {boolean | undefined} */
-  #isPaused;
-
-  build() {
-    this.replaceChildren(this.#text, this.#choices, this.#saver.element);
-  }
 
   update() {
+    const hadFocus = this.contains(document.activeElement);
+    super.update();
+    // One button replaces four when a pause begins.
+    if (hadFocus && !this.contains(document.activeElement)) this.querySelector('button')?.focus();
+  }
+
+  render() {
     const { preferences } = this.client;
     const { isPaused } = preferences;
-    this.#saver.update();
-    setText(this.#text, isPaused ? pauseText(preferences) : t.notifications.pause);
-    if (isPaused === this.#isPaused) return;
-    this.#isPaused = isPaused;
-    const { halfHour, hour, morning, untilResumed, resume } = t.notifications;
-    /** @type {[string, () => number | undefined][]} */
-    const choices = isPaused ? [[resume, () => 0]]
-      : [[halfHour, () => 1800], [hour, () => 3600], [morning, () => secondsUntilMorning(new Date())], [untilResumed, () => undefined]];
-    const buttons = choices.map(([label, seconds]) => button(label, () => this.#saver.save(preferences.pause(seconds()))));
-    const hadFocus = this.contains(document.activeElement);
-    this.#choices.replaceChildren(...buttons);
-    if (hadFocus) buttons[0].focus();
+    const choices = isPaused ? [{ name: 'resume', label: texts.resume, seconds: () => 0 }] : PAUSES;
+    const buttons = choices.map(({ name, label, seconds }) => button(label, () => this.#saver.save(preferences.pause(seconds())), '', { name }));
+    return [section({ title: texts.pause, level: 'h3' },
+      h('p', { class: 'hint', role: 'status' }, isPaused && pauseText(preferences)),
+      h('div', { class: 'offers', role: 'group', 'aria-label': texts.pause }, buttons),
+      this.#saver.render())];
   }
 }
 

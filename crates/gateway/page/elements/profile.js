@@ -6,7 +6,7 @@ import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 import { OwnEmail } from './email.js';
 import { endText } from './guests.js';
-import { ProfilePicture } from './profile-picture.js';
+import { PictureChooser } from './picture-chooser.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -31,13 +31,23 @@ function displayNameForm(client, name, saved) {
   return form(save, field(t.team.profile.displayName, h('span', { class: 'row' }, input, h('button', null, t.save)), result));
 }
 
-/** The section of the settings for the user's picture and display name. @param {Client} client @returns {HTMLElement} */
-export function profileSection(client) {
-  const section = displayNameForm(client, 'display-name');
-  section.prepend(h('h3', null, t.team.profile.title), Object.assign(new ProfilePicture(), { client }));
+/** @param {Client} client @returns {HTMLElement} */
+function pictureChooser(client) {
+  const { people, user } = client;
+  const adopt = async (/** @type {string | undefined} */ file) => {
+    await client.connection.ask('avatar', { file });
+    await people.fetch();
+  };
+  return new PictureChooser(client, { name: () => people.label(user), picture: () => people.pictureOf(user), adopt });
+}
+
+/** The tab of the settings for what others see of the user. @param {Client} client @returns {HTMLElement} */
+export function profileSettings(client) {
   const end = endText(client.people.get(client.user)?.guest_until);
-  section.append(Object.assign(new OwnEmail(), { client }), client.guest ? h('p', { class: 'hint' }, t.accounts.guest.self(end)) : '');
-  return section;
+  return h('div', { class: 'sections divided' },
+    h('div', { class: 'sections' }, pictureChooser(client), displayNameForm(client, 'display-name')),
+    Object.assign(new OwnEmail(), { client }),
+    client.guest && h('p', { class: 'hint' }, t.accounts.guest.self(end)));
 }
 
 /** Offers a newcomer to choose a display name. It goes when that is done, on any device, or declined. */

@@ -1,7 +1,48 @@
+import { h, icon, isTouch, modifier } from '../dom.js';
+import { isolate } from '../logic/names.js';
+import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
+import { row } from '../parts/row.js';
+import { t } from '../settings.js';
+import { logOut } from './logout.js';
+import { PAUSES, pauseText } from './notification-parts.js';
 import { openSettings } from './settings-dialog.js';
+import { openShortcuts } from './shortcuts.js';
+import { openStatus } from './status-dialog.js';
 
-/** Opens the menu at the user's own name. @param {import('../logic/client.js').Client} client @param {HTMLElement} anchor */
+/** @typedef {import('../logic/client.js').Client} Client */
+
+const texts = t.preferences.menu;
+
+/** Opens the menu at the user's own name. @param {Client} client @param {HTMLElement} anchor @returns {void} */
 export function openSelfMenu(client, anchor) {
-  void anchor;
-  openSettings(client);
+  openMenu(anchor, [
+    client.features.hasActivity && statusItem(client),
+    pauseItem(client, anchor),
+    SEPARATOR,
+    menuItem('settings', 'gear', t.settings.title, () => openSettings(client)),
+    !isTouch() && menuItem('help', 'keyboard', t.help.title, openShortcuts, h('kbd', null, modifier('/'))),
+    SEPARATOR,
+    menuItem('logout', 'leave', t.settings.logout, () => logOut(client)),
+  ], client.people.label(client.user));
+}
+
+/** @param {Client} client @returns {HTMLElement} */
+function statusItem(client) {
+  const text = client.people.statusOf(client.user)?.text;
+  const title = text ? texts.changeStatus : t.arranging.status.open;
+  return row({ symbol: 'smile', title, detail: text && isolate(text), press: () => openStatus(client) }, { 'data-action': 'status' });
+}
+
+/** @param {Client} client @param {HTMLElement} anchor @returns {HTMLElement} */
+function pauseItem(client, anchor) {
+  const { preferences } = client;
+  const pause = async (/** @type {number | undefined} */ seconds) => {
+    client.requireConnection();
+    await preferences.pause(seconds);
+  };
+  if (preferences.isPaused) {
+    return row({ symbol: 'bell', title: texts.resume, detail: pauseText(preferences), press: () => client.attempt(pause(0)) }, { 'data-action': 'resume' });
+  }
+  const lengths = PAUSES.map(({ name, label, seconds }) => menuItem(name, 'clock', label, () => client.attempt(pause(seconds()))));
+  return menuItem('pause', 'bellOff', texts.pause, () => openMenu(anchor, lengths, texts.pause), icon('forward'));
 }

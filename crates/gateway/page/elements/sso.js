@@ -1,12 +1,13 @@
-import { h } from '../dom.js';
+import { button, h } from '../dom.js';
 import { confirm } from '../parts/dialog.js';
-import { form } from '../parts/forms.js';
+import { section } from '../parts/forms.js';
 import { showNotice } from '../parts/notice.js';
 import { call } from '../session.js';
 import { t } from '../settings.js';
 import { addressOfLogin, addressToReturnTo, withProvider } from '../sso.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
+import { dropPassword } from './drop-password.js';
 
 /** The sentence for an outcome that is a failure. Anybody can write an outcome into a link. @param {string} outcome @returns {string | undefined} */
 export const describeFailure = (outcome) => (Object.hasOwn(t.sso.failures, outcome) ? t.sso.failures[outcome] : undefined);
@@ -59,19 +60,16 @@ export async function beginConnecting() {
 }
 
 /**
- * The section of the settings that connects an account to the provider.
- * @param {{sso?: boolean} | undefined} me @param {HTMLElement | false} action is offered once it is connected @returns {HTMLElement}
+ * The section of the settings that connects an account to the provider, and then offers to remove the password.
+ * @param {import('../logic/client.js').Client} client @param {import('../sso.js').Provider} provider @returns {HTMLElement}
  */
-export function ssoSection(me, action) {
-  const section = h('section', { class: 'sso' });
-  withProvider((provider) => {
-    section.hidden = !provider;
-    if (!provider) return;
-    const { label } = provider;
-    section.replaceChildren(h('h3', null, t.sso.title), me?.sso
-      ? h('p', { class: 'hint' }, t.sso.connected(label))
-      : form(beginConnecting, h('button', null, t.sso.connect(label)), h('p', { class: 'hint' }, t.sso.connectHint(label))));
-    if (me?.sso && action) section.append(action);
-  });
-  return section;
+export function ssoSection(client, { label }) {
+  const me = client.people.get(client.user);
+  const mayDrop = me?.sso && !me.sso_only && client.features.offers('drop_password');
+  const hint = me?.sso ? t.sso.connected(label) : t.sso.connectHint(label);
+  const element = section({ title: t.sso.title, hint, level: 'h3' },
+    !me?.sso && button(t.sso.connect(label), () => client.attempt(beginConnecting()), '', { name: 'connect' }),
+    mayDrop && button(t.logins.passwords.drop, () => dropPassword(client), '', { name: 'drop-password' }));
+  element.classList.add('sso');
+  return element;
 }

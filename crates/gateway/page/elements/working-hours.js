@@ -1,10 +1,9 @@
 /** The hours outside which nothing notifies. */
 import { button, h } from '../dom.js';
 import { openDialog } from '../parts/dialog.js';
-import { field, form } from '../parts/forms.js';
+import { field, form, section } from '../parts/forms.js';
 import { language, t } from '../settings.js';
 import { complaint } from './complaint.js';
-import { setText } from './page.js';
 import { View } from './view.js';
 
 const WEEK = [1, 2, 3, 4, 5, 6, 7];
@@ -50,17 +49,14 @@ export function openWorkingHours(client) {
 
 /** Shows the working hours in the settings. */
 export class WorkingHoursControl extends View {
-  #text = h('p', { class: 'hint', role: 'status' });
-
-  build() {
-    this.replaceChildren(this.#text, button(t.arranging.hours.open, () => openWorkingHours(this.client), '', { name: 'working-hours' }));
-  }
-
-  update() {
-    const { preferences: { workingHours: hours }, features } = this.client;
-    const { always, only } = t.arranging.hours;
-    this.hidden = !features.hasActivity;
-    setText(this.#text, hours ? only(`${hours.days.map(dayName).join(', ')}, ${hours.start}–${hours.end} (${zoneName(hours.time_zone)})`) : always);
+  render() {
+    const { preferences, features } = this.client;
+    if (!features.hasActivity) return [];
+    const { title, open, always, only, change } = t.arranging.hours;
+    const hours = preferences.workingHours;
+    const hint = hours ? only(`${hours.days.map(dayName).join(', ')}, ${hours.start}–${hours.end} (${zoneName(hours.time_zone)})`) : always;
+    const action = button(change, () => openWorkingHours(this.client), '', { name: 'working-hours', title: open });
+    return [section({ title, hint, action, level: 'h3' })];
   }
 }
 

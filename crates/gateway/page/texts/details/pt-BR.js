@@ -1,2 +1,17 @@
 export default {
+  title: 'Detalhes',
+  tabs: { about: 'Sobre', members: 'Pessoas', files: 'Arquivos', settings: 'Ajustes' },
+  allNotifications: 'Configurações dos avisos',
+  public: 'Canal público. Todo membro do chat pode ler e entrar.',
+  isDefault: 'Quem cria uma conta já entra nele.',
+  edit: 'Editar',
+  editSubject: 'Editar o assunto',
+  subjectText: 'Ele aparece abaixo do nome da conversa.',
+  findMembers: 'Procurar quem está aqui',
+  person: 'Nome',
+  addText: 'Essa pessoa também verá as mensagens anteriores.',
+  showMore: 'Mostrar mais',
+  noFiles: 'Ninguém enviou um arquivo aqui ainda.',
+  indexing: 'A busca ainda está sendo preparada, então podem faltar arquivos.',
+  showMessage: (/** @type {string} */ file) => `Mostrar na conversa: ${file}`,
 };

@@ -1,0 +1,103 @@
+/** The header of a conversation: its name, which opens its details, and its tools. */
+import { button, h, icon, iconButton, keep } from '../dom.js';
+import { isolate } from '../logic/names.js';
+import { isWithDeleted, titleOf } from '../logic/store.js';
+import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
+import { go } from '../route.js';
+import { t } from '../settings.js';
+import { bellOf, hasLevel, openLevels } from './conversation-level.js';
+import { isSearchable, openDetails } from './details.js';
+import { drawLinked } from './formatted.js';
+import { mayManageAccount } from './manage-channel.js';
+import { openManagement } from './manage-person.js';
+import { backButton } from './page.js';
+import { searchIn } from './search-page.js';
+import { botTag, drawSymbol, guestTag, isWithGuest, kindOf, pictureOf } from './symbol.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../logic/store.js').Conversation} Conversation */
+/**
+ * A button of a wide header, or an item in the menu of a narrow one.
+ * @typedef {{name: string, symbol: Parameters<typeof icon>[0], label: string, press: (anchor: Element) => void, count?: number, isOpen?: boolean}} Tool
+ */
+
+/** @param {Client} client @param {Conversation} conversation @returns {import('../dom.js').Child[]} */
+export function renderHeader(client, conversation) {
+  const kind = kindOf(client, conversation);
+  const title = titleOf(conversation);
+  const subject = subjectOf(client, conversation);
+  const label = [h('span', { class: 'name', dir: 'auto' }, title), icon('expand')];
+  const name = button(label, () => openDetails(client, conversation), '', { name: 'details', 'aria-haspopup': 'dialog' });
+  const search = isSearchable(conversation) && iconButton('search', t.search.here, () => searchIn(client, conversation), { name: 'search-here' });
+  const more = iconButton('more', t.viewing.more, null, {
+    name: 'header-menu',
+    'aria-haspopup': 'dialog',
+    onclick: (/** @type {Event} */ event) => openTools(client, conversation, anchorOf(event)),
+  });
+  return [
+    keep('back', backButton(client)),
+    h('span', { class: 'symbol' }, drawSymbol(kind, title, pictureOf(client, conversation))),
+    h('div', { class: 'title' },
+      h('div', { class: 'headline' }, h('h1', { title }, name), botTag(kind), guestTag(isWithGuest(client, conversation))),
+      h('p', { class: 'subject', dir: 'auto', title: subject }, drawLinked(subject))),
+    h('div', { class: 'header-tools' }, search, toolsOf(client, conversation).map(drawTool)),
+    more,
+  ];
+}
+
+/** @param {Event} event @returns {Element} */
+const anchorOf = ({ currentTarget }) => /** @type {Element} */ (currentTarget);
+
+/** The line under the name. @param {Client} client @param {Conversation} conversation @returns {string} */
+function subjectOf(client, conversation) {
+  const { isChannel, name, about } = conversation;
+  const days = client.retention.daysOf(conversation);
+  const showsAccount = titleOf(conversation) !== name && !isWithDeleted(conversation);
+  const facts = isChannel
+    ? [about?.posters && t.team.announcements.title, about?.subject]
+    : [showsAccount && isolate(`@${name}`), kindOf(client, conversation) === 'online' && t.online];
+  return [...facts, days && t.retention.brief(days)].filter(Boolean).join(' · ');
+}
+
+/** @param {Client} client @param {Conversation} conversation @returns {Tool[]} */
+function toolsOf(client, conversation) {
+  const { id, name, about, feed } = conversation;
+  const showsPins = !!client.store.panel?.pinned;
+  /** @type {Tool[]} */
+  const tools = [];
+  if (hasLevel(conversation)) {
+    tools.push({ name: 'notifications', ...bellOf(client, conversation), press: (anchor) => openLevels(client, conversation, anchor) });
+  }
+  if (feed.loaded !== 'failed') {
+    tools.push({ name: 'pins', symbol: 'pin', label: t.pins.title, isOpen: showsPins, press: () => go(id, showsPins ? undefined : { pinned: true }) });
+  }
+  if (about) {
+    const count = about.users.length;
+    tools.push({ name: 'members', symbol: 'people', label: t.about.members(count), count, press: () => openDetails(client, conversation, 'members') });
+  }
+  if (mayManageAccount(client, conversation)) {
+    tools.push({ name: 'manage', symbol: 'gear', label: t.team.people.manage(isolate(titleOf(conversation))), press: () => openManagement(client, name) });
+  }
+  return tools;
+}
+
+/** @param {Tool} tool @returns {HTMLElement} */
+function drawTool({ name, symbol, label, press, count, isOpen }) {
+  return button([icon(symbol), !!count && count.toLocaleString(t.locale)], null, `icon-button tool ${name === 'members' ? name : ''}`, {
+    name,
+    title: label,
+    'aria-label': label,
+    'aria-expanded': isOpen,
+    onclick: (/** @type {Event} */ event) => press(anchorOf(event)),
+  });
+}
+
+/** In a narrow header a menu stands for the tools, which would leave the name no room. @param {Client} client @param {Conversation} conversation @param {Element} anchor */
+function openTools(client, conversation, anchor) {
+  openMenu(anchor, [
+    ...toolsOf(client, conversation).map(({ name, symbol, label, press }) => menuItem(name, symbol, label, () => press(anchor))),
+    isSearchable(conversation) && menuItem('files', 'file', t.details.tabs.files, () => openDetails(client, conversation, 'files')),
+    SEPARATOR,
+    menuItem('details', 'info', t.details.title, () => openDetails(client, conversation)),
+  ], titleOf(conversation));
+}

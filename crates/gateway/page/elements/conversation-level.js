@@ -1,0 +1,82 @@
+/** What a conversation notifies of: the bell in its header, and the choice behind it. */
+import { h } from '../dom.js';
+import { defaultLevelOf } from '../logic/preferences.js';
+import { isWithDeleted, labelOf } from '../logic/store.js';
+import { deviceOf } from '../notifications.js';
+import { checkbox } from '../parts/inputs.js';
+import { menuItem } from '../parts/menu.js';
+import { openPopover } from '../parts/popover.js';
+import { t } from '../settings.js';
+import { DeviceStatus, PauseControl, Saver } from './notification-parts.js';
+import { openSettings } from './settings-dialog.js';
+import { View } from './view.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../logic/store.js').Conversation} Conversation */
+/** @typedef {import('../logic/preferences.js').Level} Level */
+
+/** @type {Level[]} */
+const LEVELS = ['all', 'mentions', 'none'];
+const texts = t.notifications;
+
+/** Whether a conversation can notify the user. @param {Conversation} conversation @returns {boolean} */
+export const hasLevel = (conversation) => conversation.joined && !isWithDeleted(conversation);
+
+/** The icon and the words for a conversation's level. @param {Client} client @param {Conversation} conversation @returns {{symbol: 'bell' | 'bellOn' | 'bellOff', label: string}} */
+export function bellOf({ preferences }, conversation) {
+  if (preferences.isPaused) return { symbol: 'bellOff', label: `${texts.title}: ${texts.pausedShort}` };
+  const level = preferences.levelOf(conversation);
+  const label = `${texts.title}: ${texts.levels[level]}`;
+  if (level === 'none') return { symbol: 'bellOff', label };
+  return { symbol: level === 'all' && level !== defaultLevelOf(conversation) ? 'bellOn' : 'bell', label };
+}
+
+/** Offers the levels, together with what would keep them from working. @param {Client} client @param {Conversation} conversation @param {Element} anchor @returns {void} */
+export function openLevels(client, conversation, anchor) {
+  const openAll = () => {
+    popover.close();
+    openSettings(client, 'notifications');
+  };
+  const content = h('div', { class: 'sections divided notifications' },
+    levelChoice(client, conversation),
+    deviceOf(client).state !== 'subscribed' && Object.assign(new DeviceStatus(), { client }),
+    client.preferences.isPaused && Object.assign(new PauseControl(), { client }));
+  const more = h('div', { class: 'menu' }, h('hr'), menuItem('settings', 'gear', t.details.allNotifications, openAll));
+  const popover = openPopover(anchor, { title: texts.of(labelOf(conversation)), width: 340 }, content, more);
+  /** @type {HTMLElement | null} */ (popover.querySelector(':checked'))?.focus();
+}
+
+/** @param {Client} client @param {Conversation} conversation @returns {HTMLElement} */
+export const levelChoice = (client, conversation) => Object.assign(new LevelChoice(conversation), { client });
+
+class LevelChoice extends View {
+  #conversation;
+  /** @type {Saver} */
+  #saver = new Saver(this);
+  /** The user's latest choice, which is shown until it is saved. @type {Level | undefined} */
+  #wanted;
+
+  /** @param {Conversation} conversation */
+  constructor(conversation) {
+    super();
+    this.#conversation = conversation;
+  }
+
+  render() {
+    const chosen = this.#saver.isBusy ? this.#wanted : this.client.preferences.levelOf(this.#conversation);
+    const choices = LEVELS.map((level) => {
+      const radio = h('input', { type: 'radio', name: 'level', value: level, checked: level === chosen, onchange: () => this.#choose(level) });
+      const isUsual = level === defaultLevelOf(this.#conversation);
+      return checkbox(radio, isUsual ? `${texts.levels[level]} (${texts.usual})` : texts.levels[level], texts.levelHints[level]);
+    });
+    return [h('fieldset', null, h('legend', null, texts.notifyOf), choices), this.#saver.render()];
+  }
+
+  /** @param {Level} level @returns {void} */
+  #choose(level) {
+    this.#wanted = level;
+    this.#saver.save(this.client.preferences.setLevel(this.#conversation, level));
+  }
+}
+
+customElements.define('papo-level-choice', LevelChoice);

@@ -1,0 +1,110 @@
+/** The files of a conversation, in its details. They are found by a search of its own, which also follows deletions. */
+import { button, h, icon, reconcile, redraw } from '../dom.js';
+import { extensionOf, inlineId, isViewable } from '../logic/files/display.js';
+import { mayBeText } from '../logic/files/text.js';
+import { isolate } from '../logic/names.js';
+import { Search } from '../logic/search.js';
+import { row } from '../parts/row.js';
+import { addressOfMessage } from '../route.js';
+import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
+import { downloadLink } from './download.js';
+import { Gallery } from './gallery.js';
+import { picture } from './picture.js';
+import { filterFor } from './search-filters.js';
+import { openTextViewer } from './text-viewer.js';
+import { View } from './view.js';
+import { openViewer } from './viewer.js';
+
+/** @typedef {import('../logic/files/display.js').FileInfo} FileInfo */
+/** @typedef {import('../logic/entry.js').Entry} Entry */
+
+const day = timeFormat({ dateStyle: 'medium' });
+const texts = t.details;
+
+export class FileList extends View {
+  #conversation;
+  /** @type {Search} */
+  // @ts-ignore: set when the element is built.
+  #search;
+  #list = h('ul', { class: 'row-list' });
+  #end = h('div', { class: 'end' });
+  #hear = (/** @type {Event} */ heard) => {
+    const event = /** @type {CustomEvent} */ (heard).detail;
+    this.#search.hear(event);
+    if (event.event === 'expired') this.#search.expire(this.client.store.get(this.client.store.idOf(event) ?? ''), Date.parse(event.before));
+  };
+
+  /** @param {import('../logic/store.js').Conversation} conversation */
+  constructor(conversation) {
+    super();
+    this.#conversation = conversation;
+  }
+
+  /** The messages with files, newest first. A name in a filter may also fit other conversations. @returns {Entry[]} */
+  get entries() {
+    return this.#search.hits.filter(({ id }) => this.client.store.get(id) === this.#conversation);
+  }
+
+  build() {
+    this.className = 'sections';
+    this.replaceChildren(this.#list, this.#end);
+    this.client.addEventListener('heard', this.#hear);
+    this.#search = new Search(this.client);
+    this.#search.watch(true);
+    this.#search.start(`${filterFor(this.#conversation)} has:file`);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.client.removeEventListener('heard', this.#hear);
+    this.#search.forget();
+  }
+
+  update() {
+    const items = this.entries.flatMap((entry) => (entry.files ?? []).map((file) => ({ entry, file })));
+    reconcile(this.#list, items, { key: ({ entry, file }) => `${entry.index} ${file.id}`, create: ({ entry, file }) => this.#drawFile(entry, file) });
+    const { failure, hasMore } = this.#search;
+    redraw(this.#end,
+      h('p', { class: 'hint', role: 'status' }, this.#describe(items.length)),
+      (hasMore || !!failure) && button(failure ? t.retry : texts.showMore, () => this.#showMore(), '', { name: 'more' }));
+  }
+
+  /** @param {number} count @returns {string} */
+  #describe(count) {
+    const { isLoading, failure, hasMore, indexing } = this.#search;
+    if (failure) return t.errorText(failure);
+    if (isLoading) return t.loading;
+    if (indexing !== undefined) return texts.indexing;
+    return count || hasMore ? '' : texts.noFiles;
+  }
+
+  /** @returns {Promise<void>} */
+  async #showMore() {
+    const firstNew = this.#list.children.length;
+    await this.#search.loadMore();
+    this.update();
+    /** @type {HTMLElement | undefined} */ (this.querySelectorAll('.list-row')[firstNew])?.focus();
+  }
+
+  /** @param {Entry} entry @param {FileInfo} file @returns {HTMLElement} */
+  #drawFile(entry, file) {
+    const thumbnail = inlineId(file);
+    const symbol = h('span', { class: 'thumbnail' }, icon(isViewable(file) ? 'picture' : 'file'), thumbnail && picture(thumbnail, ''));
+    // The extension is said apart, since a long name could hide it.
+    const kind = extensionOf(file.name).slice(1).toUpperCase();
+    const facts = [kind, t.files.size(file.size), day.format(new Date(entry.timestamp)), isolate(this.client.people.markedAuthor(entry))];
+    const look = { symbol, title: file.name, detail: facts.filter(Boolean).join(' · ') };
+    const view = () => (isViewable(file) ? openViewer : openTextViewer)(new Gallery(this, [], file));
+    const canView = isViewable(file) || mayBeText(file);
+    const show = texts.showMessage(isolate(file.name));
+    return h('li', null,
+      canView ? row({ ...look, press: view }, { title: file.name })
+        : row({ ...look, href: downloadLink(file).href }, { ...downloadLink(file), title: t.files.downloadNamed(file.name) }),
+      h('a', {
+        class: 'icon-button', href: addressOfMessage(entry.link ?? ''), title: t.actions.show, 'aria-label': show, 'data-action': 'show',
+      }, icon('chat')));
+  }
+}
+
+customElements.define('papo-files', FileList);
