@@ -4,7 +4,7 @@ import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 import { commandHint } from './entrance.js';
 import { page, pageHeader } from './page.js';
-import { loopbackNotice, sharedLink } from './sharing.js';
+import { sharedLink } from './sharing.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
@@ -27,6 +27,3 @@ export function invitationsPage(client, registration) {
     : whomToAsk(client);
   return page(pageHeader(client, 'personAdd', texts.title), content);
 }
-
-/** @returns {HTMLElement | false} */
-export const loopbackWarning = () => loopbackNotice(() => {});
