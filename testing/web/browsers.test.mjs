@@ -18,7 +18,7 @@ const sources = (folder = new URL('../../crates/gateway/page/', import.meta.url)
 
 test('the page uses none of the known features that Safari 16.4 lacks', () => {
   const css = /light-dark\(|@starting-style|@scope|field-sizing|anchor-name|:popover-open|\(from |^\s*&|[{;]\s*&/m;
-  const js = /(Object|Map)\.groupBy|withResolvers|AbortSignal\.any|URL\.(canParse|parse)|[pP]opover|\.(union|intersection|difference|isSubsetOf|checkVisibility)\(|requestIdleCallback|\.(keys|values|entries)\(\)\.(map|filter|find|some|toArray)\(/;
+  const js = /(Object|Map)\.groupBy|withResolvers|AbortSignal\.any|URL\.(canParse|parse)|(show|hide|toggle)Popover|popover[tT]arget|[.']popover'?\b(?!\.js)|\bpopover:|\.(union|intersection|difference|isSubsetOf|checkVisibility)\(|requestIdleCallback|\.(keys|values|entries)\(\)\.(map|filter|find|some|toArray)\(/;
   for (const [name, text] of sources()) assert.equal((name.endsWith('.css') ? css : js).exec(text)?.[0], undefined, name);
 });
 

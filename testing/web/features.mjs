@@ -37,6 +37,7 @@ import './stories/cards.mjs';
 import './stories/frame.mjs';
 import './stories/admin-home.mjs';
 import './stories/reaching.mjs';
+import './stories/details.mjs';
 import './stories/setup.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

@@ -14,7 +14,7 @@ use flate2::write::GzEncoder;
 use sha2::{Digest, Sha256};
 
 /// The style sheets, in the order in which they apply.
-const STYLES: [&str; 21] = [
+const STYLES: [&str; 20] = [
     "theme.css",
     "parts.css",
     "style.css",
@@ -24,7 +24,6 @@ const STYLES: [&str; 21] = [
     "settings.css",
     "health.css",
     "team.css",
-    "notifications.css",
     "tokens.css",
     "files.css",
     "search.css",

@@ -22,7 +22,7 @@ import { NameOffer } from './profile.js';
 import { savedPage } from './saved-page.js';
 import { SearchOrigin } from './search-origin.js';
 import { openSearch, ResultsBar, searchIn, SearchPage } from './search-page.js';
-import { openHelp } from './settings-dialog.js';
+import { openShortcuts } from './shortcuts.js';
 import { Sidebar } from './sidebar.js';
 import { StartPage } from './start-page.js';
 import { ThreadsPage } from './threads-page.js';
@@ -270,7 +270,7 @@ export class ChatPage extends View {
     } else if (searchKey === 'f' && client.store.shown) {
       searchIn(client, client.store.get(client.store.shown));
     } else if ((command && event.key === '/') || (event.key === '?' && !isTyping(event.target))) {
-      if (!isDialogOpen) openHelp();
+      if (!isDialogOpen) openShortcuts();
     } else return;
     event.preventDefault();
   }

@@ -60,7 +60,7 @@ export class SidebarHeader extends View {
     return [
       h('h1', null, menu),
       isCompact && iconButton('search', t.frame.find, () => openSwitcher(client), { class: 'icon-button jump' }),
-      isCompact && button(avatar(name, people.pictureOf(user)), null, 'icon-button self', { 'aria-label': t.frame.self, ...opensSelfMenu(client) }),
+      isCompact && button([avatar(name, people.pictureOf(user)), h('span', { class: 'spoken' }, t.frame.self)], null, 'icon-button self', opensSelfMenu(client)),
     ];
   }
 }

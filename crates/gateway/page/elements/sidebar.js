@@ -2,7 +2,7 @@ import { button, h, icon, modifier, reconcile } from '../dom.js';
 import { sectionsOf } from '../logic/sections.js';
 import { isRoom } from '../logic/store.js';
 import { t } from '../settings.js';
-import { notificationOffer } from './notification-controls.js';
+import { notificationOffer } from './notification-offer.js';
 import { openSwitcher } from './pickers.js';
 import { PlaceRows } from './places.js';
 import { SidebarFooter, SidebarHeader } from './sidebar-header.js';

@@ -66,7 +66,7 @@ const errors = {
   removed: 'You were removed from this channel. Its owner can add you again.',
   expired: 'More than a day has passed. It may have arrived: check before you send it again.',
   last_admin: 'The chat needs an administrator. Appoint another one first.',
-  last_in_channel: 'You are the last active member of this private channel, so you cannot leave it. Choose “Delete channel” in the list of its members, or add somebody first.',
+  last_in_channel: 'You are the last active member of this private channel, so you cannot leave it. Choose “Delete channel” in its settings, or add somebody first.',
   guest_out_of_reach: 'A guest can talk in private only with people who share a channel with them.',
   announcements_only: 'Only some people post in this channel. You can react, and reply in threads.',
   still_deleting: 'This person’s messages are still being deleted. Try again when they are gone.',

@@ -65,7 +65,7 @@ const errors = {
   removed: 'Você foi tirado deste canal. Quem cuida dele pode incluir você de novo.',
   expired: 'Passou mais de um dia. Talvez já tenha chegado: confira antes de enviar de novo.',
   last_admin: 'O chat precisa de alguém que o administre. Nomeie outra pessoa antes.',
-  last_in_channel: 'Você é a última pessoa ativa neste canal privado, por isso não pode sair. Escolha “Apagar o canal” na lista de quem está nele, ou adicione alguém antes.',
+  last_in_channel: 'Você é a última pessoa ativa neste canal privado, por isso não pode sair. Escolha “Apagar o canal” nos ajustes dele, ou adicione alguém antes.',
   guest_out_of_reach: 'Convidados só conversam em particular com quem está em algum canal deles.',
   announcements_only: 'Só algumas pessoas publicam neste canal. Você pode reagir e responder às mensagens.',
   still_deleting: 'As mensagens dessa pessoa ainda estão sendo apagadas. Tente de novo quando terminar.',
