@@ -1,7 +1,7 @@
 /** The chat and the browser that all stories share, and what people do there. */
 import { after, before } from 'node:test';
 import * as chat from './chat.mjs';
-import { act, enter, join, launch, logIn, open, PHONE, request, WIDE } from './people.mjs';
+import { act, enter, go, join, launch, logIn, open, PHONE, request, WIDE } from './people.mjs';
 
 export { act };
 
@@ -98,3 +98,43 @@ export async function reply(page, text) {
 
 /** Waits until nothing matches. @param {object} page @param {string} selector */
 export const gone = (page, selector) => page.waitForSelector(selector, { state: 'detached' });
+
+/** Chooses an item in the menu at the user's name. A phone has that menu on its Home. @param {object} page @param {string} action */
+export async function chooseAtName(page, action) {
+  if (!(await page.isVisible('papo-sidebar .self'))) await go(page, '#/');
+  await page.click('papo-sidebar .self');
+  await page.click(`.popup [data-action=${action}]`);
+}
+
+/** @param {object} page @param {'profile' | 'notifications' | 'appearance' | 'security'} tab */
+export async function openSettings(page, tab) {
+  await chooseAtName(page, 'settings');
+  await page.click(`dialog [data-tab=${tab}]`);
+}
+
+/** Logs out by the user's menu. @param {object} page */
+export async function logOut(page) {
+  await Promise.all([page.waitForEvent('load'), chooseAtName(page, 'logout')]);
+  await page.waitForSelector('papo-login');
+}
+
+/** Chooses an item in the menu at the team's name. @param {object} page @param {string} action */
+export async function chooseAtTeam(page, action) {
+  if (!(await page.isVisible('[name=team-menu]'))) await go(page, '#/');
+  await page.click('[name=team-menu]');
+  await page.click(`.popup [data-action=${action}]`);
+}
+
+/** Opens the details of the shown conversation. @param {object} page @param {'about' | 'members' | 'files' | 'settings'} tab */
+export async function openDetails(page, tab) {
+  await page.click('h1 [name=details]');
+  await page.click(`dialog [data-tab=${tab}]`);
+}
+
+/** Presses a tool of a conversation's header, which a phone has in a menu. @param {object} page @param {string} name */
+export async function useTool(page, name) {
+  await page.waitForSelector('h1 [name=details]');
+  const isInMenu = !(await page.isVisible(`papo-conversation header [name=${name}]`)) && await page.isVisible('[name=header-menu]');
+  if (isInMenu) await page.click('[name=header-menu]');
+  await page.click(isInMenu ? `.popup [data-action=${name}]` : `papo-conversation header [name=${name}]`);
+}
