@@ -70,9 +70,13 @@ export class PeopleList extends View {
       isolate(`@${user}`), user === client.user && t.about.you, admin && t.team.people.admin,
       owner && t.tokens.botOf(client.people.inSentence(owner)), status,
     ];
+    // The card opens at the name, since the row's far end may be half a screen away.
+    const press = (/** @type {MouseEvent} */ { currentTarget }) => {
+      const name = /** @type {HTMLElement} */ (currentTarget).querySelector('.name');
+      openPersonCard(client, user, /** @type {HTMLElement} */ (name));
+    };
     return row({
-      symbol: drawSymbol(kind, label, avatar), title: label, tags: [guestTag(guest), botTag(kind)], detail: facts.filter(Boolean).join(' · '),
-      press: ({ currentTarget }) => openPersonCard(client, user, /** @type {HTMLElement} */ (currentTarget)),
+      symbol: drawSymbol(kind, label, avatar), title: label, tags: [guestTag(guest), botTag(kind)], detail: facts.filter(Boolean).join(' · '), press,
     }, { 'aria-haspopup': 'dialog' });
   }
 
