@@ -25,7 +25,7 @@ test('Activity groups lines by conversation, and only the one that opens beside 
   await meet('leituras', saulo, rita);
   await go(rita, '#/novidades');
   await rita.waitForSelector('.intro[data-kind=empty]');
-  assert.equal(await rita.locator('.tools > *').count(), 0);
+  assert.equal(await rita.isVisible('.tools'), false);
   await inspect(rita, 'reading-empty');
 
   const root = await publisher(rita, 'leituras')('Which book comes next?');

@@ -34,7 +34,7 @@ export class ActivityPage extends ListPage {
 
   build() {
     super.build();
-    this.header.append(this.#tools);
+    this.timeline.prepend(this.#tools);
   }
 
   update() {
@@ -44,9 +44,12 @@ export class ActivityPage extends ListPage {
       this.#replying = undefined;
     }
     super.update();
+    const { loaded, entries, unreadOnly } = this.#list;
     const hadFocus = this.#tools.matches(':focus-within');
     redraw(this.#tools, this.#drawTools());
-    if (hadFocus && !this.#tools.matches(':focus-within')) this.log.focus();
+    // The filter is only hidden, since the way back from a search sets it before the list has loaded.
+    this.#tools.hidden = unreadOnly === undefined || (loaded === 'yes' && !entries.length);
+    if (hadFocus && (this.#tools.hidden || !this.#tools.matches(':focus-within'))) this.log.focus();
   }
 
   showArrivals() {
@@ -81,20 +84,18 @@ export class ActivityPage extends ListPage {
     return answer ? h('div', { class: 'answer' }, h('p', { class: 'hint name' }, t.activity.answered(answer))) : undefined;
   }
 
-  /** @returns {import('../dom.js').Child[]} nothing above an empty list */
+  /** @returns {import('../dom.js').Child[]} */
   #drawTools() {
-    const { unreadOnly, loaded, entries, items } = this.#list;
-    if (unreadOnly === undefined || (loaded === 'yes' && !entries.length)) return [];
+    const { unreadOnly, items } = this.#list;
     const filters = /** @type {const} */ (['unread', 'all']).map((value) => {
       const isUnread = value === 'unread';
       const radio = h('input', { type: 'radio', name: 'activity', value, checked: isUnread === unreadOnly, onchange: () => this.#filter(isUnread) });
       return h('label', null, radio, h('span', null, t.activity[value]));
     });
     const hasUnread = this.client.waiting() > 0 || [...items.values()].some((item) => this.#list.unreadIn(item));
-    const label = [icon('check'), h('span', null, t.activity.markAll)];
     return [
       h('div', { class: 'segments', role: 'radiogroup', 'aria-label': t.activity.filter }, filters),
-      hasUnread && button(label, () => this.#markAllRead(), 'quiet', { name: 'mark-all', title: t.activity.markAllHint }),
+      hasUnread && button([icon('check'), t.activity.markAll], () => this.#markAllRead(), 'quiet', { name: 'mark-all', title: t.activity.markAllHint }),
     ];
   }
 

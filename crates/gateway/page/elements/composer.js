@@ -1,5 +1,5 @@
 import { chooseFiles } from '../choose-files.js';
-import { button, h, iconButton, isTouch, reconcile } from '../dom.js';
+import { button, h, iconButton, isTouch, reconcile, redraw } from '../dom.js';
 import { meetingService } from '../logic/call-room.js';
 import { isSecret } from '../logic/commands.js';
 import { draftOf } from '../logic/files/held.js';
@@ -12,7 +12,7 @@ import { whyClosed } from './closed.js';
 import { EarlyEdit } from './early-edit.js';
 import { keptText } from './kept.js';
 import { MessageField } from './message-field.js';
-import { isEqual, setText } from './page.js';
+import { isEqual } from './page.js';
 import { send, startCall } from './sending.js';
 import { isWithGuest } from './symbol.js';
 import { attachText } from './text-file.js';
@@ -129,10 +129,10 @@ export class Composer extends View {
     const label = thread ? t.threads.placeholder : t.composer.placeholder(isolate(labelOf(conversation)));
     if (textarea.placeholder !== label) textarea.placeholder = textarea.ariaLabel = label;
     const typing = t.composer.typing(client.presence.typing(conversation, thread).map((user) => isolate(client.people.label(user))));
-    if (this.#typing.textContent !== typing) this.#typing.textContent = typing;
+    redraw(this.#typing, typing);
     this.#also.hidden = !client.features.hasActivity || (!!conversation.may && !client.may(conversation, 'post'));
     if (this.#also.hidden) this.#alsoBox.checked = false;
-    setText(this.#alsoText, isRoom(conversation) ? t.activity.threads.alsoTo(labelOf(conversation)) : t.activity.threads.alsoToConversation);
+    redraw(this.#alsoText, isRoom(conversation) ? t.activity.threads.alsoTo(labelOf(conversation)) : t.activity.threads.alsoToConversation);
     this.#uncalled.update(client, conversation, !!this.timeline && thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
     this.#early?.update();
     this.#showEdits();

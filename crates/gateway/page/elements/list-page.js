@@ -33,7 +33,7 @@ const CONTROLS = 'a, button, [data-action], audio, video, papo-composer, .action
  */
 export class ListPage extends View {
   #isPointedAt = false;
-  #arrivals = h('div', { class: 'floating' });
+  #arrivals = h('div', { class: 'list-news' });
   #footer = h('div', { class: 'list-footer' });
   /** @type {Panel | undefined} */
   #beside;
@@ -154,7 +154,7 @@ export class ListPage extends View {
       h('strong', { class: 'name' }, isNamedBelow ? t.activity.calls.private : labelOf(conversation)),
       isNamedBelow && h('span', { class: 'spoken' }, labelOf(conversation)),
       reasons.length > 0 && h('span', { class: 'name why' }, reasons.join(' · ')),
-      unread > 0 && h('span', { class: 'badge calls' }, t.threads.unread(unread)));
+      unread > 0 && h('span', { class: 'count' }, t.threads.unread(unread)));
     const unfold = () => {
       this.list.unfolded.add(key);
       this.#draw(true);

@@ -11,7 +11,7 @@ export default {
   older: 'Show older messages',
   earlier: (n) => `Show ${n} earlier messages`,
   openWhole: 'Go to the conversation',
-  calls: { mention: 'Mention', private: 'Private message', reply: 'Reply', reminder: 'Reminder' },
+  calls: { mention: 'Mention', private: 'Private message', reply: 'Replies', reminder: 'Reminder' },
   isRead: 'Read',
   arrivals: (n) => `Show ${n} new`,
   reply: 'Reply',

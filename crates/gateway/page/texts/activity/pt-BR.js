@@ -12,7 +12,7 @@ export default {
   earlier: (n) => `Mostrar ${n} mensagens anteriores`,
   openWhole: 'Ir para a conversa',
   /** Why a message is listed. @type {Record<string, string>} */
-  calls: { mention: 'Menção', private: 'Mensagem particular', reply: 'Resposta', reminder: 'Lembrete' },
+  calls: { mention: 'Menção', private: 'Mensagem particular', reply: 'Respostas', reminder: 'Lembrete' },
   isRead: 'Lida',
   /** @param {number} n */
   arrivals: (n) => (n === 1 ? 'Mostrar 1 nova' : `Mostrar ${n} novas`),
