@@ -16,7 +16,7 @@ import { t } from '../settings.js';
 import { leavingText } from './closed.js';
 import { complaint } from './complaint.js';
 import { openSearch } from './search-page.js';
-import { openHelp } from './settings-dialog.js';
+import { openShortcuts } from './shortcuts.js';
 
 /**
  * Where the texts of a field go.
@@ -142,7 +142,7 @@ const ACTIONS = {
   },
 
   async help() {
-    openHelp();
+    openShortcuts();
     return true;
   },
 

@@ -3,7 +3,7 @@ import { button, h, icon, redraw } from '../dom.js';
 import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
 import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
-import { openAbout } from './about-channel.js';
+import { openAddMember } from './member-list.js';
 
 /** @typedef {import('./timeline.js').Timeline} Timeline */
 
@@ -29,7 +29,7 @@ function contentOf(kind, timeline) {
   if (kind !== 'begin' || !conversation) return [];
   const { title, hint, offer } = headingOf(client, conversation);
   const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
-    : offer && button([icon('plus'), t.people.add], () => openAbout(client, conversation, 'invite'));
+    : offer && button([icon('plus'), t.people.add], () => openAddMember(client, conversation));
   return [h('h2', null, title), h('p', null, hint), action];
 }
 
