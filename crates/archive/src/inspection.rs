@@ -4,6 +4,7 @@
 //! therefore copy from its first second on.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
 
 use papo_core::chat::ChatState;
 use papo_core::clock::WallTime;
@@ -19,6 +20,8 @@ use crate::{Archive, ChunkRef, Damage, Error, Fault, Source};
 
 /// Each chunk is read by one of at most this many verifications in a row. For the others, its size must do.
 const MOST_ROUNDS: u64 = 30;
+/// A verification keeps an erasure waiting for this part of its delay. Each interruption costs another replay of the log.
+const READING_SHARE: u32 = 120;
 
 /// An inspection that is due.
 pub(crate) struct Inspection {
@@ -27,13 +30,31 @@ pub(crate) struct Inspection {
     pub(crate) owed: BTreeSet<Index>,
     /// Objects that are read in any case.
     pub(crate) suspects: BTreeSet<String>,
-    /// How much of the files is read besides those.
-    pub(crate) verify_bytes: Option<u64>,
-    /// Grows by one from each verification to the next.
-    pub(crate) round: u64,
+    /// The files that are read besides those.
+    pub(crate) verification: Option<Verification>,
+    pub(crate) erase_after: Duration,
     pub(crate) erase_before: WallTime,
     /// Whether to look for deleted files in the entries that the archive lacks, because it may have no room for them.
     pub(crate) reads_ahead: bool,
+}
+
+/// The reading of files. On slow storage it gives way to erasing, and the next inspection continues it.
+#[derive(Clone, Copy)]
+pub(crate) struct Verification {
+    pub(crate) began: WallTime,
+    /// How much of the files is read.
+    pub(crate) bytes: u64,
+    /// Grows by one from each verification to the next.
+    pub(crate) round: u64,
+    /// The chunks up to this entry are done.
+    pub(crate) read_through: Index,
+}
+
+impl Verification {
+    fn must_read(&self, chunk: &ChunkRef, total_bytes: u64) -> bool {
+        let rounds = total_bytes.div_ceil(self.bytes).clamp(1, MOST_ROUNDS);
+        chunk.index > self.read_through && chunk.id % rounds == self.round % rounds
+    }
 }
 
 /// What an inspection leaves for the archiver to do.
@@ -48,6 +69,10 @@ pub(crate) struct Findings {
     pub(crate) broken_off: Option<Error>,
     pub(crate) bad_pieces: BTreeMap<PieceRef, Damage>,
     pub(crate) bad_chunks: Vec<(ChunkRef, Error)>,
+    /// How far the files were read.
+    pub(crate) verification: Option<Verification>,
+    /// Whether that verification has more to read.
+    pub(crate) is_interrupted: bool,
     /// All pieces, and the chunks that seem whole.
     pub(crate) sizes: Sizes,
     /// Objects that are leftovers, unless the head names them.
@@ -101,6 +126,7 @@ impl Inspection {
     ///
     /// Fails if the archive cannot be reached, or its entries give another digest than the chat had.
     pub(crate) fn run(self, archive: &Archive, source: &mut dyn Source) -> Result<Findings, Error> {
+        let began = Instant::now();
         let mut found = Findings::default();
         let (pieces, mut listed): (Sizes, Sizes) =
             archive.sizes()?.into_iter().partition(|(name, _)| PieceRef::parse(name).is_some());
@@ -113,7 +139,8 @@ impl Inspection {
         found.bad_pieces = reader.failed;
         match replayed {
             Ok(chunks) => {
-                self.check_chunks(archive, &chunks, &listed, &mut found)?;
+                let reading_time = self.reading_time(&found, began.elapsed());
+                self.check_chunks(archive, &chunks, &listed, reading_time, &mut found)?;
                 for chunk in chunks.values().chain(&found.due.chunks) {
                     listed.remove(&chunk.name());
                 }
@@ -186,19 +213,34 @@ impl Inspection {
         Ok(())
     }
 
+    /// For how long files may be verified before erasing comes first. The files get at least as much time as the replay took.
+    fn reading_time(&self, found: &Findings, replay_time: Duration) -> Duration {
+        let until_erasure = match found.next_erasure {
+            _ if found.due.upto.is_some() => Duration::ZERO,
+            Some(time) => Duration::from_nanos(time.nanos_after(self.erase_before).unsigned_abs()),
+            None => self.erase_after,
+        };
+        until_erasure.saturating_add(replay_time.max(self.erase_after / READING_SHARE))
+    }
+
     fn check_chunks(
         &self,
         archive: &Archive,
         chunks: &BTreeMap<Index, ChunkRef>,
         listed: &Sizes,
+        reading_time: Duration,
         found: &mut Findings,
     ) -> Result<(), Error> {
         let total: u64 = listed.values().sum();
-        let rounds = self.verify_bytes.map(|bytes| total.div_ceil(bytes).clamp(1, MOST_ROUNDS));
+        let began = Instant::now();
+        let mut has_time = true;
+        found.verification = self.verification;
         for chunk in chunks.values().filter(|chunk| !self.owed.contains(&chunk.index)) {
             let name = chunk.name();
-            let is_its_round = rounds.is_some_and(|rounds| chunk.id % rounds == self.round % rounds);
-            let must_read = is_its_round || self.suspects.contains(&name);
+            let is_its_round = self.verification.is_some_and(|it| it.must_read(chunk, total));
+            let is_verified_now = is_its_round && has_time;
+            found.is_interrupted |= is_its_round && !has_time;
+            let must_read = is_verified_now || self.suspects.contains(&name);
             let checked = match listed.get(&name) {
                 None => Err(Damage { name: name.clone(), fault: Fault::Missing }.into()),
                 Some(&size) if size > u64::from(chunk.len) && !must_read => Ok(size),
@@ -211,6 +253,10 @@ impl Inspection {
             match checked {
                 Ok(size) => _ = found.sizes.insert(name, size),
                 Err(error) => found.bad_chunks.push((*chunk, error)),
+            }
+            if is_verified_now && let Some(verification) = &mut found.verification {
+                verification.read_through = chunk.index;
+                has_time = began.elapsed() < reading_time;
             }
         }
         Ok(())

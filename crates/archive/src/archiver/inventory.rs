@@ -50,6 +50,7 @@ impl Archiver {
         self.inventory.is_outdated = true;
         self.inventory.failure = Some(UNCHECKED.to_owned());
         if self.schedule.is_verification_due(self.now) {
+            self.schedule.interrupted = None;
             self.schedule.suspect(UNCHECKED);
         }
     }

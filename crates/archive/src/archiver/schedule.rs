@@ -8,7 +8,7 @@ use papo_core::log::Index;
 
 use super::Archiver;
 use crate::Error;
-use crate::inspection::{Findings, Inspection};
+use crate::inspection::{Findings, Inspection, Verification};
 
 /// Erasing may be late by this part of its delay, so that one inspection serves many deletions.
 const LATENESS: u32 = 30;
@@ -46,6 +46,8 @@ pub(super) struct Schedule {
     began: WallTime,
     /// When the next one is due that reads the files too.
     verification_due: WallTime,
+    /// The verification that the next inspection continues.
+    pub(super) interrupted: Option<Verification>,
     /// When the next one is due because of `doubt`. It is `None` while an inspection runs that can end that doubt.
     recheck_due: Option<WallTime>,
     /// The last entry that an inspection has replayed, and its time.
@@ -105,10 +107,19 @@ impl Archiver {
             head: self.head.clone(),
             owed: self.files.indices(),
             suspects: self.inventory.suspects.clone(),
-            verify_bytes: self.schedule.is_verification_due(self.now).then_some(self.policy.verify_bytes),
-            round: self.now.as_micros() / (self.policy.verify_every.as_micros() as u64).max(1),
+            verification: self.schedule.interrupted.take().or_else(|| self.due_verification()),
+            erase_after: self.policy.erase_after,
             erase_before: self.now.shifted(-WallTime::UNIX_EPOCH.plus(self.policy.erase_after).as_nanos()),
             reads_ahead: self.is_stuck,
+        })
+    }
+
+    fn due_verification(&self) -> Option<Verification> {
+        self.schedule.is_verification_due(self.now).then(|| Verification {
+            began: self.now,
+            bytes: self.policy.verify_bytes,
+            round: self.now.as_micros() / (self.policy.verify_every.as_micros() as u64).max(1),
+            read_through: 0,
         })
     }
 
@@ -121,14 +132,16 @@ impl Archiver {
         };
         // An inspection takes a piece for missing that was merged meanwhile.
         found.bad_pieces.retain(|piece, _| self.head.names(piece));
-        if found.broken_off.is_none() && schedule.began >= schedule.verification_due {
-            schedule.verification_due = schedule.began.plus(self.policy.verify_every);
+        if found.is_interrupted {
+            schedule.interrupted = found.verification;
+        } else if let Some(verification) = found.verification {
+            schedule.verification_due = verification.began.plus(self.policy.verify_every);
         }
         schedule.covered = found.last;
         schedule.next_erasure = found.next_erasure;
         if let Some(doubt) = found.doubt() {
             schedule.note_failure(doubt, self.now);
-        } else if schedule.recheck_due.is_none() {
+        } else if schedule.recheck_due.is_none() && !found.is_interrupted {
             schedule.doubt = None;
             schedule.failures = 0;
             schedule.verified = Some(schedule.began);

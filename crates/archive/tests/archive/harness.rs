@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use papo_archive::{
     Archive, Archiver, ChunkRef, Error, Job, JobResult, Key, Place, Plan, Policy, Report, Source, Target,
@@ -40,6 +40,9 @@ pub(crate) struct State {
     pub(crate) steps: Vec<Objects>,
     pub(crate) requests: usize,
     pub(crate) written: Vec<String>,
+    pub(crate) read_chunks: Vec<String>,
+    /// Makes reading the next chunk take longer than all that has happened since this time.
+    pub(crate) slower_than: Option<Instant>,
     /// Makes some requests fail, before or after they take effect.
     pub(crate) faults: Option<fastrand::Rng>,
     /// The most bytes that fit.
@@ -82,7 +85,13 @@ impl Memory {
 
 impl Place for Memory {
     fn get(&self, name: &str) -> io::Result<Option<Vec<u8>>> {
-        self.request(&format!("get {name}"), |state| state.objects.get(name).map(|bytes| bytes.to_vec()))
+        self.request(&format!("get {name}"), |state| {
+            if name.starts_with("files/") {
+                state.read_chunks.push(name.to_owned());
+                std::thread::sleep(state.slower_than.take().map_or(Duration::ZERO, |time| time.elapsed()));
+            }
+            state.objects.get(name).map(|bytes| bytes.to_vec())
+        })
     }
 
     fn put(&self, name: &str, bytes: Vec<u8>) -> io::Result<()> {

@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use papo_archive::{Archive, Folder, Key, Turn};
 use serde_json::json;
@@ -119,6 +120,37 @@ fn messages_go_on_while_a_file_hangs() {
         assert_eq!(world.turn().unwrap(), Turn::Copying(SECOND * second));
         assert_eq!(world.check(None).unwrap().index, last);
     }
+}
+
+#[test]
+fn a_slow_verification_gives_way_to_erasing_and_continues_where_it_was() {
+    let mut world = World::new();
+    for _ in 0..3 {
+        world.send_file(b"fica");
+    }
+    let doomed = world.say("segredo");
+    world.settle();
+    delete(&mut world, doomed);
+    world.go_on(1);
+    world.archiver = None;
+    world.policy.erase_after = Duration::ZERO;
+    world.place.lock().read_chunks.clear();
+    world.place.lock().slower_than = Some(Instant::now());
+    world.bare_turn().unwrap();
+    for job in world.jobs() {
+        let result = world.run(job);
+        world.archiver.as_mut().unwrap().finish(result);
+    }
+    assert_eq!(world.place.lock().read_chunks.len(), 1);
+    assert_eq!(world.archiver.as_ref().unwrap().verified(), None);
+
+    world.place.lock().written.clear();
+    world.bare_turn().unwrap();
+    assert!(world.place.lock().written.iter().any(|name| name.starts_with("log/")), "nothing is erased");
+    world.settle();
+    let read = world.place.lock().read_chunks.clone();
+    assert_eq!(read, world.names("files/"));
+    assert!(!world.plaintext().contains("segredo"));
 }
 
 #[test]
