@@ -10,6 +10,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
+use clap::Command;
+use clap::builder::{BoolishValueParser, TypedValueParser};
 use papo_archive::{Archive, Count, FilesBucket, Plan, Report, Target};
 use papo_bucket::{Address, BlockingBucket, S3Settings};
 use papo_core::clock::timestamp;
@@ -102,12 +104,16 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 
 /// Finds the directory to fill on a command line that may be wrong. `clap` stops reading at the first mistake.
 fn intended_dir(arguments: &[OsString]) -> Option<PathBuf> {
-    if arguments.iter().any(|it| it == "--check") {
+    let is_on = |value: OsString| BoolishValueParser::new().parse_ref(&Command::default(), None, &value);
+    let has_check_variable = std::env::var_os("PAPO_CHECK").is_some_and(|it| is_on(it).unwrap_or(false));
+    if has_check_variable || arguments.iter().any(|it| it == "--check") {
         return None;
     }
     let separate = arguments.iter().skip_while(|it| *it != "--data").nth(1).and_then(|it| it.to_str());
     let joined = arguments.iter().find_map(|it| it.to_str()?.strip_prefix("--data="));
-    separate.or(joined).filter(|dir| !dir.is_empty() && !dir.starts_with('-')).map(PathBuf::from)
+    let variable = std::env::var("PAPO_DATA").ok();
+    let given = separate.or(joined).or(variable.as_deref());
+    given.filter(|dir| !dir.is_empty() && !dir.starts_with('-')).map(PathBuf::from)
 }
 
 fn next_steps(dir: &Path) -> String {

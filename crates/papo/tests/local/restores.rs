@@ -185,6 +185,16 @@ fn no_chat_starts_after_any_failure_until_a_restore_succeeds_as_a_rehearsal() {
 }
 
 #[test]
+fn a_mistyped_flag_also_guards_the_folder_that_a_variable_names() {
+    let scene = Scene::new();
+    let mut process = scene.prepare("restore s3://papo/archive --kye ~/key");
+    process.set_variable("PAPO_DATA", text(&scene.path("data")));
+    process.start();
+    assert!(scene.finish(process, 64).contains("No chat starts"));
+    assert!(scene.path("data/restoring").exists());
+}
+
+#[test]
 fn a_disk_that_learns_from_its_peers_is_released_after_a_failure() {
     let scene = Scene::new();
     let restore = format!(

@@ -39,12 +39,17 @@ impl Scene {
     }
 
     pub(super) fn start(&self, command: &str) -> Process {
+        let mut process = self.prepare(command);
+        process.start();
+        process
+    }
+
+    pub(super) fn prepare(&self, command: &str) -> Process {
         let arguments =
             command.split_whitespace().map(|it| it.replace('~', text(self.home.path()))).collect();
         self.write("output", "");
         let mut process = Process::new("papo", "papo", arguments, self.path("output"));
         self.bucket.variables().iter().for_each(|(name, value)| process.set_variable(name, value));
-        process.start();
         process
     }
 
