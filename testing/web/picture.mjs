@@ -2,7 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { ACTIVITY } from '../../crates/gateway/page/route.js';
+import { ACTIVITY, CLUSTER } from '../../crates/gateway/page/route.js';
+import * as chat from './chat.mjs';
+import { revive, stageFailover } from './outages.mjs';
 import { enter, go, join, request, settled } from './people.mjs';
 import { act, address, browser, gone, message, PANEL, react, reply } from './stage.mjs';
 
@@ -48,11 +50,14 @@ async function save(page, name) {
 
 /** Takes the further pictures of docs/chatting.md. @param {object} page */
 async function illustrateGuide(page) {
-  await page.setViewportSize({ width: 960, height: 600 });
+  await page.setViewportSize({ width: 1200, height: 640 });
   await go(page, ACTIVITY);
-  await page.waitForSelector('papo-activity :text("tomatoes")');
+  await page.click('papo-activity :text("tomatoes")');
+  await page.waitForSelector(message('tomatoes', PANEL));
+  await page.mouse.move(0, 0);
   await save(page, 'activity');
 
+  await page.setViewportSize({ width: 960, height: 600 });
   await join(page, HERE);
   await act(page, message('only need'), 'more');
   await page.waitForSelector('.popup [data-action=pin]');
@@ -68,12 +73,27 @@ async function illustrateGuide(page) {
   await save(page, 'search');
 }
 
+/** Takes the picture of a failover. @param {object} page of an administrator */
+async function illustrateFailover(page) {
+  await go(page, CLUSTER);
+  await stageFailover(page);
+  await page.mouse.move(0, 0);
+  await save(page, `failover.${locale}`);
+  revive();
+}
+
+/** Draws a page in the same font on every machine. Runs in the page. */
+const useFont = () => addEventListener('DOMContentLoaded', () => document.documentElement.style.setProperty('font-family', 'Inter'));
+
 test(`the pictures are taken in ${locale}`, async () => {
   const people = {};
   for (const name of ['Marina', 'Caio', 'Léa', 'Rui']) {
-    people[name] = await enter(browser, address, name, { locale, timezoneId: 'America/Sao_Paulo', viewport: { width: 1280, height: 780 } });
+    const at = name === 'Marina' ? `${address}/#convite=${chat.inviteAdmin()}` : address;
+    people[name] = await enter(browser, at, name, { locale, timezoneId: 'America/Sao_Paulo', viewport: { width: 1280, height: 780 } });
   }
   const { Marina, ...others } = people;
+  await Marina.context().addInitScript(useFont);
+  await request(Marina, [{ service: 'team_name', name: local('Hillside School', 'Escola do Morro') }]);
   for (const channel of [NEWS, COFFEE, HERE, GARDEN]) {
     await request(Marina, [{ service: 'channel', channel }]);
     await join(Marina, channel);
@@ -98,13 +118,17 @@ test(`the pictures are taken in ${locale}`, async () => {
   }
   await react(Léa, message(REPLIES.at(-1)[1], PANEL), 'thumbsup', '👍');
 
+  await Marina.click('.question [name=dismiss]');
+  await Marina.reload();
+  await illustrateFailover(Marina);
+  await go(Marina, '#/');
+
   // The same times in every picture. Events keep theirs, or the page would take the chat for restored.
   await Marina.clock.setFixedTime(BEGIN + 120 * 60_000);
   await Marina.routeWebSocket(/\/chat$/, (page) => {
     const retime = (_, value) => (value?.timestamp && !value.event ? { ...value, timestamp: new Date(BEGIN + value.index * 60_000).toISOString() } : value);
     page.connectToServer().onMessage((text) => page.send(JSON.stringify(JSON.parse(text, retime))));
   });
-  await Marina.click('.question button:not(.primary)');
   await Marina.reload();
   await join(Marina, HERE);
   await settled(Marina, 'https://');
