@@ -17,6 +17,12 @@ const shows = (page, selector, expected) => eventually(async () => assert.deepEq
 const hasUnread = (page, expected) => eventually(async () => {
   assert.deepEqual((await ask(page, 'activity', { unread: true })).messages.map((call) => call.message), expected);
 });
+/** Waits until the open popover lies above or below a message. @param {object} page @param {string} selector */
+const isUncovered = (page, selector) => eventually(async () => {
+  const popover = await page.locator('dialog.popup').boundingBox();
+  const row = await page.locator(selector).boundingBox();
+  assert.ok(popover.y + popover.height <= row.y || popover.y >= row.y + row.height);
+});
 
 test('Activity groups lines by conversation, and only the one that opens beside it is read', async (context) => {
   const rita = await arrive(context, 'Rita Leitora', { locale: 'en' });
@@ -80,6 +86,13 @@ test('on a phone, a long item is folded, and its conversation covers the list un
   await tina.waitForSelector(`${message('assinar', PANEL)}.calls`);
   await tina.waitForSelector(LIST, { state: 'hidden' });
   await inspect(tina, 'reading-phone-beside');
+  await act(tina, message('assinar', PANEL), 'react');
+  // In the search field, the focus would bring up the keyboard.
+  await tina.waitForSelector('.emoji [role=listbox]:focus');
+  await isUncovered(tina, message('assinar', PANEL));
+  await inspect(tina, 'reading-phone-emoji');
+  await tina.tap('.emoji [role=option]');
+  await tina.waitForSelector(`${PANEL} .reaction`);
   await tina.tap(`${PANEL} .back`);
   await tina.tap('[name=earlier]:has-text("42")');
   await tina.waitForSelector(`${LIST} .unread .text:has(:text-is("Recado 1"))`);
@@ -109,9 +122,7 @@ test('a name or a mention opens a card, and the emoji picker leaves its message 
   await vera.keyboard.press('Escape');
 
   await act(vera, message('Yes'), 'react');
-  const picker = await vera.locator('dialog.popup').boundingBox();
-  const row = await vera.locator(message('Yes')).boundingBox();
-  assert.ok(picker.y + picker.height <= row.y || picker.y >= row.y + row.height);
+  await isUncovered(vera, message('Yes'));
   await inspect(vera, 'reading-emoji');
 
   await wil.focus(message('Good morning'));
@@ -158,12 +169,14 @@ test('a reminder shows on all devices, times follow the zone, and the day leads 
   await desk.focus('.day-label');
   await desk.keyboard.press('Enter');
   await inspect(desk, 'reading-dates');
-  await desk.click('[data-action=beginning]');
-  await desk.waitForSelector(`${message('The first word')}.found`);
-  await desk.click('.day button');
   await desk.click('[data-action=date]');
   await desk.fill('[name=day]', '2020-03-01');
   await desk.keyboard.press('Enter');
   await gone(desk, 'dialog');
+  await desk.waitForSelector(`${message('The first word')}.found`);
+  await desk.keyboard.press('Escape');
+  await gone(desk, '.found');
+  await desk.click('.day button');
+  await desk.click('[data-action=beginning]');
   await desk.waitForSelector(`${message('The first word')}.found`);
 });

@@ -87,7 +87,7 @@ export function pickEmoji(client, title, use, anchor = document.activeElement ??
   const tabs = GROUPS.map(([name, emoji]) =>
     button(emoji, () => showGroup(name), '', { value: name, title: t.emoji.groups[name], 'aria-label': t.emoji.groups[name] }));
   const list = h('div', {
-    role: 'listbox', id: 'emoji', 'aria-label': title, tabIndex: -1,
+    role: 'listbox', id: 'emoji', 'aria-label': title, tabIndex: -1, autofocus: !input.autofocus,
     onclick: (/** @type {MouseEvent} */ { target }) => take([...list.children].findIndex((option) => option.contains(/** @type {Node} */ (target)))),
   });
   const note = h('p', { class: 'note', role: 'status' });
