@@ -38,6 +38,7 @@ import './stories/frame.mjs';
 import './stories/admin-home.mjs';
 import './stories/reaching.mjs';
 import './stories/details.mjs';
+import './stories/reading.mjs';
 import './stories/setup.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

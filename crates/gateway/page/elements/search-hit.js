@@ -6,6 +6,7 @@ import { isRoom, titleOf } from '../logic/store.js';
 import { addressOfMessage } from '../route.js';
 import { t } from '../settings.js';
 import { clockVersion, timeFormat } from '../time.js';
+import { drawSavedMark, savedStateOf } from './saved-mark.js';
 import { avatar, botTag, drawSymbol, guestTag, kindOf } from './symbol.js';
 
 /** @typedef {import('../logic/highlights.js').Part} Part */
@@ -25,7 +26,7 @@ export function rowOf(client, hit) {
   const picture = people.hasAccount(hit) ? people.pictureOf(from) : undefined;
   return {
     index, id, link, place, kind, author: people.author(hit), picture, bot, timestamp, isReply: !!reply_to, text: text ?? '', tree, highlights,
-    files: files.map(({ name }) => name), guest: people.isByGuest(hit), clock: clockVersion(),
+    files: files.map(({ name }) => name), guest: people.isByGuest(hit), clock: clockVersion(), saved: savedStateOf(client, index),
   };
 }
 
@@ -49,6 +50,7 @@ export function drawHit(row, onclick) {
     h('div', null,
       h('div', { class: 'head' }, h('strong', { class: 'name', dir: 'auto' }, author), bot && botTag('bot'), guestTag(row.guest),
         h('time', { dateTime: timestamp }, moment.format(new Date(timestamp)))),
+      drawSavedMark(row.saved),
       text && h('p', { class: 'words', dir: 'auto' }, drawParts(partsOf(row))),
       files.map((name) => h('p', { class: 'attached' }, icon('clip'), h('span', { dir: 'auto' }, drawParts(splitAtMatches(name, highlights))))))));
 }
