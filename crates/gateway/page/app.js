@@ -9,7 +9,7 @@ import { requiredSetup } from './elements/factor-setup.js';
 import { LoginForm } from './elements/login-form.js';
 import { raiseNotice, showNotice } from './parts/notice.js';
 import { reloadFailedMedia } from './elements/picture.js';
-import { confirmLogout } from './elements/settings-dialog.js';
+import { confirmLogout } from './elements/logout.js';
 import { opensSetupLink, SetupLink } from './elements/setup-link.js';
 import { isAtSetup, SetupSteps } from './elements/setup-steps.js';
 import { sharing } from './elements/sharing.js';

@@ -7,11 +7,8 @@ import { row, rowList } from '../parts/row.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { drawLinked } from './formatted.js';
-import { openAddMember, personRow } from './member-list.js';
+import { personRow } from './member-list.js';
 import { View } from './view.js';
-
-/** @type {(client: Client, channel: Conversation, field?: string) => void} */
-export const openAbout = openAddMember;
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */

@@ -19,7 +19,7 @@ import { openViewer } from './viewer.js';
 /** @typedef {import('../logic/files/display.js').FileInfo} FileInfo */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
-const day = timeFormat({ dateStyle: 'medium' });
+const day = timeFormat({ dateStyle: 'short' });
 const texts = t.details;
 
 export class FileList extends View {

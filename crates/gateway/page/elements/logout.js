@@ -7,7 +7,7 @@ import { t } from '../settings.js';
  * Asks before a logout that would discard unsent texts or files.
  * @param {import('../logic/drawer.js').Drawer} drawer @param {{draft?: string}[]} [uploads] @returns {Promise<boolean>}
  */
-export async function confirmLosingUnsent(drawer, uploads = []) {
+export async function confirmLogout(drawer, uploads = []) {
   const drafts = new Set([...drawer.keys('draft:'), ...uploads.map(({ draft }) => `draft:${draft}`)]);
   const unsent = drawer.keys('outbox:').length + drafts.size;
   const question = { title: t.settings.logoutTitle, text: t.settings.unsent(unsent), action: t.settings.logout };
@@ -19,7 +19,7 @@ export async function confirmLosingUnsent(drawer, uploads = []) {
  * @param {import('../logic/client.js').Client} client @param {{everywhere?: boolean}} [options] @returns {Promise<void>}
  */
 export async function logOut(client, { everywhere = false } = {}) {
-  if (!(await confirmLosingUnsent(client.drawer, client.uploads.inDraft()))) return;
+  if (!(await confirmLogout(client.drawer, client.uploads.inDraft()))) return;
   const failure = await session('DELETE', undefined, everywhere ? '?all' : '').then(() => undefined, (error) => error);
   // The user must know that the other devices are still logged in.
   if (failure && everywhere) return client.notice((t) => `${t.settings.notLoggedOut} ${t.errorText(failure)}`);

@@ -47,7 +47,7 @@ export class SecuritySettings extends View {
       features.offers('second_factor') && !me?.bot && keep(`factor ${!me?.sso_only}`, Object.assign(new FactorSettings(), { client })),
       setting(texts.devices, button(texts.devices.action, () => logOut(client, { everywhere: true }), '', { name: 'logout-all' })),
       setting(texts.tokens, button(texts.tokens.action, openTokens, '', { name: 'tokens' })),
-      features.offers('own_messages') && setting(texts.data, h('a', { class: 'button save', ...download }, texts.data.action)),
+      features.offers('own_messages') && setting(texts.data, h('a', { class: 'button', 'data-action': 'own-data', ...download }, texts.data.action)),
     ];
   }
 }

@@ -5,15 +5,10 @@ import { openDialog } from '../parts/dialog.js';
 import { segments } from '../parts/inputs.js';
 import { tabs } from '../parts/tabs.js';
 import { change, changeLanguage, language, settings, t } from '../settings.js';
-import { confirmLosingUnsent } from './logout.js';
 import { DeviceStatus, PauseControl } from './notification-parts.js';
 import { profileSettings } from './profile.js';
 import { SecuritySettings } from './security-settings.js';
-import { openShortcuts } from './shortcuts.js';
 import { WorkingHoursControl } from './working-hours.js';
-
-export const openHelp = openShortcuts;
-export const confirmLogout = confirmLosingUnsent;
 
 /** @typedef {import('../logic/client.js').Client} Client */
 

@@ -57,7 +57,6 @@ export default {
 
   factor: {
     title: 'Two-factor authentication',
-    hint: 'Logging in then takes a code from an app on your phone, besides your password.',
     needsPassword: 'It protects passwords, and your account has none. With single sign-on, your provider asks for the second factor.',
     isOn: (left) => `It is on. Recovery codes left: ${left}. For new ones, or for another phone, turn it off and on again.`,
     setUp: 'Set up',
@@ -97,12 +96,6 @@ export default {
       too_many_codes: 'Too many wrong codes. Wait a minute and try again. Each further wrong code doubles the wait, up to an hour.',
       second_factor_required: 'This chat requires two-factor authentication. Set it up first.',
     },
-  },
-
-  data: {
-    title: 'Your data',
-    hint: 'A zip file with your profile, your settings, and all messages and files that you have sent.',
-    download: 'Download my data',
   },
 
   leak: {

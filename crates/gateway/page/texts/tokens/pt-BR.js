@@ -56,7 +56,6 @@ export default {
 
   factor: {
     title: 'Verificação em duas etapas',
-    hint: 'Para entrar, você passa a usar um código de um aplicativo do seu celular, além da senha.',
     needsPassword: 'Ela protege senhas, e a sua conta não tem uma. No login único, quem pede a segunda etapa é o seu provedor.',
     isOn: (/** @type {number} */ left) => `Está ativada. Códigos de recuperação restantes: ${left}. Para ter novos, ou trocar de celular, desative e ative de novo.`,
     setUp: 'Configurar',
@@ -96,12 +95,6 @@ export default {
       too_many_codes: 'Códigos errados demais. Espere um minuto e tente de novo. Cada novo erro dobra a espera, até uma hora.',
       second_factor_required: 'Este chat exige a verificação em duas etapas. Configure-a primeiro.',
     },
-  },
-
-  data: {
-    title: 'Seus dados',
-    hint: 'Um arquivo zip com o seu perfil, as suas preferências e todas as mensagens e arquivos que você enviou.',
-    download: 'Baixar meus dados',
   },
 
   leak: {
