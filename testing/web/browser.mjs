@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as chat from './chat.mjs';
 import { inspect } from './inspect.mjs';
-import { enter, go, join, LANGUAGES, logOutBy, open, PHONE, request, say, settled, texts, WIDE } from './people.mjs';
-import { address, arrive, browser, comeBack } from './stage.mjs';
+import { enter, go, join, LANGUAGES, open, PHONE, request, say, settled, texts, WIDE } from './people.mjs';
+import { address, arrive, browser, comeBack, logOut, openSettings, useTool } from './stage.mjs';
 // This story needs a chat that nobody has used.
 import './stories/newcomers.mjs';
 import './stories/messages.mjs';
@@ -111,7 +111,7 @@ test('a message that was written without a connection survives a reload, and arr
 test('who looks elsewhere sees who calls, and where the new messages begin', async () => {
   await go(ana, '#/');
   await say(caio, '@Ana, você vem?');
-  await ana.waitForSelector('papo-sidebar a.unread .calls:has-text("1")');
+  await ana.waitForSelector(`papo-sidebar a.unread[title="${CHANNEL}"] .calls:has-text("1")`);
   assert.match(await ana.title(), /^\(1\)/);
   await ana.keyboard.press('Control+k');
   await ana.keyboard.type(CHANNEL.toUpperCase());
@@ -143,14 +143,13 @@ test('two tabs of one person agree on the channels, and on the end of the sessio
   await one.bringToFront();
   await join(one, CHANNEL);
   await two.waitForSelector(`papo-sidebar a:has-text("${CHANNEL}")`);
-  await logOut(one);
+  await logOutCleanly(one);
   await two.waitForSelector('papo-login');
 });
 
 /** Logs out, which leaves nothing of the user in the browser. */
-async function logOut(page, t = LANGUAGES['pt-BR']) {
-  await page.click(`[title="${t.sidebar.settings}"]`);
-  await logOutBy(page, `dialog :text-is("${t.settings.logout}")`);
+async function logOutCleanly(page) {
+  await logOut(page);
   await page.waitForTimeout(1000);
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
 }
@@ -255,7 +254,7 @@ test('a page reloads into another version with its draft and its outbox, even if
   await page.context().close();
 });
 
-for (const [locale, t] of Object.entries(LANGUAGES)) {
+for (const locale of Object.keys(LANGUAGES)) {
   for (const [size, options] of Object.entries({ wide: WIDE, phone: PHONE })) {
     test(`axe finds nothing: ${locale}, ${size}, light and dark`, async (context) => {
       const invitation = `${address}/#convite=${chat.inviteAdmin()}`;
@@ -266,8 +265,8 @@ for (const [locale, t] of Object.entries(LANGUAGES)) {
       await join(page, CHANNEL);
       await page.waitForSelector('article');
       await shown('channel');
-      await page.click('.members');
-      await page.waitForSelector('.person');
+      await useTool(page, 'members');
+      await page.waitForSelector('papo-members [data-user]');
       await shown('about');
       for (const [keys, name] of [['Control+k', 'switcher'], ['Control+/', 'help']]) {
         await page.keyboard.press('Escape');
@@ -276,13 +275,12 @@ for (const [locale, t] of Object.entries(LANGUAGES)) {
       }
       await page.keyboard.press('Escape');
       await go(page, '#/servidores');
-      await page.waitForSelector('tbody tr:nth-child(3) .role');
+      await page.waitForSelector('.health-others li:nth-child(2) .role');
       await shown('cluster');
-      if (size === 'phone') await page.click('.back');
-      await page.click(`[title="${t.sidebar.settings}"]`);
+      await openSettings(page, 'profile');
       await shown('settings');
       await page.keyboard.press('Escape');
-      await logOut(page, t);
+      await logOutCleanly(page);
       await shown('login');
     });
   }

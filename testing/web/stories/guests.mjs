@@ -2,11 +2,23 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, join, LANGUAGES, logIn, open, request, say } from '../people.mjs';
-import { addChip, address, arrive, arriveAsAdmin, browser, conclude, gone, LONG, manage, meet, message, SCREENS } from '../stage.mjs';
+import { addChip, address, arrive, arriveAsAdmin, browser, conclude, gone, LONG, manage, meet, message, openDetails, SCREENS, useTool } from '../stage.mjs';
 
 /** @param {object} page @param {string[]} users */
 const listsPeople = (page, users) =>
   eventually(async () => assert.deepEqual(await page.$$eval('[data-user]', (all) => all.map(({ dataset }) => dataset.user)), users));
+
+const GUEST_MENU = ['people', 'new-section'];
+const MEMBER_MENU = ['channels', 'people', 'invite', 'new-channel', 'new-section'];
+
+/** Waits until the team's menu has these items. It offers what was allowed when it opened. @param {object} page @param {string[]} actions */
+const hasTeamMenu = (page, actions) => eventually(async () => {
+  await page.click('[name=team-menu]');
+  const offered = await page.$$eval('.popup [data-action]', (all) => all.map(({ dataset }) => dataset.action));
+  await page.keyboard.press('Escape');
+  await gone(page, '.popup');
+  assert.deepEqual(offered, actions);
+});
 
 for (const [n, options] of SCREENS.entries()) {
   const { locale } = options;
@@ -36,22 +48,30 @@ for (const [n, options] of SCREENS.entries()) {
     await admin.waitForSelector(`${message('Cheguei')} .guest-tag`);
     await admin.fill('textarea', `@${customer.slice(0, 4)}`);
     await admin.waitForSelector('[role=option] .guest-tag');
-    await admin.click('header .members');
-    await admin.waitForSelector(`.person:has-text("${customer}") .guest-tag`);
+    await useTool(admin, 'members');
+    await admin.waitForSelector(`papo-members [data-user="${customer}"] .guest-tag`);
     await inspect(admin, `guest-member-${locale}`);
     await go(admin, `#/p/${customer}`);
     await admin.waitForSelector('header .guest-tag');
     await say(admin, 'Entre nós');
     await admin.waitForSelector(message('Entre nós'));
 
+    // While a message waits, the bare address shows Activity instead of the advice for a guest without a channel.
+    await go(guest, `#/p/${host}`);
+    await guest.waitForSelector(message('Entre nós'));
+    await guest.waitForFunction(() => !document.title.startsWith('('));
+    await go(guest, '#/');
+    await hasTeamMenu(guest, GUEST_MENU);
     await go(guest, '#/pessoas');
     await listsPeople(guest, [host, customer]);
     assert.equal(await guest.locator(`[href="#/canais"], [href="#/convites"], [title="${t.sidebar.browse}"]:not([hidden]), .team .primary`).count(), 0);
     await join(guest, channel);
-    await guest.click('header .members');
+    await openDetails(guest, 'members');
+    await guest.waitForSelector(`papo-members [data-user="${host}"]`);
+    assert.equal(await guest.locator('[name=add-member]').count(), 0);
+    await guest.click('[data-tab=settings]');
     await guest.click('[name=leave]');
     await guest.waitForSelector(`dialog :text("${texts.leave}")`);
-    assert.equal(await guest.locator('[name=invite]').count(), 0);
     await conclude(guest);
     await guest.waitForSelector(`papo-home :text("${texts.noChannel}")`);
     await inspect(guest, `guest-alone-${locale}`);
@@ -70,12 +90,13 @@ for (const [n, options] of SCREENS.entries()) {
     const [boss, user, channel] = [`Chefia${n}`, `Consultor${n}`, `consultoria ${n}`];
     const [admin, page] = [await arriveAsAdmin(context, boss, options), await arrive(context, user, { locale })];
     await meet(channel, admin, page);
-    await go(admin, '#/pessoas');
+    await go(admin, '#/administracao/pessoas');
     await manage(admin, user, 'makeGuest');
     await admin.waitForSelector(`dialog .warning:has-text("${texts.warning}")`);
     await inspect(admin, `make-guest-${locale}`);
     await conclude(admin);
-    await gone(page, '[href="#/canais"], .intro button');
+    await gone(page, '.intro button');
+    await hasTeamMenu(page, GUEST_MENU);
 
     await manage(admin, user, 'guestUntil');
     await admin.fill('[name=guest_until]', '2099-03-05');
@@ -92,7 +113,7 @@ for (const [n, options] of SCREENS.entries()) {
     await page.waitForSelector(`papo-composer :text("${t.team.ended.removed(`#${channel}`, boss)}")`);
     await manage(admin, user, 'makeMember');
     await conclude(admin);
-    await page.waitForSelector('papo-sidebar [href="#/canais"]');
+    await hasTeamMenu(page, MEMBER_MENU);
   });
 }
 

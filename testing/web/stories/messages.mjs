@@ -28,6 +28,8 @@ test('the keyboard alone edits, reacts and replies', async (context) => {
   await page.waitForSelector('[aria-selected=true]:text-is("🦩")');
   await keyboard.press('Enter');
   await page.waitForSelector('.reaction[aria-pressed=true]:has-text("🦩1")');
+  await keyboard.press('ArrowRight');
+  await page.waitForSelector('.author:focus');
   for (const key of ['ArrowRight', 'Enter']) await keyboard.press(key);
   await gone(page, '.reaction');
 
@@ -57,7 +59,7 @@ const shownIn = (page, pane) => page.$$eval(`${pane} article`, (all) => all.map(
   text: article.matches('.pending') ? 'pending' : article.querySelector('.text')?.textContent,
   edited: !!article.querySelector('.edited'),
   reactions: Array.from(article.querySelectorAll('.reaction'), ({ textContent }) => textContent),
-  replies: parseInt(article.querySelector('.replies')?.textContent ?? '0'),
+  replies: Number(article.querySelector('.replies')?.textContent.match(/\d+/)[0] ?? 0),
 })));
 
 /** @param {object} message of an answer to `messages` @returns {object} */
@@ -95,6 +97,8 @@ test('two browsers and a terminal agree after edits, reactions and replies while
   ]);
   const agree = (page, pane, expected) => eventually(async () => assert.deepEqual(await shownIn(page, pane), expected));
   for (const page of [ari, bel]) await agree(page, MAIN, channel);
+  // The mouse that has chosen the emoji rests on a message, whose toolbar may cover the button. A real phone has no mouse.
+  await bel.mouse.move(0, 0);
   await bel.tap('.replies');
   for (const page of [ari, bel]) await agree(page, PANEL, [{ ...channel[0], replies: 0 }, ...thread]);
 });

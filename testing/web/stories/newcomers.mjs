@@ -2,15 +2,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { go, LANGUAGES, PHONE, request, say } from '../people.mjs';
-import { address, arrive, gone, message } from '../stage.mjs';
-
-const t = LANGUAGES['pt-BR'];
+import { go, PHONE, request, say } from '../people.mjs';
+import { address, arrive, chooseAtTeam, gone, message, openDetails } from '../stage.mjs';
 
 test('the first person is led to a channel and an invitation, and newcomers land among their colleagues', async (context) => {
   const first = await arrive(context, 'Dona Ivone');
   await first.waitForSelector('[name=first-channel]');
   assert.ok(!(await first.isVisible('papo-name-offer, papo-offer .question')), 'other offers compete with the first steps');
+  await first.waitForSelector('.with-command:has-text("papo setup")');
   await inspect(first, 'first-steps');
   await first.click('[name=first-channel]');
   assert.ok(await first.isChecked('dialog [name=default]'));
@@ -22,8 +21,7 @@ test('the first person is led to a channel and an invitation, and newcomers land
 
   await first.click('.intro .primary');
   assert.equal(await first.inputValue('[name=address]'), `${address}/`);
-  await first.waitForSelector('.warning:has-text("127.0.0.1")');
-  assert.equal(await first.textContent('.team code:first-of-type'), "papo invite --admin 'Dona Ivone'");
+  await first.waitForSelector('.loopback:has-text("127.0.0.1")');
   await inspect(first, 'address');
   await first.goBack();
   await first.waitForSelector(message('Boas-vindas!'));
@@ -49,9 +47,12 @@ test('the first person is led to a channel and an invitation, and newcomers land
   await request(first, [{ service: 'subject', channel: 'recepção', subject: 'Avisos e perguntas' }]);
   await first.click('.intro button');
   await first.waitForSelector('dialog [name=invite]:focus');
+  await first.keyboard.press('Escape');
+  await openDetails(first, 'settings');
   await first.uncheck('dialog [name=default]');
   await go(second, '#/canais');
-  await second.waitForSelector('[data-channel="recepção"] .hint:text-is("3 pessoas")');
+  await second.waitForSelector('[data-channel="recepção"] .detail:has-text("3 pessoas")');
+  await second.waitForFunction(() => !document.querySelector('papo-chat').client.directory.channels[0].default);
 
   // Without a default channel, a newcomer gets the lists.
   const fourth = await arrive(context, 'leo', PHONE);
@@ -62,15 +63,19 @@ test('the first person is led to a channel and an invitation, and newcomers land
   await fourth.tap('[data-channel="recepção"] [name=join]');
   await fourth.waitForSelector('papo-composer textarea');
   await fourth.tap('.back');
-  await fourth.tap(`papo-sidebar a[title="${t.team.people.title}"]`);
+  await chooseAtTeam(fourth, 'people');
   await fourth.fill('[name=filter]', '@SATO');
   await gone(fourth, '[data-user=jo]');
-  await fourth.tap('[data-user=kenji]:has(.online) .entry');
+  await fourth.tap('[data-user=kenji]:has(.online) .list-row');
+  await fourth.tap('papo-person [name=write]');
   await say(fourth, 'Oi, Kenji');
 
   // A phone shows it at the back arrow.
   await third.waitForSelector('.back .badge:text-is("1")');
   await inspect(third, 'back-count');
+
+  // A wide page shows the lists to somebody who is in no channel.
+  await request(second, [{ service: 'leave', channel: 'recepção' }]);
   await go(second, '#/');
   await second.waitForSelector('papo-home [data-user=leo]');
   await inspect(second, 'home');

@@ -1,5 +1,5 @@
 /**
- * Promise P14, with two devices that read at random while others write and gateways are killed.
+ * Promise P14, with two devices that read at random while others write and gateways are killed. At last they read from Activity.
  *
  * A seed fixes what is drawn, but not the order in which things arrive. SEEDS="7 8" tries others.
  */
@@ -9,7 +9,7 @@ import { faults } from '../chat.mjs';
 import { Account } from '../live/account.mjs';
 import { randomOf } from '../live/team.mjs';
 import { eventually, go, PHONE } from '../people.mjs';
-import { comeBack } from '../stage.mjs';
+import { comeBack, gone, PANEL } from '../stage.mjs';
 
 const SEEDS = (process.env.SEEDS ?? '1').split(' ').map(Number);
 const ROUNDS = 3;
@@ -17,8 +17,10 @@ const STEPS = 8;
 
 /** Runs in the page, and uses none of its code. Each call has a tag in its text. A single pixel for a single moment counts as shown. */
 function observe() {
+  // Activity only lists calls, so a line there is no excuse for a lost mark.
+  const rows = ':is(papo-conversation, papo-panel) .log article';
   /** The tags on the screen; with `isWhole`, only those that are wholly there, and uncovered. */
-  window.tagsOnScreen = (isWhole) => [...document.querySelectorAll('.log article')].flatMap((row) => {
+  window.tagsOnScreen = (isWhole) => [...document.querySelectorAll(rows)].flatMap((row) => {
     const [box, frame] = [row, row.closest('.log')].map((element) => element.getBoundingClientRect());
     if (box.bottom <= frame.top || box.top >= frame.bottom || getComputedStyle(row).visibility !== 'visible') return [];
     if (isWhole && ![box.top + 1, box.bottom - 1].every((y) => row.contains(document.elementFromPoint(box.left + 60, y)))) return [];
@@ -135,6 +137,27 @@ async function check(devices, writers) {
   return { looked: looked.length, unseen: unseen.length };
 }
 
+/** Activity lists and folds new calls of every place, and the devices open one item after another beside it. */
+async function readFromActivity(devices, writers) {
+  const showList = () => Promise.all(devices.map(async (page) => {
+    await go(page, '#/novidades');
+    await gone(page, PANEL);
+  }));
+  await showList();
+  for (const place of writers.places) await writers.burst(place, 12);
+  const newest = writers.calls.reduce((one, other) => (one.index > other.index ? one : other));
+  for (const page of devices) await page.waitForSelector(`.list-pane .unread:has-text("${newest.tag}")`);
+  const checked = [await check(devices, writers)];
+  for (const item of writers.places.keys()) {
+    const page = devices[item % devices.length];
+    await page.locator('.origin').nth(item).click();
+    await page.waitForFunction(() => window.tagsOnScreen(true).length);
+    checked.push(await check(devices, writers));
+    await showList();
+  }
+  return checked;
+}
+
 for (const seed of SEEDS) {
   test(`a call stays marked on all devices until one has shown it: seed ${seed}`, async (context) => {
     const writers = await Writers.gather(seed);
@@ -157,7 +180,11 @@ for (const seed of SEEDS) {
       await writers.burst(places[round], 12);
       checked.push(await check(devices, writers));
     }
-    context.diagnostic(`${writers.calls.length} calls: ${JSON.stringify(checked)}`);
-    for (const kind of ['looked', 'unseen']) assert.ok(checked.some((counts) => counts[kind]), `no call was ${kind}`);
+    const fromActivity = await readFromActivity(devices, writers);
+    context.diagnostic(`${writers.calls.length} calls: ${JSON.stringify({ checked, fromActivity })}`);
+    for (const kind of ['looked', 'unseen']) {
+      assert.ok(checked.some((counts) => counts[kind]), `no call was ${kind}`);
+      assert.ok(fromActivity.some((counts) => counts[kind]), `no call was ${kind} from Activity`);
+    }
   });
 }

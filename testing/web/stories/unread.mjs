@@ -147,7 +147,8 @@ test('what is unread belongs to the account: on a new device, and gone from all 
   await request(rui, [{ service: 'message', dst: 'Lia', message: 'Em particular' }]);
 
   const phone = await comeBack(context, 'Lia', PHONE);
-  const [channel, person, threads] = ['plantão', 'Rui', 'Respostas'].map((title) => `papo-sidebar a.unread[title="${title}"]`);
+  const [channel, person] = ['plantão', 'Rui'].map((title) => `papo-sidebar a.unread[title="${title}"]`);
+  const threads = 'papo-sidebar a.unread[href="#/respostas"]';
   for (const page of [lia, phone]) {
     await page.waitForSelector(`${channel}:has-text("3 mensagens novas, uma fala com você")`);
     for (const one of [person, threads]) await page.waitForSelector(`${one}:has-text("1 mensagem nova")`);
@@ -198,7 +199,7 @@ test('unread threads of several conversations are one list, whose messages stay 
     await tom.waitForSelector(message('amanhã', PANEL));
   }
   await go(ada, '#/respostas');
-  const [trip, budget] = ['Recife', 'orçamento'].map((text) => message(text, 'papo-threads'));
+  const [trip, budget] = ['Recife', 'orçamento'].map((text) => message(text, 'papo-threads .list-pane'));
   await eventually(async () => assert.deepEqual(await ada.locator('.origin strong').allTextContents(), ['Tom', '#viagens']));
   await react(tom, message('orçamento'), 'joinha', '👍');
   await ada.click(`${budget} .reaction:has-text("1")`);
@@ -206,7 +207,7 @@ test('unread threads of several conversations are one list, whose messages stay 
   await act(ada, trip, 'edit');
   await ada.fill('.editor textarea', 'Quem vai a Olinda?');
   await ada.keyboard.press('Enter');
-  await ada.waitForSelector(message('Olinda', 'papo-threads'));
+  await ada.waitForSelector(message('Olinda', 'papo-threads .list-pane'));
   await inspect(ada, 'threads of several conversations');
   await ada.click(`${budget} .replies`);
   await ada.waitForSelector(message('amanhã', PANEL));
