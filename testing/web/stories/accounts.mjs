@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, join, LANGUAGES, request, say } from '../people.mjs';
-import { arrive, arriveAsAdmin, conclude, gone, informed, LONG, manage, meet, message, SCREENS } from '../stage.mjs';
+import { arrive, arriveAsAdmin, chooseAtTeam, conclude, gone, informed, LONG, manage, meet, message, openSettings, SCREENS } from '../stage.mjs';
 
 /** @param {object} page @param {string[]} sentences */
 const showsTrail = (page, sentences) =>
@@ -22,15 +22,18 @@ for (const [n, options] of SCREENS.entries()) {
     await spammer.waitForSelector('papo-composer :text("catálogo")');
     await say(spammer, 'Compre já');
     await admin.waitForSelector(message('Compre já'));
-    assert.ok(await spammer.isHidden('[href="#/auditoria"]'));
-    await go(admin, '#/');
-    await admin.click('[href="#/auditoria"]');
-    await admin.click('.storage summary');
+    await spammer.click('[name=team-menu]');
+    await spammer.waitForSelector('.popup [data-action=people]');
+    assert.ok(await spammer.isHidden('[data-action=administration]'));
+    await chooseAtTeam(admin, 'administration');
+    await admin.click('[data-section=armazenamento]');
     await admin.waitForSelector(`.storage li:has-text("${user}"):has-text("${t.files.size(5000)}")`);
+    await inspect(admin, `disk-use-${locale}`);
+    await go(admin, '#/administracao/auditoria');
     await admin.waitForSelector('papo-audit li');
     await inspect(admin, `audit-${locale}`);
 
-    await go(admin, '#/pessoas');
+    await go(admin, '#/administracao/pessoas');
     await manage(admin, user, 'remove');
     await admin.waitForSelector('.handover');
     const { handover } = t.accounts;
@@ -64,7 +67,7 @@ for (const [n, options] of SCREENS.entries()) {
     const [user, email] = [`Contratada${n}`, `contratada${n}@example.org`];
     const admin = await arriveAsAdmin(context, `Recrutador${n}`, options);
     await request(admin, [{ service: 'provision', name: user }]);
-    await go(admin, '#/pessoas');
+    await go(admin, '#/administracao/pessoas');
     await manage(admin, user, 'email');
     await admin.fill('[name=address]', email);
     await conclude(admin);
@@ -72,7 +75,7 @@ for (const [n, options] of SCREENS.entries()) {
     await inspect(admin, `unclaimed-${locale}`);
     await admin.click('[name=claim]');
     const page = await arrive(context, user, options, await admin.inputValue('[name=personal-link]'));
-    await page.click(`[title="${t.sidebar.settings}"]`);
+    await openSettings(page, 'profile');
     await page.waitForSelector(`dialog :text("${email}")`);
     await inspect(page, `own-email-${locale}`);
     await page.click('[name=erase-email]');
@@ -81,7 +84,7 @@ for (const [n, options] of SCREENS.entries()) {
     await admin.reload();
     await informed(admin);
     await admin.fill('[name=filter]', user);
-    await admin.waitForSelector(`[data-user="${user}"] .hint:text-is("@${user}")`);
+    await admin.waitForSelector(`[data-user="${user}"] .detail:text-is("@${user}")`);
   });
 }
 
@@ -111,13 +114,14 @@ test('a chat without the services for guests and leaving offers none of them, an
   await admin.reload();
   await informed(admin);
   await go(admin, '#/convites');
-  assert.equal(await admin.locator('[name=guests]:visible, [href="#/auditoria"]:visible').count(), 0);
-  await go(admin, '#/pessoas');
+  await admin.waitForSelector('papo-links [name=create]');
+  assert.equal(await admin.locator('[name=guests]:visible, [data-section=auditoria]').count(), 0);
+  await go(admin, '#/administracao/pessoas');
   await manage(admin, 'Veterano', 'remove');
   assert.deepEqual(await admin.$$eval('dialog .menu button', (all) => all.map(({ name }) => name)), ['appoint', 'reset', 'remove', 'delete']);
   await conclude(admin);
   await page.waitForSelector('papo-login');
-  await gone(admin, '[data-user=Veterano] .write');
+  await admin.waitForSelector('[data-user=Veterano] .is-past');
   await manage(admin, 'Veterano', 'readmit');
   await arrive(context, 'Veterano', {}, await admin.inputValue('[name=personal-link]'));
   assert.deepEqual(asked.filter((service) => missing.includes(service)), []);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { enter, go, LANGUAGES, logIn, open, PHONE, request, say } from '../people.mjs';
-import { address, arrive, browser, gone, message } from '../stage.mjs';
+import { address, arrive, browser, chooseAtTeam, gone, informed, message } from '../stage.mjs';
 
 const t = LANGUAGES['pt-BR'];
 
@@ -11,6 +11,7 @@ const t = LANGUAGES['pt-BR'];
 async function accept(context, link, user, options) {
   const page = await enter(browser, link, user, options);
   context.after(() => page.context().close());
+  await informed(page);
   return page;
 }
 
@@ -23,10 +24,11 @@ async function agree(page) {
 test('an administrator chooses a default channel, and creates, copies and revokes a link for several people', async (context) => {
   const admin = await accept(context, `${address}/#convite=${chat.inviteAdmin()}`, 'Vera', { ...PHONE, locale: 'en' });
   await request(admin, [{ service: 'channel', channel: 'portaria' }]);
-  await admin.tap('papo-sidebar a[title="All channels"]');
-  const star = '[data-channel=portaria] [name=default]';
-  await admin.tap(star);
-  await admin.waitForSelector(`${star}[aria-pressed=true]`);
+  await chooseAtTeam(admin, 'administration');
+  await admin.tap('[data-section=canais]');
+  const toggle = '[data-channel=portaria] [name=default]';
+  await admin.tap(toggle);
+  await admin.waitForSelector(`${toggle}[aria-checked=true]`);
   await inspect(admin, 'channels-phone');
 
   await go(admin, '#/convites');
@@ -40,6 +42,7 @@ test('an administrator chooses a default channel, and creates, copies and revoke
     Object.defineProperty(navigator, 'clipboard', { value: undefined });
     addEventListener('copy', ({ target }) => (document.body.dataset.copied = target.value.slice(target.selectionStart, target.selectionEnd)));
   });
+  await admin.tap('.links .local-link summary');
   await admin.tap('.links .copy');
   await admin.waitForSelector('.links :text-is("Copied.")');
   assert.equal(await admin.getAttribute('body', 'data-copied'), link);
@@ -60,19 +63,18 @@ test('an administrator chooses a default channel, and creates, copies and revoke
   await late.click('[type=submit]');
   await late.waitForSelector(`[role=alert]:has-text("${t.errorText({ reason: 'invitation_used' })}")`);
 
-  await go(admin, '#/canais');
-  await admin.tap(star);
-  await admin.waitForSelector(`${star}[aria-pressed=false]`);
+  await go(admin, '#/administracao/canais');
+  await admin.tap(toggle);
+  await admin.waitForSelector(`${toggle}[aria-checked=false]`);
 });
 
 test('an administrator invites a name that has no account yet', async (context) => {
   const admin = await accept(context, `${address}/#convite=${chat.inviteAdmin()}`, 'Zuleica');
   await arrive(context, 'Zeno');
   await go(admin, '#/convites');
-  await admin.click('summary');
   await admin.fill('[name=invited]', 'zeno');
   await admin.keyboard.press('Enter');
-  await admin.waitForSelector('details .error:has-text("já tem conta")');
+  await admin.waitForSelector('form:has([name=invited]) .error:has-text("já tem conta")');
   await admin.fill('[name=invited]', 'Zilda');
   await admin.keyboard.press('Enter');
   const link = await admin.inputValue('[name=personal-link]');
@@ -93,14 +95,15 @@ test('an administrator appoints, dismisses, deactivates, reactivates and deletes
   await say(clarice, 'Tudo certo?');
   await clarice.waitForSelector(message('Tudo certo?'));
   await clarice.fill('textarea', 'Um rascunho');
-  await go(beto, '#/pessoas');
-  await go(admin, '#/pessoas');
+  await go(admin, '#/administracao/pessoas');
 
   await manage('appoint');
   await inspect(admin, 'appoint');
   await agree(admin);
-  await admin.waitForSelector(`[data-user=Beto]:has-text("${t.team.people.admin}")`);
-  await beto.waitForSelector('papo-sidebar [href="#/servidores"]');
+  await admin.waitForSelector('[data-user=Beto] .admin-tag');
+  await beto.waitForFunction(() => document.querySelector('papo-chat').client.admin);
+  await chooseAtTeam(beto, 'administration');
+  await beto.click('[data-section=pessoas]');
   await beto.click('[data-user="Dona Alda"] [name=manage]');
   await beto.waitForSelector(`dialog :text("${t.team.manage.byOperator}")`);
   assert.deepEqual(await beto.$$eval('dialog .menu button', (all) => all.map(({ name }) => name)), ['email', 'endSessions', 'remove']);
@@ -108,8 +111,8 @@ test('an administrator appoints, dismisses, deactivates, reactivates and deletes
   await inspect(admin, 'people');
   await manage('dismiss');
   await agree(admin);
-  await gone(beto, '[name=manage]');
-  await gone(admin, `[data-user=Beto]:has-text("${t.team.people.admin}")`);
+  await gone(beto, 'papo-admin');
+  await gone(admin, '[data-user=Beto] .admin-tag');
 
   await manage('remove');
   await agree(admin);
@@ -126,7 +129,8 @@ test('an administrator appoints, dismisses, deactivates, reactivates and deletes
     if (action === 'reset') await inspect(admin, 'personal-link');
     await logIn(beto, 'Beto');
     await admin.reload();
-    await admin.waitForSelector(`[data-user=Beto]:has-text("${t.team.people.write}")`);
+    await informed(admin);
+    await admin.waitForSelector('[data-user=Beto] [name=manage]:not(.is-past)');
   }
 
   await manage('delete');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, join, LANGUAGES, PHONE, request, say, texts, WIDE } from '../people.mjs';
-import { act, address, arrive, arriveAsAdmin, gone, LONG, meet, message } from '../stage.mjs';
+import { act, address, arrive, arriveAsAdmin, gone, LONG, meet, message, openDetails } from '../stage.mjs';
 
 for (const [locale, size, n] of [['pt-BR', WIDE, 1], ['en', PHONE, 2]]) {
   const [t, options] = [LANGUAGES[locale], { ...size, locale }];
@@ -52,11 +52,12 @@ for (const [locale, size, n] of [['pt-BR', WIDE, 1], ['en', PHONE, 2]]) {
     await request(owner, [{ service: 'invite', channel, user: `Herdeira${n}` }]);
     await heir.waitForSelector(`papo-sidebar a[title="${channel}"]`);
     await join(heir, channel);
-    await heir.click('header .members');
+    await openDetails(heir, 'about');
     await heir.waitForSelector(`dialog :text("${t.about.owner(`Dono${n}`)}")`);
     await request(admin, [{ service: 'remove', user: `Dono${n}` }]);
     await heir.waitForSelector(`dialog :text("${t.about.owner(`Herdeira${n}`)}")`);
 
+    await heir.click('[data-tab=settings]');
     await heir.click('[name=transfer]');
     await heir.fill('[name=owner]', `Dono${n}`);
     await heir.click('dialog.small .primary');
@@ -69,7 +70,8 @@ for (const [locale, size, n] of [['pt-BR', WIDE, 1], ['en', PHONE, 2]]) {
     await inspect(heir, `last-member-${locale}`);
 
     await request(admin, [{ service: 'remove', user: `Herdeira${n}` }]);
-    await go(admin, '#/canais');
+    await go(admin, '#/administracao/canais');
+    await admin.click('papo-abandoned-channels summary');
     await admin.waitForSelector(`[data-abandoned="${channel}"]`);
     await inspect(admin, `abandoned-${locale}`);
     await admin.click(`[data-abandoned="${channel}"] button`);

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
-import { eventually, LANGUAGES, logIn, open, request } from '../people.mjs';
+import { eventually, go, LANGUAGES, logIn, open, request } from '../people.mjs';
 import { CLIENT, startProvider } from '../provider.mjs';
-import { arrive, arriveAsAdmin, browser, conclude, gone, informed, manage, SCREENS } from '../stage.mjs';
+import { arrive, arriveAsAdmin, browser, chooseAtTeam, conclude, gone, informed, manage, openSettings, SCREENS } from '../stage.mjs';
 
 const PASSWORD = 'uma senha comprida';
 const LINK = 'papo-login .sso a';
@@ -62,7 +62,6 @@ describe('one account for each person', () => {
     const t = LANGUAGES[locale];
     const texts = t.logins;
     const complains = (page, text) => page.waitForSelector(`[role=alert]:has-text("${text}")`);
-    const openSettings = (page) => informed(page).then(() => page.click(`[title="${t.sidebar.settings}"]`));
 
     test(`a known person is led from their password to connecting, and then removes the password: ${locale}`, async (context) => {
       const user = ['Evelina', 'Everton'][n];
@@ -80,7 +79,8 @@ describe('one account for each person', () => {
       await page.click(`dialog:has-text("${t.sso.confirm.title}") .primary`);
       await page.waitForSelector(`.notice:has-text("${t.sso.justConnected}")`);
 
-      await openSettings(page);
+      await informed(page);
+      await openSettings(page, 'security');
       await page.click('[name=drop-password]');
       await page.click('dialog.small .danger');
       await complains(page, t.settings.needsPassword);
@@ -104,7 +104,9 @@ describe('one account for each person', () => {
       await request(admin, [{ service: 'email', user, email }, { service: 'provision', name: user }], 1);
       const page = await signOn(context, options, { preferred_username: `first.${other}`, name: `${user} <b>Souza</b>`, email, email_verified: false });
       await complains(page, t.sso.failures.address_unverified);
-      await admin.click('[href="#/pessoas"] .badge');
+      await admin.waitForSelector('[name=team-menu] .calls');
+      await chooseAtTeam(admin, 'administration');
+      await admin.click('[data-section=pessoas] .badge');
       const row = `papo-refused-logins li:has-text("${email}")`;
       await admin.waitForSelector(`${row}:has-text("<b>Souza</b>"):has-text("${texts.refused.unverified}")`);
       await inspect(admin, `refused-logins-${locale}`);
@@ -153,7 +155,8 @@ describe('one account for each person', () => {
       context.after(() => request(admin, [{ service: 'password_rules', off: false, guarded: false }]));
       const admin = await signOn(context, options, { preferred_username: ['diretora', 'director'][n], groups: ['chat-admins'] });
       const page = await arrive(context, `Senheiro${n}`, options, address);
-      await openSettings(admin);
+      await informed(admin);
+      await go(admin, '#/administracao/seguranca');
       await admin.check('[name=passwords-guarded]');
       const rules = () => admin.evaluate(() => document.querySelector('papo-chat').client.connection.ask('login_rules'));
       await eventually(async () => assert.ok((await rules()).guarded));

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { logIn, open, PHONE } from '../people.mjs';
-import { address, arrive, browser, comeBack } from '../stage.mjs';
+import { address, arrive, browser, chooseAtName, comeBack, gone, openSettings } from '../stage.mjs';
 
 const EN = { locale: 'en' };
 
@@ -68,7 +68,8 @@ test('no way of the page sets a weak password, or replaces one without the prese
 
 test('a new password needs the old one, and a logout works without a connection', async (context) => {
   const page = await arrive(context, 'Hal', EN);
-  await page.click('[title=Settings]');
+  await openSettings(page, 'security');
+  await page.click('[name=change-password]');
   for (const [current, result] of [['a guess', 'not your current password'], ['uma senha comprida', 'Password changed']]) {
     await page.fill('[name=current-password]', current);
     await page.fill('[name=new-password]', 'another long password');
@@ -77,10 +78,12 @@ test('a new password needs the old one, and a logout works without a connection'
   }
 
   await page.route('**/session*', (route) => route.abort());
-  await page.click('text=Log out on all devices');
+  await page.click('[name=logout-all]');
   await page.waitForSelector('dialog .notice:has-text("still logged in")');
   await inspect(page, 'notice-in-dialog');
-  await page.click('dialog :text-is("Log out")');
+  await page.keyboard.press('Escape');
+  await gone(page, 'dialog');
+  await chooseAtName(page, 'logout');
   await page.waitForSelector('papo-login :text("You are logged out")');
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('Hal'))), []);
   await page.unroute('**/session*');

@@ -13,7 +13,7 @@ for (const [n, options] of SCREENS.entries()) {
   test(`a lost laptop is logged out, its owner is told, and a link for a new password is revoked: ${locale}`, async (context) => {
     const [boss, user] = [`Plantão${n}`, `Viajante${n}`];
     const [admin, page] = [await arriveAsAdmin(context, boss, options), await arrive(context, user, options)];
-    await go(admin, '#/pessoas');
+    await go(admin, '#/administracao/pessoas');
     await manage(admin, user, 'endSessions');
     await inspect(admin, `end-sessions-${locale}`);
     await conclude(admin);
@@ -41,7 +41,7 @@ for (const [n, options] of SCREENS.entries()) {
     const [twin, namesake] = [`${user}2`, `${user}3`];
     const admin = await arriveAsAdmin(context, `Cartório${n}`, options);
     await request(admin, [namesake, twin, user].map((name) => ({ service: 'provision', name })), 1);
-    await go(admin, '#/pessoas');
+    await go(admin, '#/administracao/pessoas');
     await admin.click('papo-doubles summary');
     const rowOf = (other) => `papo-doubles li:has(:text-is("${texts.doubles.pair(user, other)}"))`;
     await admin.click(`${rowOf(twin)} [name=decide]`);
@@ -55,7 +55,7 @@ for (const [n, options] of SCREENS.entries()) {
     await inspect(admin, `deactivate-twins-${locale}`);
     await conclude(admin);
     await admin.waitForSelector(`[data-user=${twin}]:has-text("${t.team.people.removed}")`);
-    await admin.waitForSelector(`[data-user=${namesake}] .write`);
+    await admin.waitForSelector(`[data-user=${namesake}] [name=manage]:not(.is-past)`);
     await admin.click(`${rowOf(namesake)} [name=decide]`);
     await admin.click('[data-action=different]');
     await conclude(admin);

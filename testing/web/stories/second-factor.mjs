@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
-import { enter, go, logOutBy, open, PHONE, request } from '../people.mjs';
-import { address, arrive, arriveAsAdmin, browser, comeBack, conclude, gone, informed, LONG, manage } from '../stage.mjs';
+import { enter, go, open, PHONE, request } from '../people.mjs';
+import { address, arrive, arriveAsAdmin, browser, comeBack, conclude, gone, informed, logOut, LONG, manage, openSettings } from '../stage.mjs';
 
 const PASSWORD = 'uma senha comprida';
 
@@ -54,15 +54,17 @@ test('an administrator turns on a second factor and requires it, and codes guard
   context.after(() => request(admin, [{ service: 'require_second_factor', remove: true }]).finally(() => admin.context().close()));
   const member = await arrive(context, 'Fausto Dois', PHONE);
   await informed(admin);
-  await admin.click('[title=Settings]');
-  assert.match(await download(admin, 'text=Download my data'), /^PK.*"user": "Fátima Dois"/s);
+  await openSettings(admin, 'security');
+  assert.match(await download(admin, '[aria-label="Download my data"]'), /^PK.*"user": "Fátima Dois"/s);
   await admin.click('[name=factor-on]');
   const { recovery } = await setUp(admin, 'wide');
   await admin.waitForSelector('[name=factor-off]');
+  await inspect(admin, 'factor-settings');
 
+  await go(admin, '#/administracao/seguranca');
   await admin.click('[name=factor-required]');
   await Promise.all([admin.waitForResponse(/require_second_factor/), admin.click('dialog.small .primary')]);
-  await inspect(admin, 'factor-settings');
+  await inspect(admin, 'factor-required');
   await go(member, '#/tokens');
   await member.waitForSelector('.factor-required');
   await member.reload();
@@ -74,8 +76,8 @@ test('an administrator turns on a second factor and requires it, and codes guard
   await Promise.all([admin.waitForResponse(/require_second_factor/), admin.uncheck('[name=factor-required]')]);
 
   await informed(member);
-  await member.fill('section [data-creates=token] input', 'terminal');
-  await member.tap('section [data-creates=token] button');
+  await member.fill('papo-tokens [data-creates=token] input', 'terminal');
+  await member.tap('papo-tokens [data-creates=token] button');
   await enterCode(member, codeOf(own.secret, 100));
   await member.waitForSelector('dialog .error:has-text("errado")');
   await inspect(member, 'factor-code-phone');
@@ -94,19 +96,23 @@ test('an administrator turns on a second factor and requires it, and codes guard
   await enterCode(invited, own.recovery[0]);
   await invited.waitForSelector('papo-chat');
 
+  await openSettings(admin, 'security');
+  await admin.click('[name=change-password]');
   await admin.fill('[name=current-password]', PASSWORD);
   await admin.fill('[name=new-password]', 'another password');
   await admin.press('[name=new-password]', 'Enter');
   await enterCode(admin, recovery[0]);
-  await gone(admin, '[name=code]');
-  await logOutBy(admin, '.settings > .buttons button:last-child');
+  await gone(admin, 'dialog.small');
+  await admin.keyboard.press('Escape');
+  await gone(admin, 'dialog');
+  await logOut(admin);
   await admin.fill('[name=user]', 'Fátima Dois');
   await admin.fill('[name=password]', 'another password');
   await admin.click('[type=submit]');
   await admin.waitForSelector('[autocomplete=one-time-code]:focus');
   await enterCode(admin, recovery[1]);
   await informed(admin);
-  await admin.click('[title=Settings]');
+  await openSettings(admin, 'security');
   await admin.click('[name=factor-off]');
   await enterCode(admin, recovery[2]);
   await admin.waitForSelector('[name=factor-on]');
@@ -114,7 +120,7 @@ test('an administrator turns on a second factor and requires it, and codes guard
 
 test('a lost phone: the password turns the factor off after the last recovery code, or an administrator resets it', LONG, async (context) => {
   const [admin, page] = [await arriveAsAdmin(context, 'Chaveiro'), await arrive(context, 'Distraída', { locale: 'en' })];
-  await page.click('[title=Settings]');
+  await openSettings(page, 'security');
   await page.click('[name=factor-on]');
   const { recovery } = await setUp(page, 'lost');
   await page.waitForSelector('[name=factor-off]');
@@ -125,14 +131,14 @@ test('a lost phone: the password turns the factor off after the last recovery co
   }
   await page.reload();
   await informed(page);
-  await page.click('[title=Settings]');
+  await openSettings(page, 'security');
   await page.click('[name=factor-off-by-password]');
   await page.fill('dialog.small [name=password]', PASSWORD);
   await conclude(page);
 
   await page.click('[name=factor-on]');
   await setUp(page, 'lost');
-  await go(admin, '#/pessoas');
+  await go(admin, '#/administracao/pessoas');
   await admin.reload();
   await informed(admin);
   await manage(admin, 'Distraída', 'resetFactor');
