@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, LANGUAGES, request, say } from '../people.mjs';
-import { arrive, gone, meet, message, react } from '../stage.mjs';
+import { arrive, gone, meet, message, openSettings, react } from '../stage.mjs';
 
 const t = LANGUAGES['pt-BR'];
 
@@ -38,10 +38,10 @@ test('a display name appears everywhere, passes for nobody else, and may run fro
   await react(other, message('Cheguei'), 'foguete', '🚀');
   await request(other, [{ service: 'message', dst: 'Sílvia', message: 'Oi' }]);
 
-  await other.click(`[title="${t.sidebar.settings}"]`);
+  await openSettings(other, 'profile');
   await other.fill('[name=display-name]', 'Tom Baker');
   await other.keyboard.press('Enter');
-  await other.waitForSelector('papo-sidebar footer :text("Tom Baker")');
+  await other.waitForSelector('papo-sidebar .self :text("Tom Baker")');
   await other.keyboard.press('Escape');
   await gone(other, 'dialog');
   await page.waitForSelector('.author:text-is("Tom Baker")');

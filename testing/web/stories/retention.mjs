@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { importMessages, inviteAdmin } from '../chat.mjs';
+import { importMessages } from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
-import { enter, eventually, go, LANGUAGES, PHONE, say } from '../people.mjs';
-import { act, address, arrive, browser, gone, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
+import { eventually, go, LANGUAGES, PHONE, say } from '../people.mjs';
+import { act, arrive, arriveAsAdmin, gone, MAIN, meet, message, openDetails, PANEL, reply } from '../stage.mjs';
 
 const daysAgo = (days) => new Date(Date.now() - days * 24 * 3600_000).toISOString();
 
 /** Chooses an age in the open settings, up to the confirmation. @param {object} page @param {number} days */
 async function chooseAge(page, days) {
-  await page.click('papo-retention button');
+  await page.click('button[name=retention]');
   await page.check('[name=retention][value=erase]');
   await page.fill('[name=days]', String(days));
   await page.press('[name=days]', 'Enter');
@@ -31,7 +31,7 @@ test('an owner sets an age after a confirmation: members see it, and old message
   const stored = () => member.evaluate(() => JSON.stringify({ ...localStorage }));
   await eventually(async () => assert.match(await stored(), /Senha antiga/));
 
-  await owner.click('.members');
+  await openDetails(owner, 'settings');
   await chooseAge(owner, 30);
   await inspect(owner, 'retention-confirm-en-wide');
   await owner.keyboard.press('Enter');
@@ -50,30 +50,29 @@ test('an owner sets an age after a confirmation: members see it, and old message
   await eventually(async () => assert.doesNotMatch(await stored(), /antiga/));
   assert.deepEqual(await member.locator(`${MAIN} .text`).allTextContents(), ['Recado novo']);
   await inspect(member, 'retention-channel-pt-phone');
-  await member.tap('.members');
-  await member.waitForSelector(`papo-retention :text-is("${pt.retention.here(30)}")`);
-  assert.ok(!(await member.isVisible('papo-retention button')));
+  await openDetails(member, 'about');
+  await member.waitForSelector(`papo-about :text-is("${pt.retention.here(30)}")`);
+  await member.tap('[data-tab=settings]');
+  await member.waitForSelector('[name=leave]');
+  assert.ok(!(await member.isVisible('button[name=retention]')));
 });
 
 test('an administrator sets an age for the whole chat, which private conversations show too', async (context) => {
   const t = LANGUAGES['pt-BR'];
-  const admin = await enter(browser, `${address}/#convite=${inviteAdmin()}`, 'Xênia', PHONE);
-  context.after(() => admin.context().close());
-  const settings = `[title="${t.sidebar.settings}"]`;
-  await admin.tap(settings);
+  const admin = await arriveAsAdmin(context, 'Xênia', PHONE);
+  await go(admin, '#/administracao/armazenamento');
   // So long that the other stories lose nothing.
   await chooseAge(admin, 3650);
   await inspect(admin, 'retention-confirm-pt-phone');
   await admin.tap('dialog .buttons .danger');
-  await admin.waitForSelector(`papo-retention :text-is("${t.retention.ofChat(3650)}")`);
+  await admin.waitForSelector(`papo-admin :text-is("${t.retention.ofChat(3650)}")`);
 
   await go(admin, '#/p/Xênia');
   await say(admin, 'Um lembrete');
   await admin.waitForSelector(`.intro:has-text("${t.retention.here(3650)}")`);
-  await go(admin, '#/');
-  await admin.tap(settings);
-  await admin.tap('papo-retention button');
+  await go(admin, '#/administracao/armazenamento');
+  await admin.tap('button[name=retention]');
   await admin.check('[name=retention][value=keep]');
   await admin.tap('dialog.small .primary');
-  await admin.waitForSelector(`papo-retention :text-is("${t.retention.ofChat(0)}")`);
+  await admin.waitForSelector(`papo-admin :text-is("${t.retention.ofChat(0)}")`);
 });

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { enter, eventually, go, PHONE, say } from '../people.mjs';
-import { address, arrive, browser, gone, meet, message } from '../stage.mjs';
+import { address, arrive, browser, gone, informed, meet, message, openDetails, openSettings } from '../stage.mjs';
 
 /** Runs a command that the page has shown. @param {string} command @returns {Promise<string>} the answer's status */
 const run = async (command) => (await promisify(exec)(`${command} --noproxy '*' -s -o /dev/null -w '%{http_code}'`)).stdout;
@@ -44,14 +44,16 @@ const keeps = async (page, secret) =>
 test('an administrator makes tokens and a bot, whose commands work until they are revoked', async (context) => {
   const page = await enter(browser, `${address}/#convite=${chat.inviteAdmin()}`, "Tainá D'Or", { ...PHONE, locale: 'en' });
   context.after(() => page.context().close());
-  await page.waitForSelector('papo-sidebar a[href="#/respostas"]');
-  await page.tap('[title=Settings]');
+  await informed(page);
+  await openSettings(page, 'security');
   await page.tap('[name=tokens]');
-  const own = await create(page, 'section [data-creates=token]', 'laptop', 'token-phone');
+  const own = await create(page, 'papo-tokens [data-creates=token]', 'laptop', 'token-phone');
   const first = await create(page, '[data-creates=bot]', 'vigia');
-  const second = await create(page, '[data-bot=vigia] form', 'spare');
-  await page.waitForSelector('[data-bot=vigia] li:has-text("spare")');
   await inspect(page, 'tokens-phone');
+  await page.tap('[data-bot=vigia] button');
+  const second = await create(page, 'papo-bot-tokens form', 'spare');
+  await page.waitForSelector('papo-bot-tokens li:has-text("spare")');
+  await inspect(page, 'bot-tokens-phone');
   for (const { command } of [own, first]) assert.equal(await run(command), '200');
 
   await page.tap('[aria-label="Revoke first token"]');
@@ -60,7 +62,8 @@ test('an administrator makes tokens and a bot, whose commands work until they ar
   await refused(first.command, '401');
   assert.equal(await run(second.command), '200');
 
-  await go(page, '#/pessoas');
+  await go(page, '#/administracao/pessoas');
+  await page.fill('[name=filter]', 'vigia');
   await page.tap('[data-user=vigia]:has(.bot-tag) [name=manage]');
   await page.waitForSelector('dialog .menu');
   assert.deepEqual(await page.$$eval('.menu button', (all) => all.map(({ name }) => name)), ['deleteMessages', 'delete']);
@@ -74,7 +77,8 @@ test('an administrator makes tokens and a bot, whose commands work until they ar
   await inspect(page, 'bot-phone');
 
   await go(page, '#/tokens');
-  await page.tap('[data-bot=vigia] [name=delete]');
+  await page.tap('[data-bot=vigia] button');
+  await page.tap('dialog [name=delete]');
   await agree(page);
   await gone(page, '[data-bot=vigia]');
   await refused(second.command, '401');
@@ -84,7 +88,7 @@ test('an administrator makes tokens and a bot, whose commands work until they ar
 test('a channel’s owner makes a hook, whose alerts are marked and have a title, a colour and a link', async (context) => {
   const [owner, member] = [await arrive(context, 'Ubirajara', { locale: 'en' }), await arrive(context, 'Uiara', PHONE)];
   await meet('sirenes', owner, member);
-  await owner.click('.members');
+  await openDetails(owner, 'settings');
   const { secret, command } = await create(owner, '[data-creates=hook]', 'Alarmes');
   assert.equal(await run(command), '200');
   for (const name of ['alertmanager', 'gitlab-pipeline']) {
@@ -92,7 +96,9 @@ test('a channel’s owner makes a hook, whose alerts are marked and have a title
     assert.equal(await (await fetch(secret, { method: 'POST', body })).text(), 'ok');
   }
   await owner.waitForSelector(message('Pipeline #812'));
-  await eventually(async () => assert.equal(await owner.locator('.person').count(), 2, 'a hook is no member'));
+  await owner.click('[data-tab=members]');
+  await eventually(async () => assert.equal(await owner.locator('papo-members [data-user]').count(), 2, 'a hook is no member'));
+  await owner.click('[data-tab=settings]');
   await inspect(owner, 'hooks');
 
   const alert = message('DiskFillsUp');
@@ -100,12 +106,12 @@ test('a channel’s owner makes a hook, whose alerts are marked and have a title
     await member.waitForSelector(`${alert} strong a[href^="http://alertmanager.example.org"]`);
     const bar = await member.$eval(`${alert} .text`, (text) => getComputedStyle(text, '::before').backgroundColor);
     assert.equal(bar, 'rgb(208, 0, 0)', how);
-    assert.deepEqual([await member.locator('article .bot-tag').count(), await member.locator('[data-action=talk]').count()], [1, 0], how);
+    assert.deepEqual([await member.locator('article .bot-tag').count(), await member.locator('article [data-action=person]').count()], [1, 0], how);
     if (how === 'live') await member.reload();
   }
   await inspect(member, 'alerts-phone');
-  await member.tap('.members');
-  await member.waitForSelector('.person');
+  await openDetails(member, 'settings');
+  await member.waitForSelector('[name=leave]');
   assert.equal(await member.locator('papo-hooks').count(), 0);
 
   await owner.click('papo-hooks [name=revoke]');
