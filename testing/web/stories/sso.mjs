@@ -11,7 +11,7 @@ import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { enter, join, LANGUAGES, logIn, open, PHONE, request, settled } from '../people.mjs';
 import { CLIENT, startProvider } from '../provider.mjs';
-import { browser, informed, LONG } from '../stage.mjs';
+import { browser, informed, LONG, openSettings } from '../stage.mjs';
 
 const HOST = '127.0.0.1';
 const OPTIONS = { locale: 'en', ignoreHTTPSErrors: true };
@@ -145,7 +145,8 @@ async function refusalOf(account) {
 
 /** @param {object} page */
 async function beginConnecting(page) {
-  await page.click(`[title="${t.sidebar.settings}"]`);
+  await informed(page);
+  await openSettings(page, 'security');
   await page.click('dialog :text-is("Connect to Acme")');
 }
 
@@ -193,9 +194,9 @@ describe('single sign-on', () => {
     }
 
     await page.waitForSelector('papo-sidebar:has-text("Iara Campos")');
-    await page.click(`[title="${t.sidebar.settings}"]`);
+    await openSettings(page, 'security');
     await page.waitForSelector(`dialog :text("${t.sso.connected('Acme')}")`);
-    assert.ok(!(await page.isVisible('[name=new-password]')));
+    assert.ok(!(await page.isVisible('[name=change-password]')));
     const PAPO_TOKEN = await makeToken(page);
     const options = [...chat.clientOptions, '--channel=Matriz', `--state=${provider.folder}/state`];
     execFileSync(chat.program('cliente'), options, { input: 'From the terminal\n', env: { ...process.env, PAPO_TOKEN }, timeout: 60_000 });
@@ -289,7 +290,7 @@ describe('single sign-on', () => {
       assert.equal((await whoIs(page)).user, 'Lena.sso');
     }
     await informed(page);
-    await page.click(`[title="${t.sidebar.settings}"]`);
+    await openSettings(page, 'security');
     await page.waitForSelector(`dialog :text("${t.sso.connected('Acme')}")`);
     assert.equal((await tryLogin('linked')).user, 'Lena.sso');
   });
