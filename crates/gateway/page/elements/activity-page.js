@@ -4,7 +4,8 @@ import { isRoom } from '../logic/store.js';
 import { ACTIVITY, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { Composer } from './composer.js';
-import { emptyState, itemButton, ListPage, readButton } from './list-page.js';
+import { itemButton, ListPage, readButton } from './list-page.js';
+import { emptyState } from './page.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 /** @typedef {import('../logic/items.js').Item} Item */
@@ -58,12 +59,12 @@ export class ActivityPage extends ListPage {
   }
 
   #drawEmpty() {
-    if (!this.#list.unreadOnly) return emptyState('inbox', t.activity.nothingYet, t.activity.nothing);
+    if (!this.#list.unreadOnly) return [emptyState('inbox', t.activity.nothingYet, t.activity.nothing)];
     const showAll = () => {
       this.#filter(false);
       this.log.focus();
     };
-    return [...emptyState('check', t.activity.nothingUnread), button(t.activity.showRead, showAll, '', { name: 'show-all' })];
+    return [emptyState('check', t.activity.nothingUnread, '', button(t.activity.showRead, showAll, '', { name: 'show-all' }))];
   }
 
   /** @param {Item} item */

@@ -184,9 +184,6 @@ export class ListPage extends View {
 
 customElements.define('papo-list', ListPage);
 
-/** What an empty list shows. @param {IconName} symbol @param {string} title @param {Child} [text] @returns {Child[]} */
-export const emptyState = (symbol, title, text) => [h('span', { class: 'emblem' }, icon(symbol)), h('h2', null, title), text && h('p', null, text)];
-
 /** A narrow list shows only its icon. @param {IconName} symbol @param {string} label @param {(() => void) | null} press @param {object} options */
 export const itemButton = (symbol, label, press, options) => button([icon(symbol), h('span', null, label)], press, 'quiet', { title: label, ...options });
 

@@ -50,6 +50,13 @@ export const pageHeader = (client, symbol, title, action) =>
 /** @param {HTMLElement} header @param {...Child} content @returns {HTMLElement} */
 export const page = (header, ...content) => h('div', { class: 'pane team' }, header, h('div', { class: 'page' }, ...content));
 
+/**
+ * What an empty screen or tab shows.
+ * @param {Parameters<typeof icon>[0]} symbol @param {string} title @param {Child} [text] @param {Child} [action] @returns {HTMLElement}
+ */
+export const emptyState = (symbol, title, text, action) =>
+  h('div', { class: 'empty-state' }, h('span', { class: 'emblem' }, icon(symbol)), h('h2', null, title), text && h('p', null, text), action);
+
 /** @param {string} text @returns {HTMLElement} */
 export const warning = (text) => h('p', { class: 'warning' }, icon('alert'), h('span', null, text));
 

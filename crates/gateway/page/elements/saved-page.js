@@ -2,7 +2,8 @@
 import { PagedList } from '../logic/paged-list.js';
 import { SAVED } from '../route.js';
 import { t } from '../settings.js';
-import { emptyState, itemButton, ListPage, readButton } from './list-page.js';
+import { itemButton, ListPage, readButton } from './list-page.js';
+import { emptyState } from './page.js';
 import { openReminder, save } from './saved.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -21,6 +22,6 @@ export function savedPage(client) {
       itemButton('close', texts.remove, () => client.attempt(save(client, entry, { remove: true }, texts.removed)), { name: 'unsave' }),
     ];
   };
-  const drawEmpty = () => emptyState('bookmark', texts.nothingYet, texts.nothing);
+  const drawEmpty = () => [emptyState('bookmark', texts.nothingYet, texts.nothing)];
   return new ListPage(new PagedList(client, 'saved'), { address: SAVED, symbol: 'bookmark', title: texts.title, drawEmpty, buttonsOf });
 }

@@ -1,13 +1,14 @@
 import { ThreadList } from '../logic/thread-list.js';
 import { routeTo, THREADS } from '../route.js';
 import { t } from '../settings.js';
-import { emptyState, ListPage } from './list-page.js';
+import { ListPage } from './list-page.js';
+import { emptyState } from './page.js';
 
 /** Lists the threads that the user follows. */
 export class ThreadsPage extends ListPage {
   /** @param {import('../logic/client.js').Client} client */
   constructor(client) {
-    const drawEmpty = () => emptyState('thread', t.activity.threads.nothingYet, t.threads.nothing);
+    const drawEmpty = () => [emptyState('thread', t.activity.threads.nothingYet, t.threads.nothing)];
     super(new ThreadList(client), { address: THREADS, symbol: 'thread', title: t.threads.title, drawEmpty });
   }
 
