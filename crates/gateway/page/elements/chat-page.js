@@ -192,7 +192,9 @@ export class ChatPage extends View {
     const isAtList = !view && phone.matches;
     this.#basis = this.#findBasis();
     this.classList.toggle('at-list', !view);
-    this.classList.toggle('at-tab', !view || isTab(location.hash));
+    // A search that began in a conversation needs its back arrow, since no tab leads there.
+    const leadsBack = location.hash === SEARCH && !!this.#origin && !isTab(this.#origin.hash);
+    this.classList.toggle('at-tab', !view || (isTab(location.hash) && !leadsBack));
     this.#sidebar.home.replaceChildren(isAtList ? Object.assign(new Home(), { client, isInSidebar: true }) : '');
     this.content?.replaceChildren(view ?? (isAtList ? '' : Object.assign(new StartPage(), { client })));
   }

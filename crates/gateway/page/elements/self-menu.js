@@ -1,8 +1,8 @@
 import { h, icon, isTouch, modifier } from '../dom.js';
-import { isolate } from '../logic/names.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
 import { row } from '../parts/row.js';
 import { t } from '../settings.js';
+import { statusText } from './away-note.js';
 import { logOut } from './logout.js';
 import { PAUSES, pauseText } from './notification-parts.js';
 import { openSettings } from './settings-dialog.js';
@@ -28,9 +28,9 @@ export function openSelfMenu(client, anchor) {
 
 /** @param {Client} client @returns {HTMLElement} */
 function statusItem(client) {
-  const text = client.people.statusOf(client.user)?.text;
+  const text = statusText(client.people.statusOf(client.user));
   const title = text ? texts.changeStatus : t.arranging.status.open;
-  return row({ symbol: 'smile', title, detail: text && isolate(text), press: () => openStatus(client) }, { 'data-action': 'status' });
+  return row({ symbol: 'smile', title, detail: text, press: () => openStatus(client) }, { 'data-action': 'status' });
 }
 
 /** @param {Client} client @param {HTMLElement} anchor @returns {HTMLElement} */
