@@ -1,17 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { eventually, go, PHONE, request, texts } from '../people.mjs';
+import { eventually, go, PHONE, request } from '../people.mjs';
 import { act, address, arrive, gone, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
 
 const LAPTOP = { locale: 'en', viewport: { width: 1366, height: 768 } };
+const LIST = '.list-pane';
 
 /** Sends a request on a page's own connection. @param {object} page @param {string} service @param {object} [keys] */
 const ask = (page, service, keys) => page.evaluate((request) => document.querySelector('papo-chat').client.connection.ask(...request), [service, keys]);
 /** Returns a function that publishes a text, and resolves to its index. @param {object} page @param {string} channel */
 const publisher = (page, channel) => async (message, keys) => (await ask(page, 'publish', { channel, message, ...keys })).index;
-const item = (text) => message(text, '.list-page');
-const shows = (page, expected) => eventually(async () => assert.deepEqual(await texts(page), expected));
+const item = (text) => message(text, LIST);
+const heading = (text) => `.item-heading:has-text("${text}")`;
+const texts = (page, pane = LIST) => page.locator(`${pane} article .text`).allTextContents();
+const shows = (page, expected, pane) => eventually(async () => assert.deepEqual(await texts(page, pane), expected));
 /** Waits until the account has exactly these unread calls. */
 const hasUnread = (page, expected) => eventually(async () => {
   assert.deepEqual((await ask(page, 'activity', { unread: true })).messages.map(({ message }) => message), expected);
@@ -30,10 +33,10 @@ test('the start page lists what calls the user, and marks only what is answered 
   let fetches = 0;
   alba.on('websocket', (socket) => socket.on('framesent', ({ payload }) => (fetches += JSON.parse(payload).service === 'activity')));
   await alba.goto(address);
-  const calls = ['Or coffee?', 'Lunch?', 'The second one', '@Albertina the invoice'];
+  const calls = ['Lunch?', 'Or coffee?', 'The second one', '@Albertina the invoice'];
   await shows(alba, calls);
-  await alba.waitForSelector('.origin:has-text("#compras"):has-text("Reply") + .unread .reply-to:has-text("Which supplier?")');
-  await hasUnread(alba, calls);
+  await alba.waitForSelector(`${heading('#compras')}:has-text("Replies") + .unread .reply-to:has-text("Which supplier?")`);
+  await hasUnread(alba, ['Or coffee?', 'Lunch?', 'The second one', '@Albertina the invoice']);
 
   // Fetches that follow the login may still come, so this looks for one message that causes none.
   await eventually(async () => {
@@ -47,7 +50,7 @@ test('the start page lists what calls the user, and marks only what is answered 
     assert.deepEqual([await alba.$eval('papo-activity', ({ list }) => list.isOutdated), fetches], [false, before]);
   });
 
-  await alba.click(`${item('coffee')} [name=answer]`);
+  await alba.click(`${heading('Betinho')} [name=answer]`);
   await alba.keyboard.type('Coffee, with @nobody');
   const late = await publish('@Albertina one more');
   await alba.waitForSelector('.arrivals:text-is("Show 1 new")');
@@ -60,20 +63,22 @@ test('the start page lists what calls the user, and marks only what is answered 
   });
   await alba.hover(item('second'));
   const place = await alba.locator(item('second')).boundingBox();
-  await alba.click(`${item('second')} [name=mark-read]`);
+  await alba.click(`${heading('Replies')} [name=mark-read]`);
   await alba.waitForSelector(`${item('second')}:not(.unread)`);
   assert.deepEqual(await alba.locator(item('second')).boundingBox(), place);
-  await hasUnread(alba, ['@Albertina one more', 'Lunch?', '@Albertina the invoice']);
+  await hasUnread(alba, ['@Albertina one more', '@Albertina the invoice']);
   await alba.mouse.move(0, 0);
-  await shows(alba, ['@Albertina one more', ...calls]);
+  await shows(alba, ['@Albertina the invoice', '@Albertina one more', 'Lunch?', 'Or coffee?', 'The second one']);
   await ask(beto, 'delete', { target: late });
   await shows(alba, calls);
 
   await alba.click('[name=mark-all]');
   await alba.waitForSelector('.intro:has-text("caught up")');
-  await alba.check('[name=activity][value=all]');
+  await alba.click('[name=show-all]');
   await shows(alba, calls);
   await alba.click('.origin:has-text("Mention")');
+  await alba.waitForSelector(`${PANEL} .found:has-text("the invoice")`);
+  await act(alba, item('the invoice'), 'show');
   await alba.waitForSelector(`${MAIN} .found:has-text("the invoice")`);
   await alba.goto(address);
   await act(alba, message('Which supplier?'), 'edit');
@@ -93,18 +98,19 @@ test('an old unread call is not buried, and a lost channel leaves the open list'
   await ask(davi, 'invite', { channel, user: 'Cidinha' });
   await go(cida, '#/');
   await publisher(davi, channel)('@Cidinha assina?');
-  await request(davi, Array.from({ length: 45 }, (_, n) => ({ service: 'message', dst: 'Cidinha', message: `Recado ${n}` })), 4);
+  await request(davi, Array.from({ length: 45 }, (_, n) => ({ service: 'message', dst: 'Cidinha', message: `Recado ${n}` })), 1);
   await ask(cida, 'mark_read', { target: (await ask(davi, 'message', { dst: 'Cidinha', message: 'Fim' })).index, earlier: true });
   await go(cida, '#/novidades');
   await shows(cida, ['@Cidinha assina?']);
   await cida.tap('[name=activity][value=all]');
-  await cida.waitForSelector(item('Fim'));
+  await shows(cida, ['Recado 1', 'Recado 0', 'Fim', '@Cidinha assina?']);
+  await cida.tap('[name=earlier]');
   await eventually(async () => {
     await cida.$eval('.log', (log) => log.scrollTo(0, log.scrollHeight));
     assert.equal((await texts(cida)).length, 47);
   });
   await cida.tap('[name=activity][value=unread]');
-  await cida.tap(`${item('assina')} [name=answer]`);
+  await cida.tap(`${heading(channel)} [name=answer]`);
   await cida.fill('textarea', 'Assino');
   await inspect(cida, 'activity-phone');
   await cida.tap('.send');
@@ -130,26 +136,27 @@ test('threads are followed, listed, and answered in the channel too', async (con
   await elis.waitForSelector(`${message('cake', PANEL)} .also-sent`);
   await reply(elis, 'And plates');
   await fabio.waitForSelector(`${message('The party')}:has-text("2 respostas") .last-reply:has-text("Elisete")`);
-  await shows(fabio, ['The plan', 'The party', 'I bring cake']);
+  await shows(fabio, ['The plan', 'The party', 'I bring cake'], MAIN);
   await fabio.click('.reply-to:has-text("The party")');
   await fabio.waitForSelector(message('And plates', PANEL));
   await inspect(elis, 'also-sent');
 
   await go(elis, '#/respostas');
-  await shows(elis, ['The plan', 'The party']);
-  await elis.click(`${item('The plan')}.unread .replies`);
+  await shows(elis, ['The plan', 'Friday', 'The party', 'I bring cake', 'And plates']);
+  await elis.waitForSelector(`${item('Friday')}.unread`);
+  await elis.click(`${item('The plan')} .replies`);
   await hasUnread(elis, []);
   await elis.mouse.move(0, 0);
   await elis.goBack();
-  await shows(elis, ['The party', 'The plan']);
+  await shows(elis, ['The party', 'I bring cake', 'And plates', 'The plan', 'Friday']);
   await elis.click('.origin >> nth=0');
   await elis.click('[name=follow]:text-is("Unfollow")');
   await elis.waitForSelector('[name=follow]:text-is("Follow")');
   await elis.goBack();
   await publish('Thanks', { reply_to: party });
   await publish('Or Monday', { reply_to: plan });
-  await elis.waitForSelector(`${item('The plan')}.unread`);
-  await shows(elis, ['The plan']);
+  await elis.waitForSelector(`${item('Or Monday')}.unread`);
+  await shows(elis, ['The plan', 'Friday', 'Or Monday']);
 });
 
 test('a saved message is listed, and its reminder is changed, removed and comes due', async (context) => {
@@ -171,7 +178,7 @@ test('a saved message is listed, and its reminder is changed, removed and comes 
 
   await go(page, '#/salvas');
   await shows(page, ['A proposta', 'O contrato']);
-  await page.tap(`${item('A proposta')} [name=remind]`);
+  await page.tap('[name=remind] >> nth=0');
   await page.fill('[name=remind_at]', '2020-03-04T10:30');
   await page.tap('dialog .primary');
   await page.waitForSelector('dialog .error:has-text("futuro")');
@@ -179,16 +186,19 @@ test('a saved message is listed, and its reminder is changed, removed and comes 
   await page.fill('[name=remind_at]', '2099-03-04T10:30');
   await page.tap('dialog .primary');
   assert.equal(Date.parse(await reminder()), Date.parse('2099-03-04T13:30:00Z'));
-  await page.tap('[name=remind]:has-text("2099")');
+  await page.waitForSelector(`${item('A proposta')} .saved-mark:has-text("2099")`);
+  await page.tap('[name=remind] >> nth=0');
   await page.tap('[name=no-reminder]');
   assert.equal(await reminder(), undefined);
-  await act(page, item('O contrato'), 'unsave');
+  await page.tap(item('O contrato'));
+  await act(page, message('O contrato', PANEL), 'unsave');
+  await page.tap(`${PANEL} .back`);
   await shows(page, ['A proposta']);
 
   await go(page, '#/novidades');
   await page.waitForSelector('.intro[data-kind=empty]');
   await ask(page, 'save', { target, remind_at: new Date().toISOString() });
-  await page.tap('.origin:has-text("Lembrete") + .unread [name=mark-read]');
+  await page.tap(`${heading('Lembrete')}:has(+ .unread) [name=mark-read]`);
   await hasUnread(page, []);
   await go(page, '#/salvas');
   await page.tap('[name=unsave]');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { go, LANGUAGES, say } from '../people.mjs';
-import { act, addChip, arrive, conclude, MAIN, meet, message, PANEL, react, reply, SCREENS } from '../stage.mjs';
+import { act, addChip, arrive, conclude, MAIN, meet, message, openDetails, PANEL, react, reply, SCREENS } from '../stage.mjs';
 
 for (const [n, options] of SCREENS.entries()) {
   const { locale } = options;
@@ -14,7 +14,7 @@ for (const [n, options] of SCREENS.entries()) {
     const note = `${MAIN} papo-composer :text("${texts.note}")`;
     await meet(channel, owner);
     await say(owner, 'Sexta é feriado');
-    await owner.click('header .members');
+    await openDetails(owner, 'settings');
     await owner.click('[name=announcements]');
     await owner.check('[name=only]');
     await conclude(owner);

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
-import { eventually, go, PHONE, request, say } from '../people.mjs';
+import { eventually, go, PHONE, request, say, WIDE } from '../people.mjs';
 import { PushService } from '../pushes.mjs';
-import { arrive, comeBack, gone, meet } from '../stage.mjs';
+import { arrive, chooseAtName, comeBack, gone, meet, openSettings } from '../stage.mjs';
 
 const SAVE = 'dialog[open] .away .primary';
 
@@ -12,8 +12,7 @@ test('a status is shown to whoever writes to its person, until it ends', async (
   const away = await arrive(context, 'Zuleica', { ...PHONE, timezoneId: 'Asia/Tokyo' });
   const writer = await arrive(context, 'Anselmo', { locale: 'en', timezoneId: 'UTC' });
   await go(writer, '#/p/Zuleica');
-  await go(away, '#/');
-  await away.tap('papo-sidebar .self');
+  await chooseAtName(away, 'status');
   await away.tap('text=De férias');
   assert.equal(await away.inputValue('[name=end]'), 'monday');
   await away.selectOption('[name=end]', 'chosen');
@@ -23,6 +22,11 @@ test('a status is shown to whoever writes to its person, until it ends', async (
   await inspect(away, 'away-status');
   await away.fill('[name=until]', `${new Date().getFullYear() + 1}-01-10T17:30`);
   await away.tap(SAVE);
+  await gone(away, 'dialog');
+  await away.tap('papo-sidebar .self');
+  await away.waitForSelector('.popup [data-action=status]:has-text("De férias até")');
+  await away.keyboard.press('Escape');
+  await away.setViewportSize(WIDE.viewport);
   await away.waitForSelector('papo-sidebar .self:has-text("De férias até")');
 
   const note = 'papo-away p:has-text("Zuleica: De férias until"):has-text("8:30")';
@@ -50,7 +54,7 @@ test('outside working hours, an open page marks messages and does not notify', a
   const page = await comeBack(context, 'Berenice', { locale: 'en', timezoneId: 'Asia/Tokyo' });
   await new PushService().install(page.context());
   await page.reload();
-  await page.click('papo-sidebar [title=Settings]');
+  await openSettings(page, 'notifications');
   await page.click('papo-device button:visible');
   await page.waitForSelector('papo-device[data-state=subscribed]');
   await page.click('[name=working-hours]');

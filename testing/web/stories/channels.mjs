@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { operate } from '../chat.mjs';
 import { eventually, go, join, LANGUAGES, PHONE, request, say, settled } from '../people.mjs';
-import { arrive, gone, meet, message } from '../stage.mjs';
+import { arrive, gone, meet, message, openDetails } from '../stage.mjs';
 
 /** @param {object} page @returns {Promise<string[]>} what the channel's details offer */
-const offers = (page) => page.$$eval('[data-part=manage] button', (buttons) => buttons.map(({ name }) => name));
+const offers = (page) => page.$$eval('papo-conversation-settings > .row-list button', (buttons) => buttons.map(({ name }) => name));
 
 test('a channel is renamed, archived, handed over and deleted', async (context) => {
   const [teo, una] = [await arrive(context, 'Téo'), await arrive(context, 'Una')];
@@ -13,11 +13,11 @@ test('a channel is renamed, archived, handed over and deleted', async (context) 
   await say(una, 'Começou');
   for (const page of [teo, una]) {
     await page.waitForSelector(message('Começou'));
-    await page.click('.members');
+    await openDetails(page, 'settings');
     await page.waitForSelector('[name=leave]');
   }
   // The rights come in another answer than the channel's details.
-  const expected = [['leave', 'announcements', 'rename', 'transfer', 'archive', 'delete_channel'], ['leave']];
+  const expected = [['rename', 'announcements', 'transfer', 'archive', 'leave', 'delete_channel'], ['leave']];
   await eventually(async () => assert.deepEqual([await offers(teo), await offers(una)], expected));
   await una.keyboard.press('Escape');
 
@@ -48,7 +48,7 @@ test('a channel is renamed, archived, handed over and deleted', async (context) 
   await gone(teo, '[name=rename]');
   await teo.keyboard.press('Escape');
 
-  await una.click('.members');
+  await openDetails(una, 'settings');
   await una.click('[name=delete_channel]');
   await una.waitForSelector('dialog.small :focus:text("Cancelar")');
   await una.fill('dialog.small input', 'obra');
@@ -79,7 +79,7 @@ test('several people have one private conversation', async (context) => {
   await say(ben, 'Vamos');
   await gather(cid, ['Ada', 'Ben']);
   for (const page of [ada, ben, cid]) for (const text of ['Almoço?', 'Vamos']) await page.waitForSelector(message(text));
-  await ada.click('.members');
+  await openDetails(ada, 'settings');
   await ada.waitForSelector('[name=leave]');
   assert.deepEqual(await offers(ada), ['leave']);
 });
@@ -91,11 +91,12 @@ test('an open page follows when an operator makes its channel public', async (co
   await join(member, 'temperos');
   await say(member, 'Cominho');
   await settled(member, 'Cominho');
-  await member.click('header .members');
-  await member.waitForSelector('dialog .private');
+  const privacy = `papo-about :text-is("${LANGUAGES['pt-BR'].about.private}")`;
+  await openDetails(member, 'about');
+  await member.waitForSelector(privacy);
 
   operate('make-public', 'temperos', '--yes');
-  await gone(member, 'dialog .private');
+  await gone(member, privacy);
   await member.keyboard.press('Escape');
   await member.waitForSelector(`.event:text("${LANGUAGES['pt-BR'].timeline.madePublic}")`);
   await join(outsider, 'temperos');

@@ -2,7 +2,7 @@ import { test } from 'node:test';
 import { freePort, startGateway } from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { enter, eventually, go, LANGUAGES, PHONE, say, settled } from '../people.mjs';
-import { address, browser } from '../stage.mjs';
+import { address, browser, informed } from '../stage.mjs';
 
 test('a page that a full gateway turns away says why, and gets in when there is room', async (context) => {
   const port = await freePort();
@@ -13,7 +13,7 @@ test('a page that a full gateway turns away says why, and gets in when there is 
   await eventually(() => fetch(small));
   const first = await enter(browser, small, 'Zeca', PHONE);
   context.after(() => first.context().close());
-  await first.waitForSelector('papo-sidebar [name=search]');
+  await informed(first);
   await first.evaluate(async () => {
     window.others = [];
     // The probe of the login form may still hold a place, so a refused connection is tried again.

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, join, LANGUAGES, request, say } from '../people.mjs';
-import { arrive, comeBack, gone, meet, message } from '../stage.mjs';
+import { arrive, comeBack, gone, meet, message, openDetails } from '../stage.mjs';
 
 const t = LANGUAGES['pt-BR'];
 
@@ -22,18 +22,20 @@ test('a channel moves on while one watches from outside, any member adds a colle
 
   const tablet = await comeBack(context, 'Ian');
   await hana.click('header .members');
+  await hana.click('[name=add-member]');
   await hana.fill('dialog [name=invite]', '@ian');
   await hana.keyboard.press('Enter');
   await ian.waitForSelector('papo-composer textarea');
   await tablet.waitForSelector('papo-sidebar a[title=vitrola]');
   await gaspar.waitForSelector('header .members:text("3")');
-  // The list is replaced when it gets the new member.
+  await hana.waitForSelector('papo-members [data-user=Ian]');
   await eventually(async () => {
-    const [heading, person] = [await hana.locator('[data-part=people] h3').boundingBox(), await hana.locator('.about .avatar').first().boundingBox()];
+    const heading = await hana.locator('papo-members .summary').boundingBox();
+    const person = await hana.locator('papo-members .avatar').first().boundingBox();
     assert.ok(person.y - heading.y - heading.height >= 8, 'the heading touches the first member');
   });
 
-  await ian.click('header .members');
+  await openDetails(ian, 'settings');
   await ian.click('[name=leave]');
   await ian.click('dialog.small .buttons :last-child');
   await gone(tablet, 'papo-sidebar a[title=vitrola]');

@@ -1,16 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { go, LANGUAGES, logIn, logOutBy, PHONE, request } from '../people.mjs';
+import { go, LANGUAGES, logIn, PHONE, request } from '../people.mjs';
 import { PushService, Tray, until } from '../pushes.mjs';
-import { address, arrive, comeBack, gone, meet } from '../stage.mjs';
+import { address, arrive, chooseAtName, comeBack, gone, logOut, meet, openSettings, useTool } from '../stage.mjs';
 
-const t = LANGUAGES['pt-BR'];
-const texts = t.notifications;
+const texts = LANGUAGES['pt-BR'].notifications;
 const OFFER = 'papo-offer .question';
 const hidden = (page, selector) => page.waitForSelector(selector, { state: 'hidden' });
 const state = (page, name) => page.waitForSelector(`papo-device[data-state=${name}]`);
-const openSettings = (page) => page.click(`papo-sidebar [aria-label="${t.sidebar.settings}"]`);
 
 /** Registers somebody whose browser has a push service. */
 async function arriveWithPush(context, user, options) {
@@ -31,7 +29,7 @@ test('a push reaches a closed page whose subscription was replaced, rings once, 
   await go(phone, '#/');
   await phone.waitForSelector(OFFER);
   await inspect(phone, 'notifications-offer');
-  await phone.tap(`${OFFER} .primary`);
+  await phone.tap(`${OFFER} [name=accept]`);
   await phone.waitForSelector(`.notice:has-text("${texts.states.subscribed}")`);
   await hidden(phone, OFFER);
   const browser = phone.context();
@@ -66,20 +64,21 @@ test('the subscription follows the switch, the language and the person, and ends
   const { page, service } = await arriveWithPush(context, 'Odete');
   await service.listen(context);
   const plinio = await arrive(context, 'Plínio');
-  await openSettings(page);
+  await openSettings(page, 'notifications');
   await page.click(`text=${texts.turnOn}`);
   await state(page, 'subscribed');
   await inspect(page, 'notifications-settings');
   await page.click(`text=${texts.turnOff}`);
   await until('the end of the subscription', () => !service.subscription);
   await page.reload();
-  await openSettings(page);
+  await openSettings(page, 'notifications');
   await state(page, 'off');
   await page.click(`text=${texts.turnOn}`);
   await state(page, 'subscribed');
 
+  await page.click('dialog [data-tab=appearance]');
   await Promise.all([page.waitForEvent('load'), page.click('dialog input[value=en]')]);
-  await page.click(`papo-sidebar [aria-label="${LANGUAGES.en.sidebar.settings}"]`);
+  await openSettings(page, 'notifications');
   await state(page, 'subscribed');
   await request(plinio, [{ service: 'message', dst: 'Odete', message: 'Hello' }]);
   const hello = await service.next('Hello');
@@ -88,11 +87,13 @@ test('the subscription follows the switch, the language and the person, and ends
   await tray.deliver(hello);
   await tray.shows('Plínio: Hello');
 
-  await logOutBy(page, `dialog button:text-is("${LANGUAGES.en.settings.logout}")`);
+  await page.keyboard.press('Escape');
+  await gone(page, 'dialog');
+  await logOut(page);
   await until('the end of the subscription', () => service.subscription === null);
   await tray.shows();
   await logIn(page, 'Plínio');
-  await page.click(`papo-sidebar [aria-label="${LANGUAGES.en.sidebar.settings}"]`);
+  await openSettings(page, 'notifications');
   await state(page, 'subscribed');
   await request(await comeBack(context, 'Odete'), [{ service: 'message', dst: 'Plínio', message: 'Your turn' }]);
   assert.equal(JSON.parse(await service.next('Your turn')).notification.data.user, 'Plínio');
@@ -103,21 +104,29 @@ test('levels and pauses hold on all devices, and an open page notifies by them',
   await service.listen(context);
   const [phone, saulo] = [await comeBack(context, 'Regina', PHONE), await arrive(context, 'Saulo')];
   await meet('níveis', saulo, computer, phone);
-  const bell = (label) => `papo-bell [aria-label="${texts.title}: ${label}"]`;
-  await computer.click(`${OFFER} .primary`);
+  const bell = (label) => `[name=notifications][aria-label="${texts.title}: ${label}"]`;
+  await computer.click(`${OFFER} [name=accept]`);
   await hidden(computer, OFFER);
 
-  await phone.tap(bell(texts.levels.mentions));
-  await phone.tap('papo-levels [value=all]');
+  await computer.waitForSelector(bell(texts.levels.mentions));
+  await useTool(phone, 'notifications');
+  await phone.tap('papo-level-choice [value=all]');
   await computer.click(bell(texts.levels.all));
-  await computer.waitForSelector('papo-levels [value=all]:checked');
+  await computer.waitForSelector('papo-level-choice [value=all]:checked');
   await inspect(phone, 'notifications-levels-phone');
-  await phone.tap(`text=${texts.hour}`);
-  await computer.waitForSelector(`papo-pause :text("${texts.paused}")`);
+  await phone.keyboard.press('Escape');
+  await gone(phone, 'dialog');
+  await computer.click('.popup [data-action=settings]');
+  await chooseAtName(phone, 'pause');
+  await phone.tap('.popup [data-action=hour]');
+  await computer.waitForSelector(`.settings papo-pause :text("${texts.paused}")`);
+  await computer.keyboard.press('Escape');
+  await gone(computer, 'dialog');
+  await computer.click(bell(texts.pausedShort));
+  await computer.waitForSelector(`.popup papo-pause :text("${texts.paused}")`);
   await inspect(computer, 'notifications-levels');
   await computer.keyboard.press('Escape');
   await gone(computer, 'dialog');
-  await computer.waitForSelector(bell(texts.pausedShort));
   await inspect(computer, 'notifications-paused');
 
   await phone.close();
@@ -145,7 +154,7 @@ test('a late mention and a reminder notify like their pushes, open their message
   await service.listen(context);
   const author = await arrive(context, 'Raimundo');
   await meet('lembretes', author, page);
-  await page.click(`${OFFER} .primary`);
+  await page.click(`${OFFER} [name=accept]`);
   await page.waitForSelector(`.notice:has-text("${texts.states.subscribed}")`);
   const ask = (who, ...what) => who.evaluate((what) => document.querySelector('papo-chat').client.connection.ask(...what), what);
   const { index: target } = await ask(author, 'publish', { channel: 'lembretes', message: 'Veja' });
@@ -183,10 +192,10 @@ test('a declined offer returns once, after a mention', async (context) => {
   const [{ page }, ugo] = [await arriveWithPush(context, 'Telma'), await arrive(context, 'Ugo')];
   await meet('oferta', ugo, page);
   await go(page, '#/');
-  await page.click(`${OFFER}:has-text("${texts.offer}") >> text=${texts.notNow}`);
+  await page.click(`${OFFER}:has-text("${texts.offer}") [name=dismiss]`);
   await hidden(page, OFFER);
   await request(ugo, [{ service: 'publish', channel: 'oferta', message: 'Oi, @Telma' }]);
-  await page.click(`${OFFER}:has-text("${texts.offerCalled}") >> text=${texts.notNow}`);
+  await page.click(`${OFFER}:has-text("${texts.offer}") [name=dismiss]`);
   await page.reload();
   await request(ugo, [{ service: 'message', dst: 'Telma', message: 'E agora?' }]);
   await page.waitForSelector('papo-sidebar a.unread[title=Ugo]');
@@ -197,10 +206,13 @@ test('the page names why notifications do not work', async (context) => {
   const { page, service } = await arriveWithPush(context, 'Valda', PHONE);
   // The servidores allow only the stand-in's own host and port.
   service.origin = service.origin.replace('127.0.0.1', 'localhost');
-  await page.tap(`${OFFER} .primary`);
-  await page.waitForSelector(`${OFFER}:has-text("${texts.states.bad_endpoint}")`);
+  await page.tap(`${OFFER} [name=accept]`);
+  await page.tap(`${OFFER} [name=explain]`);
+  await page.waitForSelector(`.popup p:has-text("${texts.states.bad_endpoint}")`);
   await inspect(page, 'notifications-fault');
-  await page.tap(`${OFFER} >> text=${texts.understood}`);
+  await page.keyboard.press('Escape');
+  await gone(page, 'dialog');
+  await page.tap(`${OFFER} [name=dismiss]`);
   await hidden(page, OFFER);
 
   // Each script adds to the earlier ones.
@@ -216,7 +228,7 @@ test('the page names why notifications do not work', async (context) => {
   })) {
     await page.context().addInitScript(script);
     await page.reload();
-    await openSettings(page);
+    await openSettings(page, 'notifications');
     await page.waitForSelector(`papo-device[data-state=${name}]:has-text("${texts.states[name]}")`);
     await page.keyboard.press('Escape');
     await gone(page, 'dialog');

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { PHONE, say } from '../people.mjs';
-import { act, arrive, gone, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
+import { act, arrive, gone, MAIN, meet, message, PANEL, reply, useTool } from '../stage.mjs';
 
 test('pinned messages are listed for everybody, and lead to their place', async (context) => {
   const [fia, gus] = [await arrive(context, 'Fia'), await arrive(context, 'Gus', PHONE)];
   await meet('mural', fia, gus);
-  await gus.tap('[title="Mensagens fixadas"]');
+  await useTool(gus, 'pins');
   await gus.waitForSelector(`${PANEL} .intro:has-text("Nada fixado")`);
   for (const text of ['As regras', 'Conversa fiada']) await say(fia, text);
   await act(fia, message('As regras'), 'pin');

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pick } from '../attaching.mjs';
 import { inspect } from '../inspect.mjs';
-import { eventually, go, LANGUAGES, logIn, logOutBy, PHONE, request, say } from '../people.mjs';
-import { act, arrive, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
+import { eventually, go, LANGUAGES, logIn, PHONE, request, say } from '../people.mjs';
+import { act, arrive, logOut, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
 
 const FIELD = 'papo-search input';
 const hit = (text) => `.hits a:has-text("${text}")`;
@@ -72,10 +72,10 @@ test('search with the keyboard: pages, filters, a hit in its thread, the way bac
   // Nothing that the browser keeps has the words.
   const kept = () => page.evaluate(() => JSON.stringify([location.href, document.title, history.state, { ...localStorage }, { ...sessionStorage }]));
   assert.doesNotMatch(await kept(), /pitanga/);
-  await page.click(`[title="${t.sidebar.settings}"]`);
-  await logOutBy(page, `dialog :text-is("${t.settings.logout}")`);
+  await logOut(page);
   await logIn(page, 'Sue');
-  await page.click('papo-sidebar [name=search]');
+  await page.click('papo-sidebar .jump');
+  await page.click('dialog [data-kind=search]');
   await page.waitForSelector('.syntax');
   assert.equal(await page.inputValue(FIELD), '');
 });
@@ -131,10 +131,12 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
   await page.tap('dialog .primary');
   await shows(page, '.outcome', [t.search.nothingYet('tapioca antes:2020-01-01')]);
 
-  await go(page, '#/');
-  await page.tap('papo-sidebar [name=search]');
-  await page.waitForSelector('.outcome:has-text("2020")');
   await page.tap('papo-search .back');
+  await page.waitForSelector('h1[title=contas]');
+  await go(page, '#/');
+  await page.tap('papo-bottom-bar [href="#/busca"]');
+  await page.waitForSelector('.outcome:has-text("2020")');
+  await page.tap('papo-bottom-bar [href="#/"]');
   await page.waitForSelector('papo-chat.at-list');
 });
 

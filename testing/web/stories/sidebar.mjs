@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
-import { eventually, go, PHONE, request } from '../people.mjs';
-import { comeBack, gone, PANEL } from '../stage.mjs';
+import { eventually, go, hold, PHONE, request } from '../people.mjs';
+import { chooseAtTeam, comeBack, gone, PANEL } from '../stage.mjs';
 
 const LAPTOP = { locale: 'en', viewport: { width: 1366, height: 768 } };
 
@@ -37,13 +37,14 @@ test('favourites, sections and closed conversations are the same on all devices,
   await laptop.focus(`${row('ala-b')} a`);
   for (const key of ['ArrowDown', 'ArrowRight', 'Enter', 'Enter']) await laptop.keyboard.press(key);
   await laptop.waitForSelector(`${section('Favourites')} a[title=ala-c]:focus`);
-  await phone.tap(`${row('ala-b')} [name=options]`);
+  await lists(phone, 'Favoritas: ala-c | Conversas particulares: Tadeu | Canais: ala-a ala-b');
+  await hold(phone, row('ala-b'), '.popup');
   await inspect(phone, 'sidebar-menu');
   await phone.tap(item('nova seção'));
   await phone.fill('[name=section]', '<b>Obra');
   await phone.tap(item('Salvar'));
   await laptop.waitForSelector(`${section('<b>Obra')} a[title=ala-b]`);
-  await laptop.click('.new-section');
+  await chooseAtTeam(laptop, 'new-section');
   await laptop.keyboard.type('Later\n');
   await gone(laptop, 'dialog');
   await laptop.dragAndDrop(`${row('ala-a')} a`, section('Later'));
@@ -75,7 +76,8 @@ test('favourites, sections and closed conversations are the same on all devices,
   await phone.tap(`${section('<b>Obra')} header [name=options]`);
   await phone.tap(item('Remover'));
   await phone.tap('dialog[open] .buttons .danger');
-  await phone.tap(`${row('ala-a')} [name=options]`);
+  await gone(phone, section('<b>Obra'));
+  await hold(phone, row('ala-a'), '.popup');
   await phone.tap(item('Marcar como lida'));
   await laptop.hover('textarea');
   await lists(laptop, 'Favourites: ala-c | Private conversations: Tadeu | Channels: ala-b');
@@ -94,7 +96,7 @@ test('a long list leads to all that is unread, and to a draft in a thread', asyn
   }
   await page.waitForSelector(`${row('setor-2')}:has(.calls) + li a[title=setor-1]:not(.unread) .badge`, { state: 'attached' });
   await eventually(async () => assert.equal(await page.locator('papo-sidebar a[title^=setor-]').count(), channels.length));
-  await page.waitForSelector('.places [title=Activity]:has-text("2 new")');
+  await page.waitForSelector('.places [href="#/novidades"]:has-text("2 new")');
   await page.waitForSelector('.edge.down:has-text("2 unread · 1 for you")');
   await inspect(page, 'sidebar-long');
   await page.click('.edge.down');

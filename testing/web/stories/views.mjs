@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { go, LANGUAGES, PHONE, request, say, WIDE } from '../people.mjs';
-import { act, arrive, meet, message, PANEL, react, reply } from '../stage.mjs';
+import { act, arrive, gone, meet, message, openDetails, PANEL, react, reply } from '../stage.mjs';
 
 const FORMATTED = '# Pauta\n\n**Hoje** e _amanhã_, ~~ontem~~ :tada:\n\n- mesas\n- `tomadas`\n\n> www.exemplo.org\n\n```\nfim\n```';
 
@@ -34,11 +34,13 @@ for (const [locale, size, options] of [['pt-BR', 'phone', PHONE], ['en', 'wide',
     await page.waitForSelector('papo-threads article:has-text("Quem topa?")');
     await shown('threads');
     await page.click('papo-threads .origin');
-    await page.waitForSelector(`${PANEL} mark`);
+    await page.click(`${PANEL} .title a`);
+    await page.waitForSelector(`papo-conversation ${PANEL} mark`);
     await shown('thread');
     await page.keyboard.press('Escape');
+    await gone(page, PANEL);
 
-    await page.click('.members');
+    await openDetails(page, 'settings');
     await page.waitForSelector('[name=delete_channel]');
     await shown('manage');
     await page.click('[name=delete_channel]');
