@@ -43,7 +43,7 @@ test('the keyboard alone registers somebody, creates a channel, talks and delete
   await keyboard.type('uma senha comprida');
   await keyboard.press('Enter');
   await ana.waitForSelector('papo-sidebar');
-  await press('[aria-label="Procurar ou criar canais"]');
+  await press('[aria-label="Buscar ou criar canais"]');
   await keyboard.type(CHANNEL);
   await ana.waitForSelector(`[role=option]:has-text("${CHANNEL}")`);
   await keyboard.press('Enter');

@@ -11,11 +11,12 @@ export class HealthMark extends View {
   }
 
   render() {
-    const { admin, health: { problems } } = this.client;
+    const { admin, health: { problems, report, state } } = this.client;
     // The picture of the cluster has the same sentence.
     if (!admin || !problems.length || document.querySelector('papo-cluster')) return [];
     const text = problemText(problems[0]);
-    return [h('a', { href: CLUSTER, title: text }, icon('alert'), h('span', { class: 'name' }, text), h('strong', null, t.frame.showHealth(problems.length)))];
+    const isDown = state === 'silent' || !report?.coordinator;
+    return [h('a', { href: CLUSTER, title: text, class: isDown ? 'is-down' : null }, icon('alert'), h('span', { class: 'name' }, text), h('strong', null, t.frame.showHealth(problems.length)))];
   }
 }
 

@@ -11,7 +11,7 @@ import { badge, row } from '../parts/row.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
-import { pageHeader } from './page.js';
+import { emptyState, pageHeader } from './page.js';
 import { openPeople } from './pickers.js';
 import { openConversationMenu } from './sidebar-menus.js';
 import { unreadText } from './sidebar-row.js';
@@ -40,8 +40,7 @@ function briefTime(time) {
 export class PrivatePage extends View {
   #limit = PAGE;
   #list = h('ul', { class: 'row-list' });
-  #empty = h('div', { class: 'welcome' },
-    h('p', null, t.frame.noPrivate), h('div', { class: 'buttons' }, button(t.sidebar.talk, () => openPeople(this.client), 'primary')));
+  #empty = emptyState('chat', t.frame.noPrivate, '', button(t.frame.begin, () => openPeople(this.client), 'primary'));
   #more = button('', () => this.#showMore(), 'quiet');
   #hear = (/** @type {Event} */ event) => this.#lines.hear(/** @type {CustomEvent} */ (event).detail);
   #lines;

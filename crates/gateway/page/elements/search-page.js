@@ -3,7 +3,8 @@ import { isolate } from '../logic/names.js';
 import { isWithDeleted } from '../logic/store.js';
 import { SEARCH } from '../route.js';
 import { t } from '../settings.js';
-import { backButton, isEqual, setText } from './page.js';
+import { backButton, emptyState, isEqual, setText } from './page.js';
+import { openSwitcher } from './pickers.js';
 import { filterButtons, filterFor, filterHelp } from './search-filters.js';
 import { drawHit, rowOf } from './search-hit.js';
 import { View } from './view.js';
@@ -46,6 +47,7 @@ export class SearchPage extends View {
   #list = h('ul', { class: 'hits', 'aria-label': t.search.results });
   #more = button('', () => this.#showMore(), '', { name: 'more' });
   #help = filterHelp();
+  #blank = emptyState('search', t.frame.searchTitle, t.frame.searchText, button(t.frame.jump, () => openSwitcher(this.client)));
   #helpButton = iconButton('help', t.search.help, () => this.#toggleHelp(), { name: 'help' });
   /** Whether the user has opened or closed the help since the last search. @type {boolean | undefined} */
   #wantsHelp;
@@ -67,7 +69,7 @@ export class SearchPage extends View {
         iconButton('close', t.search.close, () => this.leave(), { class: 'icon-button close' })),
       h('div', { class: 'page' },
         h('div', { class: 'filters' }, filterButtons(client, (filter) => this.#filter(filter)), this.#helpButton),
-        h('div', { class: 'outcomes' }, this.#status, this.#retry), this.#indexing, this.#help, this.#list, h('div', { class: 'more' }, this.#more)));
+        h('div', { class: 'outcomes' }, this.#status, this.#retry), this.#indexing, this.#help, this.#blank, this.#list, h('div', { class: 'more' }, this.#more)));
     const { signal } = this.#listening;
     const watch = () => search.watch(document.visibilityState === 'visible');
     document.addEventListener('visibilitychange', watch, { signal });
@@ -113,7 +115,8 @@ export class SearchPage extends View {
     this.#status.classList.toggle('error', !!failure);
     this.#retry.hidden = !failure;
     setText(this.#indexing, indexing === undefined ? '' : t.search.indexing(indexing));
-    this.#help.hidden = !(this.#wantsHelp ?? (!query || (!hits.length && !isLoading && !failure && !hasMore)));
+    this.#help.hidden = !(this.#wantsHelp ?? (!!query && !hits.length && !isLoading && !failure && !hasMore));
+    this.#blank.hidden = !!query || !this.#help.hidden;
     this.#helpButton.ariaExpanded = String(!this.#help.hidden);
     this.#list.hidden = !hits.length;
     this.#list.ariaBusy = String(isLoading);

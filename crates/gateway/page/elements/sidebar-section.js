@@ -1,6 +1,8 @@
-import { button, h, icon, iconButton, reconcile } from '../dom.js';
+import { button, h, icon, iconButton, reconcile, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { visibleRows } from '../logic/sections.js';
+import { row } from '../parts/row.js';
+import { CHANNELS } from '../route.js';
 import { t } from '../settings.js';
 import { setText } from './page.js';
 import { openChannels, openPeople } from './pickers.js';
@@ -13,8 +15,6 @@ import { drawRow, lookOf, looksSame } from './sidebar-row.js';
 const DRAGGED = 'application/x-papo-conversation';
 /** @type {Record<string, string>} */
 const TITLES = { favourites: t.arranging.favourites, people: t.sidebar.people, channels: t.sidebar.channels, muted: t.arranging.muted };
-/** @type {Record<string, string>} */
-const EMPTY = { people: t.sidebar.noPeople, channels: t.sidebar.noChannels };
 
 /** A heading in the sidebar, and the conversations under it. */
 export class SidebarSection extends HTMLElement {
@@ -23,7 +23,7 @@ export class SidebarSection extends HTMLElement {
 
   #name = h('span', { class: 'name', dir: 'auto' });
   #list = h('ul');
-  #empty = h('p', { class: 'empty' });
+  #empty = h('div', { class: 'vacancy' });
   #fold;
   #options;
   #more;
@@ -60,11 +60,19 @@ export class SidebarSection extends HTMLElement {
     this.#browse.toggleAttribute('hidden', client.guest);
     this.#more.toggleAttribute('hidden', !left);
     if (left) setText(this.#more, t.sidebar.more(left));
-    setText(this.#empty, isExplained && !isFolded && !rows.length ? EMPTY[key] ?? t.arranging.empty : '');
+    redraw(this.#empty, isExplained && !isFolded && !rows.length && this.#drawEmpty(key));
     if (this.#fold.ariaExpanded !== String(!isFolded)) this.#fold.ariaExpanded = String(!isFolded);
     if (this.ariaLabel === name) return;
     this.ariaLabel = this.#name.textContent = name;
     if (this.#options) this.#options.title = this.#options.ariaLabel = t.arranging.sectionOptions(isolate(name));
+  }
+
+  /** An empty section offers the way to fill it. @param {string} key @returns {HTMLElement} */
+  #drawEmpty(key) {
+    const client = this.#client;
+    if (key === 'people') return row({ symbol: 'plus', title: t.frame.begin, press: () => openPeople(client) });
+    if (key === 'channels' && !client.guest) return row({ symbol: 'search', title: t.frame.browse, href: CHANNELS });
+    return h('p', { class: 'empty' }, key === 'channels' ? t.sidebar.noChannels : t.arranging.empty);
   }
 
   /** @param {string} key @param {number} [id] @returns {void} */

@@ -62,10 +62,10 @@ const errors = {
   upgrade_unfinished: 'Isso só funciona quando a atualização do chat for concluída.',
   restored: 'O chat voltou a um backup. Se você tentar de novo, o texto vai para a conversa, não como resposta.',
   denied: 'Você não tem permissão para isso. Quem cuida do canal ou do chat pode ajudar.',
-  removed: 'Você foi tirado deste canal. Quem cuida dele pode incluir você de novo.',
+  removed: 'Você foi tirado deste canal. Quem cuida dele pode adicionar você de novo.',
   expired: 'Passou mais de um dia. Talvez já tenha chegado: confira antes de enviar de novo.',
   last_admin: 'O chat precisa de alguém que o administre. Nomeie outra pessoa antes.',
-  last_in_channel: 'Você é a última pessoa ativa neste canal privado, por isso não pode sair. Escolha “Apagar o canal” nos ajustes dele, ou adicione alguém antes.',
+  last_in_channel: 'Você é a última pessoa ativa neste canal privado, por isso não pode sair. Escolha “Apagar o canal” nas configurações dele, ou adicione alguém antes.',
   guest_out_of_reach: 'Convidados só conversam em particular com quem está em algum canal deles.',
   announcements_only: 'Só algumas pessoas publicam neste canal. Você pode reagir e responder às mensagens.',
   still_deleting: 'As mensagens dessa pessoa ainda estão sendo apagadas. Tente de novo quando terminar.',
@@ -75,7 +75,7 @@ const errors = {
   no_such_invitation: 'Esse link de convite se esgotou, venceu ou foi revogado.',
   too_many_tokens: 'Uma conta ou um canal pode ter até 50 tokens ou webhooks. Revogue um antes.',
   no_such_token: 'Esse token ou webhook já foi revogado.',
-  bad_endpoint: 'O chat não pode enviar avisos ao serviço de push deste navegador.',
+  bad_endpoint: 'O chat não pode enviar notificações ao serviço de push deste navegador.',
   offline: 'Não consegui falar com o chat. Confira sua conexão e tente de novo.',
   cookies_blocked: 'Este navegador não guarda o cookie do chat, e sem ele não dá para continuar. Permita cookies deste site e entre.',
   foreign_origin: 'Um proxy na frente do chat muda o cabeçalho Host. Quem opera o chat precisa repassá-lo como veio, com a porta (docs/proxies.md).',
@@ -174,10 +174,9 @@ export default {
     jump: 'Ir para…',
     channels: 'Canais',
     people: 'Conversas particulares',
-    browse: 'Procurar ou criar canais',
+    browse: 'Buscar ou criar canais',
     talk: 'Conversar com alguém',
     noChannels: 'Você ainda não está em nenhum canal.',
-    noPeople: 'Nenhuma ainda.',
     /** @param {number} n */
     unread: (n) => count(n, 'mensagem nova', 'mensagens novas'),
     /** @param {number} n */
@@ -238,7 +237,7 @@ export default {
     outlivedHint: 'Agora só você vê esta conversa.',
     selfHint: 'Um lugar para suas anotações. Só você vê.',
     /** @param {string} from @param {string} [user] */
-    invited: (from, user) => `${from} incluiu ${user}`,
+    invited: (from, user) => `${from} adicionou ${user}`,
     /** @param {string} from @param {string} [user] */
     removed: (from, user) => `${from} tirou ${user} do canal`,
     /** @param {string} from @param {string} [subject] */
@@ -281,7 +280,7 @@ export default {
   },
 
   emoji: {
-    search: 'Procurar emojis',
+    search: 'Buscar emojis',
     nothing: 'Nenhum emoji com esse nome. Tente em inglês.',
     tone: 'Tom de pele',
     group: 'Grupos',
@@ -313,7 +312,7 @@ export default {
 
   manage: {
     announcements: 'Quem pode publicar',
-    rename: 'Mudar o nome',
+    rename: 'Renomear',
     renameText: 'Links e scripts com o nome antigo continuam funcionando.',
     transfer: 'Passar o canal',
     transferText: 'Essa pessoa passa a cuidar do canal, no lugar de quem cuida hoje.',
@@ -394,22 +393,22 @@ export default {
     leaveTitle: (name) => `Sair de ${name}?`,
     leave: 'Sair',
     /** @param {string} name */
-    subjectTitle: (name) => `Mudar o assunto de ${name}?`,
+    subjectTitle: (name) => `Alterar o assunto de ${name}?`,
     correctTitle: 'Corrigir sua última mensagem?',
     correctAction: 'Corrigir',
   },
 
   uncalled: {
     /** @param {string} name */
-    outside: (name) => `${name} não está nesta conversa, e não recebeu aviso.`,
+    outside: (name) => `${name} não está nesta conversa, e não recebeu notificação.`,
     /** @param {string} text */
-    ambiguous: (text) => `${text} serve para várias pessoas, e ninguém recebeu aviso. Escreva o nome inteiro.`,
+    ambiguous: (text) => `${text} serve para várias pessoas, e ninguém recebeu notificação. Escreva o nome inteiro.`,
     /** @param {string} text */
-    everybody: (text) => `${text} não funciona aqui, e ninguém recebeu aviso.`,
+    everybody: (text) => `${text} não funciona aqui, e ninguém recebeu notificação.`,
     /** @param {string} text */
-    nobody: (text) => `Ninguém aqui se chama ${text}, e ninguém recebeu aviso.`,
+    nobody: (text) => `Ninguém aqui se chama ${text}, e ninguém recebeu notificação.`,
     /** @param {string} name */
-    add: (name) => `Incluir ${name}`,
+    add: (name) => `Adicionar ${name}`,
   },
 
   unsent: {
@@ -433,14 +432,14 @@ export default {
     owner: (name) => `${name} cuida dele.`,
     isOwner: 'cuida do canal',
     you: 'você',
-    invite: 'Incluir alguém',
-    addButton: 'Incluir',
+    invite: 'Adicionar pessoas',
+    addButton: 'Adicionar',
     inviteButton: 'Convidar',
     /** @param {string} name */
     remove: (name) => `Tirar ${name} do canal`,
     leave: 'Sair do canal',
     leaveTitle: 'Sair do canal?',
-    leavePrivate: 'Para voltar, alguém terá de incluir você.',
+    leavePrivate: 'Para voltar, alguém terá de adicionar você.',
     group: 'Só vocês veem esta conversa.',
     leaveGroup: 'Sair da conversa',
     leaveGroupText: 'Você deixa de ver as mensagens dela.',
@@ -451,7 +450,7 @@ export default {
 
   browse: {
     title: 'Canais',
-    search: 'Procurar canais',
+    search: 'Buscar canais',
     joined: 'Você está nele',
     archived: 'Arquivado',
     /** @param {string} name */
@@ -468,13 +467,13 @@ export default {
 
   people: {
     title: 'Conversar com alguém',
-    search: 'Procurar pessoas',
+    search: 'Buscar pessoas',
     nothing: 'Ninguém com esse nome.',
     several: 'Conversar com várias pessoas',
-    add: 'Incluir pessoas',
+    add: 'Adicionar pessoas',
     start: 'Conversar',
     /** @param {string} name */
-    drop: (name) => `Não incluir ${name}`,
+    drop: (name) => `Tirar ${name}`,
     /** @param {number} n */
     tooMany: (n) => `Cabem até ${n} pessoas além de você. Para mais, crie um canal privado.`,
   },
@@ -526,7 +525,7 @@ export default {
     needsPassword: 'Digite a sua senha atual para confirmar.',
     wrongPassword: 'Essa não é a sua senha atual. Nada mudou.',
     notLoggedOut: 'Você não saiu de nenhum aparelho.',
-    password: 'Trocar a senha',
+    password: 'Alterar a senha',
     passwordHint: 'Seus outros aparelhos terão de entrar de novo.',
     newPassword: 'Senha nova',
     passwordChanged: 'Senha trocada.',

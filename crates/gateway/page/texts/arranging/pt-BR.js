@@ -72,6 +72,6 @@ export default {
     clear: 'Notificar sempre',
     needsDay: 'Escolha pelo menos um dia.',
     outside: 'Fora do expediente',
-    change: 'Mudar',
+    change: 'Alterar',
   },
 };

@@ -9,7 +9,12 @@ export default {
   bar: 'Main screens',
   home: 'Home',
   private: 'Private',
-  noPrivate: 'Your private conversations will be here.',
+  noPrivate: 'No private conversations yet',
+  browse: 'Browse channels',
+  begin: 'Start a conversation',
+  searchTitle: 'Find anything that was said',
+  searchText: 'Type some words, or narrow the search by person, place or date.',
+  jump: 'Go to a channel or person',
   you: 'You',
   showHealth: (problems) => (problems === 1 ? 'Details' : `${problems} problems`),
 };

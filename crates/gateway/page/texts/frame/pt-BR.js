@@ -8,7 +8,12 @@ export default {
   bar: 'Telas principais',
   home: 'Início',
   private: 'Particulares',
-  noPrivate: 'Suas conversas particulares vão aparecer aqui.',
+  noPrivate: 'Nenhuma conversa particular ainda',
+  browse: 'Ver os canais',
+  begin: 'Começar uma conversa',
+  searchTitle: 'Encontre tudo o que foi dito',
+  searchText: 'Digite algumas palavras, ou filtre por pessoa, lugar ou data.',
+  jump: 'Ir para um canal ou uma pessoa',
   you: 'Você',
   /** @param {number} problems @returns {string} */
   showHealth: (problems) => (problems === 1 ? 'Detalhes' : `${problems} problemas`),

@@ -1,10 +1,10 @@
-const ONLY_OPEN = 'Os avisos só chegam com esta página aberta';
+const ONLY_OPEN = 'As notificações só chegam com esta página aberta';
 
 export default {
-  title: 'Avisos',
+  title: 'Notificações',
   /** @param {string} conversation @returns {string} */
-  of: (conversation) => `Avisos: ${conversation}`,
-  notifyOf: 'Quero avisos de',
+  of: (conversation) => `Notificações: ${conversation}`,
+  notifyOf: 'Notificar sobre',
   levels: { all: 'Tudo', mentions: 'Menções', none: 'Nada' },
   levelHints: {
     all: 'Todas as mensagens desta conversa.',
@@ -14,11 +14,11 @@ export default {
   usual: 'padrão',
   waiting: 'Ainda não foi salvo: não há conexão. Deixe esta página aberta.',
 
-  offer: 'Ligar as notificações',
+  offer: 'Ativar as notificações',
   limited: 'Notificações limitadas',
   notNow: 'Agora não',
-  turnOn: 'Ligar neste aparelho',
-  turnOff: 'Desligar neste aparelho',
+  turnOn: 'Ativar neste aparelho',
+  turnOff: 'Desativar neste aparelho',
   retry: 'Tentar de novo',
 
   pause: 'Pausar em todos os seus aparelhos',
@@ -26,28 +26,28 @@ export default {
   hour: '1 hora',
   morning: 'Até amanhã de manhã',
   untilResumed: 'Até eu retomar',
-  paused: 'Avisos pausados',
+  paused: 'Notificações pausadas',
   /** @param {string} time @returns {string} */
-  pausedUntil: (time) => `Avisos pausados até ${time}`,
-  pausedShort: 'Pausados',
+  pausedUntil: (time) => `Notificações pausadas até ${time}`,
+  pausedShort: 'Pausadas',
   resume: 'Retomar',
 
   states: {
-    insecure: 'Os avisos precisam de HTTPS, e este endereço usa HTTP simples. Peça um endereço https:// a quem cuida do chat.',
-    home_screen: 'No iPhone e no iPad, os avisos só funcionam pela Tela de Início. Toque em Compartilhar, depois em Adicionar à Tela de Início, e abra o Papo por lá.',
-    unsupported: 'Este navegador não mostra avisos. Use outro, ou atualize este; iPhone e iPad precisam da versão 16.4 ou mais nova.',
-    blocked: 'Os avisos desta página estão bloqueados. Permita-os nas configurações do navegador ou do aparelho. Janelas anônimas podem bloqueá-los sempre.',
-    unasked: 'Desligados neste aparelho. Ligue-os para saber de mensagens particulares, menções e respostas.',
-    unanswered: 'O navegador ainda não permitiu os avisos. Tente de novo e escolha Permitir. A pergunta dele pode ser um ícone na barra de endereço.',
-    off: 'Desligados neste aparelho. Seus outros aparelhos não mudam.',
-    checking: 'Ligados com esta página aberta. Conferindo se também chegam com ela fechada…',
-    subscribed: 'Os avisos estão ligados neste aparelho, mesmo com a página fechada.',
-    no_worker: 'Os avisos não chegam com a página fechada, e celulares não mostram nenhum: o navegador recusou o service worker. '
+    insecure: 'As notificações precisam de HTTPS, e este endereço usa HTTP simples. Peça um endereço https:// a quem cuida do chat.',
+    home_screen: 'No iPhone e no iPad, as notificações só funcionam pela Tela de Início. Toque em Compartilhar, depois em Adicionar à Tela de Início, e abra o Papo por lá.',
+    unsupported: 'Este navegador não mostra notificações. Use outro, ou atualize este; iPhone e iPad precisam da versão 16.4 ou mais nova.',
+    blocked: 'As notificações desta página estão bloqueadas. Permita-as nas configurações do navegador ou do aparelho. Janelas anônimas podem bloqueá-las sempre.',
+    unasked: 'Desativadas neste aparelho. Ative-as para saber de mensagens particulares, menções e respostas.',
+    unanswered: 'O navegador ainda não permitiu as notificações. Tente de novo e escolha Permitir. A pergunta dele pode ser um ícone na barra de endereço.',
+    off: 'Desativadas neste aparelho. Seus outros aparelhos não mudam.',
+    checking: 'Ativadas com esta página aberta. Conferindo se também chegam com ela fechada…',
+    subscribed: 'As notificações estão ativadas neste aparelho, mesmo com a página fechada.',
+    no_worker: 'As notificações não chegam com a página fechada, e celulares não mostram nenhuma: o navegador recusou o service worker. '
       + 'Isso acontece em janelas anônimas, com os dados do site bloqueados, e se ele não confia no certificado.',
     no_push_service: `${ONLY_OPEN}: este navegador não tem serviço de push.`,
     subscription_failed: `${ONLY_OPEN}: o navegador não conseguiu se inscrever no serviço de push dele. `
-      + 'Esse serviço pode estar desligado nas configurações do navegador, ou bloqueado pela rede.',
-    push_off: `${ONLY_OPEN}: quem cuida do chat desligou o push.`,
+      + 'Esse serviço pode estar desativado nas configurações do navegador, ou bloqueado pela rede.',
+    push_off: `${ONLY_OPEN}: quem cuida do chat desativou o push.`,
     bad_endpoint: `${ONLY_OPEN}: o chat recusa o serviço de push deste navegador, porque o endereço dele é privado ou não é HTTPS.`,
     not_stored: `${ONLY_OPEN}: o chat não conseguiu guardar este aparelho. A página continua tentando.`,
   },

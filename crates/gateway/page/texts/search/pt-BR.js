@@ -34,7 +34,7 @@ export default {
     after: { label: 'Depois', title: 'Mensagens depois de um dia' },
     before: { label: 'Antes', title: 'Mensagens antes de um dia' },
   },
-  findConversation: 'Procurar conversas',
+  findConversation: 'Buscar conversas',
   date: 'Dia',
   dateHint: 'O próprio dia fica de fora.',
 
