@@ -76,7 +76,7 @@ test('search with the keyboard: pages, filters, a hit in its thread, the way bac
   await logIn(page, 'Sue');
   await page.click('papo-sidebar .jump');
   await page.click('dialog [data-kind=search]');
-  await page.waitForSelector('.syntax');
+  await page.waitForSelector('papo-search .empty-state');
   assert.equal(await page.inputValue(FIELD), '');
 });
 
