@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { eventually, PHONE, request, say } from '../people.mjs';
-import { act, arrive, meet, message, react } from '../stage.mjs';
+import { act, arrive, meet, message, openDetails, react } from '../stage.mjs';
 
 const EN = { locale: 'en', permissions: ['clipboard-read', 'clipboard-write'] };
 
@@ -59,7 +59,7 @@ test('a wide table scrolls on a phone, and a subject has links', async (context)
 
   await page.setViewportSize({ width: 1280, height: 800 });
   await request(page, [{ service: 'subject', channel: 'tables', subject: 'Board: https://example.org/b' }]);
-  await page.click('header .members');
+  await openDetails(page, 'about');
   for (const place of ['header', '.event', 'dialog']) await page.waitForSelector(`${place} a[href="https://example.org/b"]`);
 });
 

@@ -18,9 +18,15 @@ async function blank(context, script) {
   return page;
 }
 
+/** Shows the form for a new account, with which only an empty chat begins. @param {object} page @param {string} link */
+async function showRegistration(page, link) {
+  const isLogin = await page.getAttribute('[name=password]', 'autocomplete') === 'current-password';
+  if (isLogin) await page.click(`.others :text("${link}")`);
+}
+
 /** @param {object} page @param {string} user */
 async function submitNew(page, user) {
-  await page.click('.others :text("Create account")');
+  await showRegistration(page, 'Create account');
   await page.fill('[name=user]', user);
   await page.fill('[name=password]', 'uma senha comprida');
   await page.click('[type=submit]');
@@ -92,7 +98,8 @@ test('without storage one can choose a language, register and talk', async (cont
   });
   await page.goto(address);
   await page.click('text=Português');
-  await page.click('.others :text("Criar conta")');
+  await page.waitForSelector('papo-login :text("Criar conta")');
+  await showRegistration(page, 'Criar conta');
   await logIn(page, 'Solange');
   await meet('sem memória', page);
   await page.fill('textarea', 'um rascunho');

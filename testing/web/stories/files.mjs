@@ -7,7 +7,7 @@ import { faults } from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { go, join, PHONE, say, settled } from '../people.mjs';
 import { bytes, exifSegment, png, SECONDS, segment, wav } from '../photos.mjs';
-import { act, arrive, gone, MAIN, meet, PANEL } from '../stage.mjs';
+import { act, arrive, gone, MAIN, meet, openSettings, PANEL, useTool } from '../stage.mjs';
 
 const EN = { locale: 'en' };
 const FIELD = 'papo-composer textarea';
@@ -180,7 +180,7 @@ test('files: a profile picture is set, replaced and removed for everybody', asyn
   await meet('faces', hal);
   await join(ivy, 'faces');
   await say(hal, 'That is me');
-  await hal.click('[title=Settings]');
+  await openSettings(hal, 'profile');
   await pick(hal, { 'me.png': bytes('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>') }, '[name=choose-picture]');
   await hal.waitForSelector('.error:has-text("cannot read")');
   let earlier = '';
@@ -193,8 +193,8 @@ test('files: a profile picture is set, replaced and removed for everybody', asyn
   }
   await hal.waitForSelector(`.self [data-identity="${earlier}"]`, { state: 'attached' });
   await inspect(hal, 'files-profile');
-  await ivy.click('.members');
-  await ivy.waitForSelector('.person:has-text("Halina") [data-state=shown]');
+  await useTool(ivy, 'members');
+  await ivy.waitForSelector('papo-members [data-user=Halina] [data-state=shown]');
   await hal.click('[name=remove-picture]');
   await gone(ivy, '.avatar img');
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { go, request, say } from '../people.mjs';
-import { act, address, arrive, gone, meet, message } from '../stage.mjs';
+import { act, address, arrive, gone, informed, meet, message, openSettings } from '../stage.mjs';
 
 const EN = { locale: 'en' };
 const EDITOR = '.editor textarea';
@@ -38,7 +38,8 @@ test('tabs agree on the theme', async (context) => {
   const one = await arrive(context, 'Thea', EN);
   const two = await one.context().newPage();
   await two.goto(address);
-  await two.click('[title=Settings]');
+  await informed(two);
+  await openSettings(two, 'appearance');
   await two.check('[value=dark]');
   await one.waitForSelector('html[data-theme=dark]');
 });

@@ -6,7 +6,7 @@ import { launchFirefox } from '../firefox.mjs';
 import { inspect } from '../inspect.mjs';
 import { enter, eventually, go, join, PHONE, point, request, say, settled } from '../people.mjs';
 import { bytes, exifSegment, png, SECONDS } from '../photos.mjs';
-import { act, address, arrive, comeBack, gone, informed, MAIN, meet, message, PANEL } from '../stage.mjs';
+import { act, address, arrive, comeBack, gone, informed, MAIN, meet, message, openSettings, PANEL } from '../stage.mjs';
 
 const EN = { locale: 'en' };
 const NARROW = { ...PHONE, viewport: { width: 320, height: 568 } };
@@ -186,7 +186,7 @@ test('viewing: at 320 px, nothing long or large pushes the rest out of reach', a
   await page.tap('[name=header-menu]');
   await page.waitForSelector('.popup');
   await inspect(page, 'viewing-menu');
-  await page.tap('.popup [data-action=pin]');
+  await page.tap('.popup [data-action=pins]');
   await page.waitForSelector(PANEL);
   await go(page, `#/c/${channel}/t/${await indexOf(page, 'Todos')}`);
   await page.waitForSelector(message('Todos', PANEL));
@@ -234,7 +234,7 @@ test('viewing: a browser whose canvas returns noise sends pictures unscaled, and
     await sender.waitForSelector('.error:has-text("fingerprinting")');
     await pick(sender, { 'unscaled.jpg': located }, '[name=choose-picture]');
   };
-  await sender.click('[title=Settings]');
+  await openSettings(sender, 'profile');
   await choose();
   await isOriginal('article .avatar img');
   await sender.click('dialog header button');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, join, PHONE, request, say, texts } from '../people.mjs';
-import { arrive, gone, meet, message } from '../stage.mjs';
+import { arrive, gone, meet, message, openDetails, useTool } from '../stage.mjs';
 
 const FIELD = 'papo-composer textarea';
 const EN = { locale: 'en' };
@@ -197,7 +197,7 @@ test('the back key closes only the topmost dialog, and a closed dialog costs no 
   const page = await arrive(context, 'Betty', { ...EN, ...PHONE });
   await go(page, '#/');
   await meet('going back', page);
-  await page.tap('header .members');
+  await openDetails(page, 'settings');
   await page.tap('[name=leave]');
   for (const dialog of ['dialog.small', 'dialog']) {
     await page.waitForSelector(dialog);
@@ -205,8 +205,8 @@ test('the back key closes only the topmost dialog, and a closed dialog costs no 
     await gone(page, dialog);
   }
   assert.match(page.url(), /going%20back$/);
-  await page.tap('header .members');
-  await page.tap('dialog header button');
+  await useTool(page, 'members');
+  await page.tap('dialog.details header button');
   await gone(page, 'dialog');
   await page.goBack();
   await gone(page, 'papo-conversation');
