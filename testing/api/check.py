@@ -154,7 +154,9 @@ def check_conversations(session, other):
     call("set_status", session, text="de férias", until="2100-01-04T09:00:00Z")
     call("working_hours", session, time_zone="UTC", days=[1], start="09:00", end="18:00")
     call("channel", session, channel="sigilo", private=True)
+    named = call("publish", session, channel="sigilo", message="@bia")["index"]
     call("invite", session, channel="sigilo", user="bia")
+    call("mention", session, target=named, user="bia")
     call("remove", session, channel="sigilo", user="bia")
     call("rename", session, channel="sigilo", title="segredo")
     for service, to, where in ("publish", {"channel": "geral"}, {"channel": "geral"}), ("message", {"dst": "ana"}, {"with": "bia"}):
@@ -172,13 +174,15 @@ def check_conversations(session, other):
         hits = until("a page has a hit", lambda: call("search", session, query="oi from:bia", limit=1)["messages"])
         assert hits[0]["index"] == root
         call("messages", session, **where, thread=root)
+        call("repliers", session, targets=[root])
+        call("message_at", session, **where, at="2025-03-01T00:00:00Z")
         call("delete", other, target=reply)
         call("read", session, **where, upto=root)
         call("messages", session, **where)
         call("history", session, **where)
     call("about", session, channel="geral")
     call("sync", session, since=0, limit=200)
-    for service in "directory", "people", "preferences", "presence", "tokens", "second_factor", "login_rules", "notices":
+    for service in "directory", "people", "preferences", "presence", "tokens", "second_factor", "login_rules", "notices", "team":
         call(service, session)
 
 
@@ -224,8 +228,9 @@ def check_events(session, other, first_id):
     """Reads the records of the earlier checks, and causes all other kinds of events."""
     token = call("token", session, name="eventos")
     stream = (event for _, event in events(token["token"], first_id))
-    # These need a restore, an outage, an operator, or a message of yesterday.
+    # These need a restore, an outage, an operator, an administrator, or a message of yesterday.
     missing = set(components()["schemas"]["Event"]["discriminator"]["mapping"]) - {"restored", "waiting", "make_public", "expired"}
+    missing.remove("team_changed")
     missing.remove(next(stream)["service"])
     file = transfer("post", "/api/v1/files?name=a.txt", session, b"a")["file"]
     target = call("publish", session, channel="sigilo", message="@all", files=[file], color="good")["index"]

@@ -73,7 +73,9 @@ impl Received {
             _ if is_ours => self.after_code(chat, at, Step::Answer(self.done(chat, at))),
             None => Ok(Step::Check { password: known, tried: vec![password] }),
             Some(Some(_)) => self.after_code(chat, at, Step::Answer(self.done(chat, at))),
-            Some(None) if self.link_grant(chat, at.now).is_some() => Err(Refusal::UserExists.into()),
+            Some(None) if self.link_grant(chat, at.now).is_some() || self.sets_up_taken_name(chat, at) => {
+                Err(Refusal::UserExists.into())
+            }
             Some(None) if self.invitation.is_some() => Err(Refusal::InvitationUsed.into()),
             Some(None) => Err(Reason::WrongPassword),
         }

@@ -75,11 +75,15 @@ impl Received {
     }
 
     /// Checks the secret of a guest's link, and gives its id to the operation. The log decides whether the link is still open.
-    pub(crate) fn accept_invitation(&mut self, chat: &ChatState) -> Result<Step, Reason> {
+    pub(crate) fn accept_invitation(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         self.require_version(chat)?;
         let invitation =
             self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed);
         let link = invitation.and_then(|it| chat.guest_link(it.reveal())).ok_or(Refusal::InvitationUsed)?;
+        // An entry would use up a place of the link.
+        if self.authenticated_user.is_some_and(|user| chat.has_channels_of_link(user, link)) {
+            return Ok(Step::Answer(self.done(chat, at)));
+        }
         if let Body::Write(Operation::AcceptInvitation(accept)) = &mut self.body {
             accept.id = link;
         }

@@ -14,6 +14,7 @@ mod passwords;
 mod prelude;
 mod second_factor;
 mod serve;
+mod setup;
 mod tokens;
 
 pub use imports::EarlierImport;

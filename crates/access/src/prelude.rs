@@ -1,6 +1,7 @@
 //! Writes that a servidor makes for a request, before it goes on with that.
 
 use papo_core::chat::operation::AuditNote;
+use papo_core::chat::query::Query;
 use papo_core::chat::{AuditAction, ChatState, Operation, Refusal};
 use papo_core::log::{Index, RequestId, Salt};
 use papo_core::replica::WriteRequest;
@@ -62,6 +63,7 @@ impl Received {
             // Each attempt makes another invitation.
             Body::Invitation { user, is_admin: false } => (AuditAction::Invitation, user.clone(), random),
             Body::Invitation { user, is_admin: true } => (AuditAction::AdminInvitation, user.clone(), random),
+            Body::Read(Query::MakeSetupLink(_)) => (AuditAction::AdminInvitation, None, random),
             Body::Export { after: 0, .. } if self.request_id.is_some() => (AuditAction::Export, None, 0),
             _ => return None,
         };

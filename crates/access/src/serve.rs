@@ -114,7 +114,9 @@ impl Received {
             Body::Write(Operation::SetPassword(_) | Operation::SingleSignOn(_) | Operation::SsoEmail(_)) => {
                 false
             }
-            Body::Write(Operation::SsoClaims(_) | Operation::AcceptInvitation(_)) => false,
+            Body::Write(Operation::SsoClaims(_) | Operation::AcceptInvitation(_) | Operation::SetUp(_)) => {
+                false
+            }
             _ if self.concerns_identity() => false,
             // They may need a code.
             Body::Write(
@@ -222,7 +224,8 @@ impl Received {
                 self.disable_second_factor(chat, at, it.user.as_ref())?
             }
             Body::Write(Operation::DropPassword(_)) => self.drop_password(chat, at)?,
-            Body::Write(Operation::AcceptInvitation(_)) => self.accept_invitation(chat)?,
+            Body::Write(Operation::AcceptInvitation(_)) => self.accept_invitation(chat, at)?,
+            Body::Write(Operation::SetUp(_)) => self.set_up(chat, at)?,
             Body::Write(_) if self.concerns_identity() => self.identity_step(chat, at)?,
             Body::Write(operation) => operation.handler().target_entry().map_or(Step::Order, Step::LookUp),
             Body::Import { .. } | Body::Restore(_) => self.import_step(chat)?,
@@ -236,6 +239,11 @@ impl Received {
                 }
                 // A query that needs no session may still show more with one.
                 self.proof(chat, at.now);
+                if matches!(query, Query::MakeSetupLink(_))
+                    && let Some(note) = self.before_setup_link(chat, at)?
+                {
+                    return Ok(note);
+                }
                 Step::Query(query)
             }
             Body::Invitation { user, is_admin } => self.invite(chat, at, user.as_ref(), *is_admin)?,
@@ -271,7 +279,7 @@ impl Received {
         let record = record.ok_or(Refusal::NoSuchMessage)?;
         operation.handler_mut().authorize(chat, &author, &record)?;
         crate::mentions::recall_mentions(operation, &record);
-        Ok(())
+        crate::mentions::require_named(chat, &author, operation, &record)
     }
 
     /// Whether the sender may have lost the right to something that a read found, which began after the entry `began`.
@@ -399,7 +407,7 @@ impl Received {
         match &self.body {
             Body::Status | Body::Features => false,
             // The login form needs them.
-            Body::Read(Query::LoginRules(_))
+            Body::Read(Query::LoginRules(_) | Query::Greet(_))
                 if self.session.is_none()
                     && (self.access.sender >= Sender::Trusted || self.access.is_gateway) =>
             {

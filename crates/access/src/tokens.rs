@@ -26,6 +26,7 @@ impl Received {
                     Operation::SetPassword(_)
                         | Operation::DropPassword(_)
                         | Operation::CreateToken(_)
+                        | Operation::SetUp(_)
                         | Operation::Subscribe(_)
                         | Operation::EnableSecondFactor(_)
                         | Operation::DisableSecondFactor(_)

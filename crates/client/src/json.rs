@@ -116,6 +116,7 @@ pub const fn signal_name(signal: &Signal) -> &'static str {
         Signal::MarksChanged => "marks_changed",
         Signal::Expired { .. } => "expired",
         Signal::EmojiChanged { .. } => "emoji_changed",
+        Signal::TeamChanged => "team_changed",
     }
 }
 
@@ -257,7 +258,8 @@ mod tests {
             let since = ["sync", "people_changes"].contains(service).then_some(0);
             let request = json!({ "service": service, "person": "ana", "channel": "geral", "upto": 1, "since": since, "file": file, "offset": 0, "query": "", "targets": [1] });
             let asked = ask(&request.to_string()).ok().map(|(_, ask)| ask.service().as_str());
-            assert_eq!(asked, (!["sync", "save_markers", "download"].contains(service)).then_some(*service));
+            let refused = ["sync", "save_markers", "download", "greeting", "setup_link"];
+            assert_eq!(asked, (!refused.contains(service)).then_some(*service));
         }
     }
 

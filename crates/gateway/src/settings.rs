@@ -75,6 +75,9 @@ pub struct GatewaySettings {
     /// Address of a meeting service such as Jitsi, for calls. A random name replaces `{room}` in it, or is added at its end
     #[arg(long, value_name = "URL")]
     pub call_url: Option<CallUrl>,
+    /// The command that lets other computers reach the page. The page shows it instead of links that only this computer can open
+    #[arg(long, value_name = "COMMAND")]
+    pub(crate) share_command: Option<String>,
     #[command(flatten)]
     pub(crate) oidc: OidcSettings,
 }

@@ -15,7 +15,7 @@ use self::groups::Group;
 use crate::{
     archive, archives, audit, backup, completions, deactivation, disk, doubles, export, health, import,
     invitations, invite, keys, local, logins, logout, make_public, members, others, passwords, people,
-    promote, restore, retention, second_factor, status, tokens, upgrade,
+    promote, restore, retention, second_factor, setup, status, tokens, upgrade,
 };
 
 /// Runs the whole chat on one machine, and operates a running one
@@ -25,6 +25,8 @@ use crate::{
 enum Papo {
     /// Run the whole system here, and the client in this terminal
     Local,
+    /// Print the link that sets up a new chat, and makes you its administrator
+    Setup,
     /// Chat in this terminal
     Cliente,
     /// Show the servidores, the coordinator and the archive
@@ -135,7 +137,9 @@ impl Papo {
 
     fn group(self) -> Group {
         match self {
-            Self::Local | Self::Cliente | Self::Status | Self::Invite | Self::People => Group::Everyday,
+            Self::Local | Self::Setup | Self::Cliente | Self::Status | Self::Invite | Self::People => {
+                Group::Everyday
+            }
             Self::ArchiveKey | Self::Archive | Self::Archives | Self::Restore | Self::Promote => {
                 Group::Archive
             }
@@ -164,6 +168,7 @@ impl Papo {
         }
         match self {
             Self::Local => tool::<local::Local>(local::run),
+            Self::Setup => tool::<setup::Setup>(setup::run),
             Self::Status => tool::<status::StatusSettings>(status::run),
             Self::Members => tool::<members::Members>(members::run),
             Self::Upgrade => tool::<upgrade::Upgrade>(upgrade::run),

@@ -25,7 +25,7 @@ const PATIENCE: Duration = Duration::from_secs(15);
 /// Send the printed line to that person. They enter it in `cliente` instead of a password, and then choose a new password.
 ///
 /// For a whole team, an administrator makes one link that several people can use: `/invitation-link` in `cliente`, or on the
-/// page. To become the first administrator, use an invitation made with --admin.
+/// page. To become the first administrator, use `papo setup`.
 ///
 /// After an import from another chat: `papo invite --all --page-url https://chat.example.com > invitations.csv`
 #[derive(clap::Parser)]
@@ -67,4 +67,14 @@ fn invite(boot: Boot<Invite>) -> Result<(), Failure> {
         _ => return Err(Failure::failed("unexpected answer from the servidor")),
     }
     Ok(())
+}
+
+/// An invitation link without its code.
+pub(crate) fn start_of_link(page: &str) -> Result<String, Failure> {
+    if !papo_push::is_page(page) || page.contains('?') {
+        return Err(Failure::usage(
+            "--page-url is not the address of a page, such as https://chat.example.com",
+        ));
+    }
+    Ok(format!("{}/#convite=", page.trim_end_matches('/')))
 }

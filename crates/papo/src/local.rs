@@ -7,9 +7,11 @@
 mod child;
 mod client;
 mod files;
+mod first_run;
 mod home;
 mod probe;
 mod screen;
+mod sharing;
 mod supervisor;
 mod system;
 
@@ -30,6 +32,7 @@ use strum::VariantNames;
 
 use crate::ask::Client;
 use files::FileSettings;
+use first_run::FirstRun;
 use home::Home;
 use screen::Screen;
 use supervisor::Supervisor;
@@ -45,6 +48,8 @@ pub(crate) use system::servidor_name;
 /// data and logs for the next run. Services that exit are restarted. Ctrl-C, SIGTERM or the client's `/quit` stop
 /// everything gracefully. Without a terminal the client reads commands from standard input, and the services keep
 /// running after its end.
+///
+/// While the chat has no administrator, a terminal shows the link that sets it up. Logs only name `papo setup`, which prints one.
 ///
 /// If --servidores is higher than last time, the new ones are admitted as members once the others answer.
 ///
@@ -147,6 +152,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let certificate = settings.certificate.as_deref().zip(settings.certificate_key.as_deref());
     let page = system::page_address(web, certificate.is_some());
     let passed_on = [&settings.push.flags()[..], &settings.files.flags(page)].concat();
+    let share_command = sharing::command(web, home.path());
     let system = System {
         home: home.path(),
         programs: settings.programs.as_deref(),
@@ -159,6 +165,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
         web,
         certificate,
         call_url: settings.call_url.as_ref().map(papo_gateway::CallUrl::template),
+        share_command: share_command.as_deref(),
         passed_on: &passed_on,
     };
     system.check(!settings.no_client)?;
@@ -177,7 +184,8 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let outcome = supervisor.until_answering(&shutdown, &probe, PATIENCE, &screen).and_then(|answered| {
         let Some(answered) = answered else { return Ok(()) };
         has_answered = true;
-        screen.welcome(&system, &answered.status, begun.elapsed());
+        let took = begun.elapsed();
+        screen.welcome(&system, &answered.status, took, &FirstRun::of(&system));
         screen.newcomers(&answered.admitted);
         if !settings.no_client {
             supervisor.attach(&system.client())?;

@@ -32,6 +32,7 @@ mod restore;
 mod retention;
 mod s3;
 mod second_factor;
+mod setup;
 mod status;
 mod tokens;
 mod upgrade;

@@ -46,7 +46,11 @@ pub(crate) struct Operator {
 
 impl Operator {
     pub(crate) fn new(context: &ZmqContext, servidores: Servidores) -> Result<Self, Failure> {
-        Ok(Self { client: Client::new(context, &servidores.addresses(), PATIENCE)?, seen: 0 })
+        Self::at(context, &servidores.addresses())
+    }
+
+    pub(crate) fn at(context: &ZmqContext, addresses: &[HostPort]) -> Result<Self, Failure> {
+        Ok(Self { client: Client::new(context, addresses, PATIENCE)?, seen: 0 })
     }
 
     /// Returns the answer, or the chat's refusal. Other failures are errors.

@@ -264,7 +264,7 @@ impl MemoryChat {
         let common =
             ["publish", "publish", "message", "read", "edit", "mark_read", "mark_unread", "follow"].repeat(4);
         let rare = ["delete", "join", "join", "leave", "notify", "group", "markers", "mark_all_read", "save"];
-        self.act_among(&[&common[..], &rare].concat(), random);
+        self.act_among(&[&common[..], &rare, &["mention"; 3]].concat(), random);
     }
 
     fn act_among(&mut self, services: &[&'static str], random: &mut fastrand::Rng) {
@@ -310,7 +310,7 @@ impl MemoryChat {
             let from = USERS.into_iter().find(|user| *user == target.from).unwrap_or(author);
             let (place, theirs) = (json!(target.operation.fields()), target.operation.wire_name());
             match service {
-                "edit" | "delete" => author = from,
+                "edit" | "delete" | "mention" => author = from,
                 "publish" | "message" | "read" => {
                     service = if service == "read" { service } else { theirs };
                     author = USERS.into_iter().find(|user| place["dst"] == *user).unwrap_or(author);
@@ -322,6 +322,9 @@ impl MemoryChat {
                 }
                 _ => {}
             }
+        }
+        if service == "team_name" {
+            keys.insert("name".to_owned(), json!(text));
         }
         if service == "token" && random.bool() {
             keys.insert("bot".to_owned(), json!(random.choice(BOTS)));
@@ -341,6 +344,8 @@ impl MemoryChat {
             "reactivate",
             "provision",
             "email",
+            "team_name",
+            "team_picture",
         ]
         .contains(&service)
             && random.bool()
@@ -353,7 +358,7 @@ impl MemoryChat {
         if service == "detach" {
             return self.detach_any_file(author, random);
         }
-        let has_file = ["chunk", "cancel_upload", "avatar", "add_emoji"].contains(&service);
+        let has_file = ["chunk", "cancel_upload", "avatar", "add_emoji", "team_picture"].contains(&service);
         if has_file || matches!(service, "publish" | "message") && random.u8(..8) == 0 {
             let bytes = if service == "chunk" { &[][..] } else { text.as_bytes() };
             if let Ok(file) = self.upload(author, "foto.gif", bytes, service != "chunk") {
@@ -369,6 +374,10 @@ impl MemoryChat {
         }
         if crate::identities::SERVICES.contains(&service) {
             return crate::identities::act(self, service, [author, user, other], random);
+        }
+        if service == "time_zone" {
+            let zone = random.choice([Some("Asia/Tokyo"), Some("UTC"), None]);
+            return self.attempt(author, service, json!({"time_zone": zone}), random);
         }
         if service == "working_hours" {
             let hours = json!({"time_zone": "Asia/Tokyo", "days": [random.u8(1..8)], "start": "09:00", "end": "18:00"});

@@ -103,6 +103,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
         "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
         "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
+        "at": (service == "message_at").then_some("2025-11-03T21:14:07.123456Z"),
     });
     let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut query = read.unwrap_or_else(|| panic!("there is no query {service}"));
@@ -142,6 +143,26 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "about" => entry,
         "file" => file,
         "download" => json!({"data": b"GIF"}),
+        "cluster" => json!({
+            "servidores": [
+                {
+                    "name": "servidor-1", "answered": true, "rank": 1, "role": "coordinator", "applied": index, "behind": 0,
+                    "catch_up_to": index, "catch_up_seconds": 2, "clock_offset_ns": -38_400, "clock_bound_ns": 323_000,
+                    "disk_bytes": 4096, "disk_free_bytes": 8192, "uptime_ms": 60_000, "release": "0.4.0",
+                },
+                {"name": "servidor-2", "answered": false, "rank": 2},
+            ],
+            "coordinator": "servidor-1", "commit": index, "cluster_version": 4, "supported_version": 4,
+            "elections": [{"epoch": 2, "coordinator": "servidor-1", "timestamp": time, "failover": true}],
+            "archives": [{"place": "/mnt", "of_original": false, "flaw": "silent", "index": 2, "behind_ms": 11_000, "verified": time}],
+            "needs_operator": [
+                {"kind": "cut_off", "text": "Check the network.", "servidor": "servidor-1", "other": "servidor-2"},
+                {
+                    "kind": "archive", "text": "Start the archiver.", "place": "/mnt", "flaw": "silent", "reason": "",
+                    "silent_ms": 11_000, "behind_ms": 11_000,
+                },
+            ],
+        }),
         "storage" => json!({
             "max_file_size": 100, "account_quota": 1000, "chat_quota": 10_000, "account_used": 3, "chat_used": index,
             "chunk_bytes": 64, "max_files": 20,
@@ -195,6 +216,9 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             "by_number": 2, "user_number": 3, "channel_number": 4, "other": user, "place": "/mnt/papo",
         }]}),
         "login_rules" => json!({"guarded": true, "off": true, "without_sign_on": 2}),
+        "team" => json!({"name": text, "picture": FILE, "has_admin": true}),
+        "greeting" => json!({"empty": true, "team": text, "ended": "setup_ended"}),
+        "setup_link" => json!({"invitation": "convite.7.c2Fs", "page_url": "https://papo.example"}),
         "refused_logins" => json!({"logins": [{
             "identity": "07", "timestamp": time, "reason": "unverified", "account": user, "email": "ana@example.org", "verified": false,
             "user_name": text, "display_name": text,
@@ -205,6 +229,9 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "notices" => {
             json!({"notices": [{"timestamp": time, "kind": "admin_left", "by": user, "user": user, "number": index}]})
         }
+        "repliers" => json!({"threads": [{"index": index, "users": [user]}]}),
+        "local_time" => json!({"time_zone": "America/Sao_Paulo"}),
+        "message_at" => json!({"found": index, "link": "29-642b73c0a8a00", "timestamp": time}),
         "doubles" => {
             json!({"doubles": [{"user": user, "other": text, "reason": "name", "confirmed": true}], "total": 1})
         }
@@ -261,6 +288,7 @@ pub fn signals(
         expired,
         Signal::MarksChanged,
         Signal::EmojiChanged { removed: Some(FILE.to_string()) },
+        Signal::TeamChanged,
     ]
 }
 
@@ -404,7 +432,8 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         "accept_invitation",
     ];
     let administered = administered.chain(of_identities.into_iter().filter(|_| version >= 4));
-    let administered = administered.chain(["make_public"].into_iter().filter(|_| version >= 4));
+    let of_the_chat = ["make_public", "setup", "team_name", "team_picture"];
+    let administered = administered.chain(of_the_chat.into_iter().filter(|_| version >= 4));
     let restored = restored.chain(administered.map(|service| {
         // Bia stays an administrator, so that Ana is not the last one.
         let user =

@@ -8,6 +8,7 @@ mod permissions;
 mod places;
 mod second_factor;
 mod servidor;
+mod setup;
 mod targets;
 mod tokens;
 mod versions;

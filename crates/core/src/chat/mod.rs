@@ -92,6 +92,7 @@ pub use files::{
 pub use logins::invitations::{INVITATION_LIFETIME, InvitationGrant};
 pub use logins::passwords::check_new_password;
 pub use logins::session_kind::{PAGE_LOGIN, SessionKind};
+pub use logins::setup_links::{SETUP_LINK_LIFETIME, is_setup_link};
 pub use logins::sign_on::SignOnStep;
 pub use logins::totp::Totp;
 pub use messages::authored::BulkDeletion;

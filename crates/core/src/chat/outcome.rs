@@ -240,6 +240,9 @@ refusals! {
     /// The channel is a group or an imported private conversation.
     PrivateConversation = 67, "private_conversation", "Uma conversa particular nunca se torna pública.",
         "A private conversation never becomes public.";
+    /// A setup link works only while the chat has no administrator.
+    SetupEnded = 68, "setup_ended", "Este chat já tem um administrador, e por isso o link de configuração não vale mais.",
+        "This chat has an administrator already, so the setup link no longer works.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

@@ -16,10 +16,11 @@ use super::file_lines::{Checksums, FileCount, FileLine, Header, Piece};
 use super::format::{End, Sink};
 use crate::chat::{Chat, Pages};
 
-/// The files that an operation attaches to a message, or makes a profile picture or an emoji.
+/// The files that an operation attaches to a message, or makes a profile picture, the team's picture or an emoji.
 pub(crate) fn files_in(operation: &Operation) -> Vec<FileId> {
     match (operation, operation.extensions()) {
         (Operation::SetAvatar(SetAvatar { file }), _) => file.iter().copied().collect(),
+        (Operation::SetTeamPicture(picture), _) => picture.file.into_iter().collect(),
         (Operation::AddEmoji(emoji), _) => vec![emoji.file],
         (_, Some(extensions)) => extensions.files.iter().map(|file| file.id).collect(),
         _ => Vec::new(),

@@ -11,7 +11,7 @@ use papo_wire::names;
 use papo_wire::reply::Answer;
 use papo_wire::request::{Body, Request};
 
-use super::PATIENCE;
+use super::{PATIENCE, start_of_link};
 use crate::ask::{Client, Clients};
 use crate::operator::{Operator, Servidores, unexpected};
 use crate::people::all_pages;
@@ -53,15 +53,6 @@ pub(super) fn invite(
     Ok(())
 }
 
-fn start_of_link(page: &str) -> Result<String, Failure> {
-    if !papo_push::is_page(page) || page.contains('?') {
-        return Err(Failure::usage(
-            "--page-url is not the address of a page, such as https://chat.example.com",
-        ));
-    }
-    Ok(format!("{}/#convite=", page.trim_end_matches('/')))
-}
-
 fn request(person: &Person) -> Result<Request, Failure> {
     let user = names::refer(&person.user).map_err(|_| unexpected())?;
     Ok(Request::new(Body::Invitation { user: Some(user), is_admin: false }))
@@ -95,7 +86,7 @@ fn advise(people: &[Person], invited: &[&Person], page: Option<&str>) {
         note("To get links instead of codes, add --page-url with the address of the page.");
     }
     if !people.iter().any(|it| it.admin && !it.removed) {
-        note("The chat has no administrator. After your own login, run `papo role NAME admin`.");
+        note("The chat has no administrator. `papo setup` prints a link that makes you one.");
     }
 }
 

@@ -11,6 +11,7 @@ use papo_wire::reply::Status;
 use papo_wire::request::Registration;
 
 use super::client::Client;
+use super::first_run::FirstRun;
 use super::system::{System, page_address};
 
 #[derive(Debug)]
@@ -25,8 +26,8 @@ impl Screen {
     }
 
     /// Prints the addresses and first steps.
-    pub(super) fn welcome(&self, system: &System<'_>, status: &Status, took: Duration) {
-        print_line(stderr(), welcome(system, status, took));
+    pub(super) fn welcome(&self, system: &System<'_>, status: &Status, took: Duration, first_run: &FirstRun) {
+        print_line(stderr(), welcome(system, status, took, first_run));
     }
 
     /// Prints which servidores were admitted as members.
@@ -62,7 +63,7 @@ impl Screen {
     }
 }
 
-fn welcome(system: &System<'_>, status: &Status, took: Duration) -> String {
+fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &FirstRun) -> String {
     let servidores = count(system.servidores, "servidor", "servidores");
     let brokers = count(system.brokers, "broker", "brokers");
     let proxies = count(system.proxies, "proxy", "proxies");
@@ -87,12 +88,6 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration) -> String {
     for (what, line) in lines {
         text.push_str(&format!("  {what:<8} {line}\n"));
     }
-    if system.registration != Registration::Open {
-        text.push_str(&format!(
-            "\nNew people need an invitation. For the first administrator, run this in another terminal:\n\n  {}\n",
-            command("invite --admin")
-        ));
-    }
     if status.rehearsal {
         text.push_str(&format!(
             "\nThis restored chat is a rehearsal: it sends no pushes, and does not continue its archive.\n\
@@ -103,6 +98,22 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration) -> String {
     let finish = command("upgrade finish");
     if let Some(notice) = crate::upgrade::notice(status.cluster_version, status.supported_version, &finish) {
         text.push_str(&format!("\n{notice}\n"));
+    }
+    // This comes last, so that it stands directly above the client's prompt.
+    match first_run {
+        FirstRun::Link(link) => text.push_str(&format!(
+            "\nOpen this link to set up the chat and become its administrator. {}\n\n  {link}\n",
+            crate::setup::validity()
+        )),
+        FirstRun::Command => text.push_str(&format!(
+            "\nThe chat has no administrator yet. This command prints the link that sets it up:\n\n  {}\n",
+            command("setup")
+        )),
+        FirstRun::Unsupported if system.registration != Registration::Open => text.push_str(&format!(
+            "\nNew people need an invitation. For the first administrator, run this in another terminal:\n\n  {}\n",
+            command("invite --admin")
+        )),
+        FirstRun::Unsupported | FirstRun::Done => {}
     }
     text
 }
@@ -174,17 +185,18 @@ mod tests {
             web: Ports::new(15_555).web(),
             certificate: None,
             call_url: None,
+            share_command: None,
             passed_on: &[],
         };
         let status = Status { coordinator: "servidor-3".to_owned(), ..Status::default() };
-        let text = welcome(&system, &status, Duration::from_millis(840));
+        let text = welcome(&system, &status, Duration::from_millis(840), &FirstRun::Command);
         for part in [
             "Papo is running after 0.8 s: 3 servidores, 1 broker, 2 proxies, 1 referencia. servidor-3 coordinates.",
             "tcp://127.0.0.1:15557, messages from tcp://127.0.0.1:15556",
             "http://127.0.0.1:15559",
             "/srv/papo/logs/*.log",
             " status --ports 15555 --data /srv/papo\n",
-            " invite --admin --ports 15555 --data /srv/papo\n",
+            " setup --ports 15555 --data /srv/papo\n",
         ] {
             assert!(text.contains(part), "{part} is not in:\n{text}");
         }

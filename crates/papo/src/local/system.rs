@@ -27,6 +27,8 @@ pub(super) struct System<'a> {
     /// The files of the page's certificate and of its key.
     pub(super) certificate: Option<(&'a Path, &'a Path)>,
     pub(super) call_url: Option<&'a str>,
+    /// The command that lets other computers reach the page.
+    pub(super) share_command: Option<&'a str>,
     /// The servidores' flags for Web Push and files, with their values.
     pub(super) passed_on: &'a [(&'static str, String)],
 }
@@ -123,6 +125,7 @@ impl System<'_> {
             options.push(("certificate-key", key.display().to_string()));
         }
         options.extend(self.call_url.map(|url| ("call-url", url.to_owned())));
+        options.extend(self.share_command.map(|command| ("share-command", command.to_owned())));
         self.program("gateway", "gateway", &options, vec![("browsers", self.web)], StopOrder::Last)
     }
 
@@ -246,6 +249,7 @@ mod tests {
             web: Ports::new(lowest).web(),
             certificate: None,
             call_url: None,
+            share_command: None,
             passed_on: &[],
         }
     }

@@ -102,15 +102,16 @@ fn closed_registration_admits_only_invited_people() {
     let home = tempfile::tempdir().expect("a directory");
     let mut local = Local::new(&home, lowest_port(), &["--servidores=1", "--registration=closed"]);
     local.start();
-    until("it tells how to invite", PATIENCE, || {
-        local.log().contains(" invite --admin --ports").then_some(())
-    });
+    until("it tells how to invite", PATIENCE, || local.log().contains(" setup --ports").then_some(()));
     let session: Value = serde_json::from_str(&local.page("/session")).expect("JSON");
     assert_eq!(session["registration"], "invite", "{session}");
 
     let mut login = json!({"user": "ana", "password": "um bom segredo"});
     assert!(!local.settle("login", &login).is_ok());
-    login["invitation"] = local.tool(&["invite", "--admin"]).trim().into();
+    assert!(!local.log().contains("convite."), "the link is in a log: {}", local.log());
+    let link = local.tool(&["setup"]);
+    let start = format!("http://127.0.0.1:{}/#convite=", local.lowest + 4);
+    login["invitation"] = link.trim().strip_prefix(&start).expect(&link).into();
     let answer = local.settle("login", &login);
     assert!(answer.is_ok(), "{answer:?}");
     local.stop();

@@ -64,3 +64,27 @@ fn sair_stops_everything_and_keeps_the_data() {
 fn ctrl_c_in_the_client_stops_everything_and_keeps_the_data() {
     say_and_leave("\x03");
 }
+
+#[test]
+fn a_terminal_shows_the_setup_link_and_no_file_holds_it() {
+    let home = tempfile::tempdir().expect("a directory");
+    let lowest = lowest_port();
+    let mut terminal = start(&home, lowest);
+    let seen = terminal.see("login> ");
+    let start = format!("http://127.0.0.1:{}/#convite=", lowest + 4);
+    let code = seen.split_once(&start).and_then(|(_, rest)| rest.lines().next()).expect(&seen).trim();
+    let mut local = Local::new(&home, lowest, &[]);
+    let login =
+        local.settle("login", &json!({"user": "ana", "password": "um bom segredo", "invitation": code}));
+    let done = local.settle("setup", &json!({"session": login.data["session"], "invitation": code}));
+    assert!(done.is_ok(), "{done:?}");
+    terminal.type_in("\x03");
+    terminal.end();
+
+    let mut grep = Command::new("grep");
+    let found = grep.args(["-rlF", code]).arg(home.path()).output().expect("there is grep");
+    assert_eq!(found.status.code(), Some(1), "{found:?}");
+    local.start();
+    assert!(!local.log().contains("administrator"), "{}", local.log());
+    local.stop();
+}

@@ -133,6 +133,9 @@ impl<B> ClientRequests<B> {
         match answer {
             Answer::History(page) => page.messages.iter_mut().for_each(|it| self.link(&mut it.record)),
             Answer::Sync(page) => page.messages.iter_mut().for_each(|it| self.link(&mut it.record)),
+            Answer::Read(QueryReply::MakeSetupLink(link)) => {
+                link.page_url = self.files.settings.page_url().map(str::to_owned);
+            }
             Answer::Read(QueryReply::Messages(page)) => {
                 let messages = page.messages.iter_mut().chain(&mut page.root);
                 messages.flat_map(|message| &mut message.files).for_each(|file| self.link_file(file));

@@ -82,8 +82,14 @@ fn every_operation_of_the_openapi_document_succeeds() {
     let cluster = start(&format!("--push-allow={push_address}"));
     let gateway = Gateway::start(&cluster, "gateway", &["--call-url=https://meet.example"]);
     let mut api = Coverage { gateway: &gateway, succeeded: BTreeSet::new() };
-    let (ana, bia, caio) =
-        (administrator(&cluster, &gateway), gateway.session("bia"), gateway.session("caio"));
+    let [ana, bia, caio] = ["ana", "bia", "caio"].map(|user| gateway.session(user));
+    let link = operate(&cluster, &["setup"]).expect("an operator may");
+    let (_, code) = link.trim().split_once("#convite=").expect("a link");
+    api.call(&ana, "setup", &json!({ "invitation": code }));
+    api.call(&ana, "team_name", &json!({ "name": "Obras Lima" }));
+    let logo = gateway.upload(&ana, "logo.gif", PICTURE).ok()["file"].take();
+    api.call(&ana, "team_picture", &json!({ "file": logo }));
+    assert_eq!(api.call(&bia, "team", &json!({}))["picture"], logo);
 
     let geral = json!({ "channel": "geral" });
     api.call(&ana, "channel", &geral);
@@ -144,7 +150,11 @@ fn every_operation_of_the_openapi_document_succeeds() {
         ("presence", json!({ "users": ["bia"] })),
         ("message", json!({ "dst": "bia", "message": "oi" })),
         ("group", json!({ "users": ["bia", "caio"] })),
-        ("edit", json!({ "target": target, "message": "olá de novo" })),
+        ("edit", json!({ "target": target, "message": "olá de novo, @bia" })),
+        ("invite", json!({ "channel": "geral", "user": "bia" })),
+        ("mention", json!({ "target": target, "user": "bia" })),
+        ("repliers", json!({ "targets": [target] })),
+        ("message_at", json!({ "channel": "geral", "at": "2025-03-01T00:00:00-03:00" })),
         ("react", json!({ "target": target, "emoji": "👍" })),
         ("pin", json!({ "target": target })),
         ("read", json!({ "channel": "geral", "upto": target })),
@@ -157,6 +167,8 @@ fn every_operation_of_the_openapi_document_succeeds() {
         ("arrange", json!({ "channel": "geral", "favourite": true })),
         ("set_status", json!({ "text": "de férias" })),
         ("working_hours", json!({ "time_zone": "UTC", "days": [1], "start": "09:00", "end": "18:00" })),
+        ("time_zone", json!({ "time_zone": "UTC" })),
+        ("local_time", json!({ "person": "ana" })),
         ("search", json!({ "query": "olá" })),
         ("sync", json!({ "since": 0 })),
         ("delete", json!({ "target": target })),
@@ -197,6 +209,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
         "activity",
         "audit",
         "audit_trail",
+        "cluster",
         "dismiss_notices",
         "doubles",
         "login_rules",

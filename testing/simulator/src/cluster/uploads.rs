@@ -13,11 +13,12 @@ use super::reference_log::ReferenceLog;
 use crate::checks::files::{File, Place, content};
 
 /// The operations that only this module draws, and those that need a picture or an import, which runs lack.
-pub(super) const OPERATIONS: [&str; 9] = [
+pub(super) const OPERATIONS: [&str; 10] = [
     "upload",
     "chunk",
     "cancel_upload",
     "avatar",
+    "team_picture",
     "add_emoji",
     "remove_emoji",
     "attach",

@@ -221,8 +221,15 @@ impl Accounts {
     /// Changes the role of a user who has an account.
     pub(in crate::chat) fn set_role(&mut self, user: Index, role: Role) {
         if let Some(account) = self.by_user.get_mut(&user) {
+            if account.role == Role::Member && role != Role::Member {
+                self.appointments += 1;
+            }
             account.role = role;
         }
+    }
+
+    pub(in crate::chat) const fn appointments(&self) -> u64 {
+        self.appointments
     }
 
     /// Ends all sessions of the user.

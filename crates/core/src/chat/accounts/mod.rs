@@ -65,6 +65,8 @@ pub(super) struct Accounts {
     named_by_hooks: BTreeSet<Index>,
     profiles: Profiles,
     recent_people: RecentPeople,
+    /// How often somebody has become an administrator.
+    appointments: u64,
 }
 
 impl Accounts {

@@ -14,6 +14,11 @@ impl ChatState {
         self.accounts.names.find(user).is_some_and(|user| self.accounts.is_admin(user))
     }
 
+    /// Whether the chat has an administrator.
+    pub fn has_admin(&self) -> bool {
+        self.accounts.has_admin()
+    }
+
     /// Refuses an author who is no administrator.
     pub(in crate::chat) fn require_admin(&self, context: ApplyContext) -> Result<(), Refusal> {
         context.require(self.accounts.is_admin(context.author))

@@ -99,8 +99,19 @@ impl SessionKey {
         version: Index,
         issuer: Option<Index>,
     ) -> String {
-        let Invitation { id, until, is_admin, user } = invitation;
-        let role = if *is_admin { "admin" } else { "user" };
+        let role = if invitation.is_admin { "admin" } else { "user" };
+        self.sign_invitation_as(role, invitation, version, issuer)
+    }
+
+    /// The same, with the word that says what kind of invitation it is.
+    pub(in crate::chat) fn sign_invitation_as(
+        &self,
+        role: &str,
+        invitation: &Invitation,
+        version: Index,
+        issuer: Option<Index>,
+    ) -> String {
+        let Invitation { id, until, user, .. } = invitation;
         let user = hex(user.as_deref().unwrap_or_default().as_bytes());
         let issuer = issuer.map(|issuer| format!(".{issuer}")).unwrap_or_default();
         let signed_part =

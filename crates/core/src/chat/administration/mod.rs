@@ -1,7 +1,8 @@
 //! The acts that reach into several subjects, and the audit trail: roles, guests, bans, deactivating, and deleting accounts and
 //! channels. A deletion calls one function of each subject, `forget_user_in_*` or `forget_channel_in_*`.
 //!
-//! **Keeps** when the last import was, which expulsions may have decided who owns a channel, and where the chat is archived.
+//! **Keeps** the team's name, when the last import was, which expulsions may have decided who owns a channel, and where the chat
+//! is archived.
 //!
 //! **Uses** all other subjects that keep something. None of them uses it.
 
@@ -10,11 +11,13 @@ pub(super) mod audit;
 mod deactivation;
 pub(super) mod operations;
 pub(super) mod reads;
+mod team;
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use super::erasable_text::ErasableText;
 use crate::clock::WallTime;
 use crate::log::Index;
 
@@ -25,4 +28,5 @@ pub(super) struct Administration {
     /// The expulsions that were in force while channels were inherited, and so may have decided who owns one.
     binding_expulsions: BTreeSet<Index>,
     places: archives::Places,
+    team_name: Option<ErasableText>,
 }

@@ -95,11 +95,13 @@ pub enum Signal {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         removed: Option<String>,
     },
+    /// The name or the picture of the team has changed. Only users who have sent `presence` get it.
+    TeamChanged,
 }
 
 impl Signal {
     /// The values of `service` that signals have.
-    pub const WIRE_NAMES: [&str; 9] = [
+    pub const WIRE_NAMES: [&str; 10] = [
         "read",
         "typing",
         "member_joined",
@@ -109,6 +111,7 @@ impl Signal {
         "expired",
         "marks_changed",
         "emoji_changed",
+        "team_changed",
     ];
 }
 
@@ -212,6 +215,14 @@ impl Live {
         }
     }
 
+    /// Publishes a signal to all users who have sent `presence`.
+    fn signal_everybody(&mut self, chat: &ChatState, signal: &Signal) {
+        let users = self.online_until.keys().copied().filter(|user| chat.user_names().is_listed(*user));
+        for user in users.collect::<Vec<_>>() {
+            self.signal(chat, ConversationId::User(user), signal.clone());
+        }
+    }
+
     /// Signals the changes of an applied entry that have no record in a conversation. The coordinator calls this.
     pub fn announce(&mut self, chat: &ChatState, update: &ViewUpdate) {
         let names = |user, channel| {
@@ -279,12 +290,9 @@ impl Live {
                 }
                 Change::Emoji { removed } => {
                     let signal = Signal::EmojiChanged { removed: removed.map(|file| file.to_string()) };
-                    let users =
-                        self.online_until.keys().copied().filter(|user| chat.user_names().is_listed(*user));
-                    for user in users.collect::<Vec<_>>() {
-                        self.signal(chat, ConversationId::User(user), signal.clone());
-                    }
+                    self.signal_everybody(chat, &signal);
                 }
+                Change::Team => self.signal_everybody(chat, &Signal::TeamChanged),
                 _ => {}
             }
         }

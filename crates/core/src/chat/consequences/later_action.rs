@@ -26,6 +26,8 @@ pub enum LaterAction {
     PasswordsOn,
     RetireArchive,
     MakePublic,
+    TeamName,
+    TeamPicture,
 }
 
 impl LaterAction {

@@ -172,6 +172,15 @@ pub enum Matter {
     /// That a private channel has become public.
     #[strum(to_string = "visibility")]
     Visibility,
+    /// The name of the team.
+    #[strum(to_string = "name of the team")]
+    TeamName,
+    /// The picture of the team.
+    #[strum(to_string = "picture of the team")]
+    TeamPicture,
+    /// The time zone in which others see somebody's local time.
+    #[strum(to_string = "time zone")]
+    TimeZone,
 }
 
 impl Matter {
@@ -206,6 +215,7 @@ impl Matter {
             | Self::DisplayName
             | Self::Picture
             | Self::Status
+            | Self::TimeZone
             | Self::InvitationLink
             | Self::GuestLinkUse
             | Self::Token
@@ -232,6 +242,8 @@ impl Matter {
             | Self::PasswordGuard
             | Self::PasswordBan
             | Self::Visibility
+            | Self::TeamName
+            | Self::TeamPicture
             | Self::Subscription => false,
         }
     }

@@ -3,7 +3,7 @@
 //! An upload is one entry, followed by one for each chunk. So files are replicated, caught up and erased like messages. The
 //! file belongs to its uploader until a message takes it, and ends with that message.
 //!
-//! **Keeps** uploads, attachments, profile pictures, custom emoji, and what they take of the quotas.
+//! **Keeps** uploads, attachments, profile pictures, the team's picture, custom emoji, and what they take of the quotas.
 //!
 //! **Uses** `accounts` and `channels`.
 
@@ -62,6 +62,7 @@ pub(super) struct Files {
     unsent: BTreeMap<FileId, Unsent>,
     by_message: BTreeSet<(Index, FileId)>,
     avatars: BTreeMap<Index, FileId>,
+    team_picture: Option<FileId>,
     emoji: emoji::EmojiSet,
     /// The sizes of each account's files, added up.
     used: BTreeMap<Index, u64>,
@@ -97,6 +98,7 @@ enum Place {
     ThumbnailOf(FileId),
     /// With the entry that added it.
     Emoji(Index),
+    TeamPicture,
 }
 
 /// What only a file in [`Place::Unsent`] needs.
@@ -187,13 +189,18 @@ impl ChatState {
             Place::Message(_, channel) => self.may_open(user, channel),
             Place::Avatar => self.may_see(user, file.owner),
             Place::ThumbnailOf(picture) => self.may_read_file(user, picture),
-            Place::Emoji(_) => true,
+            Place::Emoji(_) | Place::TeamPicture => true,
         }
     }
 
     /// The user's profile picture.
     pub fn avatar(&self, user: Index) -> Option<FileId> {
         self.files.avatars.get(&user).copied()
+    }
+
+    /// The picture of the team.
+    pub const fn team_picture(&self) -> Option<FileId> {
+        self.files.team_picture
     }
 
     /// The names of a message's files.
@@ -283,10 +290,7 @@ impl ChatState {
             return Ok(());
         }
         if let Some(id) = file {
-            if self.require_picture(user, id)?.size > AVATAR_BYTES {
-                return Err(Refusal::NotAPicture);
-            }
-            self.put(id, Place::Avatar);
+            self.put_small_picture(user, id, Place::Avatar)?;
         }
         let avatars = &mut self.files.avatars;
         let earlier = match file {
@@ -294,6 +298,28 @@ impl ChatState {
             None => avatars.remove(&user),
         };
         earlier.into_iter().for_each(|id| self.end_file(id));
+        Ok(())
+    }
+
+    /// Replaces the picture of the team by one that the user has uploaded. It stays if their account is deleted.
+    pub(super) fn set_team_picture(&mut self, user: Index, file: Option<FileId>) -> Result<(), Refusal> {
+        if file == self.team_picture() {
+            return Ok(());
+        }
+        if let Some(id) = file {
+            self.put_small_picture(user, id, Place::TeamPicture)?;
+        }
+        if let Some(earlier) = std::mem::replace(&mut self.files.team_picture, file) {
+            self.end_file(earlier);
+        }
+        Ok(())
+    }
+
+    fn put_small_picture(&mut self, user: Index, id: FileId, place: Place) -> Result<(), Refusal> {
+        if self.require_picture(user, id)?.size > AVATAR_BYTES {
+            return Err(Refusal::NotAPicture);
+        }
+        self.put(id, place);
         Ok(())
     }
 

@@ -33,6 +33,7 @@ impl ChatState {
                 _ = by_id.entry(picture).and_modify(|it| it.thumbnail = None);
             }
             Some((Place::Emoji(_), _)) => self.remove_emoji(id),
+            Some((Place::TeamPicture, _)) => self.files.team_picture = None,
             Some((Place::Unsent, _)) | None => {}
         }
         self.end_file(id);

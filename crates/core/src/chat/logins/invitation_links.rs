@@ -104,6 +104,12 @@ impl ChatState {
         link.guest_of.iter().flatten().copied().filter(is_open)
     }
 
+    /// Whether the user is a guest who is in all channels of that link already.
+    pub fn has_channels_of_link(&self, user: Index, link: u64) -> bool {
+        let Some(link) = self.logins.invitation_links.get(&link) else { return false };
+        self.is_guest(user) && self.channels_of_link(link).all(|channel| self.is_member(user, channel))
+    }
+
     /// Makes the author a guest in the channels of the link that they register with.
     pub(super) fn admit_guest(&mut self, context: ApplyContext, link: u64) {
         let link = self.logins.invitation_links.get(&link);

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::setup_links::is_setup_link;
 use crate::chat::Invitation;
 use crate::chat::state::ChatState;
 use crate::clock::WallTime;
@@ -55,6 +56,10 @@ impl InvitationGrant {
 pub(super) struct UsedInvitations(BTreeMap<u64, WallTime>);
 
 impl UsedInvitations {
+    pub(super) fn has(&self, id: u64) -> bool {
+        self.0.contains_key(&id)
+    }
+
     /// Uses an invitation. Returns false if it was used before or has expired. `now` is log time.
     pub(super) fn take(&mut self, grant: InvitationGrant, now: WallTime) -> bool {
         self.0.retain(|_, until| *until > now);
@@ -86,8 +91,20 @@ impl ChatState {
         matches!(self.session_key().and_then(|key| key.read_invitation(invitation)), Some((_, _, None)))
     }
 
+    /// Whether somebody could still register with this invitation or link.
+    pub(in crate::chat) fn is_open_invitation(&self, invitation: &str, now: WallTime) -> bool {
+        let Some((signed, ..)) = self.session_key().and_then(|key| key.read_invitation(invitation)) else {
+            return self.invitation_link_grant(invitation, now).is_some();
+        };
+        let key = signed.user.unwrap_or_default();
+        self.invitation_grant(invitation, &Name { display: key.clone(), key }, now).is_some()
+    }
+
     /// Returns what the invitation allows that user, if it is valid for the name and unused.
     pub fn invitation_grant(&self, invitation: &str, user: &Name, now: WallTime) -> Option<InvitationGrant> {
+        if is_setup_link(invitation) {
+            return self.setup_grant(invitation, user, now);
+        }
         let (Invitation { id, until, is_admin, user: named }, version, issuer) =
             self.session_key()?.read_invitation(invitation)?;
         let is_for = |named: &String| {
@@ -96,7 +113,7 @@ impl ChatState {
                 && !self.has_invitation_ended(id, user)
         };
         let is_for_user = named.as_ref().is_none_or(is_for);
-        let is_unused = until > now && !self.logins.invitations.0.contains_key(&id);
+        let is_unused = until > now && !self.logins.invitations.has(id);
         // Roles may have changed since it was made.
         let other_admin =
             self.user_names().find(user).filter(|user| named.is_some() && self.is_safe_from_admins(*user));

@@ -15,6 +15,7 @@ mod refusals;
 pub(super) mod second_factor;
 pub(super) mod session_kind;
 mod sessions;
+pub(super) mod setup_links;
 pub(super) mod sign_on;
 mod standing;
 pub(super) mod totp;

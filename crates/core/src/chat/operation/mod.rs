@@ -119,6 +119,11 @@ operations! {
     "record_archive" administration::record_archive::RecordArchive,
     "retire_archive" administration::retire_archive::RetireArchive,
     "make_public" channels::make_public::MakePublic,
+    "setup" administration::setup::SetUp,
+    "team_name" administration::team_name::SetTeamName,
+    "team_picture" administration::team_picture::SetTeamPicture,
+    "mention" messages::mention::MentionNewcomer,
+    "time_zone" attention::time_zone::SetTimeZone,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};

@@ -22,9 +22,15 @@ pub use super::accounts::reads::users::UserNames;
 pub use super::accounts::twins::Likeness;
 pub use super::administration::reads::audit::{AuditEvent, AuditPage};
 pub use super::administration::reads::audit_trail::{TrailEvent, TrailPage};
+pub use super::administration::reads::cluster::{
+    Election, HealthProblem, HealthReport, PlaceHealth, ServidorHealth,
+};
 pub use super::administration::reads::departure::{Handover, PassedChannel, PassedHook};
+pub use super::administration::reads::greeting::Greeting;
+pub use super::administration::reads::team::TeamInfo;
 pub use super::attention::personal::PersonStatus;
 pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
+pub use super::attention::reads::local_time::PersonZone;
 pub use super::attention::reads::preferences::{ChosenLevel, ChosenPreferences};
 pub use super::attention::reads::presence::Online;
 pub use super::attention::reads::push::PushInfo;
@@ -45,9 +51,12 @@ pub use super::logins::reads::login_rules::PasswordRules;
 pub use super::logins::reads::named_invitations::{NamedInvitation, NamedInvitationPage};
 pub use super::logins::reads::refused_logins::{RefusedLogin, RefusedLoginList};
 pub use super::logins::reads::second_factor::SecondFactorState;
+pub use super::logins::reads::setup_link::SetupLink;
 pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
+pub use super::messages::reads::message_at::FoundMessage;
 pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
 pub use super::messages::reads::own_messages::{OwnMessage, OwnMessagePage};
+pub use super::messages::reads::repliers::{ReplierList, ThreadRepliers};
 pub use super::programs::reads::tokens::{TokenInfo, TokenList};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
 pub use super::search::reads::search::{SearchHit, SearchPage};
@@ -97,6 +106,13 @@ queries! {
     "doubles" 4 accounts::doubles::Doubles => DoubleList,
     "directory_match" 4 accounts::directory_match::MatchDirectory => DirectoryMatch,
     "audit_trail" 4 administration::audit_trail::AuditTrail => TrailPage,
+    "team" 4 administration::team::Team => TeamInfo,
+    "greeting" 4 administration::greeting::Greet => Greeting,
+    "setup_link" 4 logins::setup_link::MakeSetupLink => SetupLink,
+    "cluster" 4 administration::cluster::ClusterHealth => HealthReport,
+    "repliers" 4 messages::repliers::Repliers => ReplierList,
+    "message_at" 4 messages::message_at::MessageAt => FoundMessage,
+    "local_time" 4 attention::local_time::LocalTime => PersonZone,
 }
 
 /// Handles one kind of query.
@@ -155,9 +171,9 @@ pub enum BadKey {
 pub struct Done {}
 
 impl Query {
-    /// Whether the query with this name is for [operators' tools](Audience::Tools) only.
+    /// Whether the query with this name is only for operators' tools, or for gateways themselves.
     pub fn is_for_tools(wire_name: &str) -> bool {
-        wire_name == "save_markers"
+        matches!(wire_name, "save_markers" | MakeSetupLink::WIRE_NAME | Greet::WIRE_NAME)
     }
 
     /// Whether the query with this name uses the [state outside the log](super::Live). That is kept by the coordinator, and

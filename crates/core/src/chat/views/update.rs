@@ -28,13 +28,17 @@ pub enum Change {
     Imported { micros: u64, clock: u64 },
     /// The message is the first of a run of messages that cannot be unread.
     BackfillBegan,
+    /// The message may be older than the one before it in its conversation.
+    Rewound,
     /// The message has the file whose upload this entry started.
     Attached { message: Index, upload: Index },
     /// A file was removed from a message. A restored message may never have had its upload.
     Detached { message: Index, upload: Option<Index> },
     /// The entry holds the new text of a message. The mentions that it adds count as made by the entry `called_at`.
     Edited { message: Index, author: Index, thread: Option<Index>, mentions: Vec<Index>, called_at: Index },
-    /// That edit also changed or removed the bar beside the message.
+    /// The mention of a user in a message is to call them, because they have joined its channel since.
+    Mentioned { message: Index, author: Index, thread: Option<Index>, user: Index },
+    /// An edit also changed or removed the bar beside the message.
     Recolored { message: Index, color: Option<Color> },
     /// A message was deleted.
     Deleted { message: Index, thread: Option<Index> },
@@ -68,6 +72,8 @@ pub enum Change {
     Barred { user: Index },
     /// A custom emoji was added or removed.
     Emoji { removed: Option<FileId> },
+    /// The name or the picture of the team has changed.
+    Team,
     /// The entry belongs in the audit trail.
     Audited(Act),
     /// An account was deleted.
@@ -89,6 +95,7 @@ impl Change {
             }
             Self::Posted { .. }
             | Self::Edited { .. }
+            | Self::Mentioned { .. }
             | Self::Deleted { .. }
             | Self::Detached { .. }
             | Self::Reacted { .. }
@@ -159,6 +166,7 @@ impl Conversation<'_> {
         match *change {
             // It was authorized before the message expired, or comes from a backup.
             Change::Edited { message, .. }
+            | Change::Mentioned { message, .. }
             | Change::Recolored { message, .. }
             | Change::Deleted { message, .. }
             | Change::Reacted { message, .. }
@@ -190,6 +198,10 @@ impl Conversation<'_> {
                 }
             }
             Change::BackfillBegan => self.rows.put(List::Backfills(self.timeline), Row::new(at, 0)),
+            Change::Rewound => self.rows.put(List::Rewinds(self.timeline), Row::new(at, 0)),
+            Change::Mentioned { message, author, thread, user } => {
+                self.mention_newcomer(Message { index: message, thread, author }, user, at);
+            }
             Change::Edited { message, author, thread, ref mentions, called_at } => {
                 self.rows.put(List::Revisions, Row::new(message, at));
                 self.replace_mentions(Message { index: message, thread, author }, mentions, called_at);

@@ -7,7 +7,7 @@ use axum::Json;
 use axum::http::HeaderMap;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
-use papo_client::query::Audience;
+use papo_client::query::{Audience, Query};
 use papo_client::{Answer, Failure, Operation, Reason, Refusal, Service};
 use papo_wire::json::Bounds;
 use papo_wire::reply::Reply;
@@ -204,8 +204,13 @@ pub(in crate::routes) fn request(
     let password = request.password.filter(|_| takes_present_password(service));
     // Servidores treat a request without `register` as if registration were closed, and then administrators may not invite.
     let register = !matches!(request.body, Body::Write(Operation::Login(_) | Operation::SetPassword(_)));
-    let invitation = request.invitation.filter(|_| service.as_str() == "accept_invitation");
+    let invitation = request.invitation.filter(|_| takes_link(service));
     Ok(Request { password, invitation, register, new, ..request })
+}
+
+/// Whether somebody with a session gives this service the code of a link.
+fn takes_link(service: Service) -> bool {
+    matches!(service.as_str(), "accept_invitation" | "setup")
 }
 
 /// Logs in with a password. A bearer is ignored: it may be the expired session that this login replaces.
@@ -276,6 +281,8 @@ async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Res
             people.call(request).await
         }
         Body::Write(_) | Body::Invitation { .. } => people.call(request).await,
+        // Servidores check its session themselves, and no other proof could be had without a majority.
+        Body::Read(Query::ClusterHealth(_)) => people.call(request).await,
         // Without keys, servidores cannot tell a gateway from an operator's tool.
         Body::Read(query) if query.handler().audience() == Audience::Backups => {
             return Err(Failure::new(request.service(), Refusal::Denied.into()).into());
@@ -319,11 +326,13 @@ mod tests {
                 "chunk",
                 "download",
                 "export",
+                "greeting",
                 "import",
                 "make_public",
                 "restore",
                 "retire_archive",
                 "save_markers",
+                "setup_link",
                 "sso_claims",
                 "sso_email",
                 "sso_login",
@@ -362,7 +371,7 @@ mod tests {
                     Ok(request) => {
                         prop_assert_eq!(request.session.as_deref(), Some("mine"));
                         prop_assert!(request.password.is_none() || takes_present_password(*service));
-                        prop_assert!(request.invitation.is_none() || service.as_str() == "accept_invitation");
+                        prop_assert!(request.invitation.is_none() || takes_link(*service));
                     }
                     Err(refused) => prop_assert_eq!(refused.failure.reason, Reason::BadRequest),
                 }

@@ -170,6 +170,11 @@ pub(super) fn request(service: Service) -> Value {
         request["properties"]["invitation"] = secret("The invitation of a link for guests.");
         request["required"] = json!(["invitation"]);
     }
+    if service.as_str() == "setup" {
+        request["properties"]["invitation"] =
+            secret("The end of the link that `papo setup` prints, after `#convite=`.");
+        request["required"] = json!(["invitation"]);
+    }
     if ["publish", "message"].contains(&service.as_str()) {
         let thread =
             "Like `reply_to`, but without such a message the text is sent outside threads, with a warning.";

@@ -1,6 +1,7 @@
 //! How a browser gets its session cookie: with a password, a second factor, or single sign-on.
 
 pub(super) mod cookie;
+mod greeting;
 pub(super) mod oidc;
 pub(super) mod second_factor;
 pub(super) mod sessions;
@@ -21,6 +22,7 @@ pub(super) fn routes() -> Router<Web> {
             SESSION,
             get(sessions::renew).post(sessions::begin).put(sessions::change).delete(sessions::end),
         )
+        .route(&format!("{SESSION}/greeting"), post(greeting::serve))
         .route(&format!("{SESSION}/{{service}}"), post(second_factor::serve))
         .merge(oidc::routes())
         .route_layer(from_fn(body::read_ahead))

@@ -23,7 +23,7 @@ use crate::routes::language::Language;
 use crate::routes::refused::Refused;
 
 /// None of these returns a session, which scripts must never see.
-const SERVICES: [&str; 7] = [
+const SERVICES: [&str; 8] = [
     "second_factor",
     "enable_second_factor",
     "disable_second_factor",
@@ -31,6 +31,7 @@ const SERVICES: [&str; 7] = [
     "token",
     "drop_password",
     "accept_invitation",
+    "setup",
 ];
 
 pub(super) async fn serve(

@@ -19,12 +19,13 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::cookie::{Cookies, OwnCookies, Proof};
+use super::greeting;
 use crate::admission::visit::Visitor;
 use crate::feed::people::Person;
 use crate::routes::Web;
 
 /// How long a browser without a cookie waits for the chat's id and rules. It can show the login form without them.
-const GLANCE: Duration = Duration::from_secs(2);
+pub(super) const GLANCE: Duration = Duration::from_secs(2);
 
 /// The body of a login request.
 #[derive(Deserialize)]
@@ -86,8 +87,12 @@ pub(super) async fn renew(
     let mut body = json!({ "registration": registration, "reason": Reason::InvalidSession.as_str() });
     if let Some(chat) = chat {
         body["chat"] = chat.into();
-        if are_passwords_off(&web).await {
+        let (passwords_off, greeting) = tokio::join!(are_passwords_off(&web), greeting::ask(&web, None));
+        if passwords_off {
             body["passwords_off"] = true.into();
+        }
+        if greeting.empty {
+            body["empty"] = true.into();
         }
     }
     Ok((StatusCode::UNAUTHORIZED, forget, Json(body)).into_response())
@@ -293,6 +298,11 @@ fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &
     });
     if let Some(url) = &web.call_url {
         body["call_url"] = url.template().into();
+    }
+    // The command may name folders of the machine. Without a proxy, only people on that machine reach the page.
+    let may_know = done.admin || web.exposure.proxy_hops.is_none();
+    if let Some(command) = web.share_command.as_deref().filter(|_| may_know) {
+        body["share_command"] = command.into();
     }
     (own.store(proof, visitor.is_secure), Json(body)).into_response()
 }

@@ -130,6 +130,7 @@ impl MemoryChat {
             .flatten()
             .chain(pictures)
             .chain(emoji)
+            .chain(self.state.team_picture())
             .map(describe)
             .collect()
     }

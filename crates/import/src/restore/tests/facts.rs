@@ -17,6 +17,8 @@ impl Facts {
         let mut facts = Self::default();
         facts.set("chat", "retention", json!(chat.state.retention_days(None)));
         facts.set("chat", "guarded", json!(chat.state.guards_passwords()));
+        facts.set("chat", "team_name", json!(chat.state.team_name()));
+        facts.set("chat", "team_picture", json!(chat.state.team_picture()));
         facts.add_accounts(chat);
         for channel in chat.state.channels().map(str::to_owned).collect::<Vec<_>>() {
             facts.add_channel(chat, &channel);
@@ -86,6 +88,8 @@ impl Facts {
         let mut ask = |service| chat.ask(user, service, json!({})).expect(service);
         let [factor, preferences, sidebar, saved] =
             ["second_factor", "preferences", "sidebar", "saved"].map(&mut ask);
+        let zone = chat.ask(user, "local_time", json!({"person": user})).unwrap_or_default();
+        self.copy(subject, &zone, "time_zone");
         self.copy(subject, &factor, "enabled");
         self.copy("chat", &factor, "required");
         self.copy(subject, &preferences, "paused_until working_hours");

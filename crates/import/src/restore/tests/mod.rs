@@ -166,6 +166,7 @@ fn the_property_covers_every_operation() {
             "require_second_factor",
             "use_code",
             "make_public",
+            "setup",
             "import_mark",
             "attach",
             "audit_note",

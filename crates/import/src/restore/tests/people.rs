@@ -204,3 +204,22 @@ fn a_channel_brings_its_guests_to_another_chat_as_guests() {
     other.invite("gil", false);
     assert!(is_guest(&other, "gil") && channels_of(&other, "gil") == ["geral"]);
 }
+
+#[test]
+fn the_first_administrator_and_the_last_name_and_picture_of_the_team_are_restored() {
+    let mut original = MemoryChat::new();
+    original.invite("ana", false);
+    original.must("ana", "setup", json!({}));
+    for name in ["Antes", "Depois"] {
+        original.must("ana", "team_name", json!({ "name": name }));
+        let file = original.upload("ana", "a.gif", name.as_bytes(), true).expect("it is stored");
+        original.must("ana", "team_picture", json!({ "file": file }));
+    }
+    let backup = exported(&mut original);
+    assert!(!String::from_utf8_lossy(&backup).contains("Antes"));
+    let mut restored = MemoryChat::new();
+    import(&mut restored, &stream(backup)).expect("it is restored");
+    assert_same(&restored, &original);
+    let team = json!({"name": "Depois", "picture": original.state.team_picture(), "has_admin": true});
+    assert_eq!(restored.ask("ana", "team", json!({})), Ok(team));
+}

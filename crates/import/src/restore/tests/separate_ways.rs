@@ -27,8 +27,7 @@ const OPPOSITES: [(&str, &str); 13] = [
 ];
 
 /// What nothing but a decision about itself changes, so that the backup's newer one must always arrive.
-const PLAIN_PROPERTIES: &str =
-    "subject private archived default announcements title status display_name working_hours pinned text";
+const PLAIN_PROPERTIES: &str = "subject private archived default announcements title status display_name working_hours time_zone pinned text";
 
 /// In half of the later seeds, an operator makes the private channels of one side public.
 const SEEDS_WITHOUT_OPERATOR: u64 = 60;
@@ -348,6 +347,8 @@ fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_no
     let mut covered = BTreeSet::from(["attach", "import_mark", "audit_note", "invitation_note"]);
     // No backup has these.
     covered.extend(["record_archive", "retire_archive"]);
+    // The team has an administrator from the start. `people` restores a chat that was set up.
+    covered.insert("setup");
     let mut failed = Vec::new();
     for seed in 0..number("PAPO_SEEDS").unwrap_or(SEEDS_WITHOUT_OPERATOR + 3) {
         match std::panic::catch_unwind(|| part_and_merge(seed)) {

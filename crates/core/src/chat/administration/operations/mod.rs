@@ -16,3 +16,6 @@ pub(in crate::chat) mod record_archive;
 pub(in crate::chat) mod remove;
 pub(in crate::chat) mod retire_archive;
 pub(in crate::chat) mod role;
+pub(in crate::chat) mod setup;
+pub(in crate::chat) mod team_name;
+pub(in crate::chat) mod team_picture;

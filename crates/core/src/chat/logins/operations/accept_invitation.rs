@@ -33,8 +33,9 @@ impl OperationHandler for AcceptInvitation {
         };
         let lacking = chat.channels_of_link(link).filter(|channel| !chat.is_member(user, *channel));
         let (banned, open): (Vec<_>, Vec<_>) = lacking.partition(|channel| chat.is_banned(user, *channel));
-        if open.is_empty() {
-            return if banned.is_empty() || context.is_restored { Ok(()) } else { Err(Refusal::Banned) };
+        // Each accepted entry counts as a use, because a backup lacks the deleted channels that it has opened.
+        if open.is_empty() && !banned.is_empty() && !context.is_restored {
+            return Err(Refusal::Banned);
         }
         if !context.is_restored && !link.is_open(chat.time()) {
             return Err(Refusal::InvitationUsed);

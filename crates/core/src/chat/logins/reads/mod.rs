@@ -5,3 +5,4 @@ pub(in crate::chat) mod login_rules;
 pub(in crate::chat) mod named_invitations;
 pub(in crate::chat) mod refused_logins;
 pub(in crate::chat) mod second_factor;
+pub(in crate::chat) mod setup_link;

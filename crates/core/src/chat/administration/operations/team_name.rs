@@ -1,0 +1,89 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::invalid::{normalize_line, require};
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameRef, Text};
+
+const MAX_CHARACTERS: usize = 64;
+
+/// Sets or removes the name of the team. The previous one is erased. The author is an administrator.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct SetTeamName {
+    /// Up to 64 characters. Without it, or if it is empty, the name is removed.
+    pub name: Option<Text>,
+}
+
+impl SetTeamName {
+    /// The request.
+    pub const fn new(name: Option<Text>) -> Self {
+        Self { name }
+    }
+}
+
+impl OperationHandler for SetTeamName {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        let characters = normalize_line(&mut self.name).unwrap_or(0);
+        if characters == 0 {
+            self.name = None;
+        }
+        let name = self.name.as_ref().and_then(Text::as_str).unwrap_or_default();
+        require(
+            characters <= MAX_CHARACTERS && !name.contains(char::is_control),
+            "name",
+            "um nome de até 64 caracteres, sem caracteres de controle",
+            "a name of up to 64 characters, without control characters",
+        )
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.name.iter_mut().map(|name| Field::Text("name", name)).collect()
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.require_admin(context)?;
+        chat.set_team_name(self.name.as_ref().map(|name| ErasableText::new(context.index, name)));
+        chat.note(Change::Team);
+        Ok(())
+    }
+}
+
+impl Consequences for SetTeamName {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::TeamName.of_chat())
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        scene.chat.team_name().map(|_| "the name of the team was replaced or removed".to_owned())
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(LaterAction::TeamName))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

@@ -1,0 +1,39 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::{FileId, Refusal};
+
+/// Describes the team that uses this chat.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Team {}
+
+/// The team that uses this chat.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct TeamInfo {
+    /// Its name, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Its picture, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub picture: Option<FileId>,
+    /// Whether anybody administers the chat.
+    pub has_admin: bool,
+}
+
+impl QueryHandler for Team {
+    fn audience(&self) -> Audience<'_> {
+        Audience::AuthenticatedOrOperator
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let chat = asker.chat;
+        Ok(Plan::Reply(QueryReply::Team(Box::new(TeamInfo {
+            name: chat.team_name().map(str::to_owned),
+            picture: chat.team_picture(),
+            has_admin: chat.has_admin(),
+        }))))
+    }
+}

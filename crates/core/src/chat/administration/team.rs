@@ -1,0 +1,30 @@
+//! The name of the team. Its picture is among the files.
+
+use crate::chat::ChatState;
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::snapshot::Texts;
+use crate::log::ErasableData;
+
+use super::Administration;
+
+impl Administration {
+    /// Reads the name that a snapshot lacks.
+    pub(in crate::chat) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        self.team_name.iter_mut().try_for_each(|name| texts.fill(name, "name"))
+    }
+}
+
+impl ChatState {
+    /// The name that an administrator has given the team.
+    pub fn team_name(&self) -> Option<&str> {
+        let name = self.administration.team_name.as_ref()?;
+        Some(&*name.text).filter(|text| !text.is_empty())
+    }
+
+    /// Replaces the name, and erases the one before.
+    pub(super) fn set_team_name(&mut self, name: Option<ErasableText>) {
+        if let Some(earlier) = std::mem::replace(&mut self.administration.team_name, name) {
+            self.erasures.push(ErasableData::Text(earlier.set));
+        }
+    }
+}

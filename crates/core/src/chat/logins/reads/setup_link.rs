@@ -1,0 +1,49 @@
+use std::fmt;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::Refusal;
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+
+/// Makes a link that gives a chat its first administrator. Only operators may ask.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct MakeSetupLink {}
+
+impl MakeSetupLink {
+    /// The name on the wire.
+    pub const WIRE_NAME: &str = "setup_link";
+}
+
+/// The parts of a setup link.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct SetupLink {
+    /// Its code, which `login` and `setup` take as their `invitation`.
+    pub invitation: String,
+    /// The address of the page, if the servidor has that setting.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub page_url: Option<String>,
+}
+
+/// Without the code, which is a secret.
+impl fmt::Debug for SetupLink {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("SetupLink").field("page_url", &self.page_url).finish_non_exhaustive()
+    }
+}
+
+impl QueryHandler for MakeSetupLink {
+    fn audience(&self) -> Audience<'_> {
+        Audience::AuthenticatedOrOperator
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        if asker.user.is_some() {
+            return Err(Refusal::Denied);
+        }
+        let invitation = asker.chat.sign_setup_link(asker.time)?;
+        Ok(Plan::Reply(QueryReply::MakeSetupLink(Box::new(SetupLink { invitation, page_url: None }))))
+    }
+}

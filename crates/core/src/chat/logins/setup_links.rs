@@ -1,0 +1,77 @@
+//! Setup links, which give a chat its first administrator.
+//!
+//! A setup link is signed like an [invitation](super::invitations), and lets one person register as an invitation does. The role comes
+//! in a second step, `setup`, so that new and existing accounts take the same path, and an interrupted person can log in and go on.
+
+use std::time::Duration;
+
+use super::invitations::InvitationGrant;
+use crate::chat::{ChatState, Invitation, Refusal};
+use crate::clock::WallTime;
+use crate::log::{Index, Name, NameKind};
+
+/// How long a setup link is valid.
+pub const SETUP_LINK_LIFETIME: Duration = Duration::from_hours(24);
+
+/// What a setup link has where an invitation has `user` or `admin`.
+const ROLE: &str = "setup";
+
+/// Whether a code has the form of a setup link. That says nothing about its signature.
+pub fn is_setup_link(code: &str) -> bool {
+    code.split('.').nth(3) == Some(ROLE)
+}
+
+impl ChatState {
+    /// The link names the number of appointments so far, so the next appointment ends it for good.
+    pub(super) fn sign_setup_link(&self, now: WallTime) -> Result<String, Refusal> {
+        if self.has_admin() {
+            return Err(Refusal::SetupEnded);
+        }
+        let key = self.session_key().ok_or(Refusal::Denied)?;
+        let invitation = Invitation {
+            // A read draws nothing. The signature is the secret, and the id only tells two links apart.
+            id: now.as_nanos().cast_unsigned(),
+            until: now.plus(SETUP_LINK_LIFETIME),
+            is_admin: false,
+            user: None,
+        };
+        Ok(key.sign_invitation_as(ROLE, &invitation, self.accounts.appointments(), None))
+    }
+
+    /// Returns the content of a setup link that can still make an administrator.
+    ///
+    /// # Errors
+    /// If it is not one of this chat, has expired, or somebody has become an administrator since it was made.
+    pub fn check_setup_link(&self, code: &str, now: WallTime) -> Result<Invitation, Refusal> {
+        let signed = self.session_key().and_then(|key| key.read_invitation(code));
+        let (invitation, appointments, _) =
+            signed.filter(|_| is_setup_link(code)).ok_or(Refusal::InvitationUsed)?;
+        if self.has_admin() {
+            return Err(Refusal::SetupEnded);
+        }
+        if appointments != self.accounts.appointments() || invitation.until <= now {
+            return Err(Refusal::InvitationUsed);
+        }
+        Ok(invitation)
+    }
+
+    /// Lets the holder register a free name, or take an imported account that nobody has used. No password is ever replaced.
+    pub(super) fn setup_grant(&self, code: &str, user: &Name, now: WallTime) -> Option<InvitationGrant> {
+        let Invitation { id, until, .. } = self.check_setup_link(code, now).ok()?;
+        if self.logins.invitations.has(id) {
+            return None;
+        }
+        let account = self.id_of(NameKind::User, user);
+        let is_named = account.is_some_and(|it| self.is_claimable(it) && !self.is_removed(it));
+        Some(InvitationGrant { id, until, is_admin: false, is_named, is_guest: false })
+    }
+
+    /// Whether the chat's only account was made with this link. Then stricter rules for passwords cannot break anybody's program.
+    pub fn has_begun_with(&self, link: &Invitation) -> bool {
+        self.logins.invitations.has(link.id) && self.people_with_accounts().nth(1).is_none()
+    }
+
+    pub(in crate::chat) fn people_with_accounts(&self) -> impl Iterator<Item = Index> {
+        self.user_names().listed().filter(|user| !self.is_bot(*user))
+    }
+}
