@@ -1,7 +1,6 @@
 //! `papo status`: the status of every servidor, side by side.
 
 mod archive;
-mod sentences;
 mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,15 +14,15 @@ use papo_core::chat::Refusal;
 use papo_core::chat::operation::SendToChannel;
 use papo_core::log::Index;
 use papo_service::{Boot, Failure, LocalChat, Settings};
+pub(crate) use papo_status::place_name;
 use papo_status::{Place, Problem, Servidor};
 use papo_transport::{HostPort, KEYS_REMEDY, ZmqContext};
 use papo_wire::names;
-use papo_wire::reply::{Answer, PeerStatus, Reason, Role, Status, StatusDetails};
+use papo_wire::reply::{Answer, Reason, Role, Status, StatusDetails};
 use papo_wire::request::{Body, Request};
 use serde::Serialize;
 
 use self::archive::Archiving;
-pub(crate) use self::sentences::place_name;
 use crate::ask::{Client, hint, resolve};
 use crate::upgrade::FINISH;
 use crate::{members, operator};
@@ -286,7 +285,7 @@ impl StatusSearch {
 
     /// The addresses of known servidores that were not asked yet.
     fn unasked(&self) -> Vec<HostPort> {
-        let peers = self.peers();
+        let peers = self.answered.values().flat_map(papo_status::known_peers);
         let mut unasked = BTreeMap::new();
         for peer in peers.filter(|peer| !self.answered.contains_key(&peer.name)) {
             if let Ok(address) = peer.address.parse::<HostPort>()
@@ -298,32 +297,14 @@ impl StatusSearch {
         unasked.into_values().collect()
     }
 
-    /// The servidores that the others know. One that is neither a member nor alive has left: the others remember it for
-    /// a while, but it is not missing.
-    fn peers(&self) -> impl Iterator<Item = &PeerStatus> {
-        self.answered.values().flat_map(|status| {
-            let counts = |peer: &PeerStatus| status.members.iter().any(|member| member.name == peer.name);
-            status.peers.iter().filter(move |peer| peer.alive || status.members.is_empty() || counts(peer))
-        })
-    }
-
     fn overview(self) -> Overview {
         let newest =
             self.answered.values().filter(|status| !status.coordinator.is_empty()).max_by_key(|s| s.epoch);
         let (coordinator, coordinator_since) =
             newest.map(|s| (s.coordinator.clone(), s.coordinator_since.clone())).unwrap_or_default();
         let epoch = self.answered.values().map(|status| status.epoch).max().unwrap_or(0);
-        let mut names: Vec<String> = self.answered.keys().cloned().collect();
-        let members = self.answered.values().flat_map(|status| &status.members);
-        names.extend(members.map(|member| member.name.clone()));
-        let furthest = self.answered.values().max_by_key(|status| (status.epoch, status.applied));
-        names.extend(furthest.into_iter().flat_map(|status| status.desired.clone()));
-        if self.answered.values().all(|status| status.members.is_empty()) {
-            names.extend(self.founders.iter().cloned());
-        }
-        names.extend(self.peers().map(|peer| peer.name.clone()));
-        names.sort_unstable_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
-        names.dedup();
+        let statuses: Vec<&Status> = self.answered.values().collect();
+        let names = papo_status::expected_names(&statuses, &self.founders);
         let cluster_version = self.answered.values().map(|status| status.cluster_version).max().unwrap_or(0);
         let builds = self.answered.values().map(|status| (status.supported_version, status.release.clone()));
         let (supported_version, release) = builds.max().unwrap_or_default();
@@ -332,7 +313,7 @@ impl StatusSearch {
             self.answered.iter().map(|(name, it)| Servidor::new(it, self.details.get(name))).collect();
         let missing: Vec<_> =
             names.iter().map(String::as_str).filter(|name| !self.answered.contains_key(*name)).collect();
-        let finding = |problem| Finding { text: sentences::sentence(&problem), problem };
+        let finding = |problem| Finding { text: papo_status::sentence(&problem), problem };
         let needs_operator = papo_status::judge(&answers, &missing).into_iter().map(finding).collect();
         let archiving = Archiving::of(&answers);
         let mut answered = self.answered;

@@ -17,6 +17,7 @@ use papo_transport::{
     Admits, Change, FanOut, Frames, HostPort, Kind, LinkChanges, Net, Resolver, Share, SocketId,
     SocketOptions, TargetId,
 };
+use papo_wire::request::{Body, Request};
 use papo_wire::topic::REPLICATION;
 
 use crate::codec::{self, Address, Sender};
@@ -255,6 +256,14 @@ impl Links {
         // The rest of this turn may be long, and must delay no heartbeat, vote or acknowledgement.
         net.flush(socket);
         sent.is_ok()
+    }
+
+    /// Asks one servidor for its status, in the way of an operator's REQ socket, which every release understands.
+    pub(crate) fn ask_status(&self, net: &mut impl Net, of: &str) {
+        let Some(socket) = self.dealer(of).filter(|_| !self.cut.severs(of)) else { return };
+        // If this fails, the servidor is reported as missing.
+        let _ = net.send(socket, vec![Vec::new(), Request::new(Body::Status).encode()]);
+        net.flush(socket);
     }
 
     /// Publishes a message to all servidores. While a drill cuts some of them off, the others are sent it one by one, since a

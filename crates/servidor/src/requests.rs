@@ -12,8 +12,10 @@ mod audit;
 mod budget;
 mod bulk_deletion;
 mod direct;
+mod elections;
 mod expiry;
 mod files;
+mod health;
 mod lookup;
 mod members;
 mod passwords;
@@ -41,6 +43,7 @@ use papo_wire::request::{Access, Registration, Request, Sender};
 
 use crate::metrics::Metrics;
 pub use archivers::Archivers;
+pub use elections::Elections;
 pub(crate) use files::{BucketAction, BucketJob, FileSettings, Purpose};
 pub use lookup::{Lookup, ReadDone, Views};
 pub use passwords::{Cost, Hashed, Hashing};
@@ -95,6 +98,8 @@ pub struct About {
     pub refusals: papo_transport::Refusals,
     /// What archivers have last told.
     pub archivers: Archivers,
+    /// The recent elections.
+    pub elections: Elections,
     /// Whether brokers are told to send clients here.
     pub is_serving: bool,
     /// Whether its log has no room to grow.
@@ -167,6 +172,7 @@ pub struct ClientRequests<B> {
     expiry: expiry::Expiring,
     deleting: bulk_deletion::Deleting,
     files: files::Files,
+    health: health::Health,
     /// `None` if push is off.
     push_guard: Option<papo_push::Guard>,
     /// The private VAPID key that was last asked for, and its public key.
@@ -205,6 +211,7 @@ impl<B> ClientRequests<B> {
             expiry: expiry::Expiring::default(),
             deleting: bulk_deletion::Deleting::default(),
             files: files::Files::default(),
+            health: health::Health::default(),
             push_guard: None,
             push_keys: None,
             metrics,
@@ -263,12 +270,16 @@ impl<B> ClientRequests<B> {
             _ => true,
         };
         let is_slowed = is_granted && !self.budget.admits(now.instant, replica.chat(), &request, &fallback);
+        let is_alone = health::is_asked_by(&request) && !self.knows_rights(now, replica);
         self.pending.insert(token, Pending::new(origin, request, fallback, deadline));
         if is_slowed {
             return self.slow_down(now, replica, token);
         }
         if !is_granted {
             return self.turn_away(now, replica, token, ACCOUNT_RATE.pause());
+        }
+        if is_alone {
+            return self.tell_health_alone(now, replica, token);
         }
         let request = replica::ReplicaRequest { token, deadline, request: client_request };
         replica.handle(now, Input::Request(request));

@@ -1,15 +1,23 @@
 //! Decides from the statuses of the servidores what needs an operator.
 //!
 //! [`judge`] is a pure function, and its [`Problem`]s have no words, so every program can show them in its own language.
-//! [`places`] merges what the servidores know about archives.
+//! [`places`] merges what the servidores know about archives, and [`report`] makes the answer to the service `cluster`.
 
+mod elections;
+mod members;
 mod places;
 mod problems;
+mod report;
+mod sentences;
 
 use papo_wire::reply::{Status, StatusDetails};
 
+pub use elections::merge_elections;
+pub use members::{expected_names, known_peers};
 pub use places::{Flaw, Place, is_live, places, worst};
 pub use problems::{Problem, judge};
+pub use report::report;
+pub use sentences::{place_name, sentence};
 
 /// The answer of one servidor.
 #[derive(Clone, Copy, Debug)]

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use papo_core::chat::MAX_PLACES;
 use papo_wire::reply::{ArchiveStatus, ArchiverReport, StatusDetails};
 use serde::Serialize;
+use strum::IntoStaticStr;
 
 use crate::Servidor;
 
@@ -14,8 +15,9 @@ const SILENCE_MS: u64 = 10_000;
 const BEHIND_MS: u64 = 30_000;
 
 /// Why a place needs an operator. Later variants are worse.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 pub enum Flaw {
     /// Its archiver has not read it back since it started.
     Unverified,

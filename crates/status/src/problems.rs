@@ -2,6 +2,7 @@
 
 use papo_wire::reply::{Role, Status};
 use serde::Serialize;
+use strum::IntoStaticStr;
 
 use crate::{Flaw, Servidor, places};
 
@@ -11,8 +12,9 @@ const LEAST_FREE_PERCENT: u128 = 15;
 const DETAILS_VERSION: u32 = 4;
 
 /// Something that needs an operator. The list is exhaustive, so that a program which lacks the words for one does not compile.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, IntoStaticStr)]
 #[serde(tag = "kind", rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 #[allow(missing_docs, reason = "the variants explain their fields")]
 pub enum Problem {
     /// No servidor has answered.

@@ -1,7 +1,8 @@
 //! Tests which answers of servidores need an operator.
 
 use papo_core::chat::MAX_PLACES;
-use papo_status::{Flaw, Problem, Servidor, judge, places, worst};
+use papo_core::chat::query::Election;
+use papo_status::{Flaw, Problem, Servidor, judge, merge_elections, places, worst};
 use papo_wire::reply::{ArchiverReport, PeerStatus, Role, Status, StatusDetails};
 
 const MINUTE: u64 = 60_000;
@@ -186,4 +187,17 @@ fn a_place_beyond_the_limit_is_a_problem() {
     let mut chat = Chat::remembering(&names.iter().map(String::as_str).collect::<Vec<_>>());
     chat.hear("/new", MINUTE, 0);
     assert_eq!(chat.flaws()[0], Some(Flaw::NotRemembered));
+}
+
+#[test]
+fn an_election_has_the_time_of_its_first_witness_and_is_a_failover_if_any_says_so() {
+    let seen = |epoch, second: u32, failover| {
+        let mut election = Election::default();
+        election.epoch = epoch;
+        election.timestamp = format!("2025-11-03T21:14:{second:02}.000000Z");
+        election.failover = failover;
+        election
+    };
+    let reports = [seen(3, 40, false), seen(2, 1, false), seen(3, 8, true), seen(3, 7, false)];
+    assert_eq!(merge_elections(&reports), [seen(3, 7, true), seen(2, 1, false)]);
 }

@@ -1,3 +1,4 @@
+use papo_core::chat::query::ClusterHealth;
 use papo_wire::Service;
 use papo_wire::reply::{Failure, Reason};
 use papo_wire::request::service_of;
@@ -12,6 +13,8 @@ pub(crate) enum Kind {
     /// A read for the coordinator. It is about read markers or presence, or about the state of files: a browser that asks for a
     /// picture cannot say what it has seen. Nor can a hook, whose token `features` checks.
     Live,
+    /// A read of the cluster's health. The coordinator knows it best, but even a servidor that cannot serve tells what it knows.
+    Health,
     /// A read whose answer carries a chunk of a file.
     Download,
     /// Any other read, or a malformed request.
@@ -24,6 +27,7 @@ impl Kind {
             Ok(Service::CHUNK | Service::RESTORE) => Self::Chunk,
             Ok(Service::DOWNLOAD) => Self::Download,
             Ok(Service::FILE | Service::STORAGE | Service::FEATURES) => Self::Live,
+            Ok(service) if service.as_str() == ClusterHealth::WIRE_NAME => Self::Health,
             Ok(service) if service.is_write() => Self::Write,
             Ok(service) if service.is_live() => Self::Live,
             Err(bad) if Failure::from(&bad).reason == Reason::UnknownService => Self::Write,

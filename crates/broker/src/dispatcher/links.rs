@@ -178,10 +178,22 @@ impl Links {
 
     /// Returns a read-only servidor with room for another read.
     pub(crate) fn reader(&self, now: Instant, excluded: impl Fn(LinkId) -> bool) -> Option<LinkId> {
+        self.least_busy(now, LinkState::ReadOnly, excluded)
+    }
+
+    /// Returns a servidor that is heard and has room, although it cannot serve.
+    pub(crate) fn withdrawn(&self, now: Instant, excluded: impl Fn(LinkId) -> bool) -> Option<LinkId> {
+        self.least_busy(now, LinkState::Withdrawn, excluded)
+    }
+
+    fn least_busy(
+        &self,
+        now: Instant,
+        state: LinkState,
+        excluded: impl Fn(LinkId) -> bool,
+    ) -> Option<LinkId> {
         let fits = |link: &&Link| {
-            link.state == LinkState::ReadOnly
-                && self.has_room(now, link, self.most_in_flight)
-                && !excluded(link.id)
+            link.state == state && self.has_room(now, link, self.most_in_flight) && !excluded(link.id)
         };
         self.links.iter().filter(fits).min_by_key(|link| link.in_flight).map(|link| link.id)
     }

@@ -65,7 +65,7 @@ impl Dispatcher {
             return self.place_behind(now, key, before);
         }
         let request = self.requests.get(key).expect("only open requests are placed");
-        let usual = if request.kind.may_write() || request.kind == Kind::Live {
+        let usual = if request.kind.may_write() || matches!(request.kind, Kind::Live | Kind::Health) {
             self.links.coordinator()
         } else {
             None
@@ -73,7 +73,10 @@ impl Dispatcher {
         let usual = usual.filter(|link| self.links.takes(now, *link) && !request.excludes(*link));
         let excluded = |link| request.excludes(link);
         let chosen = usual.or_else(|| self.links.choose(now, Room::Any, excluded));
-        match chosen.or_else(|| self.links.reader(now, excluded).filter(|_| !request.kind.may_write())) {
+        let chosen =
+            chosen.or_else(|| self.links.reader(now, excluded).filter(|_| !request.kind.may_write()));
+        match chosen.or_else(|| self.links.withdrawn(now, excluded).filter(|_| request.kind == Kind::Health))
+        {
             Some(link) => self.send(now, key, link),
             None if request.was_refused() => {
                 let pause = FIRST_PAUSE * 2u32.pow(request.rounds.min(MOST_DOUBLINGS));

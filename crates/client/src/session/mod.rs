@@ -26,6 +26,7 @@ use std::time::Duration;
 pub use call::CallId;
 pub(crate) use call::Effect;
 use papo_core::chat::operation::OperationReply;
+use papo_core::chat::query::QueryReply;
 use papo_core::chat::{ConversationName, ConversationTopic, Record, Signal};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{Index, Name};
@@ -118,6 +119,14 @@ struct Waiting {
 /// The outcome of a write whose answer is not known.
 fn stored(service: Service) -> RequestOutcome {
     RequestOutcome::Stored(Answer::Done(service, OperationReply::default()))
+}
+
+/// Servidores report the cluster's health even while they serve nothing else, so such an answer does not end an outage.
+fn reports_no_coordinator(outcome: &RequestOutcome) -> bool {
+    let RequestOutcome::Stored(Answer::Read(QueryReply::ClusterHealth(report))) = outcome else {
+        return false;
+    };
+    report.coordinator.is_empty()
 }
 
 /// How long to wait before the retry of a rejected request.
@@ -243,7 +252,9 @@ impl Session {
                 RequestOutcome::Refused(failure)
             }
         };
-        self.is_answered(now, waiting);
+        if !reports_no_coordinator(&outcome) {
+            self.is_answered(now, waiting);
+        }
         self.end(now, id, reply.index, outcome);
     }
 

@@ -3,11 +3,9 @@
 use std::time::Duration;
 
 use papo_service::span;
-use papo_status::{Place, Servidor};
+use papo_status::{Place, Servidor, place_name};
 use papo_wire::reply::{ArchiveStatus, RestoredStatus};
 use serde::Serialize;
-
-use super::sentences::place_name;
 
 #[derive(Debug, Default, Serialize)]
 pub(super) struct Archiving {

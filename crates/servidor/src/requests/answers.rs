@@ -145,6 +145,7 @@ pub(super) fn details(now: Now, chat: &ChatState, about: &About) -> StatusDetail
     details.places = chat.archive_places().map(str::to_owned).collect();
     details.inherited_places = details.places.iter().filter(|it| !chat.is_known_place(it)).cloned().collect();
     details.archivers = about.archivers.reports(now.instant, chat);
+    details.elections = about.elections.recent().to_vec();
     details
 }
 

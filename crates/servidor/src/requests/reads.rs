@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use papo_access::{Step, find_mentions};
-use papo_core::chat::query::{Asker, Plan};
+use papo_core::chat::query::{Asker, Plan, QueryReply};
 use papo_core::chat::{Outcome, Refusal};
 use papo_core::clock::Now;
 use papo_core::log::{Entry, NameKind};
@@ -16,7 +16,7 @@ use papo_wire::request::{BadRequest, Body};
 use super::lookup::{Found, Lookup, Material, Read, ReadDone};
 use super::passwords::{Made, Work};
 use super::queue::Next;
-use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers, audit};
+use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers, audit, health};
 
 /// How many reads the store gets at a time: enough to keep it busy until the loop turns again.
 pub(super) const AT_A_TIME: usize = 64;
@@ -60,6 +60,9 @@ impl<B> ClientRequests<B> {
             return Some(self.ask_for_key(now, replica, origin, &request));
         }
         if replica.trusted_time(now).is_none() {
+            if health::is_asked_by(request) {
+                return self.tell_health_alone(now, replica, token);
+            }
             if request.takes_proof(replica.chat()) {
                 let Pending { origin, request, took_effect, .. } = self.pending.remove(&token)?;
                 return self.elsewhere(now, replica, origin, request.service(), took_effect);
@@ -131,9 +134,10 @@ impl<B> ClientRequests<B> {
         plan: Plan,
     ) -> Option<Outgoing<B>> {
         let read = match plan {
+            Plan::Reply(QueryReply::ClusterHealth(_)) => return self.tell_health(now, replica, token),
             Plan::Reply(mut reply) => {
                 self.add_push_key(replica.chat(), &mut reply);
-                if let papo_core::chat::query::QueryReply::SecondFactor(state) = &mut reply {
+                if let QueryReply::SecondFactor(state) = &mut reply {
                     state
                         .propose(&self.pending.get(&token)?.request.author.as_ref()?.display, (self.salts)());
                 }

@@ -65,6 +65,7 @@ impl<B> ClientRequests<B> {
         self.keep_up_deleting(now, replica);
         let mut answers = self.finish_markers(now, replica);
         answers.extend(self.give_up_on_bucket(now, replica));
+        answers.extend(self.finish_survey(now, replica));
         if now.instant < self.upkeep.paused_until {
             return answers;
         }

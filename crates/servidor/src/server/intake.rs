@@ -38,8 +38,10 @@ impl<N: Net> Server<N> {
             self.links.subscribed(&mut self.net, &frames);
         } else if self.brokers.owns(socket) {
             self.take_dispatch(socket, frames);
+        } else if let Some(reply) = frames.last() {
+            // The other sockets are DEALERs to servidores, which reply on them only when they are asked for their status.
+            self.requests.hear_status(reply);
         }
-        // The other sockets are DEALERs to servidores, which never reply on them: anything received there is ignored.
     }
 
     /// Handles a message on the ROUTER: one from another servidor, or a request from a REQ socket, which puts an empty frame

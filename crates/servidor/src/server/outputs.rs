@@ -27,6 +27,9 @@ impl<N: Net> Server<N> {
             self.send_answer(Some(answer));
         }
         self.handle_outputs();
+        for peer in self.requests.take_peers_to_ask() {
+            self.links.ask_status(&mut self.net, &peer);
+        }
         for (topic, signal) in self.requests.take_signals() {
             self.proxies.signal(&mut self.net, topic, signal);
         }
@@ -91,6 +94,7 @@ impl<N: Net> Server<N> {
                 if let Notice::HistoryDiffers(coordinator, index) = &notice {
                     self.contradiction = Some(contradiction(&coordinator.name, *index));
                 }
+                self.requests.note_elections(self.clocks.now(), &self.replica, &notice);
                 self.notices.tell(&notice, &self.metrics);
             }
         }

@@ -1,5 +1,6 @@
 //! The keys of a status for which the released [`Status`] has no room. Only operators and services get them.
 
+use papo_core::chat::query::Election;
 use serde::{Deserialize, Serialize};
 
 use super::ArchiveStatus;
@@ -23,6 +24,8 @@ pub struct StatusDetails {
     pub inherited_places: Vec<String>,
     /// What archivers have told this servidor.
     pub archivers: Vec<ArchiverReport>,
+    /// The elections that it remembers, newest first.
+    pub elections: Vec<Election>,
 }
 
 /// The last report of one process of `papo archive`.

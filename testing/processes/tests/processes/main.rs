@@ -31,6 +31,7 @@ mod gateway_http;
 mod gateways;
 mod growth;
 mod guests;
+mod health;
 mod hooks;
 mod identity;
 mod importing;

@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use papo_core::chat::MAX_PLACES;
 use papo_service::span;
-use papo_status::{Flaw, Problem};
+
+use crate::{Flaw, Problem};
 
 /// The name of a place for people. An archiver of release 0.3.0 gives none.
-pub(crate) fn place_name(name: &str) -> String {
+pub fn place_name(name: &str) -> String {
     if name.is_empty() { "unnamed".to_owned() } else { one_line(name) }
 }
 
@@ -15,7 +16,8 @@ fn one_line(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 
-pub(super) fn sentence(problem: &Problem) -> String {
+/// Says in English what is wrong, and what to do.
+pub fn sentence(problem: &Problem) -> String {
     match problem {
         Problem::NoAnswer => "No servidor answers: start the chat, or check the addresses and keys.".to_owned(),
         Problem::NoCoordinator => {

@@ -1,0 +1,58 @@
+//! The elections that this servidor has seen or heard of. They are kept in memory only, and a restarted servidor gets them from
+//! the others.
+
+use papo_core::chat::query::Election;
+use papo_core::clock::{Now, timestamp};
+use papo_core::log::Epoch;
+use papo_core::replica::{Notice, Replica, StepDownReason};
+
+use super::ClientRequests;
+
+/// The recent elections.
+#[derive(Clone, Debug, Default)]
+pub struct Elections {
+    /// Newest first.
+    recent: Vec<Election>,
+    /// Whether this servidor has lost its coordinator, and has no other yet.
+    has_lost_coordinator: bool,
+}
+
+impl Elections {
+    pub(super) fn recent(&self) -> &[Election] {
+        &self.recent
+    }
+
+    pub(super) fn learn(&mut self, others: &[Election]) {
+        self.recent = papo_status::merge_elections(self.recent.iter().chain(others));
+    }
+
+    fn note_winner(&mut self, coordinator: &str, epoch: Epoch, timestamp: String) {
+        let failover = std::mem::take(&mut self.has_lost_coordinator);
+        // Finding the same coordinator again is no election.
+        if self.recent.iter().any(|known| known.epoch == epoch) {
+            return;
+        }
+        let mut election = Election::default();
+        election.epoch = epoch;
+        coordinator.clone_into(&mut election.coordinator);
+        election.timestamp = timestamp;
+        election.failover = failover;
+        self.learn(&[election]);
+    }
+}
+
+impl<B> ClientRequests<B> {
+    /// Notes what a notice of the core says about elections.
+    pub(crate) fn note_elections(&mut self, now: Now, replica: &Replica, notice: &Notice) {
+        let elections = &mut self.about.elections;
+        let time = || timestamp::format(replica.agreed_time(now));
+        match notice {
+            Notice::Suspected | Notice::SteppedDown(StepDownReason::NoMajority) => {
+                elections.has_lost_coordinator = true;
+            }
+            Notice::Coordinates(epoch) => elections.note_winner(&replica.me().name, *epoch, time()),
+            Notice::Follows(coordinator, epoch) => elections.note_winner(&coordinator.name, *epoch, time()),
+            _ => {}
+        }
+    }
+}

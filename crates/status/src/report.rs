@@ -1,0 +1,100 @@
+//! The answer to the service `cluster`.
+
+use papo_core::chat::query::{HealthProblem, HealthReport, PlaceHealth, ServidorHealth};
+use papo_core::log::Index;
+use papo_wire::reply::{Role, Status};
+
+use crate::{Place, Problem, Servidor, expected_names, judge, merge_elections, places, sentence};
+
+/// Describes the cluster from the answers of its servidores. Those that are known but not among them count as missing.
+pub fn report(servidores: &[Servidor<'_>]) -> HealthReport {
+    let statuses: Vec<&Status> = servidores.iter().map(|it| it.status).collect();
+    let status_of = |name: &str| statuses.iter().find(|status| status.name == name);
+    let names = expected_names(&statuses, &[]);
+    let missing: Vec<&str> =
+        names.iter().map(String::as_str).filter(|name| status_of(name).is_none()).collect();
+    let coordinators = statuses.iter().filter(|status| status.role == Role::Coordinator);
+    let details = servidores.iter().filter_map(|it| it.details);
+
+    let mut report = HealthReport::default();
+    if let Some(coordinator) = coordinators.max_by_key(|status| status.epoch) {
+        report.coordinator.clone_from(&coordinator.name);
+    }
+    report.commit = statuses.iter().map(|status| status.commit).max().unwrap_or(0);
+    report.cluster_version = statuses.iter().map(|status| status.cluster_version).max().unwrap_or(0);
+    report.supported_version = statuses.iter().map(|status| status.supported_version).max().unwrap_or(0);
+    for name in &names {
+        report.servidores.push(match status_of(name) {
+            Some(status) => answering(status, report.commit),
+            None => silent(name, &statuses),
+        });
+    }
+    report.elections = merge_elections(details.flat_map(|details| &details.elections));
+    report.archives = Some(places(servidores).into_iter().map(place).collect());
+    report.needs_operator = judge(servidores, &missing).into_iter().map(problem).collect();
+    report
+}
+
+fn answering(status: &Status, commit: Index) -> ServidorHealth {
+    let mut servidor = ServidorHealth::default();
+    servidor.name.clone_from(&status.name);
+    servidor.answered = true;
+    servidor.rank = status.rank;
+    servidor.role = Some(status.role.as_str().to_owned());
+    servidor.applied = Some(status.applied);
+    servidor.behind = Some(commit.saturating_sub(status.applied));
+    servidor.catch_up_to = status.catch_up_to;
+    servidor.catch_up_seconds = status.catch_up_seconds;
+    servidor.clock_offset_ns = Some(status.clock_offset_ns);
+    servidor.clock_bound_ns = Some(status.clock_bound_ns);
+    servidor.disk_bytes = Some(status.disk_bytes);
+    servidor.disk_free_bytes = Some(status.disk_free_bytes);
+    servidor.uptime_ms = Some(status.uptime_ms);
+    servidor.release = Some(status.version.clone());
+    servidor
+}
+
+fn silent(name: &str, others: &[&Status]) -> ServidorHealth {
+    let mut members = others.iter().flat_map(|status| &status.members);
+    let mut servidor = ServidorHealth::default();
+    name.clone_into(&mut servidor.name);
+    servidor.rank = members.find(|member| member.name == name).map_or(0, |member| member.rank);
+    servidor
+}
+
+fn place(place: Place) -> PlaceHealth {
+    let mut shown = PlaceHealth::default();
+    shown.place = place.name;
+    shown.of_original = place.of_original;
+    shown.flaw = place.flaw.map(|flaw| <&str>::from(flaw).to_owned());
+    shown.index = place.archive.index;
+    shown.behind_ms = place.archive.behind_ms;
+    shown.verified = place.archive.verified;
+    shown
+}
+
+fn problem(problem: Problem) -> HealthProblem {
+    let mut shown = HealthProblem::default();
+    <&str>::from(&problem).clone_into(&mut shown.kind);
+    shown.text = sentence(&problem);
+    match problem {
+        Problem::NoAnswer | Problem::NoCoordinator | Problem::Rehearsal | Problem::NoKey => {}
+        Problem::Missing { servidor }
+        | Problem::DiskFull { servidor }
+        | Problem::DiskFillsUp { servidor }
+        | Problem::KeysRefused { servidor }
+        | Problem::NotReady { servidor } => shown.servidor = Some(servidor),
+        Problem::Diverged { servidor, other } | Problem::CutOff { servidor, other } => {
+            shown.servidor = Some(servidor);
+            shown.other = Some(other);
+        }
+        Problem::Archive { place, flaw, reason, silent_ms, behind_ms } => {
+            shown.place = Some(place);
+            shown.flaw = Some(<&str>::from(flaw).to_owned());
+            shown.reason = Some(reason);
+            shown.silent_ms = Some(silent_ms);
+            shown.behind_ms = Some(behind_ms);
+        }
+    }
+    shown
+}
