@@ -64,6 +64,10 @@ test('a servidor that returns is followed until it has caught up', async () => {
   };
   await show({ applied: 100 });
   await show({ answered: false });
+  await show({ applied: 100 });
+  assert.equal(health.sightings.get('a').caughtUp, undefined, 'a late answer during an election is no absence');
+  await show({ answered: false });
+  await pass(4000);
   await show({ applied: 5000, catch_up_to: 20_100 });
   assert.equal(health.sightings.get('a').leftAt, 100);
   await show({ applied: 20_100 });

@@ -50,6 +50,7 @@ for (const [n, options] of SCREENS.entries()) {
 
     await go(admin, '#/auditoria');
     const did = (action) => `${boss} ${t.audit.actions[action][1]({ user })}`;
+    if (options.isMobile) await admin.click('[name=show-filters]');
     await admin.fill('[name=actor]', boss);
     await admin.fill('[name=person]', user);
     await admin.click('papo-audit .primary');
@@ -61,6 +62,9 @@ for (const [n, options] of SCREENS.entries()) {
     await admin.fill('[name=until]', '2001-01-02');
     await admin.click('papo-audit .primary');
     await admin.waitForSelector(`:text("${t.audit.nothing}")`);
+    await admin.click('[name=clear-filters]');
+    await admin.waitForSelector('papo-audit li');
+    assert.ok(await admin.isHidden('[name=clear-filters]'));
   });
 
   test(`an unclaimed account gets an address and an invitation, and its person erases the address: ${locale}`, LONG, async (context) => {
@@ -84,7 +88,7 @@ for (const [n, options] of SCREENS.entries()) {
     await admin.reload();
     await informed(admin);
     await admin.fill('[name=filter]', user);
-    await admin.waitForSelector(`[data-user="${user}"] .detail:text-is("@${user}")`);
+    await admin.waitForSelector(`[data-user="${user}"]:not(:has(.detail))`);
   });
 }
 

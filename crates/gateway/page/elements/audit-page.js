@@ -1,4 +1,4 @@
-import { button, h, reconcile, redraw } from '../dom.js';
+import { button, h, icon, reconcile, redraw } from '../dom.js';
 import { AuditTrail } from '../logic/audit.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { dayInput, field, form, timeOn } from '../parts/forms.js';
@@ -52,11 +52,18 @@ function sentence({ people }, event) {
 class Audit extends View {
   /** @type {AuditTrail | undefined} */
   #trail;
+  #isFiltered = false;
   #list = h('ul', { class: 'row-list ruled audit' });
   #end = h('div', { class: 'audit-end' });
+  /** Unfolds the filters. Only phones fold them. */
+  #toggle = button([texts.showFilters, icon('expand')], () => this.#unfold(this.#toggle.getAttribute('aria-expanded') !== 'true'), '', {
+    name: 'show-filters', 'aria-expanded': 'false',
+  });
+  #clear = button(texts.clear, () => this.#clearFilters(), 'quiet', { name: 'clear-filters', hidden: true });
 
   build() {
-    this.replaceChildren(this.#filterForm(), this.#list, this.#end);
+    this.addEventListener('input', () => this.#offerClearing());
+    this.replaceChildren(this.#toggle, this.#filterForm(), this.#list, this.#end);
     this.#show({});
   }
 
@@ -94,14 +101,35 @@ class Audit extends View {
   /** @param {string} filter @param {string} value */
   #filterBy(filter, value) {
     const input = /** @type {HTMLInputElement} */ (this.querySelector(`[name=${filter}]`));
+    this.#unfold(true);
     input.form?.reset();
     input.value = value;
     input.form?.requestSubmit();
     /** @type {HTMLElement} */ (this.querySelector('form .primary')).focus();
   }
 
+  /** @param {boolean} isOpen */
+  #unfold(isOpen) {
+    this.#toggle.setAttribute('aria-expanded', String(isOpen));
+  }
+
+  /** Shows the button that clears the filters while one is applied or typed. */
+  #offerClearing() {
+    const typed = new FormData(this.querySelector('form') ?? undefined);
+    this.#clear.hidden = !this.#isFiltered && ![...typed.values()].some(Boolean);
+  }
+
+  #clearFilters() {
+    // The pressed button is about to go.
+    /** @type {HTMLElement} */ (this.querySelector('form .primary')).focus();
+    this.querySelector('form')?.reset();
+    this.#show({});
+  }
+
   /** @param {object} filters */
   #show(filters) {
+    this.#isFiltered = Object.values(filters).some(Boolean);
+    this.#offerClearing();
     this.#trail?.close();
     const { connection, features } = this.client;
     const service = features.offers('audit_trail') ? 'audit_trail' : 'audit';
@@ -125,7 +153,7 @@ class Audit extends View {
     });
     const fields = Object.entries({ actor, person, channel, action, since, until }).map(([name, input]) => field(texts.filters[name], input));
     return form(apply, h('div', { class: 'audit-filters' }, fields, actors, people), h('div', { class: 'buttons' }, h('p', { class: 'hint' }, texts.hint),
-      button(texts.clear, () => this.#show({}), 'quiet', { type: 'reset' }), h('button', { class: 'primary' }, texts.apply)));
+      this.#clear, h('button', { class: 'primary' }, texts.apply)));
   }
 }
 

@@ -54,6 +54,7 @@ class Bots extends SecretsView {
       this.drawNote(),
       may_create_bot && keep('create', creation),
       this.answer && !may_create_bot && h('p', null, texts.onlyAdmins),
+      may_create_bot && !rows.length && h('p', { class: 'hint' }, texts.none),
       rows.length > 0 && h('ul', { class: 'row-list ruled bots' }, rows),
       listed.length > rows.length && button(texts.showAll(listed.length), () => this.#showAll(), 'link', { name: 'all-bots' }))];
   }

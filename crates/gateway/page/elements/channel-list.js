@@ -5,7 +5,7 @@ import { row } from '../parts/row.js';
 import { go, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { openCreation } from './create-channel.js';
-import { filterField, page, pageHeader } from './page.js';
+import { emptyState, filterField, page, pageHeader } from './page.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -34,10 +34,11 @@ export class ChannelList extends View {
   #sorted = { channels: [] };
   #list = h('ul', { class: 'row-list ruled' });
   #note = h('p', { class: 'hint list-note', role: 'status' });
+  #empty = h('div');
 
   build() {
     const { directory } = this.client;
-    this.replaceChildren(this.#list, this.#note);
+    this.replaceChildren(this.#list, this.#note, this.#empty);
     directory.refresh();
     this.#timer = setInterval(() => document.hidden || directory.poll(), PAUSE);
   }
@@ -56,7 +57,17 @@ export class ChannelList extends View {
       isSame: (item, before) => item.listing === before.listing && item.isJoined === before.isJoined,
       create: ({ listing, isJoined }) => h('li', { 'data-channel': listing.channel }, this.#drawRow(listing), this.drawControl(listing, isJoined)),
     });
-    redraw(this.#note, this.#noteFor(found.length));
+    const isEmpty = this.isWhole && this.client.directory.channels?.length === 0;
+    redraw(this.#note, !isEmpty && this.#noteFor(found.length));
+    redraw(this.#empty, isEmpty && this.#drawEmpty());
+  }
+
+  /** @returns {HTMLElement} */
+  #drawEmpty() {
+    const { client } = this;
+    const [title, text] = t.team.channels.empty;
+    if (client.guest) return emptyState('hash', title);
+    return emptyState('hash', title, text, button(t.browse.createButton, () => openCreation(client, ''), '', { name: 'create-first' }));
   }
 
   /** What stands beside a channel's row. @param {Listing} listing @param {boolean} isJoined @returns {HTMLElement | false} */

@@ -15,10 +15,12 @@ const LISTED = 6;
 
 /** A first step. Its texts are a title and a hint. @typedef {{name: string, texts: string[], isDone: boolean, start: () => void}} Step */
 
-/** @param {Step} step @param {number} index @returns {HTMLElement} */
-function drawStep({ name, texts: [title, detail], isDone, start }, index) {
+/** @param {Step} step @param {number} index @param {Step[]} steps @returns {HTMLElement} */
+function drawStep({ name, texts: [title, detail], isDone, start }, index, steps) {
+  const isNext = index === steps.findIndex((step) => !step.isDone);
   const symbol = h('span', { class: 'mark' }, isDone ? icon('check') : String(index + 1));
-  return h('li', { class: isDone ? 'done' : null }, row({ symbol, title, detail, press: start }, { name }));
+  const step = row({ symbol, title, detail, end: icon('forward'), press: start }, { name, 'aria-current': isNext ? 'step' : null });
+  return h('li', { class: isDone ? 'done' : null }, step);
 }
 
 /** What is shown while no conversation is: the first steps in a new chat, or else its channels and people. */

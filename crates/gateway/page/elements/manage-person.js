@@ -25,13 +25,13 @@ import { botTag, guestTag } from './symbol.js';
 export const accountTags = ({ admin, guest, bot }) =>
   [!!admin && h('span', { class: 'admin-tag' }, t.team.people.adminMark), guestTag(guest), botTag(bot ? 'bot' : undefined)];
 
-/** What is said about an account under its name. @param {Client} client @param {Person} person @returns {string} */
+/** What is said about an account under its name. @param {Client} client @param {Person} person @returns {string[]} */
 export function accountFacts({ people }, { user, removed, unclaimed, bot, owner, guest_until, email }) {
   const facts = [
-    isolate(`@${user}`), removed && t.team.people.removed, unclaimed && !bot && !removed && t.accounts.unclaimed,
+    people.label(user) !== user && isolate(`@${user}`), removed && t.team.people.removed, unclaimed && !bot && !removed && t.accounts.unclaimed,
     owner && t.tokens.botOf(people.inSentence(owner)), endText(guest_until), email && isolate(email),
   ];
-  return facts.filter(Boolean).join(' · ');
+  return /** @type {string[]} */ (facts.filter(Boolean));
 }
 
 /** Opens a dialog with what the user may do with an account. @param {Client} client @param {string} user */
@@ -80,9 +80,14 @@ export function openManagement(client, user) {
   const offered = actions.filter(([, , isOffered]) => isOffered);
   const rows = offered.map(([name, symbol, , action]) =>
     row({ symbol, title: texts[name], press: () => run(action), isDangerous: name === 'remove' || symbol === 'trash' }, { name }));
-  const facts = [accountFacts(client, person), second_factor && t.accounts.secondFactor];
+  const firstDangerous = rows.findIndex((one) => one.matches('.is-dangerous'));
+  if (firstDangerous > 0) rows.splice(firstDangerous, 0, h('hr'));
+  const facts = accountFacts(client, person);
+  if (second_factor) facts.push(t.accounts.secondFactor);
+  // Each fact is a box, so that lines break between them, and not inside an e-mail address.
+  const boxes = facts.flatMap((fact, index) => [index > 0 && ' · ', h('span', { class: 'fact' }, fact)]);
   const dialog = openDialog({ title: client.people.label(user), kind: 'small' },
-    h('p', { class: 'hint account-facts' }, accountTags(person), facts.filter(Boolean).join(' · ')),
+    h('p', { class: 'hint account-facts' }, accountTags(person), boxes),
     admin && !isSelf && h('p', { class: 'hint' }, isProtected ? texts.byOperator : texts.dismissFirst),
     h('div', { class: 'menu' }, rows),
     error);

@@ -17,7 +17,7 @@ export class NamedInvitations extends View {
 
   render() {
     this.hidden = !this.#invitations.length;
-    return [section({ title: texts.title }, rowList(this.#invitations.map((invitation) => this.#draw(invitation))))];
+    return [section({ title: texts.title, level: 'h3' }, rowList(this.#invitations.map((invitation) => this.#draw(invitation))))];
   }
 
   /** @returns {Promise<void>} */

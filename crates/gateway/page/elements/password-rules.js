@@ -7,8 +7,11 @@ import { warning } from './page.js';
 
 const texts = t.logins.passwords;
 
-/** The switches with which administrators guard passwords, or turn them off. @param {import('../logic/client.js').Client} client @returns {HTMLElement} */
-export function passwordRules(client) {
+/**
+ * The switches with which administrators guard passwords, or turn them off.
+ * @param {import('../logic/client.js').Client} client @param {() => boolean} hasSignOn @returns {HTMLElement}
+ */
+export function passwordRules(client, hasSignOn) {
   const { connection } = client;
   const save = async (/** @type {object} */ keys) => {
     client.requireConnection();
@@ -23,8 +26,14 @@ export function passwordRules(client) {
   };
   const setGuarded = (/** @type {boolean} */ guarded) => save({ guarded });
   const setOff = async (/** @type {boolean} */ off) => (!off || (await confirmOff())) && save({ off });
+  const offSwitch = (/** @type {boolean} */ isOn) => {
+    const isPossible = isOn || hasSignOn();
+    const rule = ruleSwitch({ name: 'passwords-off', label: texts.off, hint: isPossible ? texts.offHint : texts.offNeedsSignOn, isOn }, setOff);
+    rule.querySelector('input')?.toggleAttribute('disabled', !isPossible);
+    return keep(`off ${isPossible}`, rule);
+  };
   return answerOf(client, 'login_rules', ({ guarded, off }) => [
     keep('guarded', ruleSwitch({ name: 'passwords-guarded', label: texts.guard, hint: texts.guardHint, isOn: !!guarded }, setGuarded)),
-    keep('off', ruleSwitch({ name: 'passwords-off', label: texts.off, hint: texts.offHint, isOn: !!off }, setOff)),
+    offSwitch(!!off),
   ]);
 }

@@ -67,7 +67,7 @@ export class PeopleList extends View {
     const { client } = this;
     const { user, label, guest, admin, owner, avatar } = person;
     const facts = [
-      isolate(`@${user}`), user === client.user && t.about.you, admin && t.team.people.admin,
+      label !== user && isolate(`@${user}`), user === client.user && t.about.you, admin && t.team.people.admin,
       owner && t.tokens.botOf(client.people.inSentence(owner)), status,
     ];
     // The card opens at the name, since the row's far end may be half a screen away.

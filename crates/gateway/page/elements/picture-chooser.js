@@ -9,8 +9,9 @@ import { View } from './view.js';
 const texts = t.files.portrait;
 
 /**
- * Whose picture it is. `adopt` stores an uploaded file as the picture, or removes the picture.
- * @typedef {{name: () => string, picture: () => string | undefined, adopt: (file: string | undefined) => Promise<void>}} Subject
+ * Whose picture it is. `adopt` stores an uploaded file as the picture, or removes the picture. `showsLogo` says that Papo's logo stands in for it.
+ * @typedef {{name: () => string, picture: () => string | undefined, adopt: (file: string | undefined) => Promise<void>,
+ *   showsLogo?: () => boolean}} Subject
  */
 
 /** Lets the user set, replace and remove a square picture. */
@@ -32,7 +33,7 @@ export class PictureChooser extends View {
     const choose = button(picture ? texts.replace : texts.choose, () => this.#choose(), '', { name: 'choose-picture' });
     const remove = picture && button(texts.remove, () => this.#remove(), 'quiet', { name: 'remove-picture' });
     return [
-      avatar(this.#subject.name(), picture),
+      this.#subject.showsLogo?.() ? h('img', { class: 'avatar', src: 'icon.svg', alt: '' }) : avatar(this.#subject.name(), picture),
       h('div', null,
         h('div', { class: 'row' }, choose, remove),
         h('p', { class: 'hint', role: 'status' }, this.#status),

@@ -79,7 +79,7 @@ export class SetupSteps extends View {
       h('h1', null, texts.title),
       field(texts.name, name),
       asksChannel && field(texts.channel, channel, texts.channelHint),
-      !this.#rules?.guarded && checkbox(guard, texts.guard, texts.guardHint),
+      !this.#rules?.guarded && checkbox(guard, t.logins.passwords.guard, t.logins.passwords.guardHint),
       h('button', { class: 'primary', type: 'submit' }, texts.next),
       button(texts.skip, () => this.#goToInviting(), 'quiet', { name: 'skip' }));
   }

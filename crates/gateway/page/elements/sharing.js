@@ -42,13 +42,13 @@ export function loopbackNotice(changed) {
     name: 'host', value: sharing.typed, placeholder: texts.example, autocomplete: 'off', autocapitalize: 'none', spellcheck: false, oninput,
   });
   const hint = h('span', null, [...commandHint(texts.hostHint).childNodes]);
-  return h('div', { class: 'loopback' },
-    h('p', null, h('strong', null, texts.onlyHere(location.hostname))),
-    sharing.command && h('div', { class: 'field' },
-      h('p', null, texts.restart),
-      commandBox(sharing.command),
-      h('p', { class: 'hint' }, texts.everybody)),
-    field(sharing.command ? texts.hostAfterRestart : texts.host, host, hint));
+  const opening = h('div', { class: 'field' },
+    h('p', null, sharing.command ? texts.restart : texts.listen),
+    sharing.command ? commandBox(sharing.command) : commandHint(texts.howToListen),
+    h('p', { class: 'hint' }, texts.reach(location.hostname)));
+  const steps = [opening, field(texts.host, host, hint)];
+  const items = steps.map((step, index) => h('li', null, h('span', { class: 'mark', 'aria-hidden': 'true' }, String(index + 1)), step));
+  return h('div', { class: 'loopback' }, h('p', { class: 'hint' }, texts.twoSteps), h('ol', null, items));
 }
 
 /**

@@ -17,6 +17,8 @@
  * @property {number} applied
  * @property {number} uptime
  * @property {number} [leftAt]  The entry that it had when it fell behind, until it has caught up.
+ * @property {number} [silentSince]  When the present run of missing answers began.
+ * @property {boolean} [wasAway]  Whether it has restarted or been silent for long. An election alone also delays answers and entries.
  * @property {{entries: number, at: number}} [caughtUp]  How many entries it has lately made up for.
  */
 
@@ -28,6 +30,8 @@ const LONG_PAUSE = 5000;
 const SILENCE = 5000;
 /** A failover or a restart causes problems for a shorter time than this, and needs nobody. */
 const LASTING = 5000;
+/** A servidor that gives no answer for this long counts as away. */
+const ABSENCE = 3000;
 /** For how long a servidor counts as having just caught up. */
 const RECENT = 30_000;
 
@@ -133,17 +137,24 @@ export class Health {
   #follow(servidor) {
     const before = this.sightings.get(servidor.name);
     if (!servidor.answered) {
-      if (before) before.leftAt ??= before.applied;
+      if (!before) return;
+      before.leftAt ??= before.applied;
+      before.silentSince ??= Date.now();
+      before.wasAway ||= Date.now() - before.silentSince >= ABSENCE;
       return;
     }
     /** @type {Sighting} */
-    const seen = { ...before, heardAt: Date.now(), applied: servidor.applied, uptime: servidor.uptime_ms };
-    if (before && seen.uptime < before.uptime) seen.leftAt ??= before.applied;
+    const seen = { ...before, heardAt: Date.now(), applied: servidor.applied, uptime: servidor.uptime_ms, silentSince: undefined };
+    if (before && seen.uptime < before.uptime) {
+      seen.leftAt ??= before.applied;
+      seen.wasAway = true;
+    }
     if (this.isCatchingUp(servidor)) {
       seen.leftAt = Math.min(seen.leftAt ?? seen.applied, seen.applied);
     } else if (seen.leftAt !== undefined && servidor.role !== 'starting') {
-      seen.caughtUp = { entries: Math.max(0, seen.applied - seen.leftAt), at: seen.heardAt };
+      if (seen.wasAway) seen.caughtUp = { entries: Math.max(0, seen.applied - seen.leftAt), at: seen.heardAt };
       seen.leftAt = undefined;
+      seen.wasAway = false;
     }
     if (seen.caughtUp && seen.heardAt - seen.caughtUp.at > RECENT) seen.caughtUp = undefined;
     this.sightings.set(servidor.name, seen);

@@ -84,7 +84,7 @@ function node(health, report, servidor) {
   }
   const roles = /** @type {Record<string, string>} */ (texts.roles);
   const standing = h('strong', { class: `role ${role}` }, roles[role] ?? role);
-  const uptime = h('span', { class: 'hint health-uptime' }, h('span', null, texts.uptime(durationText(servidor.uptime_ms))), h('span', null, servidor.release));
+  const uptime = h('span', { class: 'hint health-uptime' }, h('span', null, texts.uptime(durationText(servidor.uptime_ms))), h('span', null, `v${servidor.release}`));
   return h('div', { ...options, 'data-role': role },
     nodeHeader(name === report.coordinator ? 'crown' : 'cluster', name, [standing, rankText], uptime),
     facts(report, servidor),
@@ -98,7 +98,7 @@ function facts(report, { name, applied, behind, clock_offset_ns, clock_bound_ns,
   return h('dl', { class: 'health-facts' },
     name === report.coordinator ? fact(texts.log, texts.entries(applied)) : fact(texts.lag, lag),
     fact(texts.clock, `${sign}${offsetText(clock_offset_ns)}`, `±\u00a0${offsetText(clock_bound_ns)}`),
-    fact(texts.disk, sizeText(disk_bytes, t.locale), texts.free(sizeText(disk_free_bytes, t.locale))));
+    fact(texts.disk, texts.used(sizeText(disk_bytes, t.locale)), texts.free(sizeText(disk_free_bytes, t.locale))));
 }
 
 /** @param {string} name @param {string} value @param {string} [note] */

@@ -12,6 +12,8 @@ import { durationText, momentText, problemSentence, withCommands } from './healt
 
 const texts = t.health;
 const SHOWN_ELECTIONS = 5;
+/** The kinds of problem with which a chat that has a coordinator still takes messages. */
+const BEARABLE = ['missing', 'not_ready', 'cut_off', 'disk_fills_up', 'archive', 'rehearsal', 'no_key'];
 
 class HealthView extends View {
   #watch = () => this.client.health.watch(this.isConnected && document.visibilityState === 'visible');
@@ -55,8 +57,10 @@ function summarize({ state, report, presentProblems }) {
   const answering = texts.answering(report.servidores.filter(({ answered }) => answered).length, report.servidores.length);
   if (!report.coordinator) return { tone: 'bad', title: texts.cannotWrite, detail: answering };
   const detail = `${answering} · ${texts.coordinates(report.coordinator)}`;
-  if (presentProblems.length) return { tone: 'warning', title: texts.problemCount(presentProblems.length), detail };
-  return { tone: 'good', title: texts.well, detail };
+  if (!presentProblems.length) return { tone: 'good', title: texts.well, detail };
+  const count = texts.problemCount(presentProblems.length);
+  const keepsWorking = presentProblems.every(({ kind }) => BEARABLE.includes(kind));
+  return { tone: 'warning', title: keepsWorking ? texts.keepsWorking(count) : count, detail };
 }
 
 /** @param {Problem[]} problems */

@@ -50,12 +50,13 @@ class Links extends View {
     const links = [...this.#links].reverse().map((link) => this.#draw(link));
     return [
       notice && keep('notice', notice),
-      section({ title: texts.linkTitle, hint: texts.linkHint }, keep('link', this.#linkForm())),
-      section({ title: texts.open }, h('p', { class: 'hint', role: 'status' }, this.#note), h('ul', { class: 'links' }, links)),
+      section({ title: texts.linkTitle, hint: texts.linkHint },
+        keep('link', this.#linkForm()),
+        section({ title: texts.open, level: 'h3' }, h('p', { class: 'hint', role: 'status' }, this.#note), h('ul', { class: 'links' }, links))),
       section({ title: texts.namedTitle, hint: texts.namedHint },
         keep('named', this.#namedForm()),
-        this.#personal && linkField('personal-link', t.team.manage.link, this.#personal)),
-      keep('list', Object.assign(new NamedInvitations(), { client })),
+        this.#personal && linkField('personal-link', t.team.manage.link, this.#personal),
+        keep('list', Object.assign(new NamedInvitations(), { client }))),
     ];
   }
 

@@ -31,7 +31,7 @@ class AccountList extends PeopleList {
     const { client } = this;
     const { user, label, avatar, removed } = person;
     return row({
-      symbol: drawSymbol(kind, label, avatar), title: label, tags: accountTags(person), detail: accountFacts(client, person), end: icon('more'),
+      symbol: drawSymbol(kind, label, avatar), title: label, tags: accountTags(person), detail: accountFacts(client, person).join(' · '), end: icon('forward'),
       press: () => openManagement(client, user),
     }, { name: 'manage', class: removed && 'is-past', title: t.team.people.manage(isolate(label)), 'aria-haspopup': 'dialog' });
   }

@@ -51,7 +51,7 @@ class Webhooks extends View {
   #drawNote(count) {
     if (!this.#hasBegun || this.#isSearching) return h('p', { class: 'hint' }, t.loading);
     const left = this.#unsearched().length;
-    if (!left) return !count && h('p', null, texts.noHooks);
+    if (!left) return !count && h('p', { class: 'hint' }, texts.noHooks);
     const why = this.#failure ? t.errorText(this.#failure) : texts.unsearched(left);
     return h('p', { class: 'hint' }, why, ' ', button(texts.searchOn, () => this.#search(), 'link', { name: 'search-on' }));
   }

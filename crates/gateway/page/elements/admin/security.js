@@ -54,7 +54,7 @@ class SecuritySection extends View {
     this.classList.add('sections');
     withProvider((provider) => {
       this.#provider = provider?.label;
-      this.update();
+      this.client.changed();
     });
   }
 
@@ -62,7 +62,7 @@ class SecuritySection extends View {
     const { client } = this;
     return [
       keep('registration', registrationPart(this.registration)),
-      client.features.offers('password_rules') && keep('passwords', section({ title: texts.passwords }, passwordRules(client))),
+      client.features.offers('password_rules') && keep('passwords', section({ title: texts.passwords }, passwordRules(client, () => !!this.#provider))),
       client.features.offers('require_second_factor') && keep('factor', factorPart(client)),
       section({ title: t.sso.title }, h('p', null, this.#provider ? texts.signOn(this.#provider) : texts.noSignOn)),
     ];

@@ -20,6 +20,7 @@ class TeamSettings extends View {
     const subject = {
       name: () => team.name ?? 'Papo',
       picture: () => team.picture,
+      showsLogo: () => !team.name && !team.picture,
       adopt: (/** @type {string | undefined} */ file) => team.setPicture(file),
     };
     // A name that somebody else has just set replaces the form, unless the user is in it.

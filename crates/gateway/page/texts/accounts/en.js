@@ -10,7 +10,7 @@ export default {
     explain: 'Guests see only their own channels, and the people in them.',
     warningTitle: 'Public channels are not secret.',
     warning: 'Anybody who reaches the chat’s ZeroMQ proxy, or can create an account, still reads them. Keep what guests must not see in private channels.',
-    link: 'For guests',
+    link: 'Guest access only',
     channels: 'The guests’ channels',
     addChannel: 'Add a channel',
     needsChannel: 'Add at least one channel for the guests.',

@@ -12,7 +12,7 @@ export default {
     explain: 'Convidados veem só os próprios canais, e as pessoas que estão neles.',
     warningTitle: 'Canais públicos não são secretos.',
     warning: 'Quem alcança o proxy ZeroMQ do chat, ou pode criar uma conta, ainda os lê. Deixe em canais privados o que convidados não devem ver.',
-    link: 'Para convidados',
+    link: 'Acesso limitado, como convidado',
     channels: 'Canais dos convidados',
     addChannel: 'Adicionar um canal',
     needsChannel: 'Adicione pelo menos um canal para os convidados.',
@@ -57,7 +57,7 @@ export default {
   deactivate: {
     /** @type {Named} */
     title: (name) => `Desativar a conta de ${name}?`,
-    text: 'As sessões, a senha, os tokens e os avisos dessa pessoa terminam na hora. As mensagens continuam. Você pode reativar a conta depois.',
+    text: 'As sessões, a senha, os tokens e as notificações dessa pessoa terminam na hora. As mensagens continuam. Você pode reativar a conta depois.',
     /** @type {Named} */
     done: (name) => `A conta de ${name} foi desativada.`,
   },
@@ -90,7 +90,7 @@ export default {
     text: 'Essa pessoa volta aos canais dela. A senha e os tokens antigos continuam sem valer.',
     bySso: 'Ela pode usar o login único de novo.',
     byLink: 'Em seguida você recebe um link para ela escolher uma senha nova.',
-    byOperator: 'Só quem opera os servidores cria o link para a senha nova dela, com “papo invite”.',
+    byOperator: 'Só o operador cria o link para a senha nova dela, com “papo invite”.',
     /** @type {Named} */
     done: (name) => `A conta de ${name} foi reativada.`,
   },

@@ -38,7 +38,7 @@ export default {
       invite: 'By invitation: a new account needs an invitation from an administrator.',
       closed: 'Closed: only the operator of the servers can invite people.',
     },
-    changeTo: { invite: 'How the operator changes it to “by invitation”', open: 'How the operator opens it to everybody' },
+    changeTo: { invite: 'How to require an invitation', open: 'How to open registration' },
     passwords: 'Passwords',
     signOn: (label) => `People can log in with ${label}.`,
     noSignOn: 'Not set up. The operator can add a provider (docs/single-sign-on.md).',

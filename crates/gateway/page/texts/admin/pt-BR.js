@@ -10,7 +10,7 @@ export default {
   show: 'Mostrar',
 
   people: {
-    search: 'Procurar por nome ou e-mail',
+    search: 'Buscar por nome ou e-mail',
     /** @type {Record<string, string>} */
     filters: { all: 'Todas', admins: 'Administração', guests: 'Convidados', bots: 'Bots', unused: 'Sem uso', deactivated: 'Desativadas' },
   },
@@ -30,7 +30,7 @@ export default {
     addHook: 'Adicionar webhook',
     noHooks: 'Nenhum dos canais que você vê tem um webhook.',
     /** @param {number} n */
-    unsearched: (n) => (n === 1 ? 'Falta procurar em 1 canal.' : `Falta procurar em ${n.toLocaleString('pt-BR')} canais.`),
+    unsearched: (n) => (n === 1 ? 'Falta buscar em 1 canal.' : `Falta buscar em ${n.toLocaleString('pt-BR')} canais.`),
     searchOn: 'Continuar a busca',
     tokens: 'Tokens pessoais',
     tokensHint: 'Cada pessoa só vê os seus. Encerrar as sessões de alguém, em Pessoas, também revoga os tokens dessa pessoa.',
@@ -42,13 +42,13 @@ export default {
     modes: {
       open: 'Aberto: quem chega a esta página pode criar uma conta.',
       invite: 'Por convite: uma conta nova precisa de um convite da administração.',
-      closed: 'Fechado: só quem opera os servidores pode convidar.',
+      closed: 'Fechado: só o operador pode convidar.',
     },
-    changeTo: { invite: 'Como quem opera os servidores muda para “por convite”', open: 'Como quem opera os servidores abre o cadastro' },
+    changeTo: { invite: 'Como exigir convite', open: 'Como abrir o cadastro' },
     passwords: 'Senhas',
     /** @type {Named} */
     signOn: (label) => `As pessoas podem entrar com ${label}.`,
-    noSignOn: 'Não está configurado. Quem opera os servidores pode adicionar um provedor (docs/single-sign-on.md).',
+    noSignOn: 'Não está configurado. O operador pode adicionar um provedor (docs/single-sign-on.md).',
   },
 
   storage: {

@@ -7,6 +7,7 @@ export default {
   hint: 'Private channels appear only if you can see them.',
   filters: { actor: 'Done by', person: 'Done to', channel: 'Channel', action: 'Action', since: 'First day', until: 'Last day' },
   anyAction: 'Any',
+  showFilters: 'Filters',
   apply: 'Filter',
   clear: 'Clear filters',
   nothing: 'No event fits these filters.',

@@ -13,6 +13,7 @@ export default {
   /** @type {Record<string, string>} */
   filters: { actor: 'Quem fez', person: 'Com quem', channel: 'Canal', action: 'Ação', since: 'Primeiro dia', until: 'Último dia' },
   anyAction: 'Qualquer uma',
+  showFilters: 'Filtros',
   apply: 'Filtrar',
   clear: 'Limpar os filtros',
   nothing: 'Nenhum evento corresponde a esses filtros.',
@@ -21,7 +22,7 @@ export default {
   numberedChannel: (/** @type {number} */ number) => `(canal apagado ${number})`,
   deletedChannel: '(canal apagado)',
   /** @type {Record<string, string>} */
-  sources: { person: 'Alguém', operator: 'Quem opera os servidores', provider: 'O login único', chat: 'O chat' },
+  sources: { person: 'Alguém', operator: 'O operador', provider: 'O login único', chat: 'O chat' },
   /** Each has a name for the filter, and a sentence without its subject. @type {Record<string, [string, (facts: Facts) => string]>} */
   actions: {
     appoint: ['Inclusão na administração', ({ user }) => `incluiu ${user} na administração`],

@@ -39,12 +39,14 @@ export default {
   well: 'Tudo em ordem',
   /** @param {number} n */
   problemCount: (n) => (n === 1 ? '1 problema pede atenção' : `${n} problemas pedem atenção`),
+  /** @param {string} problems */
+  keepsWorking: (problems) => `O chat continua funcionando, mas ${problems}`,
   cannotWrite: 'Nada pode ser gravado agora',
   down: 'O chat está fora do ar',
   offline: { title: 'Esta página está sem conexão', detail: 'Até que ela volte, use `papo status` para ver os servidores.' },
   unsupported: { title: 'O chat roda uma versão anterior', detail: 'Até que seja atualizado, use `papo status` para ver os servidores.' },
   /** @param {number} n @param {number} all */
-  answering: (n, all) => (all === 1 ? 'O servidor responde' : `${n} de ${all} servidores ${n === 1 ? 'responde' : 'respondem'}`),
+  answering: (n, all) => (all === 1 ? 'O servidor está no ar' : `${n} de ${all} servidores no ar`),
   /** @param {string} name */
   coordinates: (name) => `${name} coordena`,
   problemsLabel: 'Problemas',
@@ -78,6 +80,8 @@ export default {
   entries,
   clock: 'Ajuste do relógio',
   disk: 'Disco',
+  /** @param {string} size */
+  used: (size) => `${size} em uso`,
   /** @param {string} size */
   free: (size) => `${size} livres`,
   /** @param {number} percent @param {string} left */

@@ -76,10 +76,11 @@ export default {
 
   passwords: {
     hint: 'At least 8 characters. A few words make a good one.',
-    guard: 'Guard passwords in programs too',
-    guardHint: 'This page always asks for a reasonable new password, and for the current one. Older programs may be unable to change a password then.',
+    guard: 'Apply the password rules everywhere',
+    guardHint: 'Like this page, the terminal and other programs then refuse weak new passwords, and ask for the current one. Older programs can no longer change a password.',
     off: 'Turn passwords off',
     offHint: 'Everybody logs in with single sign-on. Tokens keep working.',
+    offNeedsSignOn: 'Single sign-on must be set up first, or nobody could log in.',
     offText: 'Everybody who logged in with a password is logged out, and that may include you. The operator can let somebody back in with “papo invite”.',
     lockedOut: (n) => `${n === 1 ? '1 person has' : `${n} people have`} only a password, and will be locked out.`,
     areOff: 'This chat uses single sign-on.',
@@ -91,7 +92,7 @@ export default {
   },
 
   invitations: {
-    title: 'Open invitations for one name',
+    title: 'Active invitations',
     by: (name) => (name ? `By ${name}` : 'By an operator'),
     revoke: (name) => `Revoke the invitation for ${name}`,
     revokeText: 'The link stops working. If the name has an account, that stays as it is.',

@@ -4,12 +4,12 @@
 export default {
   refusals: {
     weak_password: 'Essa senha é fácil demais de adivinhar. Use ao menos 8 caracteres, e evite o seu nome, senhas comuns e sequências como 12345678.',
-    passwords_off: 'As senhas estão desativadas neste chat. A entrada é pelo login único, e só quem opera o chat pode convidar alguém sem ele.',
+    passwords_off: 'As senhas estão desativadas neste chat. A entrada é pelo login único, e só o operador pode convidar alguém sem ele.',
     no_sign_on: 'Conecte antes a sua própria conta ao login único, senão você não conseguiria entrar de novo.',
     account_deactivated: 'Essa conta está desativada. Reative-a antes, se a pessoa puder voltar.',
     no_such_login: 'Esse login não está mais esperando. Peça à pessoa que tente entrar de novo.',
   },
-  onlyOperator: 'Só quem opera o chat pode fazer isso com outro administrador, ou enquanto o cadastro está fechado.',
+  onlyOperator: 'Só o operador pode fazer isso com outro administrador, ou enquanto o cadastro está fechado.',
 
   refused: {
     title: 'Logins recusados',
@@ -92,11 +92,12 @@ export default {
 
   passwords: {
     hint: 'Ao menos 8 caracteres. Algumas palavras dão uma boa senha.',
-    guard: 'Proteger as senhas também nos programas',
-    guardHint: 'Esta página sempre pede uma senha nova razoável, e a atual. Programas antigos podem deixar de conseguir trocar senhas.',
+    guard: 'Aplicar as regras de senha em todo lugar',
+    guardHint: 'Como esta página, o terminal e outros programas passam a recusar senhas novas fracas e a pedir a atual. Programas antigos não conseguem mais alterar senhas.',
     off: 'Desativar as senhas',
     offHint: 'Todo mundo entra com o login único. Os tokens continuam funcionando.',
-    offText: 'Quem entrou com senha é desconectado, e isso pode incluir você. Quem opera o chat pode deixar alguém voltar, com “papo invite”.',
+    offNeedsSignOn: 'É preciso configurar o login único antes, senão ninguém conseguiria entrar.',
+    offText: 'Quem entrou com senha é desconectado, e isso pode incluir você. O operador pode deixar alguém voltar, com “papo invite”.',
     /** @param {number} n @returns {string} */
     lockedOut: (n) => (n === 1 ? '1 pessoa só tem senha, e ficará sem acesso.' : `${n} pessoas só têm senha, e ficarão sem acesso.`),
     areOff: 'Este chat usa o login único.',
@@ -108,9 +109,9 @@ export default {
   },
 
   invitations: {
-    title: 'Convites pelo nome que estão valendo',
+    title: 'Convites ativos',
     /** @type {Named} */
-    by: (name) => (name ? `De ${name}` : 'De quem opera os servidores'),
+    by: (name) => (name ? `De ${name}` : 'Do operador'),
     /** @type {Named} */
     revoke: (name) => `Revogar o convite para ${name}`,
     revokeText: 'O link deixa de valer. Se o nome tem uma conta, ela fica como está.',
@@ -122,7 +123,7 @@ export default {
   },
 
   notices: {
-    title: 'Avisos',
+    title: 'Notificações da conta',
     dismiss: 'Entendi',
     /** @type {Record<string, Paired>} */
     kinds: {

@@ -3,8 +3,8 @@ const age = (days) => (days === 1 ? '1 dia' : `${days.toLocaleString('pt-BR')} d
 
 export default {
   title: 'Retenção de mensagens',
-  change: 'Mudar',
-  changeFully: 'Mudar a retenção',
+  change: 'Alterar',
+  changeFully: 'Alterar a retenção',
   brief: (/** @type {number} */ days) => `Retenção: ${age(days)}`,
   here: (/** @type {number} */ days) =>
     (days ? `Aqui, mensagens e arquivos são apagados após ${age(days)}.` : 'Aqui, mensagens e arquivos ficam guardados para sempre.'),
@@ -12,7 +12,7 @@ export default {
   ofChat: (/** @type {number} */ days) => (days ? `Em todo o chat, mensagens e arquivos são apagados após ${age(days)}.`
     : 'Mensagens e arquivos ficam guardados para sempre, a não ser que um canal defina um prazo.'),
   event: (/** @type {string} */ from, /** @type {number} */ days) =>
-    `${from || 'Quem opera o chat'} ${days ? `definiu que as mensagens são apagadas após ${age(days)}` : 'tirou o prazo de retenção do canal'}`,
+    `${from || 'O operador'} ${days ? `definiu que as mensagens são apagadas após ${age(days)}` : 'tirou o prazo de retenção do canal'}`,
 
   titleOf: (/** @type {string} */ name) => `Retenção em ${name}`,
   titleOfChat: 'Retenção no chat inteiro',

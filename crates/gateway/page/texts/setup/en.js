@@ -33,8 +33,6 @@ export default {
     afterUpgrade: 'The team can get a name and a picture once the upgrade is finished.',
     channel: 'First channel',
     channelHint: 'Everybody who comes starts there.',
-    guard: 'Require good passwords in programs too',
-    guardHint: 'Present passwords keep working. Older programs may be unable to change one.',
     next: 'Continue',
     skip: 'Skip this step',
   },
@@ -48,11 +46,12 @@ export default {
   },
 
   sharing: {
-    onlyHere: (host) => `Only this computer can open ${host}.`,
-    restart: 'To let others in, restart the chat with this command:',
-    everybody: 'Everybody on your network can then reach the page.',
-    host: 'At which address do others reach the chat?',
-    hostAfterRestart: 'Then enter this computer’s address',
+    twoSteps: 'Two steps give you a link that works on other computers.',
+    restart: 'Restart the chat with this command',
+    listen: 'Let the chat listen for other computers',
+    howToListen: 'If it does not yet, start the gateway with `--listen 0.0.0.0:8080`, or put it behind a reverse proxy.',
+    reach: (host) => `Everybody on your network can then reach it. ${host} works only on this computer.`,
+    host: 'Enter this computer’s address to get the link',
     hostHint: 'On Linux, `hostname -I` prints it.',
     example: 'For example, 192.168.1.20',
     copyCommand: 'Copy the command',
@@ -60,7 +59,7 @@ export default {
   },
 
   home: {
-    begin: 'A few steps, and your team is talking.',
+    begin: 'Get your team started.',
     teamStep: ['Name your team', 'Everybody sees the name at the top.'],
   },
 };

@@ -27,15 +27,13 @@ export default {
   team: {
     title: 'Dê um nome à sua equipe',
     name: 'Nome da equipe',
-    nameHint: 'Todos no chat o veem, e também quem você convidar.',
+    nameHint: 'Aparece para todos no chat e para quem você convidar.',
     needsName: 'Dê um nome à equipe.',
     saved: 'Salvo.',
     picture: 'Imagem',
     afterUpgrade: 'A equipe pode ter nome e imagem quando a atualização for concluída.',
     channel: 'Primeiro canal',
     channelHint: 'Quem chegar começa por ele.',
-    guard: 'Exigir boas senhas também em programas',
-    guardHint: 'As senhas atuais continuam valendo. Programas antigos talvez não consigam trocá-las.',
     next: 'Continuar',
     skip: 'Pular este passo',
   },
@@ -49,20 +47,21 @@ export default {
   },
 
   sharing: {
+    twoSteps: 'Em dois passos você tem um link que funciona em outros computadores.',
+    restart: 'Reinicie o chat com este comando',
+    listen: 'Abra o chat para outros computadores',
+    howToListen: 'Se ainda não fez isso, inicie o gateway com `--listen 0.0.0.0:8080` ou coloque-o atrás de um proxy reverso.',
     /** @param {string} host @returns {string} */
-    onlyHere: (host) => `Só este computador consegue abrir ${host}.`,
-    restart: 'Para deixar os outros entrarem, reinicie o chat com este comando:',
-    everybody: 'Todos na sua rede passam a alcançar a página.',
-    host: 'Em que endereço os outros alcançam o chat?',
-    hostAfterRestart: 'Depois, informe o endereço deste computador',
-    hostHint: 'No Linux, `hostname -I` o mostra.',
+    reach: (host) => `Assim, todos na sua rede podem acessá-lo. ${host} só funciona neste computador.`,
+    host: 'Informe o endereço deste computador para gerar o link',
+    hostHint: 'No Linux, descubra com `hostname -I`.',
     example: 'Por exemplo, 192.168.1.20',
     copyCommand: 'Copiar o comando',
     localLink: 'Link só para este computador',
   },
 
   home: {
-    begin: 'Poucos passos, e sua equipe está conversando.',
+    begin: 'Prepare o chat para a sua equipe.',
     teamStep: ['Dê um nome à sua equipe', 'Todos veem o nome no alto da página.'],
   },
 };

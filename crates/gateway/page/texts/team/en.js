@@ -31,6 +31,7 @@ export default {
   channels: {
     title: 'All channels',
     none: 'There is no channel yet.',
+    empty: ['No channels yet', 'Create one for each project or subject.'],
     noneHere: 'There is no such channel.',
     needsName: 'Give the channel a name.',
     join: 'Join',
@@ -83,7 +84,7 @@ export default {
     endSessions: 'End all sessions',
     resetFactor: 'Reset the second factor',
     readmit: 'Reactivate',
-    claim: 'Invitation to this account',
+    claim: 'Link for the first login',
     makeGuest: 'Make guest',
     guestUntil: 'Change the end date',
     makeMember: 'Make member',
@@ -100,7 +101,7 @@ export default {
 
   invite: {
     title: 'Invite people',
-    linkTitle: 'Create an invitation link',
+    linkTitle: 'Invite with a link',
     linkHint: 'Everybody who opens it can create an account.',
     namedTitle: 'Invite one person by name',
     namedHint: 'The link creates an account with this name only. It works once, within 7 days.',
@@ -111,8 +112,8 @@ export default {
     lifetime: (days) => (days === 1 ? '1 day' : days ? `${days} days` : 'No time limit'),
     create: 'Create link',
     linkBy: (name) => `Link by ${name}`,
-    open: 'Open links',
-    none: 'No link is open.',
+    open: 'Active links',
+    none: 'There is no active link.',
     used: (used, uses) => (uses === undefined ? ['Not used yet', 'Used once'][used] ?? `Used ${used} times` : `${used} of ${uses} used`),
     until: (time) => `until ${time}`,
     forever: 'does not expire',

@@ -37,6 +37,7 @@ export default {
   channels: {
     title: 'Todos os canais',
     none: 'Ainda não há nenhum canal.',
+    empty: ['Nenhum canal ainda', 'Crie um para cada projeto ou assunto.'],
     noneHere: 'Não há nenhum canal assim.',
     needsName: 'Dê um nome ao canal.',
     join: 'Entrar',
@@ -80,10 +81,10 @@ export default {
   },
 
   manage: {
-    appoint: 'Incluir na administração',
+    appoint: 'Adicionar à administração',
     /** @type {Named} */
-    appointTitle: (name) => `Incluir ${name} na administração?`,
-    appointText: 'Quem administra convida e tira pessoas, redefine senhas, apaga contas e inclui outras pessoas na administração.',
+    appointTitle: (name) => `Adicionar ${name} à administração?`,
+    appointText: 'Quem administra convida e tira pessoas, redefine senhas, apaga contas e adiciona outras pessoas à administração.',
     /** @type {Named} */
     appointed: (name) => `${name} agora administra o chat.`,
     dismiss: 'Tirar da administração',
@@ -93,17 +94,17 @@ export default {
     dismissSelf: 'Você não poderá voltar por conta própria. Os links de convite que você criou deixam de valer.',
     /** @type {Named} */
     dismissed: (name) => `${name} não administra mais o chat.`,
-    byOperator: 'Quem opera os servidores nomeou essa pessoa. Você não pode tirá-la da administração.',
+    byOperator: 'O operador nomeou essa pessoa. Você não pode tirá-la da administração.',
     dismissFirst: 'Para apagar a conta dessa pessoa ou redefinir a senha dela, tire-a antes da administração.',
     reset: 'Link para uma senha nova',
     endSessions: 'Encerrar todas as sessões',
     resetFactor: 'Redefinir a verificação em duas etapas',
     readmit: 'Reativar',
-    claim: 'Convite para esta conta',
+    claim: 'Link para o primeiro acesso',
     makeGuest: 'Tornar convidado',
-    guestUntil: 'Mudar a data final',
+    guestUntil: 'Alterar a data final',
     makeMember: 'Tornar membro',
-    email: 'Mudar o e-mail',
+    email: 'Alterar o e-mail',
     link: 'Link pessoal',
     /** @type {Named} */
     linkText: (name) => `Mande este link só para ${name}. Quem o abrir escolhe uma senha nova para a conta. Ele vale uma vez, por 7 dias.`,
@@ -119,7 +120,7 @@ export default {
 
   invite: {
     title: 'Convidar pessoas',
-    linkTitle: 'Crie um link de convite',
+    linkTitle: 'Convidar com um link',
     linkHint: 'Quem o abrir pode criar uma conta.',
     namedTitle: 'Convidar uma pessoa pelo nome',
     namedHint: 'O link só cria uma conta com este nome. Ele vale uma vez, por 7 dias.',
@@ -133,8 +134,8 @@ export default {
     create: 'Criar link',
     /** @type {Named} */
     linkBy: (name) => `Link de ${name}`,
-    open: 'Links que estão valendo',
-    none: 'Nenhum link está valendo.',
+    open: 'Links ativos',
+    none: 'Nenhum link ativo.',
     /** @param {number} used @param {number} [uses] */
     used: (used, uses) => (uses === undefined ? ['Ainda não foi usado', 'Usado 1 vez'][used] ?? `Usado ${used} vezes` : `Usos: ${used} de ${uses}`),
     /** @type {Named} */
@@ -143,7 +144,7 @@ export default {
     revoke: 'Revogar',
     revokeTitle: 'Revogar este link?',
     revokeText: 'Ninguém mais cria uma conta com ele. Quem já criou continua no chat.',
-    closed: 'O cadastro deste chat está fechado. Só quem opera os servidores cria convites, com “papo invite”.',
+    closed: 'O cadastro deste chat está fechado. Só o operador cria convites, com “papo invite”.',
     addressTitle: 'Mande este endereço para sua equipe',
     addressHint: 'Quem conseguir abri-lo pode criar uma conta.',
     address: 'Endereço do chat',

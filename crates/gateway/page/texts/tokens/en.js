@@ -33,6 +33,7 @@ export default {
     title: 'Bots',
     hint: 'A bot is an account for a program. It begins in no channel.',
     onlyAdmins: 'Only administrators can create bots.',
+    none: 'There is no bot yet.',
     name: 'Name of a new bot',
     create: 'Create bot',
     tokens: (n) => ['no token', '1 token'][n] ?? `${n} tokens`,
