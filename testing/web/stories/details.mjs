@@ -97,7 +97,7 @@ for (const screen of SCREENS) {
     await dora.click('[name=rename]');
     await dora.fill('[name=title]', `port ${locale}`);
     await conclude(dora);
-    await dora.waitForSelector(`.details h2:text-is("port ${locale}")`);
+    await dora.waitForSelector(`.details h2:has-text("#"):has-text("port ${locale}")`);
     await inspect(dora, `details-settings-${locale}`);
 
     await dora.click('[data-tab=files]');
@@ -109,8 +109,13 @@ for (const screen of SCREENS) {
     await request(dora, [{ service: 'delete', channel, target }]);
     await gone(dora, '.viewer');
     await dora.waitForSelector(`papo-files :text-is("${t.details.noFiles}")`);
+    await inspect(dora, `details-no-files-${locale}`);
 
     await go(edu, `#/c/${channel}`);
+    await pick(edu, { 'tides.zip': noise(100) });
+    await say(edu, 'the tides');
+    await dora.waitForSelector('papo-files .list-row:has-text("tides.zip")');
+
     await edu.click('h1 [name=details]');
     await edu.click('[data-tab=settings]');
     await eventually(async () => assert.deepEqual(await valuesOf(edu, 'papo-conversation-settings button', 'name'), ['leave']));

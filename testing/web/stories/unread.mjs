@@ -209,7 +209,12 @@ test('unread threads of several conversations are one list, whose messages stay 
   await ada.keyboard.press('Enter');
   await ada.waitForSelector(message('Olinda', 'papo-threads .list-pane'));
   await inspect(ada, 'threads of several conversations');
+  await ada.click('.item-heading:has-text("#viagens") [name=mark-read]');
+  await ada.waitForSelector('.item-heading:has-text("#viagens"):not(:has(.count)) [name=mark-read][aria-disabled]');
+  await ada.click('.item-heading:has-text("#viagens") [name=answer]');
+  await ada.waitForSelector(`${PANEL}:has-text("Olinda") textarea:focus`);
   await ada.click(`${budget} .replies`);
+  await ada.waitForSelector(message('orçamento', PANEL));
   await ada.waitForSelector(message('amanhã', PANEL));
 });
 

@@ -49,7 +49,7 @@ export function renderHeader(client, conversation) {
 const anchorOf = ({ currentTarget }) => /** @type {Element} */ (currentTarget);
 
 /** The line under the name. @param {Client} client @param {Conversation} conversation @returns {string} */
-function subjectOf(client, conversation) {
+export function subjectOf(client, conversation) {
   const { isChannel, name, about } = conversation;
   const days = client.retention.daysOf(conversation);
   const showsAccount = titleOf(conversation) !== name && !isWithDeleted(conversation);

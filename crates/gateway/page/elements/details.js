@@ -1,6 +1,6 @@
 /** A conversation's details: a sheet with a tab each for what it is, its members, its files and its settings. */
 import { redraw } from '../dom.js';
-import { isWithDeleted, titleOf } from '../logic/store.js';
+import { isWithDeleted, labelOf } from '../logic/store.js';
 import { openDialog } from '../parts/dialog.js';
 import { tabs } from '../parts/tabs.js';
 import { t } from '../settings.js';
@@ -21,7 +21,7 @@ export const isSearchable = (conversation) => conversation.feed.loaded !== 'fail
 export function openDetails(client, conversation, first) {
   const tab = (/** @type {keyof typeof t.details.tabs} */ name, /** @type {new (conversation: Conversation) => HTMLElement} */ Content) =>
     ({ name, label: t.details.tabs[name], create: () => Object.assign(new Content(conversation), { client }) });
-  const dialog = openDialog({ title: titleOf(conversation), kind: 'sheet' }, tabs(t.details.title, [
+  const dialog = openDialog({ title: labelOf(conversation), kind: 'sheet' }, tabs(t.details.title, [
     tab('about', About),
     conversation.isChannel && conversation.feed.loaded !== 'failed' && tab('members', MemberList),
     isSearchable(conversation) && tab('files', FileList),
@@ -29,7 +29,7 @@ export function openDetails(client, conversation, first) {
   ], first));
   dialog.classList.add('details');
   const heading = /** @type {HTMLElement} */ (dialog.querySelector('h2'));
-  const drawTitle = () => redraw(heading, titleOf(conversation));
+  const drawTitle = () => redraw(heading, labelOf(conversation));
   client.addEventListener('change', drawTitle);
   dialog.addEventListener('close', () => client.removeEventListener('change', drawTitle));
   if (conversation.isChannel) client.loadAbout(conversation.id);

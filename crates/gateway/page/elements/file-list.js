@@ -1,4 +1,4 @@
-/** The files of a conversation, in its details. They are found by a search of its own, which also follows deletions. */
+/** The files of a conversation, in its details. They are found by a search of its own, which also follows new files and deletions. */
 import { button, h, icon, reconcile, redraw } from '../dom.js';
 import { extensionOf, inlineId, isViewable } from '../logic/files/display.js';
 import { mayBeText } from '../logic/files/text.js';
@@ -10,6 +10,7 @@ import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { downloadLink } from './download.js';
 import { Gallery } from './gallery.js';
+import { emptyState } from './page.js';
 import { picture } from './picture.js';
 import { filterFor } from './search-filters.js';
 import { openTextViewer } from './text-viewer.js';
@@ -22,6 +23,13 @@ import { openViewer } from './viewer.js';
 const day = timeFormat({ dateStyle: 'short' });
 const texts = t.details;
 
+/** A message that the page has missed does not say whether it has files. @param {import('../logic/connection.js').ChatEvent} event @returns {boolean} */
+function mayBringFiles({ event, index, changed }) {
+  if (event !== 'message') return false;
+  const message = changed?.find((/** @type {{index: number}} */ one) => one.index === index);
+  return !message || !!message.files?.length;
+}
+
 export class FileList extends View {
   #conversation;
   /** @type {Search} */
@@ -31,8 +39,10 @@ export class FileList extends View {
   #end = h('div', { class: 'end' });
   #hear = (/** @type {Event} */ heard) => {
     const event = /** @type {CustomEvent} */ (heard).detail;
+    const { store } = this.client;
     this.#search.hear(event);
-    if (event.event === 'expired') this.#search.expire(this.client.store.get(this.client.store.idOf(event) ?? ''), Date.parse(event.before));
+    if (mayBringFiles(event) && store.find(store.idOf(event) ?? '') === this.#conversation) this.#search.include(event.index);
+    if (event.event === 'expired') this.#search.expire(store.get(store.idOf(event) ?? ''), Date.parse(event.before));
   };
 
   /** @param {import('../logic/store.js').Conversation} conversation */
@@ -65,18 +75,19 @@ export class FileList extends View {
     const items = this.entries.flatMap((entry) => (entry.files ?? []).map((file) => ({ entry, file })));
     reconcile(this.#list, items, { key: ({ entry, file }) => `${entry.index} ${file.id}`, create: ({ entry, file }) => this.#drawFile(entry, file) });
     const { failure, hasMore } = this.#search;
+    const state = this.#describe();
     redraw(this.#end,
-      h('p', { class: 'hint', role: 'status' }, this.#describe(items.length)),
+      h('p', { class: 'hint', role: 'status' }, state),
+      !state && !items.length && !hasMore && emptyState('file', texts.noFiles, texts.noFilesText),
       (hasMore || !!failure) && button(failure ? t.retry : texts.showMore, () => this.#showMore(), '', { name: 'more' }));
   }
 
-  /** @param {number} count @returns {string} */
-  #describe(count) {
-    const { isLoading, failure, hasMore, indexing } = this.#search;
+  /** @returns {string} */
+  #describe() {
+    const { isLoading, failure, indexing } = this.#search;
     if (failure) return t.errorText(failure);
     if (isLoading) return t.loading;
-    if (indexing !== undefined) return texts.indexing;
-    return count || hasMore ? '' : texts.noFiles;
+    return indexing === undefined ? '' : texts.indexing;
   }
 
   /** @returns {Promise<void>} */

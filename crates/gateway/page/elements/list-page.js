@@ -187,9 +187,14 @@ customElements.define('papo-list', ListPage);
 /** A narrow list shows only its icon. @param {IconName} symbol @param {string} label @param {(() => void) | null} press @param {object} options */
 export const itemButton = (symbol, label, press, options) => button([icon(symbol), h('span', null, label)], press, 'quiet', { title: label, ...options });
 
-/** Marks the calls of an item as read. It stays afterwards, and so keeps the focus. @param {import('../logic/client.js').Client} client @param {Item} item */
+/** The button stays when nothing is unread, and so keeps the focus. @param {boolean} isUnread @param {() => void} markRead */
+export function markButton(isUnread, markRead) {
+  if (!isUnread) return itemButton('check', t.activity.isRead, null, { name: 'mark-read', 'aria-disabled': 'true', tabIndex: -1 });
+  return itemButton('check', t.activity.markOne, markRead, { name: 'mark-read' });
+}
+
+/** Marks the calls of an item as read. @param {import('../logic/client.js').Client} client @param {Item} item */
 export function readButton({ markers }, { lines }) {
   const unread = lines.filter(({ listing }) => listing.unread);
-  if (!unread.length) return itemButton('check', t.activity.isRead, null, { name: 'mark-read', 'aria-disabled': 'true', tabIndex: -1 });
-  return itemButton('check', t.activity.markOne, () => unread.forEach(({ entry }) => markers.markOne(entry)), { name: 'mark-read' });
+  return markButton(unread.length > 0, () => unread.forEach(({ entry }) => markers.markOne(entry)));
 }

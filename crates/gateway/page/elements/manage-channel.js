@@ -1,11 +1,11 @@
 /** The last tab of a conversation's details: its notifications, and what its owner or an administrator can change. */
-import { h, keep } from '../dom.js';
+import { button, h, keep } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
-import { titleOf } from '../logic/store.js';
+import { labelOf, titleOf } from '../logic/store.js';
 import { ask } from '../parts/ask.js';
 import { confirm } from '../parts/dialog.js';
-import { field } from '../parts/forms.js';
-import { checkbox, personInput } from '../parts/inputs.js';
+import { field, section } from '../parts/forms.js';
+import { personInput } from '../parts/inputs.js';
 import { row, rowList } from '../parts/row.js';
 import { go } from '../route.js';
 import { t } from '../settings.js';
@@ -20,6 +20,8 @@ import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
+
+const texts = t.details;
 
 /** Whether the user may manage the other account of a private conversation. @param {Client} client @param {Conversation} conversation @returns {boolean} */
 export function mayManageAccount(client, { isChannel, name }) {
@@ -46,22 +48,29 @@ export class ConversationSettings extends View {
     const { client } = this;
     const conversation = this.#conversation;
     const may = (/** @type {string} */ action) => conversation.isChannel && client.may(conversation, action);
-    const actions = conversation.isChannel ? channelActions(client, conversation) : accountActions(client, conversation);
+    const offer = (/** @type {keyof typeof ACTIONS} */ service) => conversation.isChannel && actionSection(client, conversation, service);
     return [
       hasLevel(conversation) && keep('level', levelChoice(client, conversation)),
-      rowList(actions),
+      conversation.isChannel ? leavingSection(client, conversation) : rowList(accountActions(client, conversation)),
+      offer('rename'),
+      offer('announcements'),
+      offer('transfer'),
       may('default_channel') && this.#drawDefault(),
       may('retention') && keep('retention', retentionSection(client, conversation)),
+      offer('archive'),
+      offer('unarchive'),
+      offer('delete_channel'),
       may('hook') && keep('hooks', hooksSection(client, conversation.name)),
-      rowList(conversation.isChannel ? endingActions(client, conversation) : []),
     ];
   }
 
   /** @returns {HTMLElement} */
   #drawDefault() {
     const checked = this.#wantsDefault ?? !!this.#conversation.about?.isDefault;
-    const box = h('input', { type: 'checkbox', name: 'default', checked, onchange: () => this.client.attempt(this.#setDefault(!checked)) });
-    return checkbox(box, t.team.channels.default, t.team.channels.defaultHint);
+    const { default: title, defaultHint: hint } = t.team.channels;
+    const onchange = () => this.client.attempt(this.#setDefault(!checked));
+    const box = h('input', { type: 'checkbox', name: 'default', checked, 'aria-label': title, onchange });
+    return section({ title, hint, action: h('label', { class: 'box' }, box), level: 'h3' });
   }
 
   /** @param {boolean} isDefault @returns {Promise<void>} */
@@ -80,39 +89,44 @@ export class ConversationSettings extends View {
 customElements.define('papo-conversation-settings', ConversationSettings);
 
 /** What changes a channel, by its service. */
-const ACTIONS = /** @type {const} */ ({
-  rename: { symbol: 'pencil', act: rename },
-  announcements: { symbol: 'megaphone', act: openAnnouncements },
-  transfer: { symbol: 'crown', act: transfer },
-  archive: { symbol: 'archive', act: archive },
-  unarchive: { symbol: 'archive', act: unarchive },
-  delete_channel: { symbol: 'trash', act: remove },
-});
+const ACTIONS = { rename, announcements: openAnnouncements, transfer, archive, unarchive, delete_channel: remove };
 
-/** The row for an action, if the user may take it. @param {Client} client @param {Conversation} channel @param {keyof typeof ACTIONS} service @returns {HTMLElement | false} */
-function actionRow(client, channel, service) {
-  const { symbol, act } = ACTIONS[service];
+/** The setting for an action, if the user may take it. @param {Client} client @param {Conversation} channel @param {keyof typeof ACTIONS} service @returns {HTMLElement | false} */
+function actionSection(client, channel, service) {
   const isAllowed = service === 'announcements' ? client.features.offers(service) && client.may(channel, 'rename') : client.may(channel, service);
-  const press = () => client.attempt(act(client, channel));
-  return isAllowed && row({ symbol, title: t.manage[service], press, isDangerous: service === 'delete_channel' }, { name: service });
+  if (!isAllowed) return false;
+  const press = () => client.attempt(ACTIONS[service](client, channel));
+  // A button's label must contain its visible word.
+  const label = { ...t.manage, ...texts.labels }[service];
+  const action = button(texts.actions[service], press, '', { name: service, 'aria-label': label });
+  return section({ ...captionOf(client, channel, service), action, level: 'h3' });
 }
 
-/** @param {Client} client @param {Conversation} channel @returns {(HTMLElement | false)[]} */
-const channelActions = (client, channel) => [
-  actionRow(client, channel, 'rename'),
-  actionRow(client, channel, 'announcements'),
-  actionRow(client, channel, 'transfer'),
-];
+/** A setting's name, and its present value or its effect. @param {Client} client @param {Conversation} channel @param {keyof typeof ACTIONS} service @returns {{title: string, hint?: string}} */
+function captionOf({ people }, channel, service) {
+  const { owner, posters } = channel.about ?? {};
+  const title = t.manage[service];
+  switch (service) {
+    case 'rename':
+      return { title: t.browse.name, hint: labelOf(channel) };
+    case 'announcements':
+      return { title, hint: posters ? t.team.announcements.only : texts.everybody };
+    case 'transfer':
+      return { title: texts.owner, hint: owner ? people.inSentence(owner) : texts.nobody };
+    case 'archive':
+      return { title, hint: texts.archiveHint };
+    case 'unarchive':
+      return { title };
+    case 'delete_channel':
+      return { title, hint: texts.deleteHint };
+  }
+}
 
-/** @param {Client} client @param {Conversation} channel @returns {(HTMLElement | false)[]} */
-function endingActions(client, channel) {
+/** @param {Client} client @param {Conversation} channel @returns {HTMLElement | false} */
+function leavingSection(client, channel) {
   const title = channel.group ? t.about.leaveGroup : t.about.leave;
-  return [
-    actionRow(client, channel, 'archive'),
-    actionRow(client, channel, 'unarchive'),
-    channel.joined && row({ symbol: 'leave', title, press: () => client.attempt(leave(client, channel)) }, { name: 'leave' }),
-    actionRow(client, channel, 'delete_channel'),
-  ];
+  const action = button(texts.actions.leave, () => client.attempt(leave(client, channel)), '', { name: 'leave', 'aria-label': title });
+  return channel.joined && section({ title, action, level: 'h3' });
 }
 
 /** @param {Client} client @param {Conversation} conversation @returns {HTMLElement[]} */

@@ -1,5 +1,5 @@
 /** The members of a channel, in its details. */
-import { button, h, iconButton, reconcile, redraw } from '../dom.js';
+import { button, h, reconcile, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { MOST_WATCHED } from '../logic/presence.js';
 import { search } from '../logic/text.js';
@@ -107,7 +107,8 @@ export class MemberList extends View {
     const isSelf = user === client.user;
     const note = [isSelf && t.about.you, isOwner && t.about.isOwner].filter(Boolean).join(', ');
     const mayRemove = client.may(channel, 'remove') && !isSelf && !isOwner;
-    const remove = mayRemove && iconButton('close', t.about.remove(client.people.inSentence(user)), () => this.#remove(user), { name: 'remove' });
+    const label = texts.removeNamed(client.people.inSentence(user));
+    const remove = mayRemove && button(texts.removeMember, () => this.#remove(user), 'quiet', { name: 'remove', 'aria-label': label });
     return h('li', null, personRow(client, user, note), remove);
   }
 

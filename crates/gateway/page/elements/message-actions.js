@@ -3,7 +3,7 @@ import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
 import { confirm, openDialog } from '../parts/dialog.js';
-import { menuItem, openMenu } from '../parts/menu.js';
+import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { copyField, copyText } from './copy.js';
@@ -20,9 +20,11 @@ import { copySource } from './source.js';
 
 /** The buttons of the toolbar, each with its icon. */
 const BUTTONS = /** @type {const} */ ([['show', 'eye'], ['react', 'smile'], ['reply', 'thread'], ['edit', 'pencil'], ['more', 'more']]);
-/** The actions behind its last button. */
-const MENU = /** @type {const} */ ([['unread', 'inbox'], ['pin', 'pin'], ['unpin', 'pin'], ['who', 'people'], ['quote', 'quote'], ['forward', 'share'],
-  ['copy', 'copy'], ['link', 'link'], ['delete', 'trash']]);
+/** The actions behind its last button, in three groups. */
+const ORGANISING = /** @type {const} */ ([['unread', 'inbox'], ['pin', 'pin'], ['unpin', 'pin'], ['who', 'people']]);
+const SHARING = /** @type {const} */ ([['quote', 'quote'], ['forward', 'share'], ['copy', 'copy'], ['link', 'link']]);
+const DELETING = /** @type {const} */ ([['delete', 'trash']]);
+const MENU = [...ORGANISING, ...SHARING, ...DELETING];
 const LABELS = { ...t.actions, ...t.activity.actions, forward: t.forwarding.action, copy: t.content.copySource, who: t.reactions.who };
 /** The keys that act on the message that was reached with the arrow keys. @type {Record<string, string>} */
 const KEYS = { r: 'react', t: 'thread', e: 'edit', q: 'quote', f: 'forward', c: 'copy', l: 'link', u: 'unread', delete: 'delete', backspace: 'delete' };
@@ -108,7 +110,7 @@ export class MessageActions {
       case 'link':
         return !!entry.link;
       case 'show':
-        return !!feed.pinned || !this.#timeline.conversation;
+        return !!feed.pinned;
       case 'pin':
       case 'unpin':
         return !entry.pinned === (action === 'pin') && client.may(conversation, 'pin', entry);
@@ -199,9 +201,10 @@ export class MessageActions {
   #openMenu(message, entry) {
     // A dialog ends the selection.
     const selected = selectedIn(message);
-    const items = MENU.filter(([action]) => this.#allows(action, entry))
+    const itemsOf = (/** @type {Readonly<typeof MENU>} */ group) => group.filter(([action]) => this.#allows(action, entry))
       .map(([action, symbol]) => menuItem(action, symbol, LABELS[action], () => this.#act(action, message, selected)));
-    this.#holdFor(openMenu(this.#toolbar, [...savingItems(this.#timeline.client, entry), ...items], t.actions.label));
+    const organising = [...savingItems(this.#timeline.client, entry), ...itemsOf(ORGANISING)];
+    this.#holdFor(openMenu(this.#toolbar, [...organising, SEPARATOR, ...itemsOf(SHARING), SEPARATOR, ...itemsOf(DELETING)], t.actions.label));
   }
 
   /** Keeps the toolbar in sight while its popover is open. @param {HTMLDialogElement} popover */

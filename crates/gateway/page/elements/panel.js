@@ -3,7 +3,8 @@ import { labelOf, titleOf } from '../logic/store.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { Composer } from './composer.js';
-import { backButton } from './page.js';
+import { subjectOf } from './conversation-header.js';
+import { backButton, emptyState } from './page.js';
 import { drawSymbol, kindOf, pictureOf } from './symbol.js';
 import { Timeline } from './timeline.js';
 import { View } from './view.js';
@@ -23,7 +24,7 @@ export class Panel extends View {
     this.client = client;
     this.#conversation = conversation;
     this.#list = list;
-    const drawEmpty = feed.pinned ? () => [h('p', null, t.pins.nothing)] : undefined;
+    const drawEmpty = feed.pinned ? () => [emptyState('pin', t.details.noPins, t.details.noPinsText)] : undefined;
     this.timeline = Object.assign(new Timeline(), { client, conversation, feed, drawEmpty });
   }
 
@@ -66,7 +67,10 @@ export class Panel extends View {
     const href = routeTo(conversation.id, { thread: this.timeline.feed.thread });
     const linked = (/** @type {string} */ name) =>
       (this.#list ? h('a', { href, title: t.activity.openWhole }, h('span', { class: 'name' }, name), icon('forward')) : name);
-    if (this.#isWhole) return h('div', { class: 'title' }, h('h1', null, linked(title)));
+    if (this.#isWhole) {
+      const subject = subjectOf(this.client, conversation);
+      return h('div', { class: 'title' }, h('h1', null, linked(title)), h('p', { class: 'subject', dir: 'auto', title: subject }, subject));
+    }
     return h('div', { class: 'title' }, h('h1', null, title), h('p', { class: 'subject' }, linked(labelOf(conversation))));
   }
 

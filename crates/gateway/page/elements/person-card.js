@@ -17,9 +17,10 @@ const WIDTH = 300;
 const TICK = 10_000;
 const texts = t.messages.card;
 
-/** @param {Person} person @returns {string} empty for an ordinary member */
+/** @param {Person} person @returns {string} */
 function rolesOf({ admin, guest, bot, removed }) {
-  return [admin && texts.admin, guest && texts.guest, bot && texts.bot, removed && texts.deactivated].filter(Boolean).join(' · ');
+  const roles = [admin && texts.admin, guest && texts.guest, bot && texts.bot, removed && texts.deactivated].filter(Boolean);
+  return roles.join(' · ') || texts.member;
 }
 
 /** The time in a zone, with the weekday if that differs from the reader's. @param {string} timeZone @returns {string | undefined} */
@@ -77,12 +78,11 @@ class PersonCard extends View {
     const person = people.get(this.#user);
     if (!person) return [h('p', { class: 'hint' }, people.hasAnswer ? texts.unknown : t.loading)];
     const name = people.label(person.user);
-    const roles = rolesOf(person);
     const picture = person.bot ? drawSymbol('bot', name, person.avatar) : avatar(name, person.avatar);
     const names = h('div', null,
       h('h3', { dir: 'auto' }, name),
-      h('p', { class: 'hint' }, isolate(`@${person.user}`)),
-      roles && h('p', { class: 'roles' }, roles));
+      name !== person.user && h('p', { class: 'hint' }, isolate(`@${person.user}`)),
+      h('p', { class: 'roles' }, rolesOf(person)));
     return [h('div', { class: 'identity' }, picture, names), h('ul', null, this.#drawFacts(person)), this.#drawButtons(person)];
   }
 
@@ -97,7 +97,7 @@ class PersonCard extends View {
     const time = this.#zone && timeIn(this.#zone);
     return [
       fact('presence', h('span', { class: isOnline ? 'dot is-online' : 'dot' }), isOnline ? t.online : texts.offline),
-      status && fact('status', icon('moon'), status),
+      status && fact('status', icon('chat'), status),
       time && fact('time', icon('clock'), texts.localTime(time)),
     ];
   }

@@ -1,7 +1,7 @@
 /** What stands for a person who has no picture. */
 
 /** The number of colours in the style sheet. */
-const COLOURS = 11;
+const COLOURS = 9;
 /** A letter or a digit, with its accents or vowel signs. */
 const LETTER = /[\p{L}\p{N}]\p{M}*/gu;
 /** One of these fills the room of two other letters. */

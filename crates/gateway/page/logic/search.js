@@ -104,6 +104,14 @@ export class Search {
     this.#finish();
   }
 
+  /** Extends the search to a new message, and keeps the hits meanwhile. @param {number} index @returns {Promise<void>} */
+  include(index) {
+    // The first answer, which is still awaited, may be older than the message.
+    if (this.#top === undefined) return this.start(this.query);
+    this.#top = Math.max(this.#top, index + 1);
+    return this.check();
+  }
+
   /** Says whether the results are on the screen. Only then are they checked. @param {boolean} isWatched */
   watch(isWatched) {
     this.#isWatched = isWatched;

@@ -50,7 +50,7 @@ export default {
     done: 'Salva para depois.',
     removed: 'Removida das salvas.',
     remind: 'Lembrar-me',
-    change: 'Mudar o lembrete',
+    change: 'Alterar lembrete',
     /** @param {number} n */
     inMinutes: (n) => `Em ${n} minutos`,
     /** @param {number} n */

@@ -9,10 +9,10 @@ export default {
   nameHint: 'Todos no chat, inclusive convidados, poderão usá-lo como :nome:.',
   badName: "Use só letras, dígitos, _, -, + ou '. Cabem 100 letras sem acento, ou 33 japonesas.",
   add: 'Adicionar',
-  filter: 'Procurar por nome ou pessoa',
+  filter: 'Buscar por nome ou pessoa',
   nothing: 'Nenhum emoji foi encontrado.',
   /** @param {number} n */
-  more: (n) => `Há mais ${n.toLocaleString('pt-BR')}. Digite um nome para procurar.`,
+  more: (n) => `Há mais ${n.toLocaleString('pt-BR')}. Digite um nome para buscar.`,
   remove: 'Remover',
   /** @param {string} code */
   removeOne: (code) => `Remover ${code}`,

@@ -65,7 +65,7 @@ export default {
 
   portrait: {
     choose: 'Escolher uma foto',
-    replace: 'Trocar a foto',
+    replace: 'Alterar foto',
     remove: 'Remover a foto',
     hint: 'Todos no chat veem a sua foto.',
     saving: 'Salvando a foto…',

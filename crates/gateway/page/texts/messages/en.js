@@ -3,10 +3,11 @@ export default {
   card: {
     title: 'Profile',
     admin: 'Administrator',
+    member: 'Member',
     guest: 'Guest',
     bot: 'Bot',
     deactivated: 'Deactivated',
-    offline: 'Not online',
+    offline: 'Offline',
     localTime: (time) => `${time} local time`,
     owner: (name) => `Belongs to ${name}`,
     write: 'Message',

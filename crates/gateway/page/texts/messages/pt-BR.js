@@ -2,10 +2,11 @@ export default {
   card: {
     title: 'Perfil',
     admin: 'Administra o chat',
+    member: 'Membro',
     guest: 'Convidado',
     bot: 'Bot',
     deactivated: 'Conta desativada',
-    offline: 'Não está on-line',
+    offline: 'Off-line',
     /** @param {string} time */
     localTime: (time) => `${time} no horário local`,
     /** @param {string} name */

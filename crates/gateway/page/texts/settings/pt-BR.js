@@ -1,10 +1,10 @@
 export default {
-  menu: { changeStatus: 'Mudar o seu status', pause: 'Pausar os avisos', resume: 'Retomar os avisos' },
-  tabs: { profile: 'Perfil', notifications: 'Avisos', appearance: 'Aparência', security: 'Segurança' },
+  menu: { changeStatus: 'Alterar seu status', pause: 'Pausar notificações', resume: 'Retomar notificações' },
+  tabs: { profile: 'Perfil', notifications: 'Notificações', appearance: 'Aparência', security: 'Segurança' },
   thisDevice: 'Este aparelho',
   theme: 'Tema',
   themes: { system: 'Do sistema', light: 'Claro', dark: 'Escuro' },
-  password: { title: 'Senha', action: 'Trocar', label: 'Trocar a senha' },
+  password: { title: 'Senha', action: 'Alterar', label: 'Alterar a senha' },
   factorHint: 'Entrar passa a pedir também um código do seu celular.',
   devices: { title: 'Sair em todos os aparelhos', hint: 'Os tokens continuam valendo.', action: 'Sair', label: 'Sair em todos os aparelhos' },
   tokens: { title: 'Tokens e bots', hint: 'Para o terminal e para programas.', action: 'Gerenciar', label: 'Gerenciar tokens e bots' },

@@ -9,7 +9,7 @@ const failures = {
   refused: 'O login foi cancelado ou recusado no provedor. Tente de novo, ou peça acesso a quem o administra.',
   state_lost: 'Este login demorou demais, já foi usado ou começou em outro navegador. Tente de novo, com os cookies deste site permitidos.',
   clock: 'Os relógios do chat e do provedor de login estão muito diferentes. Quem opera o chat precisa acertá-los.',
-  not_in_group: 'Você não está no grupo que pode usar este chat. Peça a quem administra o provedor de login para incluir você.',
+  not_in_group: 'Você não está no grupo que pode usar este chat. Peça a quem administra o provedor de login para adicionar você.',
   too_many_groups: 'Você está em tantos grupos que o provedor de login os omite. Peça a quem o administra para enviar só os grupos deste chat.',
   removed: 'O seu login corresponde a uma conta desativada ou apagada. Fale com um administrador deste chat, e avise se você nunca teve conta aqui.',
   connect_first: 'Parece que você já tem uma conta aqui. Entre uma vez com a senha dela para conectá-la, ou peça a um administrador que a conecte.',

@@ -12,7 +12,7 @@ export default {
   cut: (/** @type {string} */ shown, /** @type {string} */ all) => `Os primeiros ${shown} de ${all}. Baixe o arquivo para ler o resto.`,
   notText: 'Este arquivo não é texto. Baixe-o para abrir.',
   gone: 'Este arquivo não está mais disponível.',
-  noneNearby: 'Não há imagem nas mensagens mais próximas. Aperte de novo para procurar mais longe.',
+  noneNearby: 'Não há imagem nas mensagens mais próximas. Aperte de novo para buscar mais longe.',
   files: (/** @type {number} */ n, /** @type {string} */ names) => `${n === 1 ? '1 arquivo' : `${n} arquivos`}: ${names}`,
   reactions: (/** @type {number} */ n) => (n === 1 ? '1 reação' : `${n} reações`),
   more: 'Mais sobre esta conversa',

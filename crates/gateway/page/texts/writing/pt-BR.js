@@ -29,11 +29,11 @@ export default {
   noCalls: 'Este chat não tem serviço de chamadas. Quem o opera pode definir um (docs/calls.md).',
 
   newcomer: {
-    added: (/** @type {string} */ name) => `${name} entrou no canal, e recebeu aviso da sua mensagem.`,
-    onlyAdded: (/** @type {string} */ name) => `${name} entrou no canal, mas não recebeu aviso. Mencione essa pessoa de novo.`,
-    joined: (/** @type {string} */ name) => `${name} entrou depois da sua mensagem, e não recebeu aviso.`,
+    added: (/** @type {string} */ name) => `${name} entrou no canal, e recebeu a notificação da sua mensagem.`,
+    onlyAdded: (/** @type {string} */ name) => `${name} entrou no canal, mas não recebeu notificação. Mencione essa pessoa de novo.`,
+    joined: (/** @type {string} */ name) => `${name} entrou depois da sua mensagem, e não recebeu notificação.`,
     notify: (/** @type {string} */ name) => `Avisar ${name}`,
-    notified: (/** @type {string} */ name) => `${name} recebeu aviso da sua mensagem.`,
+    notified: (/** @type {string} */ name) => `${name} recebeu a notificação da sua mensagem.`,
   },
   commands: {
     call: ['/chamada', 'Iniciar uma chamada'],
@@ -42,7 +42,7 @@ export default {
     join: ['/entrar', 'Entrar em um canal'],
     leave: ['/sair-do-canal', 'Sair deste canal'],
     invite: ['/convidar', 'Adicionar alguém a este canal'],
-    subject: ['/assunto', 'Ver ou mudar o assunto'],
+    subject: ['/assunto', 'Ver ou alterar o assunto'],
     me: ['/eu', 'Dizer o que você está fazendo'],
     shrug: ['/shrug', 'Acrescentar ¯\\_(ツ)_/¯'],
     say: ['/dizer', 'Enviar um comando como texto'],
