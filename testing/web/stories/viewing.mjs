@@ -184,7 +184,7 @@ test('viewing: at 320 px, nothing long or large pushes the rest out of reach', a
   await page.click('dialog.small .buttons :first-child');
   await page.setViewportSize(NARROW.viewport);
   await page.tap('[name=header-menu]');
-  await page.waitForSelector('.popup');
+  await page.waitForSelector('.popup [data-action=search-here]');
   await inspect(page, 'viewing-menu');
   await page.tap('.popup [data-action=pins]');
   await page.waitForSelector(PANEL);

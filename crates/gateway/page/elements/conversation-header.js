@@ -94,7 +94,10 @@ function drawTool({ name, symbol, label, press, count, isOpen }) {
 
 /** In a narrow header a menu stands for the tools, which would leave the name no room. @param {Client} client @param {Conversation} conversation @param {Element} anchor */
 function openTools(client, conversation, anchor) {
+  const search = anchor.parentElement?.querySelector('[name=search-here]');
+  const isSearchHidden = search?.getClientRects().length === 0;
   openMenu(anchor, [
+    isSearchHidden && menuItem('search-here', 'search', t.search.here, () => searchIn(client, conversation)),
     ...toolsOf(client, conversation).map(({ name, symbol, label, press }) => menuItem(name, symbol, label, () => press(anchor))),
     isSearchable(conversation) && menuItem('files', 'file', t.details.tabs.files, () => openDetails(client, conversation, 'files')),
     SEPARATOR,
