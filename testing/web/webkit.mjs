@@ -4,7 +4,6 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
 import { freePort } from './chat.mjs';
 import { eventually } from './people.mjs';
 
@@ -136,10 +135,6 @@ class Page {
     const frame = await this.evaluate(() => ({ width: outerWidth - innerWidth, height: outerHeight - innerHeight }));
     await this.#post('window/rect', { width: width + frame.width, height: height + frame.height });
     await this.waitForFunction((wanted) => innerWidth === wanted, width);
-  }
-
-  async screenshot({ path }) {
-    writeFileSync(path, await send('GET', `${this.#session}/screenshot`), 'base64');
   }
 
   /** @param {Function | string} code a function, or a script */
