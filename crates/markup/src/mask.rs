@@ -5,10 +5,16 @@
 
 use std::ops::Range;
 
+use unicode_properties::{GeneralCategoryGroup, UnicodeGeneralCategory};
+
 use crate::{is_word_letter, link};
 
 /// Punctuation that means nothing in Markdown.
 const INERT: u8 = b',';
+/// The most bytes of an emphasis that is checked for being mere punctuation. Nested ones would otherwise take quadratic time.
+const PATTERN_BYTES: usize = 256;
+/// The ASCII characters after which emphasis may begin.
+const BEFORE_OPENING: &str = "([{\"'*_~";
 
 /// The copy of a text that the parser reads.
 pub(crate) struct Masked {
@@ -140,9 +146,25 @@ fn is_delimiter(text: &str, run: Range<usize>) -> bool {
     may_open(before, after) || may_close(before, after)
 }
 
+/// Whether what the parser took for emphasis is a pattern or a face, whose marks must stay. Only its pair shows that of a mark.
+///
+/// It is one if it holds mere punctuation, as `*:*` does, or begins with a single mark inside a word, as in `iam::*:role/*`.
+pub(crate) fn is_pattern(text: &str, emphasis: Range<usize>, mark: &str) -> bool {
+    let before = text[..emphasis.start].chars().next_back().unwrap_or(' ');
+    if mark.len() == 1 && !is_edge(before, BEFORE_OPENING) {
+        return true;
+    }
+    emphasis.len() <= PATTERN_BYTES && text[emphasis].chars().all(|c| c.is_whitespace() || is_punctuation(c))
+}
+
+/// A backtick begins code, which may be emphasized whatever it holds.
+fn is_punctuation(c: char) -> bool {
+    c != '`' && (c.is_ascii_punctuation() || c.general_category_group() == GeneralCategoryGroup::Punctuation)
+}
+
 /// Whether a mark between these characters is at the start of a word, where emphasis may begin.
 pub fn may_open(before: char, after: char) -> bool {
-    is_edge(before, "([{\"'*_~") && !matches!(after, '/' | '.')
+    is_edge(before, BEFORE_OPENING) && !matches!(after, '/' | '.')
 }
 
 /// Whether a mark between these characters is at the end of a word, where emphasis may end.

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
-use crate::mask::{Masked, mask};
+use crate::mask::{Masked, is_pattern, mask};
 use crate::mention::{Find, Names};
 use crate::node::{Node, push};
 use crate::table::Table;
@@ -211,6 +211,12 @@ impl<'a, 'f> Builder<'a, 'f> {
     }
 
     fn add(&mut self, event: &Event<'a>, range: Range<usize>) {
+        if let Some(mark) = self.literal_mark(event, range.clone()) {
+            if matches!(event, Event::Start(_)) {
+                self.keep_indentation(range.start);
+            }
+            return self.text.push_str(mark);
+        }
         match event {
             Event::Start(tag) => self.start(tag.clone(), range),
             Event::End(_) => self.end(range),
@@ -222,6 +228,20 @@ impl<'a, 'f> Builder<'a, 'f> {
                 self.text.push_str(&self.source[range]);
             }
         }
+    }
+
+    /// The mark with which an event begins or ends an emphasis, if that mark stays text.
+    fn literal_mark(&self, event: &Event<'a>, range: Range<usize>) -> Option<&'a str> {
+        let source = &self.source[range.clone()];
+        let length = match event {
+            Event::Start(Tag::Emphasis) | Event::End(TagEnd::Emphasis) => 1,
+            Event::Start(Tag::Strong) | Event::End(TagEnd::Strong) => 2,
+            Event::Start(Tag::Strikethrough) | Event::End(TagEnd::Strikethrough) => {
+                1 + usize::from(source.starts_with("~~"))
+            }
+            _ => return None,
+        };
+        source.get(..length).filter(|mark| is_pattern(self.source, range, mark))
     }
 
     /// Restores the whitespace that starts a line, except where it marks the content of a list or a fence.

@@ -60,6 +60,10 @@ fn pasted_text_is_unchanged() {
         "wow!",
         "find -name '*test*' or LIKE '_a_'",
         "* * * * * backup",
+        "the role grants *:* on the bucket",
+        "*.* */* *:*:* **:** ***?*** _._ __/__ ~~-~~ *…* *: :*",
+        "Accept: */*, text/* and arn:aws:iam::*:role/*",
+        "-_- so tired -_-",
         "### Part two ###",
         "-\told\n+\tnew",
         "~5 min, ~ana/notes~ or ~bia and ~/b, HEAD~1 a~ 好的~谢谢~",
@@ -72,6 +76,8 @@ fn pasted_text_is_unchanged() {
 fn markdown_is_understood() {
     check(&[
         ("**a** *b* _c_ ~~d~~ ***e***", "p(strong(a) emphasis(b) emphasis(c) strike(d) emphasis(strong(e)))"),
+        ("*👍* **€** **`*`** **.NET**", "p(emphasis(👍) strong(€) strong(code(*)) strong(.NET))"),
+        ("*grants *:* here* and **all *.* files**", "p(emphasis(grants *:* here) and strong(all *.* files))"),
         ("**Note:** (*it is*), 这是**重点**吗", "p(strong(Note:) (emphasis(it is)), 这是strong(重点)吗)"),
         ("a  \nb\r\nc\n\n---\n# d", "p(a\nb\nc)rule()heading(d)"),
         ("- a\n  - b\n- c\nthanks", "list(item(alist(item(b)))item(c))p(thanks)"),
