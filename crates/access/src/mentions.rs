@@ -1,7 +1,7 @@
 //! Whom a text calls.
 
 use papo_core::chat::operation::{ConversationRef, Uncalled};
-use papo_core::chat::{ChatState, ConversationId, Operation, Record};
+use papo_core::chat::{ChatState, ConversationId, Operation, Record, Refusal};
 use papo_core::log::{Index, Name, NameKind};
 use papo_markup::{Crowd, MAX_MENTIONS};
 use papo_wire::names;
@@ -107,6 +107,25 @@ pub(crate) fn recall_mentions(operation: &mut Operation, target: &Record) {
         edit.mentions = message.extensions.mentions.clone();
         edit.mentions_all.0 = message.extensions.mentions_all.0 && !has(target.text(), Crowd::All);
     }
+}
+
+/// Refuses a `mention` of somebody whom the text of its message does not name.
+pub(crate) fn require_named(
+    chat: &ChatState,
+    author: &Name,
+    operation: &Operation,
+    target: &Record,
+) -> Result<(), Refusal> {
+    let Operation::MentionNewcomer(mention) = operation else { return Ok(()) };
+    // Applying refuses a message that has lost its text.
+    if target.text().is_none() {
+        return Ok(());
+    }
+    let (text, readers) =
+        Readers::of(chat, Some(author), &mut target.operation.clone()).ok_or(Refusal::Denied)?;
+    let (meant, _) = papo_markup::all_mentions(&text, |spelling| readers.find(spelling));
+    let user = mention.user.name().and_then(|name| chat.id_of(NameKind::User, name));
+    if user.is_some_and(|user| meant.contains(&Meant::User(user))) { Ok(()) } else { Err(Refusal::Denied) }
 }
 
 /// Sets whom the text of an operation mentions: only people who may read it.

@@ -276,6 +276,12 @@ impl Item {
                 (message.pinned_by, message.pinned_at) =
                     message.pinned.then(|| (record.from.clone(), timestamp::format(record.time))).unzip();
             }
+            Operation::MentionNewcomer(mention) => {
+                let user = mention.user.display().to_owned();
+                if !message.mentions.contains(&user) {
+                    message.mentions.push(user);
+                }
+            }
             Operation::DetachFile(detach) => message.files.retain(|file| file.id != detach.file),
             Operation::DeleteMessage(delete) if delete.target == message.index => {
                 self.is_deleted = true;

@@ -106,6 +106,9 @@ impl Marks {
             Operation::EditMessage(edit) => {
                 self.mention(chat, edit.target, &ids(&edit.mentions, edit.mentions_all), at);
             }
+            Operation::MentionNewcomer(mention) => {
+                self.mention_newcomer(chat, mention.target, id(&mention.user, 0), at);
+            }
             Operation::MarkAllRead(_) => _ = self.floors.insert((user, None), at),
             Operation::MarkUnread(mark) => self.mark_unread(user, mark.target, at),
             Operation::MarkAsRead(mark) => self.mark_read(user, mark, at),
@@ -188,6 +191,21 @@ impl Marks {
                 self.follows.insert((root, user), true);
             }
         }
+    }
+
+    /// A mention from before the user joined is forgotten, and made again.
+    fn mention_newcomer(&mut self, chat: &ChatState, index: Index, user: Index, at: Index) {
+        let Some(message) = self.messages.get_mut(&index) else { return };
+        let joined = self.floors.get(&(user, Some(message.place.0)));
+        if message.mentions.get(&user) > joined {
+            return;
+        }
+        message.mentions.remove(&user);
+        // Repeating a call to everybody would reach all who have joined since.
+        let to_all = message.mentions.remove_entry(&EVERYBODY);
+        let users: Vec<_> = message.mentions.keys().copied().chain([user]).collect();
+        self.mention(chat, index, &users, at);
+        self.messages.entry(index).and_modify(|message| message.mentions.extend(to_all));
     }
 
     fn mark_unread(&mut self, user: Index, target: Index, at: Index) {

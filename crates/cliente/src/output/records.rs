@@ -93,6 +93,11 @@ impl Writer<'_> {
                     say!("fixou {message}", "pinned {message}")
                 })
             }
+            Operation::MentionNewcomer(mention) => {
+                let user = clean::line(mention.user.display());
+                let message = self.quote(mention.target);
+                did(&say!("chamou {user} para {message}", "called {user} to {message}"))
+            }
             Operation::DetachFile(detach) => {
                 let message = self.quote(detach.target);
                 did(&say!("removeu um arquivo de {message}", "removed a file from {message}"))

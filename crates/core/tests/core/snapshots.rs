@@ -202,7 +202,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (8, "667be3ab6353dea1"),
+        (9, "194bf49a24aea2b5"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

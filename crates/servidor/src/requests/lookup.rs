@@ -179,7 +179,9 @@ impl Lookup {
             Read::Target { index, operation, author } => views.tables(
                 move |tables| {
                     let mut entry = tables.entry(index).filter(|entry| was_accepted(tables, entry));
-                    if let (Some(entry), Operation::EditMessage(_)) = (&mut entry, &*operation) {
+                    if let (Some(entry), Operation::EditMessage(_) | Operation::MentionNewcomer(_)) =
+                        (&mut entry, &*operation)
+                    {
                         present_with_mentions(tables, entry);
                     }
                     Found::Target(entry.map(Box::new), operation.handler().check_limits(tables, author))

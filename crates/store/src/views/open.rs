@@ -14,7 +14,7 @@ use crate::meta::{self, Key};
 use crate::sqlite::{self, Durability};
 
 /// The version of the tables. There are no migrations: tables of another version are deleted.
-const SCHEMA: u32 = 8;
+const SCHEMA: u32 = 9;
 
 const STATE: Key<State> = Key::new("state");
 

@@ -53,7 +53,7 @@ impl<'a> Author<'a> {
             "display_name": text, "admin": rng.bool(), "id": rng.u64(..3), "level": "all", "endpoint": text.replace(' ', "-"), "p256dh": "BAc",
             "auth": "c2Fs", "language": "en", "page": "https://papo.example/", "signing_key": "", "days": 1,
         });
-        if service == "working_hours" {
+        if matches!(service, "working_hours" | "time_zone") {
             keys = json!({"time_zone": "Asia/Tokyo", "days": [1], "start": "09:00", "end": "18:00"});
         }
         (keys["text"], keys["earlier"]) = (text.as_str().into(), rng.bool().into());
@@ -70,9 +70,13 @@ impl<'a> Author<'a> {
         if text.starts_with('@') {
             keys["mentions"] = json!([user]);
         }
-        let is_own = matches!(service, "edit" | "delete") && rng.u8(..8) > 0;
+        let is_own = matches!(service, "edit" | "delete" | "mention") && rng.u8(..8) > 0;
         if let Some(target) = self.recent_message(rng, log, is_own) {
             keys["target"] = target.index.into();
+            let named = target.text().and_then(|text| text.strip_prefix('@')?.split(' ').next());
+            if let Some(named) = named.filter(|_| service == "mention") {
+                keys["user"] = named.into();
+            }
             if matches!(service, "publish" | "message") && rng.u8(..3) == 0 {
                 keys["reply_to"] = target.index.into();
                 match target.conversation() {

@@ -1,7 +1,7 @@
 //! What each person has read, keeps for later, and is notified of.
 //!
-//! **Keeps** preferences, sidebars, statuses, working hours, saved messages, reminders and push subscriptions. Read markers are in the
-//! [views](super::views), and presence is [outside the log](live).
+//! **Keeps** preferences, sidebars, statuses, time zones, working hours, saved messages, reminders and push subscriptions. Read markers
+//! are in the [views](super::views), and presence is [outside the log](live).
 //!
 //! **Uses** `accounts`, `channels`, `files` and `messages`. Against the order, a push asks `logins` whether its receiver lacks a required
 //! second factor.

@@ -22,6 +22,7 @@ pub(super) struct Personal {
     /// With its end.
     pub(super) status: Option<(ErasableText, Option<WallTime>)>,
     pub(super) working_hours: Option<Schedule>,
+    pub(super) time_zone: Option<ErasableText>,
     pub(super) saved: BTreeMap<Index, ConversationId>,
 }
 
@@ -59,7 +60,8 @@ impl Personal {
     pub(super) fn texts_mut(&mut self) -> impl Iterator<Item = (&mut ErasableText, &'static str)> {
         let names = self.sections.iter_mut().map(|(_, name)| (name, "name"));
         let zone = self.working_hours.iter_mut().map(|schedule| (&mut schedule.time_zone, "time_zone"));
-        names.chain(zone).chain(self.status.iter_mut().map(|(text, _)| (text, "text")))
+        let shown_zone = self.time_zone.iter_mut().map(|zone| (zone, "time_zone"));
+        names.chain(zone).chain(shown_zone).chain(self.status.iter_mut().map(|(text, _)| (text, "text")))
     }
 }
 

@@ -16,7 +16,10 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use serde::{Deserialize, Serialize};
 
 use self::revisions::Revisions;
+use super::operation::ApplyContext;
+use super::views::Change;
 use super::{ChatState, Timeline};
+use crate::clock::WallTime;
 use crate::log::{ErasableData, Index};
 
 /// How many of the last expired entries the state remembers.
@@ -31,6 +34,8 @@ pub(super) struct Messages {
     textless: Revisions,
     /// The conversations whose last message cannot be unread.
     backfilling: BTreeSet<Timeline>,
+    /// The conversations whose last message is imported, each with the time of that message.
+    imported_until: BTreeMap<Timeline, WallTime>,
     /// The users whose messages are being deleted, each with the entry that asked for it.
     bulk_deletions: BTreeMap<Index, Index>,
     /// An edit may have been authorized just before its message expired.
@@ -84,7 +89,20 @@ impl ChatState {
         self.messages.bulk_deletions.contains_key(&user)
     }
 
+    /// Notes whether time may go back at the message that is being applied. It can only do so at or after an imported one.
+    fn note_time_of_message(&mut self, timeline: Timeline, context: ApplyContext) {
+        let previous = if context.is_imported {
+            self.messages.imported_until.insert(timeline, context.time)
+        } else {
+            self.messages.imported_until.remove(&timeline)
+        };
+        if previous.map_or(context.is_imported, |time| time > context.time) {
+            self.note(Change::Rewound);
+        }
+    }
+
     pub(super) fn forget_channel_in_messages(&mut self, channel: Index) {
+        self.messages.imported_until.remove(&Timeline::Channel(channel));
         self.messages.backfilling.remove(&Timeline::Channel(channel));
     }
 }

@@ -1,14 +1,14 @@
 //! Whom a message calls: the people whom it mentions, the recipients of a private message, and the followers of a thread.
 
 use super::update::Conversation;
-use super::{EVERYBODY, List, Row, Rows};
+use super::{EVERYBODY, List, Progress, Row, Rows};
 use crate::chat::ConversationId;
 use crate::log::Index;
 
 /// Why a message calls one user, or [`EVERYBODY`]. It is the value of a row in [`List::Notified`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::chat) struct Call {
-    /// The entry that brought the mention, if there is one: the message itself, or an edit.
+    /// The entry that brought the mention, if there is one: the message itself, an edit, or a `mention`.
     pub(in crate::chat) mentioned_at: Option<Index>,
     /// Whether it calls them even without a mention.
     pub(in crate::chat) is_addressed: bool,
@@ -82,6 +82,15 @@ impl Conversation<'_> {
         if let Some(root) = message.thread {
             self.take_part(root, user, at);
             self.list_thread(root, user);
+        }
+    }
+
+    /// Lets the entry `at` mention a user, unless the message has mentioned them since they joined. So it calls them once.
+    pub(super) fn mention_newcomer(&mut self, message: Message, user: Index, at: Index) {
+        let joined = Progress::joined(self.rows, user, self.timeline.seen_by(user));
+        let mentioned_at = Call::find(self.rows, message.index, user).mentioned_at;
+        if mentioned_at.is_none_or(|earlier| earlier < joined) {
+            self.mention(message, user, at);
         }
     }
 

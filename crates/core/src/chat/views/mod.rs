@@ -85,7 +85,7 @@ pub enum List {
     Holds(Index, ConversationId, Option<Index>),
     /// The users who have marked everything as read, each with the entry by which they last did.
     AllRead,
-    /// The entries besides messages that a marker must reach: those of holds, and edits that added a mention.
+    /// The entries besides messages that a marker must reach: those of holds, and those that added a mention later.
     Anchors(Timeline),
     /// The roots of the threads that a user follows, each with its latest reply.
     Threads(Index),
@@ -101,6 +101,8 @@ pub enum List {
     Reacted(u64),
     /// The messages whose colour an edit has changed. The bytes of the value are 1, red, green and blue; it is 0 for no bar.
     Colors,
+    /// The messages that may be older than the one before them, because of an import. Between two of these, times never decrease.
+    Rewinds(Timeline),
 }
 
 impl List {
@@ -149,6 +151,7 @@ impl List {
             Self::ActChannels => (55, 0, 0),
             Self::Reacted(emoji) => (60, emoji, 0),
             Self::Colors => (61, 0, 0),
+            Self::Rewinds(timeline) => of_timeline(62, timeline),
         }
     }
 }

@@ -107,6 +107,19 @@ fn a_channel_pushes_mentions_and_followed_threads_to_its_members() {
 }
 
 #[test]
+fn a_mention_of_a_newcomer_is_pushed_once() {
+    let mut scene = Scene::new();
+    for (channel, mentions) in [("geral", &["dora"][..]), ("cofre", &[])] {
+        let target = scene.call(channel, "@dora", mentions);
+        scene.chat.must("ana", "invite", json!({"channel": channel, "user": "dora"}));
+        scene.chat.must("ana", "mention", json!({"target": target, "user": "dora"}));
+        assert_eq!(scene.pushes(), ["dora: @dora"]);
+        scene.chat.must("ana", "mention", json!({"target": target, "user": "dora"}));
+        assert_eq!(scene.pushes(), NONE);
+    }
+}
+
+#[test]
 fn levels_and_pauses_decide() {
     let mut scene = Scene::new();
     scene.chat.must("bia", "notify", json!({"channel": "geral", "level": "none"}));

@@ -170,6 +170,25 @@ fn working_hours_follow_the_zone_over_midnight_and_summer_time() {
 }
 
 #[test]
+fn others_see_only_the_time_zone_that_was_set_for_them_and_an_earlier_one_is_erased() {
+    let mut chat = team();
+    let zone = |chat: &mut MemoryChat| own(chat, "local_time", json!({"person": "caio"}));
+    chat.must(
+        "caio",
+        "working_hours",
+        json!({"time_zone": "UTC", "days": [1], "start": "09:00", "end": "18:00"}),
+    );
+    assert_eq!(zone(&mut chat), json!({}));
+    for name in ["Asia/Tokyo", "Europe/Lisbon"] {
+        chat.must("caio", "time_zone", json!({"time_zone": name}));
+        assert_eq!(zone(&mut chat), json!({"time_zone": name}));
+    }
+    assert!(!is_stored(&chat, "Tokyo") && is_stored(&chat, "Lisbon"));
+    chat.must("caio", "forget", json!({}));
+    assert!(!is_stored(&chat, "Lisbon"));
+}
+
+#[test]
 fn a_bad_value_is_refused_with_its_key() {
     for (service, key, value) in [
         ("save", "remind_at", json!("amanhã")),
@@ -177,6 +196,7 @@ fn a_bad_value_is_refused_with_its_key() {
         ("set_status", "text", json!("é".repeat(101))),
         ("section", "name", json!(" \n")),
         ("working_hours", "time_zone", json!("Mars/Olympus")),
+        ("time_zone", "time_zone", json!("Mars/Olympus")),
         ("working_hours", "days", json!([0])),
         ("working_hours", "end", json!("25:00")),
     ] {

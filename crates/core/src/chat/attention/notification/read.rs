@@ -112,12 +112,13 @@ fn last_before(tables: &dyn Tables, mut low: Index, since: WallTime) -> Index {
     low
 }
 
-/// The message that an entry writes or edits, as it is now; `None` if there is none, or it is imported, refused or deleted.
+/// The message that an entry writes, edits or calls to, as it is now; `None` if there is none, or it is imported, refused or deleted.
 fn message(tables: &dyn Tables, entry: &Entry) -> Option<Message> {
     let Payload::Chat(operation) = &entry.payload else { return None };
     let (at, author) = (entry.index, entry.author.id(entry.index));
     let (index, thread) = match operation {
         Operation::EditMessage(edit) => (edit.target, edit.thread),
+        Operation::MentionNewcomer(mention) => (mention.target, mention.thread),
         _ => (at, operation.extensions()?.reply_to),
     };
     if !was_accepted(tables, entry) || tables.get(List::Revisions, index) == Some(0) {

@@ -14,5 +14,6 @@ pub(in crate::chat) mod save;
 pub(in crate::chat) mod section;
 pub(in crate::chat) mod set_status;
 pub(in crate::chat) mod subscribe;
+pub(in crate::chat) mod time_zone;
 pub(in crate::chat) mod unsubscribe;
 pub(in crate::chat) mod working_hours;

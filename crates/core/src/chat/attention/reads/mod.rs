@@ -2,6 +2,7 @@
 
 pub(in crate::chat) mod activity;
 pub(in crate::chat) mod list;
+pub(in crate::chat) mod local_time;
 pub(in crate::chat) mod preferences;
 pub(in crate::chat) mod presence;
 pub(in crate::chat) mod push;

@@ -197,6 +197,9 @@ impl Extensions {
         });
         let timeline = Timeline::between(author, conversation.id(context.index));
         let is_in_timeline = self.reply_to.is_none() || self.also_to_channel;
+        if is_in_timeline {
+            chat.note_time_of_message(timeline, context);
+        }
         if is_in_timeline && is_tracked {
             chat.messages.backfilling.remove(&timeline);
         } else if is_in_timeline && chat.messages.backfilling.insert(timeline) {

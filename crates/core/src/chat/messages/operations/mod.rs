@@ -7,6 +7,7 @@ pub(in crate::chat) mod delete_messages;
 pub(in crate::chat) mod detach;
 pub(in crate::chat) mod edit;
 pub(in crate::chat) mod extensions;
+pub(in crate::chat) mod mention;
 pub(in crate::chat) mod message;
 pub(in crate::chat) mod messages_deleted;
 pub(in crate::chat) mod pin;

@@ -8,8 +8,8 @@ use axum::http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use papo_client::operation::Login;
 use papo_client::query::{
-    Directory, Download, Limit, OwnMessagePage, OwnMessages, People, Person, Preferences, Query, QueryReply,
-    SavedMessages, Sidebar, Tokens,
+    Directory, Download, Limit, LocalTime, OwnMessagePage, OwnMessages, People, Person, Preferences, Query,
+    QueryReply, SavedMessages, Sidebar, Tokens,
 };
 use papo_client::{Answer, Reason, Refusal};
 use papo_core::chat::{FileId, FileInfo};
@@ -121,6 +121,17 @@ impl Reader {
         let QueryReply::Tokens(mut list) = self.read(Tokens { channel: None }).await? else {
             return Err(unexpected());
         };
+        let time_zone = match self.read(LocalTime::of(person.user.as_str().into())).await {
+            Ok(QueryReply::LocalTime(zone)) => zone.time_zone,
+            Ok(_) => return Err(unexpected()),
+            // Nobody has a zone before the upgrade is finished.
+            Err(Refused { failure, .. })
+                if matches!(failure.reason, Reason::UpgradeUnfinished | Reason::UnknownService) =>
+            {
+                None
+            }
+            Err(refused) => return Err(refused),
+        };
         directory.channels.retain(|channel| channel.joined);
         list.tokens.retain(|token| token.user == person.user);
         Ok(json!({
@@ -128,6 +139,7 @@ impl Reader {
             "memberships": directory.channels,
             "preferences": preferences,
             "sidebar": sidebar,
+            "time_zone": time_zone,
             "tokens": list.tokens,
         }))
     }

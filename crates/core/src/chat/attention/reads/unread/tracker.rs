@@ -87,6 +87,7 @@ impl UnreadTracker {
                 | Operation::DeleteMessage(DeleteMessage { target, .. }),
                 _,
             ) if self.may_be_late(|late| late.index == *target) => Advance::Gap,
+            (Operation::MentionNewcomer(mention), _) if mention.user.display() == reader => Advance::Gap,
             // A new mention calls even in a message that was read, and the record does not say whether it is new.
             (Operation::EditMessage(edit), _)
                 if !is_own && is_mention(edit.thread, &edit.mentions, edit.mentions_all) =>

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use super::Messages;
 use crate::chat::operation::ConversationRef;
-use crate::chat::views::{ALL, List, Order, Row, RowKind, Tables, follows, present};
+use crate::chat::views::{ALL, Call, EVERYBODY, List, Order, Row, RowKind, Tables, follows, present};
 use crate::chat::{ConversationId, Timeline};
 use crate::log::{Entry, Index};
 
@@ -20,6 +20,8 @@ pub(in crate::chat) struct Stored {
     pub(super) replies: u64,
     pub(super) last_reply: Option<Entry>,
     pub(super) pin: Option<Entry>,
+    /// The users whom a `mention` has called since the text was written, each with that entry.
+    pub(super) newcomers: Vec<(Index, Index)>,
 }
 
 impl Stored {
@@ -27,9 +29,10 @@ impl Stored {
         Finder { tables, timeline }.stored(index)
     }
 
-    /// The last entry of which it shows something: itself, an edit, a reaction, a reply or a pin.
+    /// The last entry of which it shows something: itself, an edit, a reaction, a reply, a pin or a `mention`.
     pub(in crate::chat::messages) fn revision(&self) -> Index {
         let entries = [&self.last_edit, &self.last_reply, &self.pin].into_iter().flatten().map(|it| it.index);
+        let entries = entries.chain(self.newcomers.iter().map(|(_, at)| *at));
         entries.chain(self.reactions.last().map(|it| it.index)).fold(self.entry.index, Index::max)
     }
 }
@@ -233,6 +236,13 @@ impl Finder<'_> {
         Side { items: items.into_iter().filter_map(load).collect(), more }
     }
 
+    /// A text in a private channel has recorded only the mentions of those who could read it when the entry `written` came.
+    fn newcomers(&self, message: Index, written: Index) -> Vec<(Index, Index)> {
+        let called = self.tables.all(List::Notified(message));
+        let mentioned = called.iter().filter_map(|row| Some((row.index, Call::of(row.value).mentioned_at?)));
+        mentioned.filter(|(user, at)| *user != EVERYBODY && *at > written).collect()
+    }
+
     fn stored(&self, index: Index) -> Option<Stored> {
         let tables = self.tables;
         let mut entry = tables.entry(index)?;
@@ -244,7 +254,9 @@ impl Finder<'_> {
             (replies, last_reply) = (replies + 1, Some(row.index));
             true
         });
+        let may_mention = entry.payload.operation()?.may_mention();
         Some(Stored {
+            newcomers: if may_mention { self.newcomers(index, edit.unwrap_or(index)) } else { Vec::new() },
             entry,
             last_edit: edit.and_then(|edit| tables.entry(edit)),
             reactions: tables.all(List::Reactions(index)),

@@ -118,6 +118,13 @@ pub(in crate::chat) fn message(
         }
         _ => record.operation.extensions().map(|it| (&it.mentions.0[..], it.mentions_all.0))?,
     };
+    let mut mentions: Vec<_> = mentions.iter().map(|user| user.display().to_owned()).collect();
+    for (user, _) in stored.newcomers.iter().filter(|(user, _)| chat.user_names().has(*user)) {
+        let name = chat.user_names().display(*user).to_owned();
+        if !mentions.contains(&name) {
+            mentions.push(name);
+        }
+    }
     let mut reactions: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for row in stored.reactions.iter().filter(|row| row.value != TAKEN_BACK) {
         reactions
@@ -136,7 +143,7 @@ pub(in crate::chat) fn message(
         edited: edit.as_ref().map(|edit| timestamp::format(edit.time)),
         reply_to: record.thread(),
         also_to_channel: record.operation.extensions()?.also_to_channel,
-        mentions: mentions.iter().map(|user| user.display().to_owned()).collect(),
+        mentions,
         mentions_all,
         bot: record.operation.extensions()?.bot,
         color: record.operation.extensions()?.color,

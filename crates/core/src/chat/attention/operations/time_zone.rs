@@ -1,0 +1,86 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::attention::working_hours::time_zone;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::invalid::{InvalidKey, require};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{ErasableData, NameRef, Text};
+
+/// Sets the time zone in which others see the author's local time. Working hours have a zone of their own, which stays private.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct SetTimeZone {
+    /// A name of the IANA database, such as `America/Sao_Paulo`. Without this key, the zone is removed.
+    #[serde(default)]
+    pub time_zone: Option<Text>,
+}
+
+impl SetTimeZone {
+    /// Sets this zone, or removes it.
+    pub const fn new(time_zone: Option<Text>) -> Self {
+        Self { time_zone }
+    }
+}
+
+impl OperationHandler for SetTimeZone {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        // A backup lacks a zone that was replaced, and may have one that this release does not know.
+        let is_known = self.time_zone.as_ref().is_none_or(|zone| zone.as_str().and_then(time_zone).is_some());
+        require(
+            is_restored || is_known,
+            "time_zone",
+            "um fuso como America/Sao_Paulo",
+            "a time zone such as America/Sao_Paulo",
+        )
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.time_zone.iter_mut().map(|zone| Field::Text("time_zone", zone)).collect()
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let zone = self.time_zone.as_ref().map(|zone| ErasableText::new(context.index, zone));
+        let personal = chat.attention.personal.entry(context.author).or_default();
+        let replaced = std::mem::replace(&mut personal.time_zone, zone);
+        chat.erasures.extend(replaced.map(|zone| ErasableData::Text(zone.set)));
+        Ok(())
+    }
+}
+
+impl Consequences for SetTimeZone {
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::TimeZone.of_user(author))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.personal(scene.context.author).time_zone.is_some();
+        had_one.then(|| format!("the time zone of {} was replaced or removed", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,50 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::Refusal;
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::log::{NameKind, NameRef};
+
+/// Tells in which time zone somebody is.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct LocalTime {
+    /// Their name.
+    pub person: NameRef,
+}
+
+impl LocalTime {
+    /// Asks about this person.
+    pub const fn of(person: NameRef) -> Self {
+        Self { person }
+    }
+}
+
+/// The zone that a person has set with `time_zone`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct PersonZone {
+    /// A name of the IANA database. It is absent if they have set none, or are deactivated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub time_zone: Option<String>,
+}
+
+impl QueryHandler for LocalTime {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        vec![(NameKind::User, &mut self.person)]
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let chat = asker.chat;
+        let person = self.person.name().and_then(|name| chat.user_names().find_listed(name));
+        let person = person.filter(|person| asker.may_see(*person)).ok_or(Refusal::NoSuchUser)?;
+        let zone = chat.personal(person).time_zone.as_ref();
+        let shown = zone.filter(|zone| !zone.text.is_empty() && !chat.is_removed(person));
+        let time_zone = shown.map(|zone| zone.text.to_string());
+        Ok(Plan::Reply(QueryReply::LocalTime(Box::new(PersonZone { time_zone }))))
+    }
+}

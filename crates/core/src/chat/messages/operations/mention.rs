@@ -1,0 +1,119 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::target;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef};
+
+/// Lets the author's own message call somebody whom its text names, and who has joined its channel since. It calls them once.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct MentionNewcomer {
+    /// The index of the message.
+    pub target: Index,
+    /// The member who is called.
+    pub user: NameRef,
+    /// The channel of the message. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub channel: Option<NameRef>,
+    /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub thread: Option<Index>,
+}
+
+impl MentionNewcomer {
+    /// The request, without what the servidor sets.
+    pub const fn new(target: Index, user: NameRef) -> Self {
+        Self { target, user, channel: None, thread: None }
+    }
+}
+
+impl OperationHandler for MentionNewcomer {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let channel =
+            self.channel.as_mut().map(|name| Field::ExistingName(NameKind::Channel, "channel", name));
+        channel.into_iter().chain([Field::ExistingName(NameKind::User, "user", &mut self.user)]).collect()
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        self.channel.as_ref().map(ConversationRef::Channel)
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        Some(self.target)
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        [&mut self.target].into_iter().chain(&mut self.thread).collect()
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        let (channel, _) = target::locate(chat, author, entry)?;
+        self.channel = channel;
+        self.thread = entry.thread();
+        // Nobody joins a private conversation of two.
+        if self.channel.is_some() && target::is_author(chat, author, entry) {
+            Ok(())
+        } else {
+            Err(Refusal::Denied)
+        }
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        target::require_changeable(chat, context, self.target, self.conversation())?;
+        if !context.is_restored && chat.has_just_expired(self.target) {
+            return Err(Refusal::NoSuchMessage);
+        }
+        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
+        let user = self.user.id(context.index);
+        let is_member =
+            self.channel.as_ref().is_some_and(|channel| chat.is_member(user, channel.id(context.index)));
+        if !is_member && !context.is_restored {
+            return Err(Refusal::NotAMember);
+        }
+        chat.note(Change::Mentioned {
+            message: self.target,
+            author: context.author,
+            thread: self.thread,
+            user,
+        });
+        Ok(())
+    }
+}
+
+impl Consequences for MentionNewcomer {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}
