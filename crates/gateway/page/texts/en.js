@@ -169,7 +169,6 @@ export default {
 
   sidebar: {
     label: 'Conversations',
-    jump: 'Jump to…',
     channels: 'Channels',
     people: 'Private conversations',
     browse: 'Find or create channels',
@@ -178,9 +177,6 @@ export default {
     unread: (n) => count(n, 'new message', 'new messages'),
     mentions: (n) => `${n === 1 ? 'one mentions' : `${n} mention`} you`,
     more: (n) => `${n.toLocaleString('en')} more`,
-    settings: 'Settings',
-    help: 'Keyboard shortcuts',
-    cluster: 'Servers',
   },
 
   status: {
@@ -286,7 +282,6 @@ export default {
     title: 'Pinned messages',
     mark: 'Pinned',
     by: (name) => `Pinned by ${name}`,
-    nothing: 'Nothing is pinned yet. Pin a message, and everybody finds it here.',
   },
 
   manage: {
@@ -368,8 +363,6 @@ export default {
   },
 
   about: {
-    title: 'About the channel',
-    open: 'Who is here, and more',
     subject: 'Subject',
     noSubject: 'No subject yet',
     members: (n) => count(n, 'person', 'people'),
@@ -380,7 +373,6 @@ export default {
     invite: 'Add people',
     addButton: 'Add',
     inviteButton: 'Invite',
-    remove: (name) => `Remove ${name} from the channel`,
     leave: 'Leave channel',
     leaveTitle: 'Leave the channel?',
     leavePrivate: 'To come back, somebody will have to add you.',
@@ -455,21 +447,15 @@ export default {
 
   settings: {
     title: 'Settings',
-    theme: 'Appearance',
-    system: 'System',
-    light: 'Light',
-    dark: 'Dark',
     language: 'Language',
     currentPassword: 'Current password',
     needsPassword: 'Enter your current password to confirm.',
     wrongPassword: 'That is not your current password. Nothing was changed.',
     notLoggedOut: 'You are still logged in everywhere.',
-    password: 'Change password',
     passwordHint: 'Your other devices will have to log in again.',
     newPassword: 'New password',
     passwordChanged: 'Password changed.',
     logout: 'Log out',
-    logoutAll: 'Log out on all devices',
     unsent: (n) => `${count(n, 'message or draft was not sent yet and will be lost', 'messages or drafts were not sent yet and will be lost')}.`,
     logoutTitle: 'Log out anyway?',
   },
@@ -484,30 +470,5 @@ export default {
     finish: 'To finish, run',
     chart: ', or on Kubernetes set the chart value',
     final: 'After that you cannot roll back.',
-  },
-
-  cluster: {
-    title: 'Servers',
-    members: (there, wanted) => (there === wanted ? `${there} members, as desired` : `${there} of ${wanted} members`),
-    healthy: 'All is well',
-    degraded: 'Attention',
-    missing: (names) => `No answer: ${list.format(names)}`,
-    coordinator: 'Coordinator',
-    follower: 'Follower',
-    candidate: 'In election',
-    noCoordinator: 'None right now',
-    election: 'Last election',
-    epoch: (epoch) => `epoch ${epoch}`,
-    entries: 'Entries stored',
-    server: 'Server',
-    role: 'Role',
-    lag: 'Lag',
-    behind: (n) => (n ? count(n, 'entry', 'entries') : 'up to date'),
-    catchingUp: (percent, left) => `catching up: ${percent}%${left ? `, ${left} left` : ''}`,
-    clock: 'Clock',
-    disk: 'Disk',
-    diskUse: (used, free) => `${used}, ${free} free`,
-    uptime: 'Up for',
-    silent: 'no answer',
   },
 };

@@ -171,7 +171,6 @@ export default {
 
   sidebar: {
     label: 'Conversas',
-    jump: 'Ir para…',
     channels: 'Canais',
     people: 'Conversas particulares',
     browse: 'Buscar ou criar canais',
@@ -183,9 +182,6 @@ export default {
     mentions: (n) => `${n === 1 ? 'uma fala' : `${n} falam`} com você`,
     /** @param {number} n */
     more: (n) => `mais ${count(n, 'conversa', 'conversas')}`,
-    settings: 'Configurações',
-    help: 'Atalhos do teclado',
-    cluster: 'Servidores',
   },
 
   status: {
@@ -307,14 +303,13 @@ export default {
     mark: 'Fixada',
     /** @param {string} name */
     by: (name) => `Fixada por ${name}`,
-    nothing: 'Nada fixado ainda. Fixe uma mensagem para que todos a encontrem aqui.',
   },
 
   manage: {
     announcements: 'Quem pode publicar',
     rename: 'Renomear',
     renameText: 'Links e scripts com o nome antigo continuam funcionando.',
-    transfer: 'Passar o canal',
+    transfer: 'Transferir canal',
     transferText: 'Essa pessoa passa a cuidar do canal, no lugar de quem cuida hoje.',
     /** @param {string} name */
     removedOwner: (name) => `${name} não está mais no chat, e não pode cuidar de um canal.`,
@@ -421,8 +416,6 @@ export default {
   },
 
   about: {
-    title: 'Sobre o canal',
-    open: 'Quem está aqui, e mais',
     subject: 'Assunto',
     noSubject: 'Ainda sem assunto',
     /** @param {number} n */
@@ -435,8 +428,6 @@ export default {
     invite: 'Adicionar pessoas',
     addButton: 'Adicionar',
     inviteButton: 'Convidar',
-    /** @param {string} name */
-    remove: (name) => `Tirar ${name} do canal`,
     leave: 'Sair do canal',
     leaveTitle: 'Sair do canal?',
     leavePrivate: 'Para voltar, alguém terá de adicionar você.',
@@ -516,21 +507,15 @@ export default {
 
   settings: {
     title: 'Configurações',
-    theme: 'Aparência',
-    system: 'Do sistema',
-    light: 'Clara',
-    dark: 'Escura',
     language: 'Idioma',
     currentPassword: 'Senha atual',
     needsPassword: 'Digite a sua senha atual para confirmar.',
     wrongPassword: 'Essa não é a sua senha atual. Nada mudou.',
     notLoggedOut: 'Você não saiu de nenhum aparelho.',
-    password: 'Alterar a senha',
     passwordHint: 'Seus outros aparelhos terão de entrar de novo.',
     newPassword: 'Senha nova',
     passwordChanged: 'Senha trocada.',
     logout: 'Sair',
-    logoutAll: 'Sair em todos os aparelhos',
     /** @param {number} n */
     unsent: (n) => `${count(n, 'mensagem ou rascunho ainda não foi enviado e será perdido', 'mensagens ou rascunhos ainda não foram enviados e serão perdidos')}.`,
     logoutTitle: 'Sair mesmo assim?',
@@ -546,36 +531,5 @@ export default {
     finish: 'Para concluir, execute',
     chart: ' ou, no Kubernetes, defina no chart o valor',
     final: 'Depois disso não dá mais para voltar.',
-  },
-
-  cluster: {
-    title: 'Servidores',
-    /** @param {number} there @param {number} wanted */
-    members: (there, wanted) => (there === wanted ? `${there} membros, como desejado` : `${there} de ${wanted} membros`),
-    healthy: 'Tudo em ordem',
-    degraded: 'Atenção',
-    /** @param {string[]} names */
-    missing: (names) => `Sem resposta: ${list.format(names)}`,
-    coordinator: 'Coordenador',
-    follower: 'Seguidor',
-    candidate: 'Em eleição',
-    noCoordinator: 'Nenhum agora',
-    election: 'Última eleição',
-    /** @param {number} epoch */
-    epoch: (epoch) => `época ${epoch}`,
-    entries: 'Registros gravados',
-    server: 'Servidor',
-    role: 'Papel',
-    lag: 'Atraso',
-    /** @param {number} n */
-    behind: (n) => (n ? count(n, 'registro', 'registros') : 'em dia'),
-    /** @param {number} percent @param {string} left */
-    catchingUp: (percent, left) => `recuperando: ${percent} %${left ? `, mais ${left}` : ''}`,
-    clock: 'Relógio',
-    disk: 'Disco',
-    /** @param {string} used @param {string} free */
-    diskUse: (used, free) => `${used}, ${free} livres`,
-    uptime: 'No ar há',
-    silent: 'não responde',
   },
 };

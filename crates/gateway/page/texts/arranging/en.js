@@ -1,6 +1,5 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
-  people: 'People',
   favourites: 'Favourites',
   muted: 'Muted',
   replies: (n) => (n === 1 ? '1 new reply' : `${n.toLocaleString('en')} new replies`),

@@ -1,5 +1,4 @@
 export default {
-  people: 'Pessoas',
   favourites: 'Favoritas',
   muted: 'Silenciadas',
   /** @param {number} n */

@@ -68,7 +68,6 @@ export default {
     choose: 'Choose a picture',
     replace: 'Change the picture',
     remove: 'Remove the picture',
-    hint: 'Everybody in the chat sees your picture.',
     saving: 'Saving the picture…',
     saved: 'The picture is saved.',
     removed: 'The picture is removed.',

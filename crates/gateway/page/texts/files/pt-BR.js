@@ -67,7 +67,6 @@ export default {
     choose: 'Escolher uma foto',
     replace: 'Alterar foto',
     remove: 'Remover a foto',
-    hint: 'Todos no chat veem a sua foto.',
     saving: 'Salvando a foto…',
     saved: 'A foto foi salva.',
     removed: 'A foto foi removida.',

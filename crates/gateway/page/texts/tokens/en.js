@@ -1,8 +1,6 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   title: 'Tokens and bots',
-  hint: 'For logging in at the terminal, and for programs that use the chat.',
-  open: 'Manage tokens and bots',
   mark: 'Bot',
   botOf: (owner) => `bot of ${owner}`,
   badName: 'That name does not work. Use at most 64 letters, with no colon and no invisible characters.',

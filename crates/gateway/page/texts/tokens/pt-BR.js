@@ -1,7 +1,5 @@
 export default {
   title: 'Tokens e bots',
-  hint: 'Para entrar pelo terminal, e para programas que usam o chat.',
-  open: 'Gerenciar tokens e bots',
   mark: 'Bot',
   botOf: (/** @type {string} */ owner) => `bot de ${owner}`,
   badName: 'Esse nome não serve. Use até 64 letras, sem dois-pontos nem caracteres invisíveis.',
