@@ -79,6 +79,7 @@ fn queries_about_markers_presence_and_files_go_to_the_coordinator() {
             "directory_match",
             "file",
             "storage",
+            "cluster",
         ]
         .contains(service);
         assert_eq!(servidores(&harness.sent()) == ["dois"; 3], is_live, "{service}");
