@@ -1694,6 +1694,13 @@ spec:
               value: '[::]:9100'
             - name: MIMALLOC_ALLOW_THP
               value: "0"
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: PAPO_SHARE_COMMAND
+              value: kubectl -n $(POD_NAMESPACE) port-forward --address 0.0.0.0 svc/papo-gateway
+                8080:80
             - name: PAPO_KEYS
               value: /keys/gateways.yaml
           ports:

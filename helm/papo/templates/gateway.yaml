@@ -42,8 +42,9 @@ env:
   - { name: PAPO_CERTIFICATE_KEY, value: /tls/tls.key }
   {{- end }}
   {{- if and (eq .Values.gateway.service.type "ClusterIP") (not (include "papo.gateway.isBehindProxy" .)) }}
+  - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
   - name: PAPO_SHARE_COMMAND
-    value: kubectl -n {{ .Release.Namespace }} port-forward --address 0.0.0.0 svc/{{ include "papo.fullname" . }}-gateway 8080:{{ ternary 443 80 (not (empty $certificate)) }}
+    value: kubectl -n $(POD_NAMESPACE) port-forward --address 0.0.0.0 svc/{{ include "papo.fullname" . }}-gateway 8080:{{ ternary 443 80 (not (empty $certificate)) }}
   {{- end }}
   {{- include "papo.oidc.env" . | nindent 2 }}
 ports:
