@@ -70,7 +70,7 @@ class AwayNote extends View {
     const away = [...new Set(addressed)].filter((user) => user !== me && people.statusOf(user));
     const lines = away.slice(0, SHOWN).map((user) => `${people.inSentence(user)}: ${statusText(people.statusOf(user))}`);
     if (away.length > SHOWN) lines.push(t.about.more(away.length - SHOWN));
-    reconcile(this, lines, { key: (line) => line, isSame: () => true, create: (line) => h('p', null, icon('chat'), line) });
+    reconcile(this, lines, { key: (line) => line, isSame: () => true, create: (line) => h('p', null, icon('smile'), line) });
   }
 
   /** @returns {void} */

@@ -27,6 +27,8 @@ export class ConversationView extends View {
   disconnectedCallback() {
     super.disconnectedCallback();
     this.#listening.abort();
+    // A list may go on showing only a thread of this conversation.
+    this.client.store.attentive = false;
   }
 
   update() {

@@ -15,8 +15,10 @@ export class HealthMark extends View {
     // The picture of the cluster has the same sentence.
     if (!admin || !problems.length || document.querySelector('papo-cluster')) return [];
     const text = problemText(problems[0]);
+    // The next step follows a colon, and is too long for one line.
+    const [brief] = text.split(': ');
     const isDown = state === 'silent' || !report?.coordinator;
-    return [h('a', { href: CLUSTER, title: text, class: isDown ? 'is-down' : null }, icon('alert'), h('span', { class: 'name' }, text), h('strong', null, t.frame.showHealth(problems.length)))];
+    return [h('a', { href: CLUSTER, title: text, class: isDown ? 'is-down' : null }, icon('alert'), h('span', { class: 'name' }, brief), h('strong', null, t.frame.showHealth(problems.length)))];
   }
 }
 

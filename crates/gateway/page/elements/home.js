@@ -1,4 +1,5 @@
 import { h, icon, keep } from '../dom.js';
+import { isRoom } from '../logic/store.js';
 import { section } from '../parts/forms.js';
 import { row } from '../parts/row.js';
 import { CHANNELS, INVITATIONS, PEOPLE } from '../route.js';
@@ -27,6 +28,8 @@ function drawStep({ name, texts: [title, detail], isDone, start }, index, steps)
 export class Home extends View {
   /** Whether it is in the list of conversations, on a phone. Somebody who has channels then needs no lists. */
   isInSidebar = false;
+  /** Whether the chat has several people. They are counted only when their list has changed. */
+  #company = { version: -1, exists: false };
 
   /** Whether the chat or the user is so new that it is shown instead of Activity. @returns {boolean} */
   get isNeeded() {
@@ -42,8 +45,11 @@ export class Home extends View {
     const { directory: { channels }, people, store, guest } = this.client;
     const isKnown = !!channels && people.hasAnswer;
     const hasChannel = !!channels?.length;
-    const hasCompany = people.active().filter(({ bot }) => !bot).length > 1;
-    const isMember = store.list().channels.length > 0;
+    if (this.#company.version !== people.version) {
+      this.#company = { version: people.version, exists: people.active().filter(({ bot }) => !bot).length > 1 };
+    }
+    const hasCompany = this.#company.exists;
+    const isMember = [...store.conversations.values()].some((conversation) => conversation.joined && isRoom(conversation));
     return { isKnown, hasChannel, hasCompany, isMember, isNew: isKnown && !guest && !(hasChannel && hasCompany) };
   }
 
@@ -54,6 +60,7 @@ export class Home extends View {
     const hasLists = isKnown && !guest && (hasChannel || hasCompany) && !(this.isInSidebar && isMember);
     const lacksAdmin = isNew && !admin && features.offers('setup') && !people.active().some((person) => person.admin);
     if (this.isInSidebar) this.hidden = !this.isNeeded && !hasLists;
+    if (this.hidden) return [];
     const title = isNew || !isMember ? texts.greeting(people.inSentence(user)) : t.welcome.title;
     return [
       h('div', null, h(this.isInSidebar ? 'h2' : 'h1', { class: 'greeting' }, title), h('p', { class: 'hint' }, isKnown && this.#advice(isNew, isMember))),

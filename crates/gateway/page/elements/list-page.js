@@ -175,8 +175,8 @@ export class ListPage extends View {
   }
 
   /** @param {KeyboardEvent} event */
-  #press({ key, target, shiftKey, defaultPrevented }) {
-    if (defaultPrevented || shiftKey || document.querySelector('dialog[open]')) return;
+  #press({ key, target, shiftKey, defaultPrevented, isComposing }) {
+    if (defaultPrevented || isComposing || shiftKey || document.querySelector('dialog[open]')) return;
     if (key === 'Escape' && this.#beside) location.assign(this.address);
     if (key === 'Enter' && target instanceof Element && target.matches('.list-pane article')) this.#open(target);
   }

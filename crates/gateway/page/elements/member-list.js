@@ -108,7 +108,7 @@ export class MemberList extends View {
     const note = [isSelf && t.about.you, isOwner && t.about.isOwner].filter(Boolean).join(', ');
     const mayRemove = client.may(channel, 'remove') && !isSelf && !isOwner;
     const label = texts.removeNamed(client.people.inSentence(user));
-    const remove = mayRemove && button(texts.removeMember, () => this.#remove(user), 'quiet', { name: 'remove', 'aria-label': label });
+    const remove = mayRemove && button(texts.removeMember, () => this.#remove(user), '', { name: 'remove', 'aria-label': label });
     return h('li', null, personRow(client, user, note), remove);
   }
 

@@ -44,8 +44,6 @@ class PersonCard extends View {
   #zone;
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
-  /** Whether the person's presence is watched only for this card. */
-  #hasListed = false;
 
   /** @param {Client} client @param {string} user */
   constructor(client, user) {
@@ -56,9 +54,7 @@ class PersonCard extends View {
 
   build() {
     const { client } = this;
-    const { presence } = client;
-    this.#hasListed = !presence.listed.includes(this.#user);
-    if (this.#hasListed) presence.listed = [this.#user, ...presence.listed];
+    client.presence.featured = [this.#user];
     this.#timer = setInterval(() => this.update(), TICK);
     this.#loadZone();
     // The signal of a new status reaches only those who share a channel with its person.
@@ -69,8 +65,7 @@ class PersonCard extends View {
   disconnectedCallback() {
     super.disconnectedCallback();
     clearInterval(this.#timer);
-    const { presence } = this.client;
-    if (this.#hasListed) presence.listed = presence.listed.filter((user) => user !== this.#user);
+    this.client.presence.featured = [];
   }
 
   render() {
@@ -97,7 +92,7 @@ class PersonCard extends View {
     const time = this.#zone && timeIn(this.#zone);
     return [
       fact('presence', h('span', { class: isOnline ? 'dot is-online' : 'dot' }), isOnline ? t.online : texts.offline),
-      status && fact('status', icon('chat'), status),
+      status && fact('status', icon('smile'), status),
       time && fact('time', icon('clock'), texts.localTime(time)),
     ];
   }

@@ -1,6 +1,7 @@
 /** The screens that are no conversation: rows in the sidebar, and the bar at the bottom of a phone. */
 import { h, icon } from '../dom.js';
 import { summarize } from '../logic/sections.js';
+import { isListed, isRoom } from '../logic/store.js';
 import { badge, row } from '../parts/row.js';
 import { ACTIVITY, isTab, listOfAddress, PRIVATE, SAVED, SEARCH, THREADS } from '../route.js';
 import { t } from '../settings.js';
@@ -9,19 +10,28 @@ import { View } from './view.js';
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {{href: string, title: string, symbol: Parameters<typeof icon>[0], count: number}} Place */
 
-/** @param {Client} client @param {import('../logic/store.js').Conversation[]} conversations @param {'calls' | 'threadCalls'} key @returns {number} */
-const countIn = (client, conversations, key) => conversations.reduce((sum, conversation) => sum + summarize(client, conversation)[key], 0);
+/** Sums up what is meant for the user. @param {Client} client @returns {{all: number, replies: number, direct: number}} */
+function countCalls(client) {
+  const sums = { all: 0, replies: 0, direct: 0 };
+  for (const conversation of client.store.conversations.values()) {
+    if (!isListed(conversation)) continue;
+    const { calls, threadCalls } = summarize(client, conversation);
+    sums.all += calls;
+    sums.replies += threadCalls;
+    if (!isRoom(conversation)) sums.direct += calls;
+  }
+  return sums;
+}
 
 /** @param {Client} client @returns {Record<'activity' | 'threads' | 'saved' | 'private', Place>} */
 function placesOf(client) {
-  const { channels, people } = client.store.list();
-  const all = [...channels, ...people];
+  const { all, replies, direct } = countCalls(client);
   const due = client.markers.reminders.length;
   return {
-    activity: { href: ACTIVITY, title: t.activity.title, symbol: 'inbox', count: countIn(client, all, 'calls') + due },
-    threads: { href: THREADS, title: t.threads.title, symbol: 'thread', count: countIn(client, all, 'threadCalls') },
+    activity: { href: ACTIVITY, title: t.activity.title, symbol: 'inbox', count: all + due },
+    threads: { href: THREADS, title: t.threads.title, symbol: 'thread', count: replies },
     saved: { href: SAVED, title: t.activity.saved.title, symbol: 'bookmark', count: due },
-    private: { href: PRIVATE, title: t.frame.private, symbol: 'chat', count: countIn(client, people, 'calls') },
+    private: { href: PRIVATE, title: t.frame.private, symbol: 'chat', count: direct },
   };
 }
 

@@ -1,4 +1,5 @@
 import { button, h, keep, redraw } from '../dom.js';
+import { throttle } from '../logic/throttle.js';
 import { channelIn } from '../logic/names.js';
 import { field, form } from '../parts/forms.js';
 import { checkbox } from '../parts/inputs.js';
@@ -22,11 +23,14 @@ export const isAtSetup = () => [SETUP, INVITING].includes(location.hash);
 export const teamNameInput = ({ team }) =>
   h('input', { name: 'team-name', value: team.name ?? '', dir: 'auto', maxLength: 64, autocomplete: 'organization' });
 
+/** The time until a failed request is repeated, in milliseconds. */
+const RETRY = 2000;
+
 /** The steps of the setup that follow the account: naming the team, and inviting it. They fill the whole page. */
 export class SetupSteps extends View {
   /** The rules for passwords, once they are known. @type {import('../logic/connection.js').ChatEvent | undefined} */
   #rules;
-  #isAsking = false;
+  #askForMissing = throttle(() => this.#fetchMissing(), RETRY);
   /** Whether the first answers have come. A later change must not take a form away. */
   #isReady = false;
 
@@ -35,7 +39,7 @@ export class SetupSteps extends View {
     const { connection, directory, team, features } = client;
     // This is so while an upgrade is unfinished.
     if (features.offers('people') && !features.offers('team')) return this.#leave();
-    if (connection.state === 'online' && team.hasAnswer && !this.#rules) this.#askRules();
+    if (connection.state === 'online' && team.hasAnswer && !this.#isReady) this.#askForMissing();
     this.#isReady ||= !!this.#rules && !!directory.channels;
     const isInviting = location.hash === INVITING;
     const status = connection.state === 'online' ? '' : t.status[connection.state];
@@ -46,13 +50,11 @@ export class SetupSteps extends View {
     if (document.activeElement === document.body) /** @type {HTMLElement | null} */ (this.querySelector('[data-first]'))?.focus();
   }
 
-  /** After a failure, the next change of the connection asks again. @returns {Promise<void>} */
-  async #askRules() {
-    if (this.#isAsking) return;
-    this.#isAsking = true;
-    this.#rules = await this.client.connection.ask('login_rules').catch(() => undefined);
-    this.#isAsking = false;
-    if (this.#rules) this.update();
+  /** @returns {Promise<void>} */
+  async #fetchMissing() {
+    const { connection, directory } = this.client;
+    if (!directory.channels) directory.refresh();
+    this.#rules ??= await connection.ask('login_rules').catch(() => undefined);
   }
 
   /** @returns {HTMLElement} */

@@ -1,9 +1,10 @@
 /** The two ends of the sidebar: the team with its menu, and the user with theirs. */
 import { button, h, icon, iconButton } from '../dom.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
-import { badge, row } from '../parts/row.js';
+import { row } from '../parts/row.js';
 import { ADMIN, CHANNELS, INVITATIONS, PEOPLE } from '../route.js';
 import { t } from '../settings.js';
+import { waitingLogins } from './admin/sections.js';
 import { statusText } from './away-note.js';
 import { openCreation } from './create-channel.js';
 import { openSwitcher } from './pickers.js';
@@ -16,12 +17,6 @@ import { View } from './view.js';
 
 /** @param {Client} client @returns {string} */
 const teamName = ({ team }) => team.name || 'Papo';
-
-/** The count of the logins that wait for an administrator. @param {Client} client @returns {HTMLElement | false} */
-function waitingLogins({ accountNews }) {
-  const count = accountNews.refusedLogins.length;
-  return badge(count, true, t.logins.refused.waiting(count));
-}
 
 /** @param {Client} client @param {Element} anchor */
 function openTeamMenu(client, anchor) {

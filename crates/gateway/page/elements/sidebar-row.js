@@ -47,7 +47,7 @@ export function drawRow(client, look) {
   const link = row({
     symbol: drawSymbol(kind, name, picture),
     title: name,
-    tags: [botTag(kind), guestTag(look.guest), status && mark('chat', statusText(status))],
+    tags: [botTag(kind), guestTag(look.guest), status && mark('smile', statusText(status))],
     end: [
       href === draftHref && pencil,
       isMuted && mark('bellOff', t.team.muted),

@@ -18,8 +18,9 @@ export class StartPage extends View {
     const { client } = this;
     this.#wasCalled ||= client.waiting() > 0;
     const showsActivity = client.features.hasActivity && (this.#wasCalled || !this.#home.isNeeded);
-    this.#home.hidden = showsActivity;
     if (showsActivity === !!this.#activity) return;
+    this.#home.hidden = showsActivity;
+    this.#home.update();
     this.#activity?.remove();
     this.#activity = showsActivity ? new ActivityPage(client) : undefined;
     this.append(this.#activity ?? '');

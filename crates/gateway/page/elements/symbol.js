@@ -1,5 +1,5 @@
 import { h, icon } from '../dom.js';
-import { colourOf, initialsOf } from '../logic/initials.js';
+import { colourOf, HUES, initialsOf } from '../logic/initials.js';
 import { t } from '../settings.js';
 import { picture } from './picture.js';
 
@@ -26,7 +26,9 @@ export const guestTag = (isGuest) => !!isGuest && h('span', { class: 'guest-tag'
 /** A person's picture, over initials on a colour that depends only on the name. @param {string} name @param {string} [id] of the picture */
 export function avatar(name, id) {
   const isDeleted = name === t.team.deletedAccount;
-  const look = { class: 'avatar', 'aria-hidden': 'true', 'data-colour': isDeleted ? null : colourOf(name) };
+  const colour = colourOf(name);
+  const isPale = !isDeleted && colour >= HUES;
+  const look = { class: isPale ? 'avatar pale' : 'avatar', 'aria-hidden': 'true', 'data-colour': isDeleted ? null : colour % HUES };
   return h('span', look, isDeleted ? '?' : initialsOf(name), id && picture(id, ''));
 }
 

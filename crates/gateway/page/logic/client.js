@@ -342,7 +342,7 @@ export class Client extends EventTarget {
       const { store } = this;
       const shown = store.shown ? store.get(store.shown) : undefined;
       const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel && !isWithDeleted(one) ? one.name : []));
-      this.presence.watch([...people, ...this.presence.listed, ...(shown?.about?.users.slice(0, MOST_WATCHED) ?? [])]);
+      this.presence.watch([...this.presence.featured, ...people, ...this.presence.listed, ...(shown?.about?.users.slice(0, MOST_WATCHED) ?? [])]);
       if (shown) for (const feed of store.feedsOf(shown)) feed.refresh();
       this.reading.update();
       this.markers.send();

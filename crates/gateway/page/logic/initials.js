@@ -1,7 +1,8 @@
 /** What stands for a person who has no picture. */
 
-/** The number of colours in the style sheet. */
-const COLOURS = 9;
+/** The number of hues in the style sheet. Each is a strong and a pale colour. */
+export const HUES = 9;
+const COLOURS = 2 * HUES;
 /** A letter or a digit, with its accents or vowel signs. */
 const LETTER = /[\p{L}\p{N}]\p{M}*/gu;
 /** One of these fills the room of two other letters. */
@@ -25,5 +26,6 @@ export function initialsOf(label) {
 export function colourOf(name) {
   let hash = 0x811c9dc5;
   for (const letter of name.normalize().toLowerCase()) hash = Math.imul(hash ^ (letter.codePointAt(0) ?? 0), 0x01000193);
-  return (hash >>> 0) % COLOURS;
+  // The lowest bits of this hash depend on few bits of the name.
+  return ((hash ^ (hash >>> 16)) >>> 0) % COLOURS;
 }

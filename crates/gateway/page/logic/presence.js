@@ -14,6 +14,8 @@ export class Presence {
   online = new Set();
   /** The people of the list that is shown, if any. @type {string[]} */
   listed = [];
+  /** The person whose card is open, if any. @type {string[]} */
+  featured = [];
   /** @type {{conversation: Conversation, thread?: number, user: string, until: number}[]} */
   #typing = [];
   /** The people that this connection reports on, as JSON. */

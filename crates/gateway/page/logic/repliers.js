@@ -1,4 +1,5 @@
 /** The people who replied last in each thread, for the faces beside its number of replies. */
+import { PASSING } from './connection.js';
 
 /** @typedef {import('./client.js').Client} Client */
 /** @typedef {Pick<import('./entry.js').Entry, 'index' | 'replies' | 'last_reply'>} Root */
@@ -85,7 +86,8 @@ class Repliers {
       /** @type {{index: number, users: string[]}[]} */
       const threads = (await this.#client.connection.ask('repliers', { targets })).threads;
       for (const root of roots.values()) this.#remember(root, threads.find(({ index }) => index === root.index)?.users ?? []);
-    } catch {
+    } catch (/** @type {any} */ failure) {
+      if (!PASSING.has(failure.reason)) return;
       await new Promise((resolve) => setTimeout(resolve, RETRY));
       for (const state of roots.keys()) this.#asked.delete(state);
     }

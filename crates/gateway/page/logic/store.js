@@ -379,7 +379,7 @@ export class Store {
 const keyOf = (id) => id.normalize().toLowerCase();
 
 /** Release 0.2.0 saved one conversation for all deleted accounts, which cannot be read. @param {Conversation} conversation */
-const isListed = ({ isChannel, name, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending && name !== DELETED);
+export const isListed = ({ isChannel, name, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending && name !== DELETED);
 
 /** Applies what an event changes about a channel. @param {Conversation} conversation @param {ChatEvent} event */
 function change(conversation, { service, from, user = from, subject, title, bot }) {

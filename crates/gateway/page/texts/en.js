@@ -390,7 +390,7 @@ export default {
     archived: 'Archived',
     create: (name) => `Create the channel “${name}”`,
     createNew: 'Create a channel',
-    name: 'Name of the channel',
+    name: 'Channel name',
     private: 'Private',
     privateHint: 'Only people who are added see the channel and what is said in it.',
     createButton: 'Create channel',

@@ -422,8 +422,8 @@ export default {
     members: (n) => count(n, 'pessoa', 'pessoas'),
     private: 'Canal privado. Só quem faz parte dele o vê.',
     /** @param {string} name */
-    owner: (name) => `${name} cuida dele.`,
-    isOwner: 'cuida do canal',
+    owner: (name) => `${name} é responsável por ele.`,
+    isOwner: 'responsável',
     you: 'você',
     invite: 'Adicionar pessoas',
     addButton: 'Adicionar',
@@ -442,7 +442,7 @@ export default {
   browse: {
     title: 'Canais',
     search: 'Buscar canais',
-    joined: 'Você está nele',
+    joined: 'Você participa',
     archived: 'Arquivado',
     /** @param {string} name */
     create: (name) => `Criar o canal “${name}”`,

@@ -2,7 +2,7 @@
 import { h, icon } from '../../dom.js';
 import { sizeText } from '../../logic/files/display.js';
 import { t } from '../../settings.js';
-import { durationText, momentText, offsetText } from './health-words.js';
+import { durationText, secondText, offsetText } from './health-words.js';
 
 /** @typedef {import('../../logic/health.js').Health} Health */
 /** @typedef {import('../../logic/health.js').Report} Report */
@@ -79,7 +79,7 @@ function node(health, report, servidor) {
   if (condition === 'silent' || condition === 'unknown') {
     const standing = h('strong', null, condition === 'silent' ? texts.silent : texts.unknown);
     const missed = health.state === 'live' && sighting ? report.commit - sighting.applied : 0;
-    const notes = [sighting && texts.lastHeard(momentText(sighting.heardAt)), missed > 0 && texts.missed(missed)].filter(Boolean);
+    const notes = [sighting && texts.lastHeard(secondText(sighting.heardAt)), missed > 0 && texts.missed(missed)].filter(Boolean);
     return h('div', options, nodeHeader('cluster', name, [standing, rankText]), notes.length > 0 && h('p', { class: 'hint' }, notes.join(' · ')));
   }
   const roles = /** @type {Record<string, string>} */ (texts.roles);

@@ -37,7 +37,7 @@ export function durationText(milliseconds) {
 }
 
 /** With its day, unless that is today. @param {string | number} moment @returns {string} */
-export function momentText(moment) {
+export function secondText(moment) {
   const time = new Date(moment);
   if (Number.isNaN(time.getTime())) return '–';
   return (time.toDateString() === new Date().toDateString() ? TIME : DAY_AND_TIME).format(time);

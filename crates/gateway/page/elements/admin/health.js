@@ -5,7 +5,7 @@ import { t } from '../../settings.js';
 import { howToFinish } from '../upgrade.js';
 import { View } from '../view.js';
 import { clusterPicture } from './health-picture.js';
-import { durationText, momentText, problemSentence, withCommands } from './health-words.js';
+import { durationText, secondText, problemSentence, withCommands } from './health-words.js';
 
 /** @typedef {import('../../logic/health.js').Health} Health */
 /** @typedef {import('../../logic/health.js').Problem} Problem */
@@ -81,7 +81,7 @@ function elections(all) {
     else if (previous) sentence = texts.tookOver(coordinator, previous);
     return h('li', { class: failover ? 'failover' : null, 'data-coordinator': coordinator },
       h('p', null, sentence),
-      h('p', { class: 'hint' }, h('time', { dateTime: timestamp }, momentText(timestamp)), ` · ${texts.epoch(epoch)}`));
+      h('p', { class: 'hint' }, h('time', { dateTime: timestamp }, secondText(timestamp)), ` · ${texts.epoch(epoch)}`));
   });
   const content = items.length ? h('ol', { class: 'health-elections' }, items) : h('p', { class: 'hint' }, texts.noElections);
   return section({ title: texts.elections }, content);
@@ -102,7 +102,7 @@ function placeItem({ place, flaw, of_original, behind_ms, verified }) {
   const flaws = /** @type {Record<string, string>} */ (texts.flawNames);
   let detail = texts.placeIsOriginals;
   if (flaw) detail = flaws[flaw] ?? flaw;
-  else if (!of_original) detail = texts.placeIsWell(durationText(Math.max(1000, behind_ms)), momentText(verified));
+  else if (!of_original) detail = texts.placeIsWell(durationText(Math.max(1000, behind_ms)), secondText(verified));
   const tone = flaw ? 'bad' : of_original ? 'unknown' : 'good';
   return h('li', { 'data-health': tone },
     h('span', { class: 'health-symbol' }, icon('archive')),

@@ -41,6 +41,7 @@ customElements.define('papo-account-list', AccountList);
 
 class PeopleSection extends View {
   #chosen = 'all';
+  #countedVersion = -1;
   #filters = h('div');
   #list = new AccountList();
 
@@ -53,7 +54,11 @@ class PeopleSection extends View {
   }
 
   update() {
-    const everybody = this.client.people.all();
+    const { people } = this.client;
+    // Counting a large company at every event would be slow.
+    if (this.#countedVersion === people.version) return;
+    this.#countedVersion = people.version;
+    const everybody = people.all();
     const labels = t.admin.people.filters;
     const filters = Object.entries(FILTERS).map(([name, includes]) => ({ name, label: labels[name], count: everybody.filter(includes).length }));
     redraw(this.#filters, filterBar(filters, this.#chosen, (name) => this.#choose(name)));
@@ -62,6 +67,7 @@ class PeopleSection extends View {
   /** @param {string} name */
   #choose(name) {
     this.#chosen = name;
+    this.#countedVersion = -1;
     this.#list.includes = FILTERS[name];
     this.client.changed();
   }

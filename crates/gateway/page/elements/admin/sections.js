@@ -32,8 +32,8 @@ function problems({ health }) {
   return badge(count, true, t.admin.problems(count));
 }
 
-/** @param {Client} client */
-function waitingLogins({ accountNews }) {
+/** The count of the logins that wait for an administrator. @param {Client} client @returns {HTMLElement | false} */
+export function waitingLogins({ accountNews }) {
   const count = accountNews.refusedLogins.length;
   return badge(count, true, t.logins.refused.waiting(count));
 }

@@ -12,7 +12,7 @@ export default {
   people: {
     search: 'Buscar por nome ou e-mail',
     /** @type {Record<string, string>} */
-    filters: { all: 'Todas', admins: 'Administração', guests: 'Convidados', bots: 'Bots', unused: 'Sem uso', deactivated: 'Desativadas' },
+    filters: { all: 'Todas', admins: 'Administradores', guests: 'Convidados', bots: 'Bots', unused: 'Sem uso', deactivated: 'Desativadas' },
   },
 
   channels: {

@@ -74,7 +74,7 @@ export default {
 
   archive: 'Archive',
   archiveUnknown: 'It is shown when a majority of the servers answers.',
-  notArchived: 'This chat is not archived anywhere.',
+  notArchived: 'No archive protects this chat yet.',
   howToArchive: 'To survive the loss of all disks, make a key with `papo archive-key`, and keep `papo archive` running.',
   unnamed: 'unnamed',
   placeIsWell: (behind, time) => `Complete until ${behind} ago · verified ${time}`,

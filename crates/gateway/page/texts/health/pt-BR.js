@@ -106,7 +106,7 @@ export default {
   epoch: (epoch) => `época ${epoch}`,
 
   archive: 'Arquivamento contínuo',
-  archiveUnknown: 'Ele aparece quando a maioria dos servidores responde.',
+  archiveUnknown: 'Disponível quando a maioria dos servidores responder.',
   notArchived: 'Este chat não é arquivado em outro lugar.',
   howToArchive: 'Para sobreviver à perda de todos os discos, crie uma chave com `papo archive-key` e deixe `papo archive` rodando.',
   unnamed: 'sem nome',

@@ -93,7 +93,7 @@ export default {
   passwords: {
     hint: 'Ao menos 8 caracteres. Algumas palavras dão uma boa senha.',
     guard: 'Aplicar as regras de senha em todo lugar',
-    guardHint: 'Como esta página, o terminal e outros programas passam a recusar senhas novas fracas e a pedir a atual. Programas antigos não conseguem mais alterar senhas.',
+    guardHint: 'Também no terminal e em outros programas, uma senha nova não pode ser fraca, e exige a atual. Programas antigos não conseguem mais alterar senhas.',
     off: 'Desativar as senhas',
     offHint: 'Todo mundo entra com o login único. Os tokens continuam funcionando.',
     offNeedsSignOn: 'É preciso configurar o login único antes, senão ninguém conseguiria entrar.',

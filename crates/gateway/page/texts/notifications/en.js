@@ -37,7 +37,7 @@ export default {
     home_screen: 'On iPhone and iPad, notifications work only from the Home Screen. Tap Share, then Add to Home Screen, and open Papo from there.',
     unsupported: 'This browser cannot show notifications. Use another one, or update it; iPhone and iPad need version 16.4 or later.',
     blocked: 'Notifications are blocked for this page. Allow them in the settings of the browser or the device. Private windows may always block them.',
-    unasked: 'Off on this device. Turn them on to hear of private messages, mentions and replies.',
+    unasked: 'Off on this device. Turn them on to be notified of private messages, mentions and replies.',
     unanswered: 'The browser has not allowed notifications yet. Try again and choose Allow. Its question may be an icon in the address bar.',
     off: 'Off on this device. Your other devices are not affected.',
     checking: 'On while this page is open. Checking whether they also reach a closed page…',

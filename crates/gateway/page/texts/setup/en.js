@@ -51,7 +51,7 @@ export default {
     listen: 'Let the chat listen for other computers',
     howToListen: 'If it does not yet, start the gateway with `--listen 0.0.0.0:8080`, or put it behind a reverse proxy.',
     reach: (host) => `Everybody on your network can then reach it. ${host} works only on this computer.`,
-    host: 'Enter this computer’s address to get the link',
+    host: 'Enter the server’s address to get the link',
     hostHint: 'On Linux, `hostname -I` prints it.',
     example: 'For example, 192.168.1.20',
     copyCommand: 'Copy the command',

@@ -53,7 +53,7 @@ export default {
     howToListen: 'Se ainda não fez isso, inicie o gateway com `--listen 0.0.0.0:8080` ou coloque-o atrás de um proxy reverso.',
     /** @param {string} host @returns {string} */
     reach: (host) => `Assim, todos na sua rede podem acessá-lo. ${host} só funciona neste computador.`,
-    host: 'Informe o endereço deste computador para gerar o link',
+    host: 'Informe o endereço do servidor para gerar o link',
     hostHint: 'No Linux, descubra com `hostname -I`.',
     example: 'Por exemplo, 192.168.1.20',
     copyCommand: 'Copiar o comando',

@@ -37,7 +37,7 @@ export default {
     join: 'Join',
     joinNamed: (name) => `Join #${name}`,
     default: 'Default channel',
-    defaultHint: 'Everybody who creates an account from now on joins it.',
+    defaultHint: 'New members join it automatically.',
   },
 
   announcements: {

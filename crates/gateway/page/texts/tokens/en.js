@@ -2,7 +2,7 @@
 export default {
   title: 'Tokens and bots',
   mark: 'Bot',
-  botOf: (owner) => `bot of ${owner}`,
+  botOf: (owner) => `${owner}’s bot`,
   badName: 'That name does not work. Use at most 64 letters, with no colon and no invisible characters.',
   lost: 'It was created, but its secret was lost on the way. Revoke it, and create another.',
   created: (time, maker) => `created ${time}${maker ? ` by ${maker}` : ''}`,
@@ -81,7 +81,7 @@ export default {
     confirmTitle: 'Confirm that it is you',
     confirm: 'Confirm',
     cancelled: 'That needs a code, so it was not done.',
-    require: 'Require it of everybody',
+    require: 'Require for everyone',
     requireHint: 'For all logins with a password. Tokens keep working.',
     requireTitle: 'Require two-factor authentication?',
     requireText: 'People who log in with a password must set it up before they can read or write again, also those who are in the chat right now.',
