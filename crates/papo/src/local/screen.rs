@@ -106,7 +106,7 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
             crate::setup::validity()
         )),
         FirstRun::Command => text.push_str(&format!(
-            "\nThe chat has no administrator yet. This command prints the link that sets it up:\n\n  {}\n",
+            "\nIf the chat has no administrator yet, this command prints the link that sets it up:\n\n  {}\n",
             command("setup")
         )),
         FirstRun::Unsupported if system.registration != Registration::Open => text.push_str(&format!(

@@ -76,7 +76,7 @@ impl<B> ClientRequests<B> {
             return None;
         };
         let mut report = report.clone();
-        // The asker's right may have been withdrawn elsewhere. All but the archive is what `status` tells everybody.
+        // The asker's right may have been withdrawn elsewhere. All but the archive and the elections is what `status` tells everybody.
         if !self.knows_rights(now, replica) {
             report.archives = None;
             report.needs_operator.retain(|problem| problem.place.is_none());

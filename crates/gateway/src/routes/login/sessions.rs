@@ -299,8 +299,8 @@ fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &
     if let Some(url) = &web.call_url {
         body["call_url"] = url.template().into();
     }
-    // The command may name folders of the machine. Without a proxy, only people on that machine reach the page.
-    let may_know = done.admin || web.exposure.proxy_hops.is_none();
+    // The command may name folders of the machine. Members get it only in a chat without a proxy, which is usually a trial.
+    let may_know = done.admin || (!done.guest && web.exposure.proxy_hops.is_none());
     if let Some(command) = web.share_command.as_deref().filter(|_| may_know) {
         body["share_command"] = command.into();
     }
