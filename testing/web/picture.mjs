@@ -52,7 +52,7 @@ async function save(page, name) {
 async function illustrateGuide(page) {
   await page.setViewportSize({ width: 1200, height: 640 });
   await go(page, ACTIVITY);
-  await page.click('papo-activity :text("tomatoes")');
+  await page.click('papo-activity .origin:has-text("garden")');
   await page.waitForSelector(message('tomatoes', PANEL));
   await page.mouse.move(0, 0);
   await save(page, 'activity');
@@ -126,7 +126,7 @@ test(`the pictures are taken in ${locale}`, async () => {
   // The same times in every picture. Events keep theirs, or the page would take the chat for restored.
   await Marina.clock.setFixedTime(BEGIN + 120 * 60_000);
   await Marina.routeWebSocket(/\/chat$/, (page) => {
-    const retime = (_, value) => (value?.timestamp && !value.event ? { ...value, timestamp: new Date(BEGIN + value.index * 60_000).toISOString() } : value);
+    const retime = (_, value) => (value?.timestamp && value.index && !value.event ? { ...value, timestamp: new Date(BEGIN + value.index * 60_000).toISOString() } : value);
     page.connectToServer().onMessage((text) => page.send(JSON.stringify(JSON.parse(text, retime))));
   });
   await Marina.reload();
