@@ -78,8 +78,8 @@ test('the start page lists what calls the user, and marks only what is answered 
   await shows(alba, calls);
   await alba.click('.origin:has-text("Mention")');
   await alba.waitForSelector(`${PANEL} .found:has-text("the invoice")`);
-  await act(alba, item('the invoice'), 'show');
-  await alba.waitForSelector(`${MAIN} .found:has-text("the invoice")`);
+  await alba.click(`${PANEL} .title a`);
+  await alba.waitForSelector(message('the invoice', MAIN));
   await alba.goto(address);
   await act(alba, message('Which supplier?'), 'edit');
   await alba.fill('.editor textarea', 'Which supplier, @somebody?');
