@@ -20,11 +20,11 @@ pub(super) fn command(web: SocketAddr, home: &Path) -> Option<String> {
             "echo PAPO_WEB={everywhere} | sudo tee -a /etc/default/papo && sudo systemctl restart papo"
         ));
     }
-    restart(std::env::args_os().collect(), std::env::var(MAKE).ok(), &everywhere)
+    restart(&std::env::args_os().collect::<Vec<_>>(), std::env::var(MAKE).ok(), &everywhere)
 }
 
 /// `words` are the program, `local` and its arguments.
-fn restart(words: Vec<OsString>, make: Option<String>, web: &str) -> Option<String> {
+fn restart(words: &[OsString], make: Option<String>, web: &str) -> Option<String> {
     let words: Vec<&str> = words.iter().map(|word| word.to_str()).collect::<Option<_>>()?;
     let (program, arguments) = words.split_at_checked(2)?;
     let mut kept = Vec::new();
@@ -51,9 +51,9 @@ mod tests {
     #[test]
     fn the_command_keeps_all_arguments_but_the_address() {
         let words = ["papo", "local", "--web", "127.0.0.1:80", "--data", "my chat"].map(OsString::from);
-        let plain = restart(words.to_vec(), None, "0.0.0.0:80");
+        let plain = restart(&words, None, "0.0.0.0:80");
         assert_eq!(plain.as_deref(), Some("papo local --data 'my chat' --web 0.0.0.0:80"));
-        let made = restart(words[..4].to_vec(), Some("make run".to_owned()), "0.0.0.0:80");
+        let made = restart(&words[..4], Some("make run".to_owned()), "0.0.0.0:80");
         assert_eq!(made.as_deref(), Some("make run ARGS='--web 0.0.0.0:80'"));
     }
 
