@@ -5,7 +5,7 @@ import { eventually, go, join, LANGUAGES, PHONE, request, say, settled } from '.
 import { arrive, gone, meet, message, openDetails } from '../stage.mjs';
 
 /** @param {object} page @returns {Promise<string[]>} what the channel's details offer */
-const offers = (page) => page.$$eval('papo-conversation-settings > .row-list button', (buttons) => buttons.map(({ name }) => name));
+const offers = (page) => page.$$eval('papo-conversation-settings > .section > .caption > button:not([name=retention])', (buttons) => buttons.map(({ name }) => name));
 
 test('a channel is renamed, archived, handed over and deleted', async (context) => {
   const [teo, una] = [await arrive(context, 'Téo'), await arrive(context, 'Una')];
@@ -17,7 +17,7 @@ test('a channel is renamed, archived, handed over and deleted', async (context) 
     await page.waitForSelector('[name=leave]');
   }
   // The rights come in another answer than the channel's details.
-  const expected = [['rename', 'announcements', 'transfer', 'archive', 'leave', 'delete_channel'], ['leave']];
+  const expected = [['leave', 'rename', 'announcements', 'transfer', 'archive', 'delete_channel'], ['leave']];
   await eventually(async () => assert.deepEqual([await offers(teo), await offers(una)], expected));
   await una.keyboard.press('Escape');
 
