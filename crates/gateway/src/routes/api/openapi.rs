@@ -129,7 +129,12 @@ fn call(service: Service) -> Value {
     let newest = successor(service).unwrap_or(service);
     let request = request(newest);
     let description = request["description"].as_str().unwrap_or_default();
-    let reply = schema::read_reply(newest).map_or_else(|| reference("schemas", "Done"), with_warnings);
+    let mut reply = schema::read_reply(newest).map_or_else(|| reference("schemas", "Done"), with_warnings);
+    // The gateway adds the address to every answer that names a message by its link.
+    if reply.pointer("/properties/link").is_some() {
+        reply["properties"]["url"] =
+            json!({ "type": "string", "description": "The address of the message." });
+    }
     let meaning =
         if service.is_write() { "It has taken effect, and is stored on a majority." } else { "The answer." };
     let mut operation = json!({
