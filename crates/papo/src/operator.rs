@@ -1,6 +1,6 @@
 //! Requests that only an operator may make. They go to a servidor directly, which requires an operator's key.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use papo_core::chat::operation::OperationReply;
 use papo_core::chat::query::{Query, QueryReply};
@@ -20,6 +20,8 @@ use crate::members::nearby;
 
 /// Timeout for an answer from the servidores.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(15);
+/// The time between two questions to a chat that is being founded.
+const FOUNDING_PAUSE: Duration = Duration::from_millis(100);
 
 #[derive(Clone, clap::Args)]
 pub(crate) struct Servidores {
@@ -95,7 +97,18 @@ impl Operator {
 
     /// Whether the chat has this service at its present cluster version.
     pub(crate) fn offers(&mut self, service: &str) -> Result<bool, Failure> {
-        Ok(matches!(self.send(Body::Features)?, Ok(Answer::Features(features)) if features.offers(service)))
+        let deadline = Instant::now() + PATIENCE;
+        loop {
+            let Ok(Answer::Features(features)) = self.send(Body::Features)? else { return Ok(false) };
+            // A servidor that has just started has no version until it has applied the first entry.
+            if features.cluster_version > 0 {
+                return Ok(features.offers(service));
+            }
+            if Instant::now() > deadline {
+                return Err(Failure::failed("the chat has not begun yet: see `papo status`"));
+            }
+            std::thread::sleep(FOUNDING_PAUSE);
+        }
     }
 
     /// Sends an operation for a channel. People type the `#` that is shown before every channel, but a name may also begin
