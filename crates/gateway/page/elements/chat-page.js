@@ -10,6 +10,7 @@ import { AccountNotices } from './account-notices.js';
 import { ActivityPage } from './activity-page.js';
 import { adminPage } from './admin/index.js';
 import { channelsPage } from './channel-list.js';
+import { ConnectionStatus } from './connection-status.js';
 import { ConversationView } from './conversation-view.js';
 import { HealthMark } from './health-mark.js';
 import { Home } from './home.js';
@@ -57,8 +58,8 @@ export class ChatPage extends View {
     const { client } = this;
     this.content = h('div', { class: 'content' });
     client.people.deletedLabel = t.team.deletedAccount;
-    this.connection = h('div', { class: 'connection', role: 'status' });
-    this.replaceChildren(this.connection, Object.assign(new HealthMark(), { client }), this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
+    this.replaceChildren(Object.assign(new ConnectionStatus(), { client }), Object.assign(new HealthMark(), { client }),
+      this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
       Object.assign(new AccountNotices(), { client }),
       Object.assign(new ResultsBar(), { client }), h('main', null, Object.assign(this.#sidebar, { client }), this.content),
       Object.assign(new BottomBar(), { client }));
@@ -110,12 +111,9 @@ export class ChatPage extends View {
   }
 
   update() {
-    const { store, connection } = this.client;
-    const { state } = connection;
+    const { store } = this.client;
     const shown = store.shown && store.get(store.shown);
     showCount(this.client.waiting(), shown ? labelOf(shown) : '');
-    const text = state === 'online' ? '' : t.status[state];
-    if (this.connection && this.connection.textContent !== text) this.connection.textContent = text;
     if (this.#isLanding) this.#land();
     if (this.#last) this.#resume(this.#last);
     else if (!shown && !linkOfAddress() && this.#basis !== this.#findBasis()) this.#fill();
@@ -125,7 +123,10 @@ export class ChatPage extends View {
   #resume(last) {
     const { client } = this;
     const { markers, connection, features } = client;
-    if (!markers.hasAnswer && ['connecting', 'online'].includes(connection.state)) return;
+    const id = placeOfAddress(last)?.id;
+    // Nothing is marked as read in the device's copy before the counts come.
+    const isHarmless = !!id && client.store.get(id).feed.isOld && client.waiting() === 0;
+    if (!markers.hasAnswer && !isHarmless && ['connecting', 'online'].includes(connection.state)) return;
     const staysHere = client.waiting() > 0 && markers.hasAnswer && features.hasActivity;
     // Navigating closes dialogs.
     if (document.querySelector('dialog[open]')) {

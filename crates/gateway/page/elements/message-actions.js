@@ -1,31 +1,13 @@
-import { h, iconButton, isTouch } from '../dom.js';
-import { hasContent } from '../logic/entry.js';
-import { summaryOf } from '../logic/files/display.js';
-import { gistOf } from '../logic/forwards.js';
-import { confirm, openDialog } from '../parts/dialog.js';
-import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
-import { addressOfMessage, routeTo } from '../route.js';
+import { h, iconButton } from '../dom.js';
+import { openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
-import { copyField, copyText } from './copy.js';
-import { pickEmoji } from './emoji-picker.js';
-import { forward } from './forward.js';
-import { openPersonCard } from './person-card.js';
+import { allows, LABELS, menuItemsOf, perform } from './message-action-list.js';
 import { offerQuickReactions } from './quick-reactions.js';
-import { quote } from './quoting.js';
-import { showWhoReacted } from './reactions.js';
-import { savingItems } from './saved.js';
-import { copySource } from './source.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
 /** The buttons of the toolbar, each with its icon. */
 const BUTTONS = /** @type {const} */ ([['show', 'eye'], ['react', 'smile'], ['reply', 'thread'], ['edit', 'pencil'], ['more', 'more']]);
-/** The actions behind its last button, in three groups. */
-const ORGANISING = /** @type {const} */ ([['unread', 'inbox'], ['pin', 'pin'], ['unpin', 'pin'], ['who', 'people']]);
-const SHARING = /** @type {const} */ ([['quote', 'quote'], ['forward', 'share'], ['copy', 'copy'], ['link', 'link']]);
-const DELETING = /** @type {const} */ ([['delete', 'trash']]);
-const MENU = [...ORGANISING, ...SHARING, ...DELETING];
-const LABELS = { ...t.actions, ...t.activity.actions, forward: t.forwarding.action, copy: t.content.copySource, who: t.reactions.who };
 /** The keys that act on the message that was reached with the arrow keys. @type {Record<string, string>} */
 const KEYS = { r: 'react', t: 'thread', e: 'edit', q: 'quote', f: 'forward', c: 'copy', l: 'link', u: 'unread', delete: 'delete', backspace: 'delete' };
 
@@ -78,49 +60,9 @@ export class MessageActions {
     if (!message || !entry) return;
     offerQuickReactions(this.#quick, entry, this.#timeline.client);
     const buttons = [...this.#toolbar.querySelectorAll('button')];
-    for (const button of buttons) button.toggleAttribute('hidden', !this.#allows(button.dataset.action ?? '', entry));
+    for (const button of buttons) button.toggleAttribute('hidden', !allows(this.#timeline, button.dataset.action ?? '', entry));
     if (buttons.every(({ hidden }) => hidden)) this.#toolbar.remove();
     else if (this.#toolbar.parentElement !== message) message.append(this.#toolbar);
-  }
-
-  /** @param {string} action @param {Entry} entry @returns {boolean} */
-  #allows(action, entry) {
-    const { client, feed } = this.#timeline;
-    const conversation = client.store.get(entry.id);
-    switch (action) {
-      case 'person':
-      case 'retry':
-      case 'discard':
-      case 'take_back':
-        return true;
-      case 'more':
-        return MENU.some(([item]) => this.#allows(item, entry));
-      case 'unread':
-        return client.features.hasActivity && conversation.joined && !!entry.link && !entry.deleted;
-      case 'copy':
-        return !!entry.text;
-      case 'who':
-        return Object.keys(entry.reactions ?? {}).length > 0;
-      case 'quote':
-        return hasContent(entry) && !!entry.link && !!this.#timeline.nextElementSibling?.querySelector('textarea');
-      case 'detach':
-        return client.may(conversation, 'delete', entry);
-      case 'forward':
-        return !!entry.link && !entry.deleted;
-      case 'link':
-        return !!entry.link;
-      case 'show':
-        return !!feed.pinned;
-      case 'pin':
-      case 'unpin':
-        return !entry.pinned === (action === 'pin') && client.may(conversation, 'pin', entry);
-      case 'thread':
-        return (!feed.thread && !!entry.replies) || this.#allows('reply', entry);
-      case 'reply':
-        return !feed.thread && client.may(conversation, 'reply', entry);
-      default:
-        return client.may(conversation, action === 'toggle' ? 'react' : action, entry);
-    }
   }
 
   /** @param {Element} target */
@@ -155,45 +97,14 @@ export class MessageActions {
    */
   #act(action, message, part = '', control = this.#toolbar) {
     const timeline = this.#timeline;
-    const { client } = timeline;
-    const { key } = message.dataset;
-    const entry = timeline.entryOf(key);
-    if (!entry || !this.#allows(action, entry)) return false;
-    const { id } = entry;
-    const openThread = () => location.assign(routeTo(id, { thread: entry.reply_to ?? entry.index }, timeline.list));
-    /** @type {Record<string, () => unknown>} */
-    const actions = {
-      person: () => openPersonCard(client, part, control),
-      retry: () => client.retry(entry.write?.request.request_id ?? ''),
-      discard: () => client.discard(entry.write?.request.request_id ?? ''),
-      take_back: () => {
-        if (entry.write?.isHeld) client.held.takeBack(entry.write);
-        if (!isTouch()) timeline.focusField();
-      },
-      toggle: () => client.react(id, entry, part),
-      react: () => this.#holdFor(pickEmoji(client, t.actions.react, (chosen) => client.react(id, timeline.entryOf(key) ?? entry, chosen), control)),
-      reply: openThread,
-      thread: openThread,
-      edit: () => timeline.edit(entry),
-      more: () => this.#openMenu(message, entry),
-      unread: () => client.markers.markUnread(entry),
-      pin: () => client.pin(id, entry),
-      unpin: () => client.pin(id, entry),
-      show: () => location.assign(addressOfMessage(entry.link ?? '')),
-      who: () => showWhoReacted(client, entry),
-      quote: () => quote(timeline, entry, part || selectedIn(message)),
-      copy: () => copySource(client, entry),
-      detach: async () => (await askToRemove(entry, part)) && client.detach(id, entry, part),
-      forward: () => forward(client, entry),
-      link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
-      delete: async () => {
-        if (!(await askToDelete(client, entry))) return;
-        client.delete(id, entry);
-        // The message that has the focus is about to go.
-        if (!isTouch()) timeline.focusField();
-      },
-    };
-    actions[action]();
+    const entry = timeline.entryOf(message.dataset.key);
+    if (!entry || !allows(timeline, action, entry)) return false;
+    if (action === 'more') {
+      this.#openMenu(message, entry);
+      return true;
+    }
+    const opened = perform(timeline, action, entry, action === 'quote' ? part || selectedIn(message) : part, control);
+    if (action === 'react' && opened instanceof HTMLDialogElement) this.#holdFor(opened);
     return true;
   }
 
@@ -201,10 +112,8 @@ export class MessageActions {
   #openMenu(message, entry) {
     // A dialog ends the selection.
     const selected = selectedIn(message);
-    const itemsOf = (/** @type {Readonly<typeof MENU>} */ group) => group.filter(([action]) => this.#allows(action, entry))
-      .map(([action, symbol]) => menuItem(action, symbol, LABELS[action], () => this.#act(action, message, selected)));
-    const organising = [...savingItems(this.#timeline.client, entry), ...itemsOf(ORGANISING)];
-    this.#holdFor(openMenu(this.#toolbar, [...organising, SEPARATOR, ...itemsOf(SHARING), SEPARATOR, ...itemsOf(DELETING)], t.actions.label));
+    const items = menuItemsOf(this.#timeline, entry, (action) => this.#act(action, message, selected));
+    this.#holdFor(openMenu(this.#toolbar, items, t.actions.label));
   }
 
   /** Keeps the toolbar in sight while its popover is open. @param {HTMLDialogElement} popover */
@@ -222,25 +131,6 @@ function focusControl(message, step) {
   const controls = /** @type {HTMLElement[]} */ ([...message.querySelectorAll('a, button, [role=button]')]);
   const all = [message, ...controls.filter(({ offsetParent }) => offsetParent)];
   all.at((all.findIndex((control) => control === document.activeElement) + step) % all.length)?.focus();
-}
-
-/** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
-function askToDelete({ people }, { from, bot, text, files }) {
-  const excerpt = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })),
-    h('p', { dir: 'auto' }, summaryOf(gistOf({ text }, t.forwarding.mark), files)));
-  return confirm({ title: t.timeline.deleteTitle, text: files?.length ? t.files.deleteText : t.timeline.deleteText, action: t.actions.delete }, excerpt);
-}
-
-/** @param {import('../logic/client.js').Client} client @param {string} address @returns {Promise<void>} */
-async function copyLink(client, address) {
-  if (await copyText(address)) client.notice((t) => t.actions.copied);
-  else openDialog({ title: t.actions.link, kind: 'small' }, copyField('link', t.actions.address, address)).querySelector('input')?.focus();
-}
-
-/** @param {Entry} entry @param {string} file its id @returns {Promise<boolean>} */
-function askToRemove({ files }, file) {
-  const name = h('p', { class: 'excerpt', dir: 'auto' }, files?.find(({ id }) => id === file)?.name);
-  return confirm({ title: t.timeline.removeFileTitle, text: t.timeline.removeFileText, action: t.timeline.removeFile }, name);
 }
 
 /** The part of a message's text that is selected. A triple click selects beyond its end. @param {HTMLElement} message @returns {string} */

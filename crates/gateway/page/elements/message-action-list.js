@@ -1,0 +1,142 @@
+/** What can be done to a message: each action's label, its condition, and its effect. `MessageActions` offers them to the user. */
+import { h, isTouch } from '../dom.js';
+import { hasContent } from '../logic/entry.js';
+import { summaryOf } from '../logic/files/display.js';
+import { gistOf } from '../logic/forwards.js';
+import { keyOf } from '../logic/rows.js';
+import { confirm, openDialog } from '../parts/dialog.js';
+import { menuItem, SEPARATOR } from '../parts/menu.js';
+import { addressOfMessage, routeTo } from '../route.js';
+import { t } from '../settings.js';
+import { copyField, copyText } from './copy.js';
+import { pickEmoji } from './emoji-picker.js';
+import { forward } from './forward.js';
+import { openPersonCard } from './person-card.js';
+import { quote } from './quoting.js';
+import { showWhoReacted } from './reactions.js';
+import { savingItems } from './saved.js';
+import { copySource } from './source.js';
+
+/** @typedef {import('../logic/entry.js').Entry} Entry */
+/** @typedef {import('./timeline.js').Timeline} Timeline */
+
+/** The actions of a message's menu, each with its icon, in three groups. */
+const ORGANISING = /** @type {const} */ ([['unread', 'inbox'], ['pin', 'pin'], ['unpin', 'pin'], ['who', 'people']]);
+const SHARING = /** @type {const} */ ([['quote', 'quote'], ['forward', 'share'], ['copy', 'copy'], ['link', 'link']]);
+const DELETING = /** @type {const} */ ([['delete', 'trash']]);
+const MENU = [...ORGANISING, ...SHARING, ...DELETING];
+
+export const LABELS = { ...t.actions, ...t.activity.actions, forward: t.forwarding.action, copy: t.content.copySource, who: t.reactions.who };
+
+/** @param {Timeline} timeline @param {string} action @param {Entry} entry @returns {boolean} */
+export function allows(timeline, action, entry) {
+  const { client, feed } = timeline;
+  const conversation = client.store.get(entry.id);
+  switch (action) {
+    case 'person':
+    case 'retry':
+    case 'discard':
+    case 'take_back':
+      return true;
+    case 'more':
+      return MENU.some(([item]) => allows(timeline, item, entry));
+    case 'unread':
+      return client.features.hasActivity && conversation.joined && !!entry.link && !entry.deleted;
+    case 'copy':
+      return !!entry.text;
+    case 'who':
+      return Object.keys(entry.reactions ?? {}).length > 0;
+    case 'quote':
+      return hasContent(entry) && !!entry.link && !!timeline.nextElementSibling?.querySelector('textarea');
+    case 'detach':
+      return client.may(conversation, 'delete', entry);
+    case 'forward':
+      return !!entry.link && !entry.deleted;
+    case 'link':
+      return !!entry.link;
+    case 'show':
+      return !!feed.pinned;
+    case 'pin':
+    case 'unpin':
+      return !entry.pinned === (action === 'pin') && client.may(conversation, 'pin', entry);
+    case 'thread':
+      return (!feed.thread && !!entry.replies) || allows(timeline, 'reply', entry);
+    case 'reply':
+      return !feed.thread && client.may(conversation, 'reply', entry);
+    default:
+      return client.may(conversation, action === 'toggle' ? 'react' : action, entry);
+  }
+}
+
+/**
+ * Carries out an action that `allows` permits.
+ * @param {Timeline} timeline @param {string} action @param {Entry} entry
+ * @param {string} part the emoji, file, person or selected text that it is about
+ * @param {Element} control what a popover opens beside @returns {unknown} that popover, if the action opens one
+ */
+export function perform(timeline, action, entry, part, control) {
+  const { client } = timeline;
+  const { id } = entry;
+  const openThread = () => location.assign(routeTo(id, { thread: entry.reply_to ?? entry.index }, timeline.list));
+  /** @type {Record<string, () => unknown>} */
+  const actions = {
+    person: () => openPersonCard(client, part, control),
+    retry: () => client.retry(entry.write?.request.request_id ?? ''),
+    discard: () => client.discard(entry.write?.request.request_id ?? ''),
+    take_back: () => {
+      if (entry.write?.isHeld) client.held.takeBack(entry.write);
+      if (!isTouch()) timeline.focusField();
+    },
+    toggle: () => client.react(id, entry, part),
+    react: () => pickEmoji(client, t.actions.react, (chosen) => client.react(id, timeline.entryOf(keyOf(entry)) ?? entry, chosen), control),
+    reply: openThread,
+    thread: openThread,
+    edit: () => timeline.edit(entry),
+    unread: () => client.markers.markUnread(entry),
+    pin: () => client.pin(id, entry),
+    unpin: () => client.pin(id, entry),
+    show: () => location.assign(addressOfMessage(entry.link ?? '')),
+    who: () => showWhoReacted(client, entry),
+    quote: () => quote(timeline, entry, part),
+    copy: () => copySource(client, entry),
+    detach: async () => (await askToRemove(entry, part)) && client.detach(id, entry, part),
+    forward: () => forward(client, entry),
+    link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
+    delete: async () => {
+      if (!(await askToDelete(client, entry))) return;
+      client.delete(id, entry);
+      // The message that has the focus is about to go.
+      if (!isTouch()) timeline.focusField();
+    },
+  };
+  return actions[action]();
+}
+
+/**
+ * The items of a message's menu. The sheet of a held message has them too.
+ * @param {Timeline} timeline @param {Entry} entry @param {(action: string) => unknown} choose @returns {(HTMLElement | typeof SEPARATOR)[]}
+ */
+export function menuItemsOf(timeline, entry, choose) {
+  const itemsOf = (/** @type {Readonly<typeof MENU>} */ group) => group.filter(([action]) => allows(timeline, action, entry))
+    .map(([action, symbol]) => menuItem(action, symbol, LABELS[action], () => choose(action)));
+  return [...savingItems(timeline.client, entry), ...itemsOf(ORGANISING), SEPARATOR, ...itemsOf(SHARING), SEPARATOR, ...itemsOf(DELETING)];
+}
+
+/** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
+function askToDelete({ people }, { from, bot, text, files }) {
+  const excerpt = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })),
+    h('p', { dir: 'auto' }, summaryOf(gistOf({ text }, t.forwarding.mark), files)));
+  return confirm({ title: t.timeline.deleteTitle, text: files?.length ? t.files.deleteText : t.timeline.deleteText, action: t.actions.delete }, excerpt);
+}
+
+/** @param {import('../logic/client.js').Client} client @param {string} address @returns {Promise<void>} */
+async function copyLink(client, address) {
+  if (await copyText(address)) client.notice((t) => t.actions.copied);
+  else openDialog({ title: t.actions.link, kind: 'small' }, copyField('link', t.actions.address, address)).querySelector('input')?.focus();
+}
+
+/** @param {Entry} entry @param {string} file its id @returns {Promise<boolean>} */
+function askToRemove({ files }, file) {
+  const name = h('p', { class: 'excerpt', dir: 'auto' }, files?.find(({ id }) => id === file)?.name);
+  return confirm({ title: t.timeline.removeFileTitle, text: t.timeline.removeFileText, action: t.timeline.removeFile }, name);
+}
