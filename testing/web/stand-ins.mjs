@@ -24,12 +24,17 @@ export class Shelf {
   }
 }
 
-/** A gateway that answers only when the test says so. */
+/** A gateway that answers probes, and all else only when the test says so. */
 export class Gateway {
   /** The connections that the page has opened. */
   sockets = [];
   connect = () => {
-    const socket = { sent: [], send: (text) => socket.sent.push(JSON.parse(text)), close: () => (socket.isClosed = true) };
+    const send = (text) => {
+      const request = JSON.parse(text);
+      if (request.service === 'ping') socket.onmessage({ data: JSON.stringify({ event: 'error', request_id: request.request_id }) });
+      else socket.sent.push(request);
+    };
+    const socket = { sent: [], send, close: () => (socket.isClosed = true) };
     this.sockets.push(socket);
     return socket;
   };
