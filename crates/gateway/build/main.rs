@@ -1,6 +1,7 @@
 //! Prepares the page for `src/routes/page/files.rs`: joins its scripts and its styles, names both by their content, and compresses every file.
 
 mod bundle;
+mod minify;
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -12,6 +13,8 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use sha2::{Digest, Sha256};
+
+use self::minify::minify;
 
 /// The style sheets, in the order in which they apply.
 const STYLES: [&str; 20] = [
@@ -37,6 +40,9 @@ const STYLES: [&str; 20] = [
     "admin.css",
 ];
 
+/// The service worker keeps its address, at which browsers look for its next version.
+const WORKER: &str = "worker.js";
+
 /// Contents by path.
 type Files = BTreeMap<String, Vec<u8>>;
 
@@ -55,8 +61,11 @@ fn build() -> Result<(), Box<dyn Error>> {
         str::from_utf8(bytes).map_err(|error| format!("{path}: {error}"))
     };
 
-    let script = bundle::bundle("app.js", &|path| text(path).ok())?;
-    let style = STYLES.into_iter().map(text).collect::<Result<String, _>>()?;
+    let join = |entry| bundle::bundle(entry, &|path| text(path).ok()).map(|script| minify(&script));
+    let script = join("app.js")?;
+    // Firefox 128 runs no module as a service worker. Outside of strict mode, the functions of all blocks would share their names.
+    let worker = format!("'use strict';\n{}", join(WORKER)?);
+    let style = minify(&STYLES.into_iter().map(text).collect::<Result<String, _>>()?);
     let script_path = format!("assets/app-{}.js", hash(&script));
     let style_path = format!("assets/style-{}.css", hash(&style));
     let version = hash(files.values().map(hash).collect::<String>() + &script_path + &style_path);
@@ -64,22 +73,27 @@ fn build() -> Result<(), Box<dyn Error>> {
         .replace("{version}", &version)
         .replace("{script}", &script_path)
         .replace("{style}", &style_path)
-        .replace("{early}", text("early.js")?)
-        .replace("{loader}", text("main.js")?)
+        .replace("{early}", &minify(text("early.js")?))
+        .replace("{loader}", &minify(text("main.js")?))
         // Browsers do this before they hash a script.
         .replace("\r\n", "\n");
     println!("cargo::rustc-env=PAGE_VERSION={version}");
     println!("cargo::rustc-env=PAGE_SCRIPT_HASHES={}", script_hashes(&index));
 
     files.retain(|path, _| !is_joined(path));
-    let built = [(script_path, script), (style_path, style), ("index.html".to_owned(), index)];
+    let built = [
+        (script_path, script),
+        (style_path, style),
+        ("index.html".to_owned(), index),
+        (WORKER.to_owned(), worker),
+    ];
     files.extend(built.map(|(path, text)| (path, text.into_bytes())));
     write_table(&files)
 }
 
-/// Whether a source reaches browsers only as a part of a built file. A service worker needs an address of its own.
+/// Whether a source reaches browsers only as a part of a built file.
 fn is_joined(path: &str) -> bool {
-    path != "worker.js" && matches!(media_type(path), "text/javascript" | "text/css")
+    matches!(media_type(path), "text/javascript" | "text/css")
 }
 
 fn read_folder(folder: &Path, prefix: &str, files: &mut Files) -> io::Result<()> {

@@ -13,6 +13,9 @@ mod fan_out;
 pub(super) mod files;
 mod highlight;
 mod links;
+#[cfg(test)]
+#[path = "../../../build/minify.rs"]
+mod minify;
 mod presence;
 mod relay;
 mod rendering;
