@@ -7,6 +7,15 @@ const { browser, node } = require('globals');
 export default [
   require('@eslint/js').configs.recommended,
   { rules: { eqeqeq: ['error', 'smart'], 'no-var': 'error', 'prefer-const': 'error' } },
+  {
+    files: ['crates/gateway/page/**'],
+    rules: {
+      'no-restricted-syntax': ['error', {
+        selector: String.raw`TemplateElement[value.raw=/\n(\s|\x2F[\x2F*])/]`,
+        message: 'The build would drop the indentation, empty lines and comments in this text (crates/gateway/build/minify.rs).',
+      }],
+    },
+  },
   // Tests have functions that run in the browser, too.
   { languageOptions: { globals: browser } },
   { ignores: ['crates/gateway/page/**'], languageOptions: { globals: node } },

@@ -3,10 +3,9 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { runInNewContext } from 'node:vm';
+import { runWorker } from './worker-script.mjs';
 
 const PAGE = new URL('../../crates/gateway/page/', import.meta.url);
-const SOURCE = readFileSync(new URL('worker.js', PAGE), 'utf8');
 const ROOT = 'https://chat.example/';
 
 /** A gateway at which `user` is logged in. Its first connections break, and then its first writes fail. */
@@ -91,7 +90,8 @@ class Browser {
       };
     };
     const match = async () => this.subscriber && { json: async () => this.subscriber };
-    runInNewContext(SOURCE, {
+    runWorker({
+      location: new URL('worker.js', scope),
       self: { registration, clients, addEventListener: (name, listener) => (listeners[name] = listener) },
       Notification: { permission: this.permission, prototype: this.hasRenotify ? { renotify: false } : {} },
       WebSocket: new Proxy(class {}, { construct: (_, [address]) => this.chat.connect(address) }),

@@ -1,0 +1,71 @@
+/** Renews the push subscription. */
+import { pause, registration, scope } from './scope.js';
+
+/** The cache in which the page notes who has subscribed, and in which language. */
+const SUBSCRIBER = `papo-subscriber:${scope}`;
+/** The pauses before each attempt to renew the subscription, in milliseconds. Browsers soon stop a worker that waits. */
+const RENEWAL_PAUSES = [0, 5000, 15_000];
+/** How long one attempt waits for the chat, in milliseconds. */
+const PATIENCE = 20_000;
+
+/**
+ * Gives the chat a new subscription after the browser has ended or replaced one. If that fails, the page does it at its next visit.
+ * @param {string} [ended] the old endpoint, which not all browsers tell @returns {Promise<void>}
+ */
+export async function renew(ended) {
+  for (const milliseconds of RENEWAL_PAUSES) {
+    await pause(milliseconds);
+    const subscriber = await (await caches.match(scope, { cacheName: SUBSCRIBER }))?.json();
+    if (!subscriber || Notification.permission !== 'granted') return;
+    try {
+      return await withChat(subscriber.user, async (ask) => {
+        const { key } = await ask('push');
+        if (!key) return;
+        const { endpoint, keys } = (await subscribe(key)).toJSON();
+        await ask('subscribe', { endpoint, p256dh: keys?.p256dh, auth: keys?.auth, language: subscriber.language, page: scope });
+        if (ended && ended !== endpoint) await ask('unsubscribe', { endpoint: ended });
+      });
+    } catch (error) {
+      console.warn('the push subscription was not renewed', error);
+    }
+  }
+}
+
+/** The browser's subscription for the chat's key, which is made if necessary. @param {string} key @returns {Promise<PushSubscription>} */
+async function subscribe(key) {
+  const { pushManager } = registration;
+  const options = { userVisibleOnly: true, applicationServerKey: key };
+  return pushManager.subscribe(options).catch(async (error) => {
+    if (error.name !== 'InvalidStateError') throw error;
+    // It has one for an earlier key.
+    await (await pushManager.getSubscription())?.unsubscribe();
+    return pushManager.subscribe(options);
+  });
+}
+
+/**
+ * Runs a task with a WebSocket, since the HTTP API takes no cookie. Does nothing if somebody else has logged in.
+ * @param {string} user @param {(ask: (service: string, keys?: object) => Promise<any>) => Promise<void>} task @returns {Promise<void>}
+ */
+function withChat(user, task) {
+  const socket = new WebSocket(`${scope.replace(/^http/, 'ws')}chat`);
+  /** @type {Map<string, (answer: object) => void>} */
+  const asked = new Map();
+  /** @param {string} service @param {object} [keys] */
+  const ask = (service, keys) => new Promise((resolve) => {
+    const request_id = crypto.randomUUID();
+    asked.set(request_id, resolve);
+    socket.send(JSON.stringify({ service, request_id, ...keys }));
+  });
+  return new Promise((resolve, reject) => {
+    setTimeout(() => reject(new Error('the chat did not answer')), PATIENCE);
+    socket.onclose = () => reject(new Error('the connection was closed'));
+    socket.onopen = () => socket.send(JSON.stringify({ service: 'resume' }));
+    socket.onmessage = ({ data }) => {
+      const event = JSON.parse(data);
+      if (event.event === 'login') (event.user === user ? task(ask) : Promise.resolve()).then(resolve, reject);
+      else if (event.event === 'error' || (event.event === 'answer' && event.outcome !== 'stored')) reject(new Error(event.reason));
+      else asked.get(event.request_id)?.(event);
+    };
+  }).finally(() => socket.close());
+}
