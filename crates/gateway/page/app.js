@@ -9,7 +9,7 @@ import { requiredSetup } from './elements/factor-setup.js';
 import { LoginForm } from './elements/login-form.js';
 import { raiseNotice, showNotice } from './parts/notice.js';
 import { reloadFailedMedia } from './elements/picture.js';
-import { confirmLogout } from './elements/logout.js';
+import { confirmLogout, eraseDevice } from './elements/logout.js';
 import { opensSetupLink, SetupLink } from './elements/setup-link.js';
 import { isAtSetup, SetupSteps } from './elements/setup-steps.js';
 import { sharing } from './elements/sharing.js';
@@ -17,6 +17,7 @@ import { announceOutcome } from './elements/sso.js';
 import { watchUncalled } from './elements/uncalled.js';
 import { UnsentBar } from './elements/unsent.js';
 import { upgradeRequest } from './elements/upgrade.js';
+import { deviceOf, eraseCopy, eraseSidebar, loadCopy } from './device-copy.js';
 import { h } from './dom.js';
 import { put } from './files.js';
 import { acceptFiles, acceptText, ignoreComposingKeys } from './input.js';
@@ -24,12 +25,12 @@ import { meetingService } from './logic/call-room.js';
 import { Client } from './logic/client.js';
 import { Diagnosis } from './logic/diagnosis.js';
 import { Drawer } from './logic/drawer.js';
-import { forgetDevice, registerWorker } from './notifications.js';
+import { registerWorker } from './notifications.js';
 import { prepare } from './pictures.js';
 import { invitationOfAddress } from './route.js';
-import { askSession, finishLogout, logOutLater, probe, session } from './session.js';
+import { askSession, finishLogout, logOutLater, probe, rememberedUser, session } from './session.js';
 import { apply, t } from './settings.js';
-import { takeOutcome } from './sso.js';
+import { hasOutcome, takeOutcome } from './sso.js';
 import { browserShelf } from './storage.js';
 import { followUpdates } from './updates.js';
 
@@ -38,6 +39,8 @@ import { followUpdates } from './updates.js';
 /** How often the session cookie is renewed. */
 const RENEWAL = 24 * 3600_000;
 const PAUSE = 2000;
+/** How long the page waits for the device's copy after the gateway has answered, in milliseconds. */
+const COPY_PATIENCE = 1000;
 
 /** Replaces everything on the page, also open dialogs. @param {HTMLElement} element */
 function show(element) {
@@ -55,22 +58,44 @@ function takeSocket() {
   return socket && socket.readyState <= WebSocket.OPEN ? socket : new WebSocket(new URL('chat', location.href).href.replace(/^http/, 'ws'));
 }
 
-/** Asks the gateway who is logged in, and shows the chat or the login form. */
+/** Asks the gateway who is logged in. @returns {Promise<Session>} */
+async function askWho() {
+  const early = earlySession;
+  earlySession = undefined;
+  await finishLogout();
+  return (await early) ?? session('GET');
+}
+
+/** Shows the chat from the device's copy, if there is one and the address asks for nothing else. @param {Promise<Session>} asking @returns {Promise<boolean>} */
+async function openFromDevice(asking) {
+  const answered = Promise.allSettled([asking]);
+  if (opensSetupLink() || invitationOfAddress() || isAtSetup() || hasOutcome()) return false;
+  const tooLate = answered.then(() => new Promise((resolve) => setTimeout(resolve, COPY_PATIENCE)));
+  const rows = await Promise.race([loadCopy(), tooLate]);
+  if (!rows || rows.chat.session.user !== rememberedUser()) return false;
+  showChat(rows.chat.session, false, { rows, asking });
+  return true;
+}
+
+/** Shows the chat or the login form. */
 async function start() {
   const slow = setTimeout(() => document.querySelector('.splash') && showWaiting(t.login.unreachableHint), PAUSE);
+  const before = rememberedUser();
+  const asking = askWho();
   let who;
   try {
-    await finishLogout();
-    who = (await earlySession) ?? (await session('GET'));
+    if (await openFromDevice(asking)) return;
+    who = await asking;
   } catch (/** @type {any} */ error) {
+    if (error.reason === 'invalid_session' && before) eraseSidebar(before);
     if (error.reason === 'invalid_session' && opensSetupLink()) return showSetupLink(error.registration);
     if (error.reason === 'invalid_session') return showLogin({ registration: error.registration, isEmpty: !!error.empty });
     showWaiting(['offline', 'unavailable'].includes(error.reason) ? t.login.unreachableHint : t.errorText(error));
     return void setTimeout(start, PAUSE);
   } finally {
-    earlySession = undefined;
     clearTimeout(slow);
   }
+  if (before !== who.user) eraseCopy();
   if (opensSetupLink()) return showSetupLink(who.registration, who);
   // An invitation may be opened by a member, or by a newcomer on a member's computer.
   if (invitationOfAddress()) return showLogin({ registration: who.registration, current: who });
@@ -90,6 +115,7 @@ function showWaiting(why) {
 function showLogin(options) {
   // It carries the cookie from before the login.
   earlySocket?.close();
+  eraseCopy();
   document.title = 'Papo';
   show(Object.assign(new LoginForm(), { ...options, done: showChat }));
 }
@@ -98,6 +124,7 @@ function showLogin(options) {
 function showSetupLink(registration, current) {
   // It may carry the cookie of another account.
   earlySocket?.close();
+  eraseCopy();
   const done = (/** @type {Session | undefined} */ who) => (who ? showChat(who) : showLogin({ registration }));
   show(Object.assign(new SetupLink(), { registration, current, done }));
 }
@@ -110,9 +137,10 @@ async function showFactorSetup(who, isNewcomer) {
     if (!(await confirmLogout(drawer))) return;
     await session('DELETE').catch(logOutLater);
     drawer.clear();
-    await forgetDevice();
+    await eraseDevice();
     showLogin({ registration: who.registration });
   };
+  eraseCopy();
   document.title = 'Papo';
   try {
     const state = await askSession('second_factor');
@@ -124,12 +152,20 @@ async function showFactorSetup(who, isNewcomer) {
   }
 }
 
-/** @param {Session} who @param {boolean} [isNewcomer] whether the account is new */
-function showChat(who, isNewcomer = false) {
-  if (who.second_factor_required) return void showFactorSetup(who, isNewcomer);
-  const { user, admin, guest, registration } = who;
+/** @param {Session} who */
+function adoptSettings(who) {
   meetingService.template = who.call_url ?? '';
   sharing.command = who.share_command ?? '';
+}
+
+/**
+ * @param {Session} who @param {boolean} [isNewcomer] whether the account is new
+ * @param {{rows: import('./device-copy.js').Rows, asking: Promise<Session>}} [copy] if `who` is from the device, and is yet to be confirmed
+ */
+function showChat(who, isNewcomer = false, copy = undefined) {
+  if (who.second_factor_required) return void showFactorSetup(who, isNewcomer);
+  const { user, admin, guest, registration } = who;
+  adoptSettings(who);
   const diagnosis = new Diagnosis(async () => ((await endIfOver()) ? 'invalid_session' : probe()), (cause) => {
     client.connection.explain(cause);
     client.changed();
@@ -144,7 +180,7 @@ function showChat(who, isNewcomer = false) {
     socket.addEventListener('close', () => hasOpened || diagnosis.failed());
     return socket;
   };
-  const client = new Client({ user, admin, guest, connect, shelf: browserShelf, fileTools: { prepare, put } });
+  const client = new Client({ user, admin, guest, connect, shelf: browserShelf, fileTools: { prepare, put }, device: deviceOf(() => who, copy?.rows) });
   const isSettingUp = admin && isAtSetup();
   const page = isSettingUp ? Object.assign(new SetupSteps(), { client }) : Object.assign(new ChatPage(), { client, registration, isNewcomer });
   const listening = new AbortController();
@@ -163,13 +199,32 @@ function showChat(who, isNewcomer = false) {
   const endIfOver = async () => {
     const now = await session('GET').catch(({ reason }) => (reason === 'invalid_session' ? undefined : who));
     if (signal.aborted) return true;
-    if (now?.user !== user) end({ user, reason: 'invalid_session' });
-    else if (now.second_factor_required) {
+    if (now?.user !== user) {
+      end({ user, reason: 'invalid_session' });
+      eraseSidebar(user);
+    } else if (now.second_factor_required) {
       stop();
       showFactorSetup(now);
     }
     return signal.aborted;
   };
+  /** Starts over unless the gateway agrees with the device's copy. @param {Promise<Session>} asking @returns {Promise<void>} */
+  const confirm = async (asking) => {
+    const now = await asking.catch(({ reason }) => (reason === 'invalid_session' ? undefined : who));
+    if (signal.aborted) return;
+    if (now === who) return client.addEventListener('login', () => confirm(session('GET')), { signal, once: true });
+    if (now?.user === user && !now.second_factor_required) {
+      who = now;
+      adoptSettings(now);
+      return void Object.assign(page, { registration: now.registration });
+    }
+    stop();
+    show(h('main'));
+    if (now?.user !== user) eraseSidebar(user);
+    await eraseCopy();
+    start();
+  };
+  if (copy) confirm(copy.asking);
   client.addEventListener('session_rejected', async () => {
     if (!(await endIfOver()) && !signal.aborted) client.connection.restart();
   });
@@ -200,6 +255,7 @@ function showChat(who, isNewcomer = false) {
   }, { signal });
   addEventListener('beforeunload', (event) => (client.drawer.hasUnsavedText || client.uploads.isBusy) && event.preventDefault(), { signal });
   addEventListener('pagehide', () => client.uploads.abandon(), { signal });
+  document.addEventListener('visibilitychange', () => client.copy.save(), { signal });
   client.addEventListener('login', reloadFailedMedia, { signal });
 
   show(page);

@@ -72,6 +72,12 @@ export class Table {
     return isDone ? request?.result : undefined;
   }
 
+  /** @returns {Promise<string[]>} */
+  async keys() {
+    const all = await listKind(this.#kind);
+    return all.filter(({ user }) => user === this.#user).map(({ key }) => key);
+  }
+
   /** @returns {Promise<Map<string, any>>} by key */
   async getAll() {
     /** @type {IDBRequest<any[]>[]} */
@@ -99,6 +105,14 @@ export class Table {
   clear() {
     return transact('readwrite', (store) => store.delete(startingWith(this.#kind, this.#user)));
   }
+}
+
+/** The user and the key of each value of one kind. @param {string} kind @returns {Promise<{user: string, key: string}[]>} */
+export async function listKind(kind) {
+  /** @type {IDBRequest<any[]> | undefined} */
+  let request;
+  const isDone = await transact('readonly', (store) => (request = store.getAllKeys(startingWith(kind))));
+  return isDone && request ? request.result.map(([, user, key]) => ({ user, key })) : [];
 }
 
 /** Deletes the values of one kind, whoever they belong to. @param {string} kind @returns {Promise<boolean>} */

@@ -13,7 +13,7 @@ import { browserShelf } from './storage.js';
 const PATIENCE = 25_000;
 /** The time between two attempts to end a session, in milliseconds. */
 const PAUSE = 5000;
-/** Remembers whether somebody is logged in, and a logout that has not reached the gateway. */
+/** Remembers who is logged in, and a logout that has not reached the gateway. */
 const memory = new Drawer('', browserShelf);
 
 /** @param {string} address @param {string} method @param {object} [body] @returns {Promise<any>} */
@@ -53,7 +53,7 @@ export async function session(method, body, query = '') {
   const answer = call(`session${query}`, method, body);
   if (method === 'PUT') changing = answer.catch(() => {});
   answer.then(
-    () => memory.set('logged_in', method !== 'DELETE' || undefined),
+    (who) => memory.set('logged_in', method === 'DELETE' ? undefined : who?.user ?? true),
     ({ reason, passwords_off }) => {
       if (reason !== 'invalid_session') return;
       memory.set('logged_in', undefined);
@@ -65,6 +65,15 @@ export async function session(method, body, query = '') {
 
 /** Whether this browser had a session when it last asked. It only decides what to request early. @returns {boolean} */
 export const wasLoggedIn = () => !!memory.get('logged_in');
+
+/** Who had that session, unless they have logged out. Pages of release 2a59ace store no name. @returns {string | undefined} */
+export function rememberedUser() {
+  const user = memory.get('logged_in');
+  return typeof user === 'string' && !memory.get('logout') ? user : undefined;
+}
+
+/** @param {string} user */
+export const rememberUser = (user) => memory.set('logged_in', user);
 
 /** The request whose outcome is not known. It keeps its id when it is repeated, since its code works only once. */
 let unsettled = { text: '', id: '' };

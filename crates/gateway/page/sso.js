@@ -19,6 +19,9 @@ export function takeOutcome() {
   return taken;
 }
 
+/** Whether a login has led here, and has something to tell. @returns {boolean} */
+export const hasOutcome = () => outcome !== null;
+
 /** @type {Provider | null} */
 let known = null;
 

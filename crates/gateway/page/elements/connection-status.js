@@ -1,7 +1,10 @@
 import { t } from '../settings.js';
+import { timeFormat } from '../time.js';
 import { View } from './view.js';
 
-/** A line over every screen that says what is wrong with the connection. */
+const moment = timeFormat({ day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' });
+
+/** A line over every screen that says what is wrong with the connection, and how old the device's copy is while that is shown. */
 export class ConnectionStatus extends View {
   build() {
     this.className = 'connection';
@@ -9,8 +12,10 @@ export class ConnectionStatus extends View {
   }
 
   update() {
-    const { state } = this.client.connection;
-    const text = state === 'online' ? '' : t.status[state];
+    const { connection: { state }, copy } = this.client;
+    const problem = state === 'online' ? '' : t.status[state];
+    const age = copy.isShown && copy.time ? t.offline.asOf(moment.format(copy.time)) : '';
+    const text = `${problem} ${age}`.trim();
     if (this.textContent !== text) this.textContent = text;
   }
 }

@@ -1,7 +1,11 @@
+import { eraseCopy } from '../device-copy.js';
 import { forgetDevice } from '../notifications.js';
 import { confirm } from '../parts/dialog.js';
 import { logOutLater, session } from '../session.js';
 import { t } from '../settings.js';
+
+/** How long a logout waits for the browser to erase, in milliseconds. */
+const PATIENCE = 5000;
 
 /**
  * Asks before a logout that would discard unsent texts or files.
@@ -12,6 +16,13 @@ export async function confirmLogout(drawer, uploads = []) {
   const unsent = drawer.keys('outbox:').length + drafts.size;
   const question = { title: t.settings.logoutTitle, text: t.settings.unsent(unsent), action: t.settings.logout };
   return !unsent || confirm(question);
+}
+
+/** Erases what this browser keeps outside the user's drawer. @returns {Promise<unknown>} */
+export function eraseDevice() {
+  const erasing = Promise.all([eraseCopy(), forgetDevice()]);
+  // The login form erases again, in case the browser's database does not answer now.
+  return Promise.race([erasing, new Promise((resolve) => setTimeout(resolve, PATIENCE))]);
 }
 
 /**
@@ -25,7 +36,7 @@ export async function logOut(client, { everywhere = false } = {}) {
   if (failure && everywhere) return client.notice((t) => `${t.settings.notLoggedOut} ${t.errorText(failure)}`);
   if (failure) logOutLater();
   client.forget();
-  await forgetDevice();
+  await eraseDevice();
   // Without a connection, the page could not be loaded again.
   if (failure) return void client.dispatchEvent(new Event('logged_out'));
   history.replaceState(null, '', location.pathname + location.search);

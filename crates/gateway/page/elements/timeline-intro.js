@@ -21,6 +21,7 @@ function contentOf(kind, timeline) {
     const text = failure.reason === 'no_such_channel' ? t.timeline.gone : t.errorText(failure);
     return [h('p', null, text), button(t.retry, () => retry(timeline))];
   }
+  if (kind === 'offline') return [h('p', { class: 'hint' }, timeline.feed.entries.length ? t.offline.noOlder : t.offline.notHere)];
   if (kind === 'loading') {
     const skeleton = () => h('div', { class: 'skeleton' }, h('i'), h('b'), h('s'));
     return [h('span', { class: 'spoken' }, t.loading), skeleton(), skeleton(), skeleton()];
@@ -33,11 +34,11 @@ function contentOf(kind, timeline) {
   return [h('h2', null, title), h('p', null, hint), action];
 }
 
-/** @param {Timeline} timeline @param {boolean} isOldest @returns {'hidden' | 'failed' | 'loading' | 'begin' | 'empty'} */
-function kindOf({ conversation, feed, drawEmpty }, isOldest) {
+/** @param {Timeline} timeline @param {boolean} isOldest @returns {'hidden' | 'failed' | 'loading' | 'offline' | 'begin' | 'empty'} */
+function kindOf({ client, conversation, feed, drawEmpty }, isOldest) {
   // The place of the text field says why a conversation has ended.
   if (feed.failure) return conversation?.ending && conversation.ending.reason !== 'deleted' ? 'hidden' : 'failed';
-  if (feed.older || feed.loaded !== 'yes') return 'loading';
+  if (feed.older || feed.loaded !== 'yes') return client.connection.state === 'offline' ? 'offline' : 'loading';
   if (isOldest && feed === conversation?.feed) return 'begin';
   return drawEmpty && !feed.entries.length ? 'empty' : 'hidden';
 }

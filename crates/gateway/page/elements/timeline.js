@@ -365,7 +365,7 @@ export class Timeline extends View {
     // The panel is added next, and may cover this list before it is painted.
     if (isMain && client.store.panel && !this.parentElement?.nextElementSibling) return;
     const sight = { ...measure(this.#log, this.#bar.element, (key) => this.entryOf(key)), isAtEnd: this.#isAtEnd };
-    if (isMain) client.store.attentive = sight.isAttended && sight.isAtEnd && feed.loaded === 'yes';
+    if (isMain) client.store.attentive = sight.isAttended && sight.isAtEnd && feed.loaded === 'yes' && !feed.isOld;
     visit?.look(sight);
     const wasCovered = !this.#bar.element.hidden;
     this.#bar.update();

@@ -13,6 +13,7 @@ import { Health } from './health.js';
 import { LinkedMessages } from './linked.js';
 import { lifetimeOf, spreadFor } from './long-lists.js';
 import { Markers } from './markers.js';
+import { DeviceCopy } from './offline/copy.js';
 import { isMessage } from './pending.js';
 import { People } from './people.js';
 import { Preferences } from './preferences.js';
@@ -74,9 +75,9 @@ export class Client extends EventTarget {
 
   /**
    * @param {{user: string, admin: boolean, guest?: boolean, connect: () => import('./connection.js').Socket, shelf: import('./drawer.js').Shelf,
-   *   fileTools: import('./files/uploads.js').FileTools}} options
+   *   fileTools: import('./files/uploads.js').FileTools, device?: import('./offline/copy.js').Device}} options
    */
-  constructor({ user, admin, guest, connect, shelf, fileTools }) {
+  constructor({ user, admin, guest, connect, shelf, fileTools, device }) {
     super();
     this.user = user;
     this.#firstRole = { admin, guest };
@@ -130,6 +131,8 @@ export class Client extends EventTarget {
     this.team = new Team(this);
     /** @type {Health} */
     this.health = new Health(this);
+    /** @type {DeviceCopy} */
+    this.copy = new DeviceCopy(this, device);
   }
 
   /** Whether the user is an administrator. @returns {boolean} */

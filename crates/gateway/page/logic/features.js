@@ -5,10 +5,14 @@ const SHORT_PAUSE = 3000;
 /** The first cluster version that has all services that the page uses. */
 const NEEDED_VERSION = 2;
 
+/** @typedef {{version?: number, services: string[]}} Offer */
+
 /** The cluster's version, as the service `features` reports it. */
 export class Features {
   /** Whether servidores run a release whose features are still off. */
   isUpgrading = false;
+  /** Whether the chat has answered since the page was loaded. */
+  hasAnswer = false;
   /** Undefined until the first answer. @type {number | undefined} */
   #version;
   /** @type {string[]} */
@@ -40,6 +44,17 @@ export class Features {
     return this.#services.includes(service);
   }
 
+  /** @returns {Offer} */
+  get offer() {
+    return { version: this.#version, services: this.#services };
+  }
+
+  /** Goes by an earlier visit's answer, until there is a new one. @param {Offer} offer */
+  assume({ version, services }) {
+    this.#version = version;
+    this.#services = services;
+  }
+
   /** Asks now, and then regularly. @returns {Promise<void>} */
   async refresh() {
     if (this.#isAsking) return;
@@ -50,6 +65,7 @@ export class Features {
     const answer = await this.#chat.ask('features').catch(() => undefined);
     if (answer) [this.#version, this.isUpgrading] = [answer.cluster_version, answer.supported_version > answer.cluster_version];
     this.#services = answer?.services ?? this.#services;
+    this.hasAnswer ||= !!answer;
     this.#isAsking = false;
     this.#timer = setTimeout(() => this.refresh(), this.isTooOld ? SHORT_PAUSE : PAUSE);
     if (before && before !== this.#version) this.#upgraded();

@@ -10,6 +10,8 @@ import { afterEvent, HAPPENINGS, isIncomplete, isOlder, ofHappening, ofMessage, 
 
 /** Which messages of a conversation a feed has; by default, all but replies. @typedef {{thread?: number, pinned?: boolean}} Selection */
 
+/** The newest entries of a feed, which reflect the events up to `through`. @typedef {{entries: Entry[], older: boolean, through: number}} Tail */
+
 /** The number of messages fetched at a time. */
 const PAGE = 60;
 const LARGEST_PAGE = 200;
@@ -43,6 +45,8 @@ export class Feed {
   through = 0;
   /** Whether some entries may have changed in a way that no event has shown. `refresh` fetches them again. */
   isStale = false;
+  /** Whether the entries are from the device's copy. Messages may be missing after them, so no event is applied until a page replaces them. */
+  isOld = false;
   /** Whether the user follows the thread. */
   following = false;
 
@@ -67,8 +71,28 @@ export class Feed {
 
   /** Forgets all entries. */
   reset() {
-    Object.assign(this, { entries: [], loaded: 'no', failure: undefined, older: true, newer: false, through: 0, isStale: false });
+    Object.assign(this, { entries: [], loaded: 'no', failure: undefined, older: true, newer: false, through: 0, isStale: false, isOld: false });
     this.#request = undefined;
+  }
+
+  /** @returns {Tail | undefined} nothing unless the feed has the newest messages as they are now */
+  tail() {
+    if (this.loaded !== 'yes' || !this.isCurrent || this.newer) return undefined;
+    return { entries: this.entries.slice(-PAGE), older: this.older || this.entries.length > PAGE, through: this.through };
+  }
+
+  /** Shows stored entries until `replaceOld` has fetched a page. @param {Tail} tail */
+  showOld({ entries, older, through }) {
+    this.aimAt();
+    Object.assign(this, { entries, older, through, loaded: 'yes', isOld: true });
+    this.version += 1;
+  }
+
+  /** Fetches the first page, around an index or at the end. The old entries stay meanwhile. @param {number} [index] @returns {Promise<void>} */
+  async replaceOld(index) {
+    if (this.#request) return;
+    this.#around = index;
+    await this.open();
   }
 
   /** Makes the next first page the one around a message, or the newest. @param {number} [index] */
@@ -91,7 +115,7 @@ export class Feed {
 
   /** Whether no entry is missing or outdated. @returns {boolean} */
   get isCurrent() {
-    return !this.isStale && !this.#request?.isRefresh;
+    return !this.isStale && !this.isOld && !this.#request?.isRefresh;
   }
 
   /** Fetches the first page, which replaces all entries. @returns {Promise<void>} */
@@ -107,7 +131,7 @@ export class Feed {
 
   /** @returns {Promise<void>} */
   async loadOlder() {
-    if (this.loaded === 'yes' && this.older && !this.#request) await this.#load({ before: this.#first, limit: PAGE });
+    if (this.loaded === 'yes' && !this.isOld && this.older && !this.#request) await this.#load({ before: this.#first, limit: PAGE });
   }
 
   /** @returns {Promise<void>} */
@@ -117,7 +141,7 @@ export class Feed {
 
   /** Applies an event of the conversation. @param {ChatEvent} event */
   apply(event) {
-    if (this.loaded !== 'yes' || event.index <= this.#asOf) return;
+    if (this.loaded !== 'yes' || this.isOld || event.index <= this.#asOf) return;
     const origin = this.#origin(event.index);
     this.isStale ||= isIncomplete(event);
     if (!this.newer) this.through = Math.max(this.through, event.index);
@@ -134,7 +158,7 @@ export class Feed {
 
   /** Shows that somebody has joined. The signal may overtake messages, so it does not move `through`. @param {ChatEvent} join */
   announce(join) {
-    if (this.loaded === 'yes') this.#insert(ofHappening(join, this.#origin(0)));
+    if (this.loaded === 'yes' && !this.isOld) this.#insert(ofHappening(join, this.#origin(0)));
   }
 
   /** Adds an entry in its place, if it belongs here. An invitation replaces the join that it has caused. @param {Entry} entry */
@@ -163,7 +187,7 @@ export class Feed {
 
   /** Fetches all entries again if they are stale. The user keeps their place. @returns {Promise<void>} */
   async refresh() {
-    if (this.loaded !== 'yes' || !this.isStale || this.#request) return;
+    if (this.loaded !== 'yes' || this.isOld || !this.isStale || this.#request) return;
     const request = this.#request = { limit: LARGEST_PAGE, isRefresh: true };
     this.isStale = false;
     try {
@@ -217,7 +241,11 @@ export class Feed {
     try {
       page = await this.#fetch(request);
     } catch (/** @type {any} */ failure) {
+      const keepsOld = this.isOld && PASSING.has(failure.reason);
+      if (keepsOld) await new Promise((resolve) => setTimeout(resolve, RETRY));
       if (this.#request !== request) return;
+      if (keepsOld) return this.#load(request);
+      if (this.isOld) this.reset();
       this.#request = undefined;
       this.failure = failure;
       if (this.loaded !== 'yes') this.loaded = 'failed';
@@ -245,6 +273,7 @@ export class Feed {
     if (before === undefined && after === undefined) {
       [this.entries, this.#first, this.#last, this.#asOf, this.isStale, this.loaded] = [[], Infinity, 0, index, false, 'yes'];
       this.version += 1;
+      this.isOld = false;
       this.#around = undefined;
     }
     if (after === undefined) this.older = older;

@@ -27,7 +27,8 @@ export class LastLines {
 
   /** @param {Conversation} conversation @returns {Entry | undefined} */
   of(conversation) {
-    return this.#known.get(conversation)?.entry;
+    const known = this.#known.get(conversation);
+    return known ? known.entry : this.#client.copy.lastOf(conversation);
   }
 
   /** Fetches what is missing or outdated for these conversations. @param {Conversation[]} listed */

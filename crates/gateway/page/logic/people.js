@@ -31,10 +31,15 @@ const MOST_SAVED = 500;
 /** @param {string} user */
 const keyOf = (user) => user.normalize().toLowerCase();
 
+/** An address that its owner erases must not stay in an administrator's browser. @param {Person} person @returns {Person} */
+const withoutAddress = (person) => (person.email ? { ...person, email: undefined } : person);
+
 /** The chat's accounts, with their display names and roles. */
 export class People {
   /** Whether the list has arrived since the page was loaded. */
   hasAnswer = false;
+  /** The names that the list has lost since then, in that order. @type {string[]} */
+  vanished = [];
   /** Counts the changes of the list. */
   version = 0;
   /** What to call deleted accounts, in the page's language. */
@@ -179,8 +184,18 @@ export class People {
 
   /** What to show at the next visit, until the chat answers. @returns {Person[]} */
   save() {
-    // An address that its owner erases must not stay in an administrator's browser.
-    return this.#people.size > MOST_SAVED ? [] : this.all().map((person) => (person.email ? { ...person, email: undefined } : person));
+    return this.#people.size > MOST_SAVED ? [] : this.all().map(withoutAddress);
+  }
+
+  /** The same for some people of a list that is too long for `save`. @param {string[]} users @returns {Person[]} */
+  saveSome(users) {
+    if (this.#people.size <= MOST_SAVED) return [];
+    return [...new Set(users)].flatMap((user) => this.get(user) ?? []).map(withoutAddress);
+  }
+
+  /** Shows people of an earlier visit, unless others are known. @param {Person[]} people */
+  assume(people) {
+    if (!this.size) this.#adopt(people);
   }
 
   /** Fetches the list now. @returns {Promise<void>} */
@@ -193,7 +208,9 @@ export class People {
       [this.#adopted, this.#index] = [number, index];
       const before = this.#people;
       this.#adopt(people);
-      this.#fetched([...before].flatMap(([key, { user }]) => (this.#people.has(key) ? [] : user)));
+      const gone = [...before].flatMap(([key, { user }]) => (this.#people.has(key) ? [] : user));
+      this.vanished = [...this.vanished, ...gone];
+      this.#fetched(gone);
     } catch {
       setTimeout(() => this.refresh(), RETRY);
       return;

@@ -24,6 +24,7 @@ export class Reading {
     this.visits = new Map();
     if (!store.shown) return;
     const conversation = store.get(store.shown);
+    if (!before.has(conversation.feed)) this.#client.copy.show(conversation);
     if (found) {
       conversation.feed.aimAt(store.panel?.thread ?? found);
       store.panel?.aimAt(found);

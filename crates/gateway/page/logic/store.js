@@ -126,6 +126,11 @@ export class Store {
     return new Feed({ id, user: this.user, journal, fetch: (keys) => this.fetch(id, keys) }, selection);
   }
 
+  /** A further feed of a conversation. It follows no events after its first page. @param {Conversation} conversation @returns {Feed} */
+  newFeed({ id, journal }) {
+    return this.#newFeed(id, journal);
+  }
+
   /** Fetches messages of a conversation, and notes what the user may do there. @param {string} id @param {object} keys */
   async fetch(id, keys) {
     const conversation = this.get(id);

@@ -35,6 +35,8 @@ export class Visit {
   #reminders = new Set();
   /** @type {Sight | undefined} */
   #sight;
+  /** Where the user is reading in the device's copy, unless that is at its end. @type {Anchor | undefined} */
+  #oldPlace;
   /** A feed that was reset may get other messages under the same indexes. */
   #glance = new Glance((entries) => this.#feed.loaded === 'yes' && this.#see(entries));
   #client;
@@ -53,6 +55,8 @@ export class Visit {
     this.#feed = feed;
     this.#isRevisit = isRevisit;
     this.#progress = new Progress(client.user, conversation, feed.thread);
+    const { place } = this.#progress.counter;
+    if (feed.isOld && isRevisit && feed.entries.some(({ index }) => index === place?.index)) this.start = place;
   }
 
   /** Whether something here was marked as unread during this stay, on any device. It stays unread until the next one. @returns {boolean} */
@@ -72,6 +76,8 @@ export class Visit {
   update() {
     const { markers } = this.#client;
     const isNew = this.#mark === undefined;
+    // The stay begins when the chat's own page has replaced the copy.
+    if (this.#feed.isOld) return void (markers.hasAnswer && this.#feed.replaceOld(this.#opening().index));
     // A mark can take long to be stored.
     if (isNew && markers.hasAnswer && markers.isMarking && this.#feed.loaded === 'no') this.#feed.open();
     if (isNew && (!markers.hasAnswer || markers.isMarking)) return;
@@ -80,6 +86,7 @@ export class Visit {
     this.#mark = Math.min(this.#mark ?? Infinity, this.#progress.counter.mark);
     this.#skipped = Math.min(this.#skipped, this.#conversation.last);
     if (!this.start && (isNew || this.#feed.loaded === 'no')) this.#goTo(this.#opening());
+    this.#oldPlace = undefined;
     if (this.#feed.loaded === 'no') this.#feed.open();
     this.#placeLine();
   }
@@ -87,6 +94,7 @@ export class Visit {
   /** @returns {Partial<Anchor>} */
   #opening() {
     if (this.#feed.found) return { index: this.#feed.found };
+    if (this.#oldPlace) return this.#oldPlace;
     const { counter: { place, read }, start } = this.#progress;
     // The place is outdated if something new has come, or the user has read on elsewhere.
     const isKept = place && (this.#isRevisit || (place.next ? read < place.next : !start));
@@ -114,6 +122,7 @@ export class Visit {
   /** Goes to the newest message. The marker may skip what does not call the user. */
   skipToEnd() {
     const conversation = this.#conversation;
+    if (this.#feed.isOld) return void (this.start = {});
     // Without its details, a channel may be a group, where every message calls.
     if (!this.#feed.thread && conversation.about && isRoom(conversation)) this.#skipped = conversation.last;
     if (!this.#progress.start) this.line = null;
@@ -138,6 +147,7 @@ export class Visit {
 
   /** @param {Sight} sight */
   look(sight) {
+    if (this.#feed.isOld) return void (this.#oldPlace = sight.isAtEnd ? undefined : sight.anchor);
     if (this.#mark === undefined || this.start) return;
     this.#sight = sight;
     if (sight.isAttended) this.#glance.show(sight.entries);

@@ -18,6 +18,7 @@ import frame from './frame/en.js';
 import health from './health/en.js';
 import messages from './messages/en.js';
 import preferences from './settings/en.js';
+import offline from './offline/en.js';
 import setup from './setup/en.js';
 import forwarding from './forwarding/en.js';
 import viewing from './viewing/en.js';
@@ -110,6 +111,7 @@ export default {
   logins,
   audit,
   customEmoji,
+  offline,
   setup,
   preferences,
   messages,

@@ -18,6 +18,7 @@ import frame from './frame/pt-BR.js';
 import health from './health/pt-BR.js';
 import messages from './messages/pt-BR.js';
 import preferences from './settings/pt-BR.js';
+import offline from './offline/pt-BR.js';
 import setup from './setup/pt-BR.js';
 import forwarding from './forwarding/pt-BR.js';
 import viewing from './viewing/pt-BR.js';
@@ -108,6 +109,7 @@ export default {
   logins,
   audit,
   customEmoji,
+  offline,
   setup,
   preferences,
   messages,

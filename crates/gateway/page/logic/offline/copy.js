@@ -1,0 +1,297 @@
+import { isMention } from '../progress.js';
+import { isRoom } from '../store.js';
+import { throttle } from '../throttle.js';
+import { RecentConversations } from './recent.js';
+import { isRefused, Refetcher } from './refetcher.js';
+import { bounded, CHAT, FORMAT } from './rows.js';
+
+/** @typedef {import('../connection.js').ChatEvent} ChatEvent */
+/** @typedef {import('../store.js').Conversation} Conversation */
+/** @typedef {import('./rows.js').ConversationRow} ConversationRow */
+/**
+ * Where the copy is kept.
+ * @typedef {object} Device
+ * @property {Pick<import('../../database.js').Table, 'keys' | 'set' | 'delete' | 'clear'>} table
+ * @property {() => import('../../session.js').Session | undefined} session  Nothing once the user is no longer logged in here.
+ * @property {import('./rows.js').Rows} [rows]  What the table held when the page was opened.
+ */
+
+/** The minimum time between two rounds of writing, in milliseconds. Erasing does not wait. */
+const PAUSE = 1000;
+/** After so long without a connection, everything is fetched again, in milliseconds. Some changes, such as imports, have no record. */
+const LONG_GAP = 60_000;
+/** How exactly the time of the last contact is stored, in milliseconds. */
+const TIME_STEP = 60_000;
+/** The records that change a message, but take none of its text or files away. */
+const HARMLESS = ['react', 'pin'];
+
+/**
+ * The newest messages of recent conversations, kept on the device so that the page opens without a network.
+ *
+ * The copy has no rules about messages. It mirrors the feeds, which hold what the chat has sent. If a feed cannot say what has become of a
+ * stored message, the row is erased. A row is shown only until the chat has answered, and nothing is ever marked as read in it.
+ */
+export class DeviceCopy {
+  /** When the page was last in contact with the chat, if it knows. @type {number | undefined} */
+  time;
+
+  /** @type {Map<Conversation, ConversationRow>} */
+  #rows = new Map();
+  /** The feeds' entries that the rows were made from, to tell whether they have changed. @type {WeakMap<ConversationRow, object[]>} */
+  #sources = new WeakMap();
+  /** The conversations whose rows are known to be right, although their feeds show an earlier part. @type {Set<Conversation>} */
+  #checked = new Set();
+  /** The chat's row as it was last written, as JSON. */
+  #written = '';
+  /** Whether the chat allows copies. Undefined until it has said so, at this visit or the last. @type {boolean | undefined} */
+  #isOn;
+  #isCaughtUp = false;
+  #hasSwept = false;
+  #vanished = 0;
+  #refetcher = new Refetcher(() => this.#update());
+  #updateSoon = throttle(async () => this.#update(), PAUSE);
+  #client;
+  #device;
+  #recent;
+
+  /** @param {import('../client.js').Client} client @param {Device} [device] without one, nothing is kept */
+  constructor(client, device) {
+    this.#client = client;
+    this.#device = device;
+    this.#recent = new RecentConversations(client.drawer, client.store);
+    if (!device) return;
+    if (device.rows) this.#adopt(device.rows);
+    client.addEventListener('heard', (event) => this.#hear(/** @type {CustomEvent} */ (event).detail));
+    client.addEventListener('change', () => {
+      this.#followPolicy();
+      this.#updateSoon();
+    });
+  }
+
+  /** @param {import('./rows.js').Rows} rows */
+  #adopt({ chat, conversations }) {
+    const { store, features, people, team } = this.#client;
+    this.#isOn = true;
+    this.time = chat.time;
+    features.assume(chat.features);
+    people.assume(chat.people);
+    team.name = chat.team;
+    for (const [id, row] of conversations) this.#rows.set(store.get(id), row);
+  }
+
+  /** Whether the screen shows anything from the copy that the chat has not confirmed. @returns {boolean} */
+  get isShown() {
+    const { store, markers } = this.#client;
+    return (!!this.#device?.rows && !markers.hasAnswer) || (!!store.shown && store.get(store.shown).feed.isOld);
+  }
+
+  /** @param {Conversation} conversation @returns {boolean} */
+  has(conversation) {
+    return conversation.joined && this.#rows.has(conversation);
+  }
+
+  /** @param {Conversation} conversation @returns {import('../entry.js').Entry | undefined} its newest message */
+  lastOf(conversation) {
+    return this.#rows.get(conversation)?.entries.findLast(({ service }) => !service);
+  }
+
+  /** The user has opened a conversation. Its row is shown until its feed has a page. @param {Conversation} conversation */
+  show(conversation) {
+    const row = this.#rows.get(conversation);
+    if (this.#isWritable) this.#recent.visit(conversation);
+    if (!row || !conversation.joined || conversation.feed.loaded === 'yes') return;
+    conversation.may ??= row.may && { ...row.may, index: 0 };
+    conversation.feed.showOld(row);
+  }
+
+  /** Writes what has changed now, since the page may be closed next. */
+  save() {
+    this.#update();
+  }
+
+  /** @returns {boolean} */
+  get #isWritable() {
+    return !!this.#isOn && !!this.#device?.session();
+  }
+
+  /** @param {ChatEvent} event */
+  #hear(event) {
+    const { store } = this.#client;
+    const id = store.idOf(event);
+    const conversation = id ? store.find(id) : undefined;
+    switch (event.event) {
+      case 'offline':
+        this.#isCaughtUp = false;
+        break;
+      case 'caught_up':
+        this.#resume();
+        break;
+      case 'restored':
+        this.#eraseAll();
+        break;
+      case 'left':
+        if (conversation) this.#erase(conversation);
+        break;
+      case 'expired':
+        if (conversation) this.#renew(conversation);
+        break;
+      case 'happened':
+        if (conversation && this.#mayErase(conversation, event)) this.#renew(conversation);
+        break;
+      case 'message':
+        if (conversation && this.#isWritable && (!isRoom(conversation) || isMention(event, this.#client.user))) this.#recent.call(conversation);
+        break;
+    }
+    if (this.#isCaughtUp) this.time = Date.now();
+  }
+
+  /** The page is in contact again. */
+  #resume() {
+    if (Date.now() - (this.time ?? Infinity) > LONG_GAP) {
+      for (const { feed } of this.#rows.keys()) feed.isStale = true;
+    }
+    this.#isCaughtUp = true;
+    this.time = Date.now();
+    this.#checked.clear();
+    this.#update();
+  }
+
+  /** Whether a record may have taken something away that is stored. @param {Conversation} conversation @param {ChatEvent} record @returns {boolean} */
+  #mayErase(conversation, { index, service, target }) {
+    if (HARMLESS.includes(service) || (!target && service !== 'subject')) return false;
+    const row = this.#rows.get(conversation);
+    // Another tab may have written the row.
+    if (!row) return true;
+    return index > row.through && row.entries.some((entry) => (target ? entry.index === target : entry.subject));
+  }
+
+  /** Replaces a row at once, or erases it. @param {Conversation} conversation */
+  #renew(conversation) {
+    const tail = this.#rows.has(conversation) && this.#isWritable && conversation.feed.tail();
+    if (tail) this.#write(conversation, tail);
+    else if (this.#rows.has(conversation) || this.#recent.list().includes(conversation)) this.#erase(conversation);
+  }
+
+  /** A chat that has not finished its upgrade has no switch, and may still return to a page that would never erase the copy. */
+  #followPolicy() {
+    const { features, team } = this.#client;
+    const hasSwitch = features.offers('device_copies');
+    if (!features.hasAnswer || (hasSwitch && !team.hasAnswer)) return;
+    const isOn = hasSwitch && !team.areCopiesOff;
+    if (!isOn && this.#isOn !== false) this.#eraseAll();
+    this.#isOn = isOn;
+  }
+
+  #update() {
+    const { store, markers } = this.#client;
+    if (!this.#isWritable || !this.#isCaughtUp) return;
+    const recent = this.#recent.list();
+    for (const conversation of this.#rows.keys()) {
+      if (!recent.includes(conversation)) this.#erase(conversation);
+    }
+    // The counts say which conversations there are, and the shown one is fetched right after them.
+    if (!markers.hasAnswer) return;
+    if (!this.#hasSwept) this.#sweep();
+    if (store.shown && !recent.includes(store.get(store.shown))) this.#recent.visit(store.get(store.shown));
+    this.#recent.fill();
+    this.#dropVanished();
+    for (const conversation of this.#recent.list()) this.#mirror(conversation);
+    this.#writeChat();
+  }
+
+  /** Erases the rows that this page did not get to read, and that no tab follows. @returns {Promise<void>} */
+  async #sweep() {
+    this.#hasSwept = true;
+    for (const key of await this.#device?.table.keys() ?? []) {
+      const isKept = key === CHAT || [...this.#rows.keys()].some(({ id }) => id === key);
+      if (!isKept) this.#device?.table.delete(key);
+    }
+  }
+
+  /** No record says that an account was deleted, and messages that were fetched earlier still carry its name. */
+  #dropVanished() {
+    const { vanished } = this.#client.people;
+    const names = vanished.slice(this.#vanished).map((name) => JSON.stringify(name));
+    this.#vanished = vanished.length;
+    for (const [conversation, row] of names.length ? this.#rows : []) {
+      const stored = JSON.stringify(row.entries);
+      if (!names.some((name) => stored.includes(name))) continue;
+      conversation.feed.isStale = true;
+      this.#erase(conversation);
+    }
+  }
+
+  /** Stores a conversation's newest messages, or fetches them. @param {Conversation} conversation */
+  #mirror(conversation) {
+    const { feed } = conversation;
+    const isShown = conversation.id === this.#client.store.shown;
+    if (!isShown) feed.rest();
+    const tail = feed.tail();
+    if (tail) return this.#write(conversation, tail);
+    if (isRefused(feed) && this.#rows.has(conversation)) this.#erase(conversation);
+    if (isRefused(feed) || !this.#refetcher.hasRoomFor(conversation)) return;
+    if (!isShown && ['no', 'failed'].includes(feed.loaded)) this.#refetcher.run(conversation, () => feed.open());
+    if (isShown && feed.newer && !this.#checked.has(conversation)) this.#refetcher.run(conversation, () => this.#check(conversation));
+  }
+
+  /** Fetches the newest messages of a conversation in which the user is reading earlier ones. @param {Conversation} conversation @returns {Promise<void>} */
+  async #check(conversation) {
+    const feed = this.#client.store.newFeed(conversation);
+    this.#checked.add(conversation);
+    await feed.open();
+    const tail = feed.tail();
+    // An erasure meanwhile may concern this answer too.
+    if (tail && this.#checked.has(conversation) && this.#isWritable) this.#write(conversation, tail);
+    else this.#checked.delete(conversation);
+  }
+
+  /** @param {Conversation} conversation @param {import('../feed.js').Tail} tail */
+  #write(conversation, tail) {
+    const before = this.#rows.get(conversation);
+    const source = before && this.#sources.get(before);
+    const isSame = source?.length === tail.entries.length && source.every((entry, n) => entry === tail.entries[n]);
+    if (isSame && (before?.may === conversation.may || !conversation.may)) return;
+    const row = { ...bounded(tail), may: conversation.may };
+    this.#rows.set(conversation, row);
+    this.#sources.set(row, tail.entries);
+    this.#put(conversation.id, row);
+  }
+
+  #writeChat() {
+    const { features, team, people } = this.#client;
+    const named = [...this.#rows].flatMap(([{ name, group }, { entries }]) => [name, ...group ?? [], ...entries.map(({ from }) => from)]);
+    const { time = 0 } = this;
+    const row = {
+      format: FORMAT,
+      time: time - (time % TIME_STEP),
+      session: this.#device?.session(),
+      features: features.offer,
+      team: team.name,
+      people: people.saveSome([this.#client.user, ...named]),
+    };
+    const text = JSON.stringify(row);
+    if (text !== this.#written) this.#put(CHAT, row);
+    this.#written = text;
+  }
+
+  /** @param {string} key @param {object} row @returns {Promise<void>} */
+  async #put(key, row) {
+    const table = this.#device?.table;
+    // A full device would otherwise keep the row before, with what has been deleted since.
+    if (!(await table?.set(key, row))) await table?.delete(key);
+  }
+
+  /** @param {Conversation} conversation */
+  #erase(conversation) {
+    this.#rows.delete(conversation);
+    this.#checked.delete(conversation);
+    this.#device?.table.delete(conversation.id);
+  }
+
+  #eraseAll() {
+    this.#rows.clear();
+    this.#checked.clear();
+    this.#written = '';
+    this.#device?.table.clear();
+  }
+}
