@@ -19,6 +19,7 @@ class Network {
   logins = 0;
   probes = 0;
   stored = [];
+  lastId = '';
 
   connect = () => {
     const socket = { isSilent: this.condition === 'silent', freeAt: 0, close: () => (socket.isSilent = true) };
@@ -35,6 +36,7 @@ class Network {
 
   #serve(socket, { service, request_id, message }) {
     if (service === 'resume') return this.#logIn(socket);
+    this.lastId = request_id;
     this.probes += service === 'ping';
     if (service === 'ping') return this.#tell(socket, { event: 'error', request_id });
     if (!this.hasChat) return;
@@ -136,6 +138,18 @@ test('an answer that takes longer than any deadline arrives', async () => {
   assert.ok(network.logins <= 6, `${network.logins} logins`);
   network.change();
   assertSendsInTime('oi');
+});
+
+test('an event that comes in parts is joined, and shows that the connection lives', async () => {
+  const answer = connection.ask('activity');
+  const [socket] = network.sockets;
+  socket.isSilent = true;
+  const letters = [...JSON.stringify({ event: 'activity', request_id: network.lastId })];
+  for (const [n, text] of letters.entries()) {
+    clock.tick(1500);
+    socket.onmessage({ data: JSON.stringify({ event: 'part', text, more: n < letters.length - 1 }) });
+  }
+  assert.deepEqual([(await answer).event, network.sockets.length], ['activity', 1]);
 });
 
 test('a chat that does not answer causes no reconnection, and few probes', () => {

@@ -157,6 +157,13 @@ test('a focused page of this chat holds back what other tabs report, but no push
   assert.deepEqual(browser.rings, ['message 1', 'message 2']);
 });
 
+test('a focused page that nobody is at holds back nothing', async () => {
+  const browser = new Browser();
+  browser.addWindow(ROOT, true);
+  await browser.start()('message', { data: { ...fromPage(1).data, isDeserted: true } });
+  assert.deepEqual(browser.rings, ['message 1']);
+});
+
 test('a push that the browser has parsed is shown like any other', async () => {
   const browser = new Browser();
   await browser.start()('push', { data: null, notification: { ...content(1), navigate: `${ROOT}#/p/Bia` } });

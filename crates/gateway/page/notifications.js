@@ -1,4 +1,5 @@
 /** Connects `Device` and `Notifier` to the browser. */
+import { attendance } from './attendance.js';
 import { Device } from './logic/device.js';
 import { Drawer } from './logic/drawer.js';
 import { Notifier } from './logic/notifier.js';
@@ -27,6 +28,7 @@ let registering;
 /** Registers the worker, which shows notifications, and tells the page when one is clicked. @returns {void} */
 export function registerWorker() {
   navigator.serviceWorker?.addEventListener('message', ({ data }) => {
+    attendance.note();
     location.hash = data;
   });
   registration();
@@ -84,7 +86,7 @@ export function deviceOf(client) {
 export function watchNotifications(client, signal) {
   const device = deviceOf(client);
   const notifier = new Notifier(client, {
-    show: (title, body, subject) => device.isOn && (subject.reminder || !document.hasFocus()) && show(title, body, subject),
+    show: (title, body, subject) => device.isOn && (subject.reminder || !document.hasFocus() || !attendance.isPresent) && show(title, body, subject),
     close: (isObsolete) => signal.aborted || close(isObsolete),
     forwarded: t.forwarding.mark,
   });
@@ -115,11 +117,12 @@ async function show(title, body, data) {
   const options = { body, lang: language, data };
   const worker = (await registration())?.active;
   // The worker knows whether another tab has the focus, and what has rung already.
-  if (worker) return worker.postMessage({ title, options });
+  if (worker) return worker.postMessage({ title, options, isDeserted: document.hasFocus() && !attendance.isPresent });
   direct.get(data.route)?.close();
   try {
     const notification = new Notification(title, { ...options, tag: `${PAGE.pathname} ${data.index}`, icon: 'icons/192.png' });
     notification.onclick = () => {
+      attendance.note();
       location.hash = data.route;
       focus();
     };

@@ -1,4 +1,5 @@
 /** Measures what the user sees of a timeline. */
+import { attendance, watchAttendance } from '../attendance.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
@@ -30,8 +31,8 @@ export function measure(log, bar, entryOf) {
     anchor ??= { index: entry.index, offset: box.bottom - frame.top };
     if (showsBelow(belowBar)) entries.push(entry);
   }
-  const isAttended = document.hasFocus() && document.visibilityState === 'visible' && getComputedStyle(log).visibility === 'visible'
-    && !document.querySelector('dialog[open]');
+  const isAttended = attendance.isPresent && document.hasFocus() && document.visibilityState === 'visible'
+    && getComputedStyle(log).visibility === 'visible' && !document.querySelector('dialog[open]');
   return { entries, anchor, isAttended };
 }
 
@@ -47,6 +48,7 @@ export function watchAttention(client, look, signal) {
   // Capturing also brings the events of dialogs. Removing a focused row causes one in the middle of drawing, so the look is put off.
   const lookSoon = () => queueMicrotask(() => signal.aborted || look());
   for (const event of ['focus', 'blur', 'close']) addEventListener(event, lookSoon, { signal, capture: true });
+  watchAttendance(lookSoon, signal);
   for (const event of ['resize', 'scroll']) visualViewport?.addEventListener(event, look, { signal });
   addEventListener('pagehide', leave, { signal });
   document.addEventListener('visibilitychange', () => {

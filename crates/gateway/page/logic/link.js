@@ -28,10 +28,10 @@ export const wasWithdrawn = (socket) => withdrawn.has(socket);
 /**
  * @typedef {object} LinkOwner
  * @property {() => Socket} connect
- * @property {() => void} opened is called when a new socket can take requests
+ * @property {(wishes: object) => void} opened is called when a new socket can take requests, with keys for its `resume`
  * @property {() => void} closed is called when what was sent will get no answer
  * @property {(event: ChatEvent) => void} hear gets the gateway's events, `offline` after each loss or failed attempt, and `state` after
- *   other changes of the state
+ *   other changes of the state. `offline` has `wasSilent` if the page has given up a silent socket
  * @property {() => boolean} isWaiting whether the gateway owes the page anything
  * @property {() => boolean} isBehind whether it still owes something that it owed on the last connection
  */
@@ -54,6 +54,10 @@ export class Link {
   /** The socket that is being opened. Browsers open only one at a time to each server. @type {Socket | undefined} */
   #opening;
   #isStopped = false;
+  /** Whether a socket was given up for its silence. A long event may have caused that, so the page then asks for them in parts. */
+  #wantsParts = false;
+  /** What has arrived of a long event. */
+  #parts = '';
   #attempts = 0;
   #attemptedAt = 0;
   /** The number of attempts in a row that actions have ended. */
@@ -174,11 +178,11 @@ export class Link {
     if (this.#socket) {
       this.#drop(true);
       this.#state = 'connecting';
-      this.#owner.hear({ event: 'offline' });
+      this.#owner.hear({ event: 'offline', wasSilent: true });
     } else if (this.#state !== 'connecting') this.#state = 'offline';
     this.#socket = socket;
     this.#liveness.opened();
-    this.#owner.opened();
+    this.#owner.opened(this.#wantsParts ? { parts: true } : {});
   }
 
   /** @param {ChatEvent} event */
@@ -196,9 +200,17 @@ export class Link {
     if (event.event === 'session_rejected') this.#isStopped = true;
     // Before the owner, so that the requests with which it reacts are not taken for actions.
     if (this.#socket) this.#liveness.heard(event);
-    if (event.event !== 'ping' && event.request_id !== PROBE.request_id) this.#owner.hear(event);
+    if (!isSignOfLife(event)) this.#owner.hear(event);
     else if (wasSuspected) this.#owner.hear({ event: 'state' });
-    this.#liveness.handled();
+    if (event.event === 'part') this.#collect(event);
+    else this.#liveness.handled();
+  }
+
+  /** @param {ChatEvent} part */
+  #collect({ text, more }) {
+    const whole = this.#parts + text;
+    this.#parts = more ? whole : '';
+    if (!more) this.#hear(JSON.parse(whole));
   }
 
   /** An attempt has failed. A suspected socket stays, since the gateway may only lack room for a second one. */
@@ -219,7 +231,7 @@ export class Link {
     if (this.#isStopped) return this.#withdraw();
     if (!this.#opening) this.#pause();
     if (wasConnected || (this.#state === 'connecting' && this.#attempts >= PATIENT_ATTEMPTS)) this.#state = 'offline';
-    this.#owner.hear({ event: 'offline' });
+    this.#owner.hear({ event: 'offline', wasSilent });
   }
 
   /** @param {boolean} wasSilent */
@@ -228,6 +240,8 @@ export class Link {
     close(this.#socket);
     this.#socket = undefined;
     this.#doubt = undefined;
+    this.#parts = '';
+    this.#wantsParts ||= wasSilent;
     this.#liveness.closed(wasSilent);
     this.#owner.closed();
   }
@@ -242,6 +256,9 @@ export class Link {
     this.#timers.pause = setTimeout(() => this.#attempt(), longest * (0.5 + Math.random() / 2));
   }
 }
+
+/** Whether an event says nothing else to the owner. @param {ChatEvent} event @returns {boolean} */
+const isSignOfLife = ({ event, request_id }) => event === 'ping' || event === 'part' || request_id === PROBE.request_id;
 
 /** @param {Socket} socket */
 function close(socket) {

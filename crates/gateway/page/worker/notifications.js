@@ -42,11 +42,14 @@ async function showPush(content) {
   await show(newer ? { ...content, title: newer.title, body: newer.body, data: newer.data } : content, shown, isNew && !newer);
 }
 
-/** @param {{title: string, options: NotificationOptions}} message @returns {Promise<void>} */
-async function showForPage({ title, options: { body, lang, data } }) {
+/**
+ * @param {{title: string, options: NotificationOptions, isDeserted?: boolean}} message `isDeserted` comes from a focused page that nobody is at
+ * @returns {Promise<void>}
+ */
+async function showForPage({ title, options: { body, lang, data }, isDeserted }) {
   const subject = subjectOf(data);
   // The user has asked to be interrupted by a reminder.
-  if (!subject.reminder && (await pages()).some(({ focused }) => focused)) return;
+  if (!subject.reminder && !isDeserted && (await pages()).some(({ focused }) => focused)) return;
   if (await remember(subject)) await show({ title, body, lang, data: subject }, await shownAt(subject.route), true);
 }
 
