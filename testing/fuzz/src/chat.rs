@@ -323,6 +323,9 @@ impl MemoryChat {
                 _ => {}
             }
         }
+        if service == "device_copies" {
+            keys.insert("off".to_owned(), json!(random.bool()));
+        }
         if service == "team_name" {
             keys.insert("name".to_owned(), json!(text));
         }
@@ -346,6 +349,7 @@ impl MemoryChat {
             "email",
             "team_name",
             "team_picture",
+            "device_copies",
         ]
         .contains(&service)
             && random.bool()

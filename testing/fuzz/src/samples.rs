@@ -103,7 +103,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
         "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
         "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
-        "at": (service == "message_at").then_some("2025-11-03T21:14:07.123456Z"),
+        "at": (service == "message_at").then_some("2025-11-03T21:14:07.123456Z"), "of": "pedido-1",
     });
     let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut query = read.unwrap_or_else(|| panic!("there is no query {service}"));
@@ -216,7 +216,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             "by_number": 2, "user_number": 3, "channel_number": 4, "other": user, "place": "/mnt/papo",
         }]}),
         "login_rules" => json!({"guarded": true, "off": true, "without_sign_on": 2}),
-        "team" => json!({"name": text, "picture": FILE, "has_admin": true}),
+        "team" => json!({"name": text, "picture": FILE, "has_admin": true, "device_copies_off": true}),
         "greeting" => json!({"empty": true, "team": text, "ended": "setup_ended"}),
         "setup_link" => json!({"invitation": "convite.7.c2Fs", "page_url": "https://papo.example"}),
         "refused_logins" => json!({"logins": [{
@@ -230,6 +230,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             json!({"notices": [{"timestamp": time, "kind": "admin_left", "by": user, "user": user, "number": index}]})
         }
         "repliers" => json!({"threads": [{"index": index, "users": [user]}]}),
+        "receipt" => json!({"found": index, "spent": true, "next": index}),
         "local_time" => json!({"time_zone": "America/Sao_Paulo"}),
         "message_at" => json!({"found": index, "link": "29-642b73c0a8a00", "timestamp": time}),
         "doubles" => {
@@ -432,7 +433,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         "accept_invitation",
     ];
     let administered = administered.chain(of_identities.into_iter().filter(|_| version >= 4));
-    let of_the_chat = ["make_public", "setup", "team_name", "team_picture"];
+    let of_the_chat = ["make_public", "setup", "team_name", "team_picture", "device_copies"];
     let administered = administered.chain(of_the_chat.into_iter().filter(|_| version >= 4));
     let restored = restored.chain(administered.map(|service| {
         // Bia stays an administrator, so that Ana is not the last one.

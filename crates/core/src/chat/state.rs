@@ -193,6 +193,11 @@ impl ChatState {
         self.dedup_table.recall(*key)
     }
 
+    /// The index from which on every request is remembered.
+    pub(super) fn requests_remembered_from(&self) -> Index {
+        self.dedup_table.remembered_from()
+    }
+
     /// How many request ids are remembered, besides those of imports.
     pub fn request_ids(&self) -> u64 {
         self.dedup_table.requests.len() as u64

@@ -17,6 +17,7 @@ mod people;
 mod people_changes;
 mod personal;
 mod reactions;
+mod receipts;
 mod repliers;
 mod retention;
 mod search;

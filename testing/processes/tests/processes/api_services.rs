@@ -90,6 +90,8 @@ fn every_operation_of_the_openapi_document_succeeds() {
     let logo = gateway.upload(&ana, "logo.gif", PICTURE).ok()["file"].take();
     api.call(&ana, "team_picture", &json!({ "file": logo }));
     assert_eq!(api.call(&bia, "team", &json!({}))["picture"], logo);
+    api.call(&ana, "device_copies", &json!({ "off": true }));
+    assert_eq!(api.call(&bia, "team", &json!({}))["device_copies_off"], true);
 
     let geral = json!({ "channel": "geral" });
     api.call(&ana, "channel", &geral);
@@ -153,6 +155,8 @@ fn every_operation_of_the_openapi_document_succeeds() {
         ("edit", json!({ "target": target, "message": "olá de novo, @bia" })),
         ("invite", json!({ "channel": "geral", "user": "bia" })),
         ("mention", json!({ "target": target, "user": "bia" })),
+        ("receipt", json!({ "of": "pedido-1" })),
+        ("withdraw", json!({})),
         ("repliers", json!({ "targets": [target] })),
         ("message_at", json!({ "channel": "geral", "at": "2025-03-01T00:00:00-03:00" })),
         ("react", json!({ "target": target, "emoji": "👍" })),

@@ -279,6 +279,15 @@ fn a_page_learns_without_asking_again_that_somebody_came_online_at_another_gatew
 }
 
 #[test]
+fn a_share_that_no_worker_has_caught_leads_to_the_page() {
+    let cluster = Cluster::start();
+    let gateway = Gateway::start(&cluster, "gateway-1", &[]);
+    let answer = gateway.ask("POST", "/share", "", &json!({ "text": "a link" }));
+    assert_eq!(answer.status, 303);
+    assert!(answer.head.lines().any(|line| line == "location: ./?share=missed"), "{}", answer.head);
+}
+
+#[test]
 fn the_list_of_emoji_is_sent_once() {
     let cluster = Cluster::start();
     let gateway = Gateway::start(&cluster, "gateway-1", &[]);

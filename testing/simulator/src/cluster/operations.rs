@@ -60,6 +60,9 @@ impl<'a> Author<'a> {
         (keys["other"], keys["same"]) = (other.into(), keys["earlier"].clone());
         (keys["identity"], keys["admit"]) = ("0".repeat(64).into(), keys["earlier"].clone());
         (keys["state"], keys["guarded"]) = ("active".into(), keys["earlier"].clone());
+        if service == "device_copies" {
+            keys["off"] = keys["earlier"].clone();
+        }
         keys["place"] = "/mnt/papo".into();
         keys["secret"] = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".into();
         keys["remind_at"] = timestamp::format(log.chat.time()).into();

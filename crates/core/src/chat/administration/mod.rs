@@ -1,8 +1,8 @@
 //! The acts that reach into several subjects, and the audit trail: roles, guests, bans, deactivating, and deleting accounts and
 //! channels. A deletion calls one function of each subject, `forget_user_in_*` or `forget_channel_in_*`.
 //!
-//! **Keeps** the team's name, when the last import was, which expulsions may have decided who owns a channel, and where the chat
-//! is archived.
+//! **Keeps** the team's name, whether devices keep copies, when the last import was, which expulsions may have decided who owns
+//! a channel, and where the chat is archived.
 //!
 //! **Uses** all other subjects that keep something. None of them uses it.
 
@@ -29,4 +29,5 @@ pub(super) struct Administration {
     binding_expulsions: BTreeSet<Index>,
     places: archives::Places,
     team_name: Option<ErasableText>,
+    are_device_copies_off: bool,
 }

@@ -1,4 +1,4 @@
-//! The name of the team. Its picture is among the files.
+//! The name of the team, and whether its devices keep copies. Its picture is among the files.
 
 use crate::chat::ChatState;
 use crate::chat::erasable_text::ErasableText;
@@ -19,6 +19,11 @@ impl ChatState {
     pub fn team_name(&self) -> Option<&str> {
         let name = self.administration.team_name.as_ref()?;
         Some(&*name.text).filter(|text| !text.is_empty())
+    }
+
+    /// Whether an administrator has turned off the copy of recent messages that the page keeps on devices.
+    pub const fn are_device_copies_off(&self) -> bool {
+        self.administration.are_device_copies_off
     }
 
     /// Replaces the name, and erases the one before.

@@ -95,7 +95,7 @@ pub enum Signal {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         removed: Option<String>,
     },
-    /// The name or the picture of the team has changed. Only users who have sent `presence` get it.
+    /// The team has another name, picture or rule for copies on devices. Only users who have sent `presence` get it.
     TeamChanged,
 }
 

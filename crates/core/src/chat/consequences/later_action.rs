@@ -28,6 +28,8 @@ pub enum LaterAction {
     MakePublic,
     TeamName,
     TeamPicture,
+    DeviceCopiesOff,
+    DeviceCopiesOn,
 }
 
 impl LaterAction {

@@ -181,6 +181,9 @@ pub enum Matter {
     /// The time zone in which others see somebody's local time.
     #[strum(to_string = "time zone")]
     TimeZone,
+    /// Whether devices keep a copy of recent messages.
+    #[strum(to_string = "keeping of copies on devices")]
+    DeviceCopies,
 }
 
 impl Matter {
@@ -244,6 +247,7 @@ impl Matter {
             | Self::Visibility
             | Self::TeamName
             | Self::TeamPicture
+            | Self::DeviceCopies
             | Self::Subscription => false,
         }
     }

@@ -124,6 +124,8 @@ operations! {
     "team_picture" administration::team_picture::SetTeamPicture,
     "mention" messages::mention::MentionNewcomer,
     "time_zone" attention::time_zone::SetTimeZone,
+    "device_copies" administration::device_copies::SetDeviceCopies,
+    "withdraw" messages::withdraw::Withdraw,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};

@@ -56,6 +56,7 @@ pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
 pub use super::messages::reads::message_at::FoundMessage;
 pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
 pub use super::messages::reads::own_messages::{OwnMessage, OwnMessagePage};
+pub use super::messages::reads::receipt::WriteReceipt;
 pub use super::messages::reads::repliers::{ReplierList, ThreadRepliers};
 pub use super::programs::reads::tokens::{TokenInfo, TokenList};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
@@ -113,6 +114,7 @@ queries! {
     "repliers" 4 messages::repliers::Repliers => ReplierList,
     "message_at" 4 messages::message_at::MessageAt => FoundMessage,
     "local_time" 4 attention::local_time::LocalTime => PersonZone,
+    "receipt" 4 messages::receipt::Receipt => WriteReceipt,
 }
 
 /// Handles one kind of query.

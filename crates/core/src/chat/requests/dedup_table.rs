@@ -90,6 +90,11 @@ impl DedupTable {
         }
     }
 
+    /// The index from which on every request is remembered.
+    pub(in crate::chat) fn remembered_from(&self) -> Index {
+        self.first_remembered.max(self.first_import)
+    }
+
     pub(in crate::chat) const fn imports_remembered_from(&self) -> Index {
         if self.first_import > self.first_remembered { self.first_import } else { 0 }
     }

@@ -23,7 +23,7 @@ fn samples() -> impl Iterator<Item = Operation> {
         "action": "export", "source": "07",
     });
     // The macro takes only so many keys.
-    let more = json!({"state": "deleted", "other": TEXTS[2], "same": true, "key": TEXTS[3], "traces": TEXTS[3], "place": "/a"});
+    let more = json!({"state": "deleted", "other": TEXTS[2], "same": true, "key": TEXTS[3], "traces": TEXTS[3], "place": "/a", "off": true});
     let fields: Value =
         [fields, more].iter().filter_map(|it| it.as_object()).flat_map(Clone::clone).collect();
     Operation::WIRE_NAMES.iter().map(move |wire_name| {

@@ -72,7 +72,7 @@ pub enum Change {
     Barred { user: Index },
     /// A custom emoji was added or removed.
     Emoji { removed: Option<FileId> },
-    /// The name or the picture of the team has changed.
+    /// What `team` answers has changed.
     Team,
     /// The entry belongs in the audit trail.
     Audited(Act),

@@ -1,4 +1,4 @@
-//! The name and the picture of the team.
+//! The name and the picture of the team, and the copies on its devices.
 
 use papo_core::chat::operation::{OperationHandler, SetTeamName};
 use papo_core::chat::{Refusal, Signal};
@@ -56,4 +56,21 @@ fn the_picture_outlasts_its_uploader_and_ends_when_it_is_replaced() {
     assert_eq!(chat.state.file_info(first), None);
     chat.must("bia", "team_picture", json!({}));
     assert_eq!(chat.state.file_info(second), None);
+}
+
+#[test]
+fn everybody_learns_that_an_administrator_has_turned_the_copies_on_devices_off() {
+    let mut chat = team();
+    chat.invite("eva", false);
+    chat.ask("gil", "presence", json!({})).unwrap();
+    assert_eq!(chat.tries("eva", "device_copies", json!({"off": true})), Err(Refusal::Denied));
+    assert_eq!(chat.ask("gil", "team", json!({})), Ok(json!({"has_admin": true})));
+
+    chat.must("ana", "device_copies", json!({"off": true}));
+    chat.live.announce(&chat.state, chat.accepted.last().unwrap());
+    assert!(chat.live.take_signals().iter().any(|(_, signal)| *signal == Signal::TeamChanged));
+    assert_eq!(chat.ask("gil", "team", json!({})).unwrap()["device_copies_off"], true);
+
+    chat.must("bia", "device_copies", json!({"off": false}));
+    assert_eq!(chat.ask("gil", "team", json!({})), Ok(json!({"has_admin": true})));
 }

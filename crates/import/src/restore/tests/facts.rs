@@ -19,6 +19,7 @@ impl Facts {
         facts.set("chat", "guarded", json!(chat.state.guards_passwords()));
         facts.set("chat", "team_name", json!(chat.state.team_name()));
         facts.set("chat", "team_picture", json!(chat.state.team_picture()));
+        facts.set("chat", "device_copies_off", json!(chat.state.are_device_copies_off()));
         facts.add_accounts(chat);
         for channel in chat.state.channels().map(str::to_owned).collect::<Vec<_>>() {
             facts.add_channel(chat, &channel);

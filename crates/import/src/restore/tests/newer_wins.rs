@@ -297,6 +297,19 @@ fn a_pin_and_a_reaction_that_were_taken_back_later_stay_away() {
 }
 
 #[test]
+fn the_newer_decision_about_copies_on_devices_wins() {
+    for is_off in [false, true] {
+        let (mut older, mut newer) = parted(team());
+        older.must("ana", "device_copies", json!({"off": !is_off}));
+        newer.must("ana", "device_copies", json!({"off": is_off}));
+        merge(&mut newer, &mut older);
+        assert_eq!(newer.state.are_device_copies_off(), is_off);
+        merge(&mut older, &mut newer);
+        assert_eq!(older.state.are_device_copies_off(), is_off);
+    }
+}
+
+#[test]
 fn a_channel_comes_back_once_without_a_member_who_has_left_it_on_both_sides() {
     let (mut original, mut chat) = parted(team());
     for side in [&mut original, &mut chat] {

@@ -3,6 +3,7 @@
 pub(in crate::chat) mod audit_note;
 pub(in crate::chat) mod deactivate;
 pub(in crate::chat) mod delete_channel;
+pub(in crate::chat) mod device_copies;
 pub(in crate::chat) mod directory_status;
 pub(in crate::chat) mod end_sessions;
 pub(in crate::chat) mod forget;

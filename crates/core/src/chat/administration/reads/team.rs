@@ -21,6 +21,9 @@ pub struct TeamInfo {
     pub picture: Option<FileId>,
     /// Whether anybody administers the chat.
     pub has_admin: bool,
+    /// Whether devices must keep no copy of messages.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub device_copies_off: bool,
 }
 
 impl QueryHandler for Team {
@@ -34,6 +37,7 @@ impl QueryHandler for Team {
             name: chat.team_name().map(str::to_owned),
             picture: chat.team_picture(),
             has_admin: chat.has_admin(),
+            device_copies_off: chat.are_device_copies_off(),
         }))))
     }
 }

@@ -14,3 +14,4 @@ pub(in crate::chat) mod pin;
 pub(in crate::chat) mod publish;
 pub(in crate::chat) mod react;
 pub(in crate::chat) mod target;
+pub(in crate::chat) mod withdraw;

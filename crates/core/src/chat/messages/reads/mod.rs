@@ -5,5 +5,6 @@ pub(in crate::chat) mod lookup;
 pub(in crate::chat) mod message_at;
 pub(in crate::chat) mod messages;
 pub(in crate::chat) mod own_messages;
+pub(in crate::chat) mod receipt;
 pub(in crate::chat) mod repliers;
 pub(in crate::chat) mod sync;
