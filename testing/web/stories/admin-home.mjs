@@ -42,7 +42,14 @@ for (const screen of SCREENS) {
       assert.equal(new URL(admin.url()).hash, `${ADMIN}/${path}`);
     }
 
-    await go(admin, `${ADMIN}/canais`);
+    for (const isOff of [true, false]) {
+      await go(admin, `${ADMIN}/seguranca`);
+      await admin.click(`[name=device-copies]${isOff ? ':checked' : ':not(:checked)'}`);
+      await other.waitForFunction((isOff) => document.querySelector('papo-chat').client.team.areCopiesOff === isOff, isOff);
+      await go(admin, `${ADMIN}/canais`);
+      await gone(admin, '[name=device-copies]');
+    }
+
     const toggle = `[data-channel="${channel}"] [role=switch]`;
     await admin.click(toggle);
     await admin.click('[data-filter=default]');

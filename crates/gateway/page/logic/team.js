@@ -1,9 +1,11 @@
-/** The team's name and picture. */
+/** The team's name and picture, and whether its devices may keep copies. */
 export class Team {
   /** @type {string | undefined} */
   name;
   /** The id of its picture. @type {string | undefined} */
   picture;
+  /** Whether an administrator has turned off the copy of messages that devices keep. */
+  areCopiesOff = false;
   /** Whether the chat has answered. It does not while an upgrade is unfinished. */
   hasAnswer = false;
 
@@ -32,6 +34,11 @@ export class Team {
     return this.#change('team_picture', { file });
   }
 
+  /** @param {boolean} off @returns {Promise<void>} */
+  setCopiesOff(off) {
+    return this.#change('device_copies', { off });
+  }
+
   /** @param {string} service @param {object} keys @returns {Promise<void>} */
   async #change(service, keys) {
     this.client.requireConnection();
@@ -42,9 +49,10 @@ export class Team {
   /** @returns {Promise<void>} */
   async #fetch() {
     if (!this.client.features.offers('team')) return;
-    const { name, picture } = await this.client.connection.ask('team');
+    const { name, picture, device_copies_off } = await this.client.connection.ask('team');
     this.name = name;
     this.picture = picture;
+    this.areCopiesOff = !!device_copies_off;
     this.hasAnswer = true;
     this.client.changed();
   }

@@ -1,4 +1,4 @@
-/** The section Security: the rules for getting into the chat. */
+/** The section Security: the rules for getting into the chat, and for what devices keep of it. */
 import { h, keep } from '../../dom.js';
 import { confirm } from '../../parts/dialog.js';
 import { section } from '../../parts/forms.js';
@@ -45,6 +45,17 @@ function factorPart(client) {
   return section({ title }, answerOf(client, 'second_factor', ({ required }) => [rule(!!required)]));
 }
 
+/** @param {Client} client @returns {HTMLElement} */
+function devicesPart(client) {
+  const allowCopies = async (/** @type {boolean} */ isOn) => {
+    await client.team.setCopiesOff(!isOn);
+    return true;
+  };
+  const { title, label, hint } = texts.copies;
+  const rule = (/** @type {boolean} */ isOn) => keep('copies', ruleSwitch({ name: 'device-copies', label, hint, isOn }, allowCopies));
+  return section({ title }, answerOf(client, 'team', ({ device_copies_off }) => [rule(!device_copies_off)]));
+}
+
 class SecuritySection extends View {
   registration = 'open';
   /** The name of the provider of single sign-on. @type {string | undefined} */
@@ -65,6 +76,7 @@ class SecuritySection extends View {
       client.features.offers('password_rules') && keep('passwords', section({ title: texts.passwords }, passwordRules(client, () => !!this.#provider))),
       client.features.offers('require_second_factor') && keep('factor', factorPart(client)),
       section({ title: t.sso.title }, h('p', null, this.#provider ? texts.signOn(this.#provider) : texts.noSignOn)),
+      client.features.offers('device_copies') && keep('devices', devicesPart(client)),
     ];
   }
 }

@@ -42,6 +42,11 @@ export default {
     passwords: 'Passwords',
     signOn: (label) => `People can log in with ${label}.`,
     noSignOn: 'Not set up. The operator can add a provider (docs/single-sign-on.md).',
+    copies: {
+      title: 'Devices',
+      label: 'Keep recent messages on people’s devices',
+      hint: 'Papo then opens faster, and also offline. If you turn this off, each device erases its copy the next time it connects. Drafts and waiting messages stay.',
+    },
   },
 
   storage: {

@@ -49,6 +49,11 @@ export default {
     /** @type {Named} */
     signOn: (label) => `As pessoas podem entrar com ${label}.`,
     noSignOn: 'Não está configurado. O operador pode adicionar um provedor (docs/single-sign-on.md).',
+    copies: {
+      title: 'Aparelhos',
+      label: 'Guardar as mensagens recentes nos aparelhos das pessoas',
+      hint: 'Assim o Papo abre mais rápido, e também sem conexão. Se você desativar, cada aparelho apaga a sua cópia na próxima vez que se conectar. Os rascunhos e as mensagens em espera ficam.',
+    },
   },
 
   storage: {

@@ -74,6 +74,8 @@ export default {
     passwords_on: ['Passwords turned on', () => 'turned passwords on'],
     team_name: ['Team renamed', () => 'changed the team’s name'],
     team_picture: ['Team’s picture changed', () => 'changed the team’s picture'],
+    device_copies_off: ['Copies on devices turned off', () => 'stopped devices from keeping messages'],
+    device_copies_on: ['Copies on devices turned on', () => 'let devices keep recent messages'],
     export: ['Export', () => 'exported the chat'],
     import: ['Import', () => 'imported data into the chat'],
     restore: ['Restore', () => 'restored the chat'],

@@ -82,6 +82,8 @@ export default {
     passwords_on: ['Senhas ativadas', () => 'ativou as senhas'],
     team_name: ['Nome da equipe alterado', () => 'mudou o nome da equipe'],
     team_picture: ['Imagem da equipe alterada', () => 'mudou a imagem da equipe'],
+    device_copies_off: ['Cópias nos aparelhos desativadas', () => 'impediu os aparelhos de guardar mensagens'],
+    device_copies_on: ['Cópias nos aparelhos ativadas', () => 'permitiu que os aparelhos guardem as mensagens recentes'],
     export: ['Exportação', () => 'exportou o chat'],
     import: ['Importação', () => 'importou dados para o chat'],
     restore: ['Restauração', () => 'restaurou o chat'],
