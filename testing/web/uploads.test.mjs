@@ -6,46 +6,8 @@ import { awaitedIn, unsentElsewhere } from '../../crates/gateway/page/logic/pend
 import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
 import en from '../../crates/gateway/page/texts/en.js';
 import { happened, posted } from './events.mjs';
-import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
-
-const ID = '#geral';
-const ROOM = { max_file_size: 100 << 20, account_quota: 1 << 30, account_used: 0, chat_used: 0 };
-const stored = (keys) => ({ event: 'answer', outcome: 'stored', index: 101, ...keys });
-const refused = (reason) => ({ event: 'answer', outcome: 'refused', reason });
-const fileOf = (name, size, keys) => ({ name, size, slice: (from, to) => ({ arrayBuffer: async () => new ArrayBuffer(Math.min(to, size) - from) }), ...keys });
-
-/** A page whose parts are answered when the test says so. */
-async function open(shelf = new Shelf()) {
-  const parts = [];
-  const put = (id, offset, { byteLength }, signal) => new Promise((answer) => parts.push({ id, offset, byteLength, signal, answer }));
-  const page = await Session.open(shelf, { put, prepare: async (file) => ({ name: file.name, blob: file, location: 'none', ...file.prepared }) });
-  const { client } = page;
-  const { uploads } = client;
-  const notices = [];
-  client.addEventListener('notice', ({ detail }) => notices.push(detail(en)));
-  return Object.assign(page, {
-    parts, uploads, notices,
-    failures: (all = uploads.inDraft()) => all.map((upload) => uploads.failureOf(upload)?.reason),
-    send: (text) => client.say(ID, text, undefined, uploads.inDraft(ID)),
-    async begin(file, id) {
-      uploads.add(ID, [file]);
-      await page.answer('storage', ROOM);
-      return page.answer('upload', stored({ file: id }));
-    },
-    /** Answers the oldest part, by default with success. */
-    async part(status = 200, body) {
-      const { id, offset, byteLength, answer } = parts.shift();
-      answer({ status, body: status === 200 ? { received: offset + byteLength } : body });
-      await page.wait(0);
-      return [id, offset / PART];
-    },
-    async finish(id) {
-      while (parts[0]?.id === id) await page.part();
-      await page.answer('file', { id, name: 'a', size: 1 });
-    },
-  });
-}
+import { fileOf, ID, open, refused, ROOM, stored } from './uploading.mjs';
 
 test('an upload goes on after broken connections, from where the chat has it', async () => {
   const page = await open();

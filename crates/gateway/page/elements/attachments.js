@@ -98,8 +98,14 @@ function drawFold(files) {
 /** @param {FileInfo} file @param {boolean} isAlone @param {() => void} open @returns {HTMLElement} */
 function drawPicture(file, isAlone, open) {
   const { name } = file;
-  const instead = h('span', { class: 'instead' }, icon('picture'), h('span', { class: 'name', dir: 'auto' }, name));
-  const frame = button([picture(inlineId(file) ?? '', ''), instead], open, 'frame', { title: name, 'aria-label': t.files.open(name) });
+  const hint = h('span', { class: 'why' });
+  const instead = h('span', { class: 'instead' }, icon('picture'), h('span', { class: 'name', dir: 'auto' }, name), hint);
+  const image = picture(inlineId(file) ?? '', '');
+  image.addEventListener('error', async () => {
+    const why = await findObstacle(file, t.files.stalled);
+    hint.textContent = why === t.files.stalled ? why : '';
+  });
+  const frame = button([image, instead], open, 'frame', { title: name, 'aria-label': t.files.open(name) });
   const { width, height, isCut = false } = boxOf(file, isAlone);
   frame.classList.toggle('cut', isCut);
   frame.classList.toggle('small', width < 80);
@@ -125,7 +131,7 @@ function drawPlayer(file, kind) {
     onerror: async () => {
       hint.textContent = t.loading;
       element.classList.add('failed');
-      hint.textContent = await findObstacle(file) ?? t.files.notPlayed;
+      hint.textContent = await findObstacle(file, t.files.notLoaded) ?? t.files.notPlayed;
     },
     onloadedmetadata: () => element.classList.remove('failed'),
   });

@@ -15,9 +15,11 @@ export const whyNotFetched = (error) => (error instanceof Error && error.cause =
 
 /**
  * Asks for a file's first byte, because links, pictures and players do not tell why they fail.
- * @param {FileInfo} file @returns {Promise<string | undefined>} why the chat refuses it, if it does
+ * @param {FileInfo} file @param {string} [offline] what to say if the gateway cannot be reached
+ * @returns {Promise<string | undefined>} why the file does not come, if that is known
  */
-export const findObstacle = ({ id }) => fetchStart(id, 1).then(() => undefined, (error) => error.cause && whyNotFetched(error));
+export const findObstacle = ({ id }, offline) =>
+  fetchStart(id, 1).then(() => undefined, (error) => (error instanceof TypeError ? offline : error.cause && whyNotFetched(error)));
 
 /**
  * The properties of a link that downloads a file: one of the chat, or one that the page has made.

@@ -7,6 +7,8 @@ const PAUSES = [1000, 4000, 15_000];
 
 /** The pictures that were loaded, and are small enough. They need not wait for the check again. @type {Set<string>} */
 const checked = new Set();
+/** The pauses that each failed picture has left. A new connection gives them all back. @type {WeakMap<HTMLImageElement, number[]>} */
+let pausesLeft = new WeakMap();
 
 /**
  * A picture of the chat. It stays invisible until its size is known, since a few kilobytes can unpack to gigabytes, and browsers decode
@@ -22,9 +24,10 @@ export function picture(id, alt, mostPixels = INLINE_PIXELS) {
     if (pixels <= INLINE_PIXELS) checked.add(id);
     dataset.state = pixels <= mostPixels ? 'shown' : 'huge';
   });
-  const pauses = [...PAUSES];
   image.addEventListener('error', () => {
     dataset.state = 'failed';
+    const pauses = pausesLeft.get(image) ?? [...PAUSES];
+    pausesLeft.set(image, pauses);
     if (pauses.length) setTimeout(() => image.isConnected && reloadIfFailed(image), pauses.shift());
   });
   image.src = addressOfFile(id);
@@ -52,11 +55,22 @@ export const drawEmoji = (code, file) => (file ? Object.assign(picture(file, cod
 
 /** @param {HTMLImageElement} image */
 function reloadIfFailed(image) {
-  if (image.dataset.state === 'failed') image.setAttribute('src', image.src);
+  const { state, identity } = image.dataset;
+  if (state === 'failed') image.setAttribute('src', identity ? addressOfFile(identity) : image.src);
+}
+
+/** Gives up the pictures that are on their way, since each would occupy a dead connection. They load again with those that have failed. */
+export function dropLoadingPictures() {
+  for (const image of document.querySelectorAll('img')) {
+    if (!image.dataset.identity || image.complete) continue;
+    image.dataset.state = 'failed';
+    image.removeAttribute('src');
+  }
 }
 
 /** Loads again what has failed. Call this when a connection is back. */
 export function reloadFailedMedia() {
+  pausesLeft = new WeakMap();
   for (const image of document.querySelectorAll('img')) reloadIfFailed(image);
   for (const excerpt of document.querySelectorAll('papo-excerpt')) /** @type {import('./text-excerpt.js').TextExcerpt} */ (excerpt).load();
   for (const player of /** @type {NodeListOf<HTMLMediaElement>} */ (document.querySelectorAll('audio, video'))) {

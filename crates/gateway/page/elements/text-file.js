@@ -5,7 +5,8 @@ import { complaint } from './complaint.js';
 import { confirmToken } from './sending.js';
 
 /**
- * Attaches a text to a draft as a file, and waits until the chat has all of it. Throws why the chat does not take it.
+ * Attaches a text to a draft as a file, and waits until the chat has all of it, or offline until the device keeps it.
+ * Throws why the chat does not take it.
  * @param {import('../logic/client.js').Client} client @param {string} draft @param {string} text
  * @returns {Promise<boolean>} false if the user has cancelled that
  */
@@ -17,12 +18,13 @@ export async function attachText(client, draft, text) {
   if (uploads.add(draft, [file])) throw complaint(`${t.files.tooMany(MOST_FILES)} ${t.writing.stays}`);
   const { key } = uploads.inDraft(draft)[others];
   for (let upload; (upload = uploads.get(key));) {
-    const { info, failure } = upload;
+    const { info, failure, isKept } = upload;
     if (info) return true;
     if (failure) {
       uploads.remove(upload);
       throw complaint(`${t.files.why(failure) ?? t.errorText(failure)} ${t.writing.stays}`);
     }
+    if (isKept && client.connection.state !== 'online') return true;
     await new Promise((resolve) => client.addEventListener('change', resolve, { once: true }));
   }
   return false;

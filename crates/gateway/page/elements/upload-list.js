@@ -17,7 +17,7 @@ class Tile {
   #progress = h('progress', { max: 1 });
   #fix = button('', () => this.#repair(), 'link');
   #remove;
-  /** What the preview shows: bytes of this tab, or a file's id. @type {Blob | string | undefined} */
+  /** What the preview shows: bytes on this device, or a file's id. @type {Blob | string | undefined} */
   #shown;
   #client;
 
@@ -40,31 +40,46 @@ class Tile {
     setText(this.#state, failure ? t.files.why(failure) ?? t.errorText(failure) : this.#describe());
     this.#name.title = this.#progress.ariaLabel = name;
     this.#remove.title = this.#remove.ariaLabel = t.files.remove(name);
-    this.#progress.hidden = !!failure || !!info;
+    this.#progress.hidden = !!failure || !!info || (this.#isOffline && !job?.transfer.sent);
     this.#progress.value = (job?.transfer.sent ?? 0) / (size || 1);
     this.#fix.hidden = !failure || failure.reason === 'file_too_large';
     setText(this.#fix, this.#needsFile ? t.files.chooseAgain : failure?.reason === 'location' ? t.files.anyway : t.retry);
-    this.#preview(job?.prepared?.preview ?? (info && inlineId(info)));
+    this.#preview(uploads.previewOf(upload) ?? (info && inlineId(info)));
   }
 
   get #needsFile() {
-    return !this.#client.uploads.jobOf(this.upload) || this.upload.failure?.reason === 'unreadable';
+    return !this.#client.uploads.hasBytes(this.upload);
   }
 
   /** @returns {string} */
   #describe() {
     const { size, info, location = 'none' } = this.upload;
-    if (info) return location === 'none' ? t.files.size(size) : `${t.files.size(size)} · ${t.files.location[location]}`;
     const job = this.#client.uploads.jobOf(this.upload);
-    if (!job) return t.files.elsewhere;
-    const { stage, transfer: { sent, isStalled } } = job;
-    if (isStalled || (!sent && this.#client.connection.state !== 'online')) return t.files.stalled;
-    return stage === 'preparing' || stage === 'queued' ? t.files[stage] : t.files.progress(sent, size);
+    const state = info ? t.files.size(size) : this.#describeProgress();
+    const saysLocation = location !== 'none' && (info || this.#isOffline);
+    const mustStay = !info && job?.isRefused;
+    return [state, saysLocation && t.files.location[location], mustStay && t.files.stayOpen].filter(Boolean).join(' · ');
+  }
+
+  get #isOffline() {
+    return this.#client.connection.state !== 'online';
+  }
+
+  /** @returns {string} */
+  #describeProgress() {
+    const job = this.#client.uploads.jobOf(this.upload);
+    if (!job) return this.#isOffline ? t.files.stalled : t.files.elsewhere;
+    const { file, stage, transfer: { sent, isStalled } } = job;
+    if (file) return t.files.preparing;
+    if (isStalled || this.#isOffline) return t.files.stalled;
+    return stage === 'sending' ? t.files.progress(sent, this.upload.size) : t.files.queued;
   }
 
   /** @param {Blob | string | undefined} source */
   #preview(source) {
-    if (source === this.#shown) return;
+    // The device's copy takes the place of the same picture.
+    const isCopy = source instanceof Blob && this.#shown instanceof Blob && source.size === this.#shown.size;
+    if (source === this.#shown || isCopy) return;
     this.#shown = source;
     const release = () => URL.revokeObjectURL(image?.src ?? '');
     /** @type {HTMLImageElement | undefined} */

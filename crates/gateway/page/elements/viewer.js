@@ -57,7 +57,7 @@ export function openViewer(gallery) {
     stage.setAttribute('aria-label', name);
     const whole = isDrawing(file) ? drawing(file, signal) : isPicture(file) && pixelsOf(file) <= MOST_PIXELS && picture(id, name, MOST_PIXELS);
     const instead = h('p', { class: 'hint instead' }, t.files.notShown);
-    if (whole) whole.addEventListener('error', async () => instead.replaceChildren(await findObstacle(file) ?? t.files.notShown), { once: true });
+    if (whole) whole.addEventListener('error', async () => instead.replaceChildren(await findObstacle(file, t.files.notLoaded) ?? t.files.notShown));
     // The thumbnail is there at once, and stays if the picture itself cannot be shown.
     stage.replaceChildren(whole || '', thumbnail ? picture(thumbnail, name) : '', h('p', { class: 'hint loading' }, t.loading), instead);
     Object.assign(download, downloadLink(file));

@@ -14,6 +14,7 @@ const reasons = {
   too_many_uploads: () => 'You have 100 files that are not sent yet. Send or remove some first.',
   no_such_file: () => 'The chat no longer has this file: what is not sent expires after some hours.',
   interrupted: () => 'The page was closed before the upload ended.',
+  evicted: () => 'This device no longer has the file.',
   unreadable: () => 'I could not read the file. It has changed or moved, or it is a folder.',
   location: () => 'This picture may reveal where it was taken, and I cannot remove that.',
   canvas: ({ limit }) => `This browser’s protection against fingerprinting keeps me from scaling the picture. Allow this site to read canvas data, or choose a JPEG or PNG of at most ${size(limit)}.`,
@@ -36,7 +37,8 @@ export default {
 
   preparing: 'Preparing…',
   queued: 'Waiting…',
-  stalled: 'No connection. It will go on by itself.',
+  stalled: 'Waiting for a connection',
+  stayOpen: 'Keep this page open: the device cannot store this file.',
   elsewhere: 'Uploading in another tab…',
   progress: (sent, all) => `${size(sent)} of ${size(all)}`,
   location: { removed: 'location removed', possible: 'may reveal its location' },
@@ -58,11 +60,25 @@ export default {
   notFetched: 'The file could not be downloaded. Try again.',
   notShared: 'The file could not be shared. Open the chat in Safari to download it.',
   notShown: 'This picture cannot be shown here.',
+  notLoaded: 'It will load when there is a connection.',
   notPlayed: 'This browser could not play the file. Download it.',
   previous: 'Previous picture',
   next: 'Next picture',
   zoom: 'Actual size',
   position: (n, all) => `${n} of ${all}`,
+
+  incoming: {
+    title: 'Share to…',
+    hint: 'It goes into the draft there, and you send it.',
+    leftOut: (count, bytes) => `${count === 1 ? 'One file was' : `${count} files were`} left out. You can share ${size(bytes)} at a time.`,
+    gone: 'What you shared is no longer here. Share it again.',
+    problems: {
+      empty: 'The other app shared nothing that Papo can take.',
+      failed: 'This device could not store what you shared. Attach or paste it in the conversation instead.',
+      foreign: 'Another site tried to share something to Papo. It was ignored.',
+      missed: 'Papo was not ready for what you shared. Share it again, or attach it in the conversation.',
+    },
+  },
 
   portrait: {
     choose: 'Choose a picture',

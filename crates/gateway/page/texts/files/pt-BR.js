@@ -14,6 +14,7 @@ const reasons = {
   too_many_uploads: () => 'Você tem 100 arquivos que ainda não foram enviados. Envie ou remova alguns antes.',
   no_such_file: () => 'O chat não tem mais esse arquivo: o que não é enviado vence depois de algumas horas.',
   interrupted: () => 'A página foi fechada antes do fim do envio.',
+  evicted: () => 'Este aparelho não tem mais o arquivo.',
   unreadable: () => 'Não consegui ler o arquivo. Ele mudou, foi movido ou é uma pasta.',
   location: () => 'Esta imagem pode revelar onde foi feita, e não consigo remover essa informação.',
   canvas: ({ limit }) => `A proteção deste navegador contra rastreamento me impede de reduzir a imagem. Permita que este site leia dados de canvas, ou escolha um JPEG ou PNG de até ${size(limit)}.`,
@@ -35,7 +36,8 @@ export default {
 
   preparing: 'Preparando…',
   queued: 'Na fila…',
-  stalled: 'Sem conexão. Vai continuar sozinho.',
+  stalled: 'Aguardando conexão',
+  stayOpen: 'Deixe esta página aberta: o aparelho não consegue guardar este arquivo.',
   elsewhere: 'Sendo enviado em outra aba…',
   progress: (/** @type {number} */ sent, /** @type {number} */ all) => `${size(sent)} de ${size(all)}`,
   location: { removed: 'localização removida', possible: 'pode revelar a localização' },
@@ -57,11 +59,26 @@ export default {
   notFetched: 'Não deu para baixar o arquivo. Tente de novo.',
   notShared: 'Não deu para compartilhar o arquivo. Abra o chat no Safari para baixá-lo.',
   notShown: 'Não dá para mostrar esta imagem aqui.',
+  notLoaded: 'Vai carregar quando houver conexão.',
   notPlayed: 'Este navegador não conseguiu tocar o arquivo. Baixe-o.',
   previous: 'Imagem anterior',
   next: 'Próxima imagem',
   zoom: 'Tamanho real',
   position: (/** @type {number} */ n, /** @type {number} */ all) => `${n} de ${all}`,
+
+  incoming: {
+    title: 'Compartilhar com…',
+    hint: 'Vai para o rascunho da conversa, e você envia.',
+    leftOut: (/** @type {number} */ count, /** @type {number} */ bytes) =>
+      `${count === 1 ? 'Um arquivo ficou' : `${count} arquivos ficaram`} de fora. Dá para compartilhar ${size(bytes)} por vez.`,
+    gone: 'O que você compartilhou não está mais aqui. Compartilhe de novo.',
+    problems: {
+      empty: 'O outro app não compartilhou nada que o Papo aceite.',
+      failed: 'Este aparelho não conseguiu guardar o que você compartilhou. Anexe ou cole na conversa.',
+      foreign: 'Outro site tentou compartilhar algo com o Papo. Isso foi ignorado.',
+      missed: 'O Papo não estava pronto para receber o que você compartilhou. Compartilhe de novo, ou anexe na conversa.',
+    },
+  },
 
   portrait: {
     choose: 'Escolher uma foto',

@@ -1,0 +1,95 @@
+/** Asks where something goes that another app has shared to Papo. */
+import { h, icon } from '../dom.js';
+import { shares } from '../kept-files.js';
+import { MOST_KEPT } from '../logic/files/kept.js';
+import { addToDraft, isFresh, SHARE } from '../logic/files/share.js';
+import { MOST_FILES } from '../logic/files/uploads.js';
+import { isolate } from '../logic/names.js';
+import { labelOf } from '../logic/store.js';
+import { showNotice } from '../parts/notice.js';
+import { go } from '../route.js';
+import { t } from '../settings.js';
+import { pickRecipient } from './pickers.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/** @typedef {import('../logic/files/share.js').Share} Share */
+
+/** How long the chat may take to say whether the user can post in the chosen conversation, in milliseconds. */
+const PATIENCE = 2000;
+
+/** Says why a share has not arrived, if the address names a reason. */
+export function reportShareProblem() {
+  const address = new URL(location.href);
+  const problem = address.searchParams.get('share');
+  if (problem === null) return;
+  address.searchParams.delete('share');
+  history.replaceState(history.state, '', address);
+  const text = new Map(Object.entries(t.files.incoming.problems)).get(problem);
+  if (text) showNotice(text);
+}
+
+/** Asks about the share that waits, if there is one. @param {Client} client @returns {Promise<void>} */
+export async function offerShare(client) {
+  const share = await shares.get(SHARE);
+  if (!share) return;
+  if (!isFresh(share) || (share.user ?? client.user) !== client.user) return void await shares.clear();
+  // The session may have ended meanwhile, and the share then waits for the login.
+  if (!isShown(client)) return;
+  ask(client, share);
+  if (!share.user) await shares.set(SHARE, { ...share, user: client.user });
+}
+
+/** @param {Client} client @returns {boolean} */
+const isShown = (client) => /** @type {{client?: Client} | null} */ (document.querySelector('papo-chat'))?.client === client;
+
+/** @param {Client} client @param {Share} share */
+function ask(client, share) {
+  let isChosen = false;
+  const dialog = pickRecipient(client, t.files.incoming.title, (id) => {
+    isChosen = true;
+    place(client, share, id);
+  });
+  dialog.querySelector('.picker')?.before(drawShare(share));
+  dialog.addEventListener('close', () => isChosen || take(share));
+}
+
+/** Erases a share. Another tab may have taken it, or a newer one may have replaced it. @param {Share} share @returns {Promise<boolean>} whether it was there */
+async function take(share) {
+  const stored = await shares.get(SHARE);
+  if (stored?.received !== share.received) return false;
+  await shares.clear();
+  return true;
+}
+
+/** @param {Client} client @param {Share} share @param {string} id of the chosen conversation @returns {Promise<void>} */
+async function place(client, share, id) {
+  const conversation = client.store.get(id);
+  if (client.connection.state === 'online') {
+    const rights = client.store.fetch(id, { limit: 1 }).catch(() => {});
+    await Promise.race([rights, new Promise((resolve) => setTimeout(resolve, PATIENCE))]);
+  }
+  if (!isShown(client)) return;
+  // A channel that the user has not joined offers to join, and keeps the draft.
+  if (conversation.may && !client.may(conversation, 'post') && (conversation.joined || !conversation.isChannel)) {
+    ask(client, share);
+    return showNotice(t.forwarding.closed(labelOf(conversation)));
+  }
+  if (!(await take(share))) return showNotice(t.files.incoming.gone);
+  if (addToDraft(client, conversation.id, share)) showNotice(t.files.tooMany(MOST_FILES));
+  go(conversation.id);
+}
+
+/** @param {Share} share @returns {HTMLElement} */
+function drawShare({ text, files, leftOut }) {
+  const fitting = files.slice(0, MOST_FILES);
+  const names = fitting.map(({ name }) => isolate(name)).join(', ');
+  const size = fitting.reduce((sum, file) => sum + file.size, 0);
+  return h('div', { class: 'incoming' },
+    text && h('p', { class: 'words', dir: 'auto' }, text),
+    files.length > 0 && h('p', { class: 'names' }, icon('clip'),
+      h('span', { class: 'name' }, names),
+      h('span', { class: 'hint' }, t.files.size(size))),
+    leftOut > 0 && h('p', { class: 'error' }, t.files.incoming.leftOut(leftOut, MOST_KEPT)),
+    files.length > MOST_FILES && h('p', { class: 'error' }, t.files.tooMany(MOST_FILES)),
+    h('p', { class: 'hint' }, t.files.incoming.hint));
+}
