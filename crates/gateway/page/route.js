@@ -2,6 +2,7 @@
 
 /** What is open beside a conversation. @typedef {import('./logic/feed.js').Selection} Panel */
 
+export const HOME = '#/';
 export const CLUSTER = '#/servidores';
 export const THREADS = '#/respostas';
 export const ACTIVITY = '#/novidades';
@@ -14,6 +15,8 @@ export const AUDIT = '#/auditoria';
 export const TOKENS = '#/tokens';
 export const PRIVATE = '#/conversas';
 export const ADMIN = '#/administracao';
+/** Each step of the setup has an address, so a reload continues it. */
+export const SETUP = '#/comecar';
 
 /** Whether a phone's bottom bar leads to this address. @param {string} hash @returns {boolean} */
 export const isTab = (hash) => hash.length < 3 || [PRIVATE, ACTIVITY, SEARCH].includes(hash);
@@ -56,8 +59,8 @@ export function placeOfAddress(hash = location.hash) {
   return name ? { id: (kind === 'c' ? '#' : '@') + name, panel } : undefined;
 }
 
-/** The link to a message in the address, if any. */
-export const linkOfAddress = () => decode(/^#\/m\/(.+)$/.exec(withoutList(location.hash))?.[1]);
+/** The link to a message in the address, if any. @param {string} [hash] */
+export const linkOfAddress = (hash = location.hash) => decode(/^#\/m\/(.+)$/.exec(withoutList(hash))?.[1]);
 
 /** The invitation in the address, if any. */
 export const invitationOfAddress = () => /^#convite=(.+)$/.exec(location.hash)?.[1] ?? '';

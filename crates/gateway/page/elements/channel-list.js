@@ -1,8 +1,9 @@
 import { button, h, icon, reconcile, redraw } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { search } from '../logic/text.js';
+import { go } from '../navigation.js';
 import { row } from '../parts/row.js';
-import { go, routeTo } from '../route.js';
+import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { openCreation } from './create-channel.js';
 import { emptyState, filterField, page, pageHeader } from './page.js';

@@ -1,8 +1,8 @@
 import { h, isTyping } from '../dom.js';
 import { labelOf } from '../logic/store.js';
+import { forgetHistory, go, goBack, narrowScreen, redirect, router } from '../navigation.js';
 import { showCount, watchNotifications } from '../notifications.js';
-import { isRevisit } from '../revisit.js';
-import { ACTIVITY, ADMIN, AUDIT, CHANNELS, go, INVITATIONS, isTab, linkOfAddress, listOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
+import { ACTIVITY, ADMIN, AUDIT, CHANNELS, HOME, INVITATIONS, isTab, linkOfAddress, listOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, SEARCH, THREADS, TOKENS } from '../route.js';
 import { t } from '../settings.js';
 import { shareTimeZone } from '../time-zone.js';
 import { watchClock } from '../time.js';
@@ -30,8 +30,6 @@ import { ThreadsPage } from './threads-page.js';
 import { tokensPage } from './tokens-page.js';
 import { View } from './view.js';
 
-const phone = matchMedia('(max-width: 720px)');
-
 /** The page of a logged-in user: the list of conversations, and next to it what the address selects. Phones show one of the two. */
 export class ChatPage extends View {
   /** Who may register: everybody (`open`), or people with an invitation. */
@@ -51,8 +49,10 @@ export class ChatPage extends View {
   #hash = SEARCH;
   /** @type {SearchOrigin | undefined} */
   #origin;
-  /** The same, from closing the search until its address is shown. @type {SearchOrigin | undefined} */
-  #returning;
+  /** The message that a link has led to, until its conversation is shown. @type {{address: string, index: number} | undefined} */
+  #found;
+  /** The channels that were shown while the user was in them. @type {Set<string>} */
+  #visited = new Set();
 
   build() {
     const { client } = this;
@@ -77,11 +77,11 @@ export class ChatPage extends View {
       client.changed();
     };
     addEventListener('hashchange', () => {
-      if (this.#returning?.hash === location.hash) this.#returning.restore(() => this.#navigate());
+      const leavesSearch = this.#hash === SEARCH && router.isRevisit && this.#origin?.hash === (location.hash || HOME);
+      if (leavesSearch) this.#origin?.restore(() => this.#navigate());
       else this.#navigate();
-      this.#returning = undefined;
     }, { signal });
-    phone.addEventListener('change', () => this.classList.contains('at-list') && this.#fill(), { signal });
+    narrowScreen.addEventListener('change', () => this.classList.contains('at-list') && this.#fill(), { signal });
     addEventListener('keydown', (event) => this.#press(event), { signal });
     addEventListener('online', wake, { signal });
     addEventListener('pagehide', () => client.save(), { signal });
@@ -90,7 +90,7 @@ export class ChatPage extends View {
       if (newValue) return client.merge(JSON.parse(newValue));
       // The user has logged out in another tab.
       client.forget();
-      location.replace(location.pathname);
+      forgetHistory().then(() => location.replace(location.pathname));
     }, { signal });
     document.addEventListener('visibilitychange', wake, { signal });
     watchNotifications(client, signal);
@@ -99,7 +99,9 @@ export class ChatPage extends View {
     client.addEventListener('alias', (event) => this.#redirect(/** @type {CustomEvent} */ (event).detail, placeOfAddress()?.panel), { signal });
     client.addEventListener('restored', () => client.store.panel && this.#redirect(client.store.shown), { signal });
 
-    this.#last = location.hash.length < 3 && !phone.matches ? client.drawer.get('last') : undefined;
+    router.isGone = (address) => this.#isGone(address);
+    router.begin(client.user);
+    this.#last = location.hash.length < 3 && !narrowScreen.matches ? client.drawer.get('last') : undefined;
     if (this.#last) this.#showLoading();
     else this.#navigate();
     this.#isLanding = this.isNewcomer && location.hash.length < 3;
@@ -114,6 +116,7 @@ export class ChatPage extends View {
     const { store } = this.client;
     const shown = store.shown && store.get(store.shown);
     showCount(this.client.waiting(), shown ? labelOf(shown) : '');
+    if (shown && shown.joined) this.#visited.add(shown.id);
     if (this.#isLanding) this.#land();
     if (this.#last) this.#resume(this.#last);
     else if (!shown && !linkOfAddress() && this.#basis !== this.#findBasis()) this.#fill();
@@ -133,8 +136,9 @@ export class ChatPage extends View {
       this.#last = undefined;
       return this.#fill();
     }
-    if (!staysHere && location.hash.length < 3) history.replaceState(null, '', last);
-    this.#navigate();
+    this.#last = undefined;
+    if (!staysHere && location.hash.length < 3) redirect(last);
+    else this.#navigate();
   }
 
   #showLoading() {
@@ -158,28 +162,27 @@ export class ChatPage extends View {
     return [admin, guest, admins, features.hasActivity, isAdministration && features.offers('audit')].join();
   }
 
-  /** Shows what the address selects. @param {number} [found] the message to show there */
-  #navigate(found) {
+  /** Shows what the address selects. */
+  #navigate() {
     const { client } = this;
     const link = linkOfAddress();
     this.#last = undefined;
     if (link) return this.#follow(link);
     const { id = null, panel } = placeOfAddress() ?? {};
-    // On a phone, the back button also closes dialogs.
-    for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+    const found = this.#found?.address === location.hash ? this.#found.index : undefined;
+    this.#found = undefined;
     const { search, store } = client;
     const beginsSearch = location.hash === SEARCH && this.#hash !== SEARCH && !search.opened;
     if (beginsSearch && this.content) this.#origin = new SearchOrigin(this.#hash, this.content, client);
     this.#hash = location.hash || '#/';
-    client.show(id, panel, found, isRevisit() || !!this.#returning);
+    client.show(id, panel, found, router.isRevisit);
     if (search.opened && location.hash !== SEARCH && store.get(search.opened.id).id !== store.shown) search.opened = undefined;
     if (id) client.drawer.set('last', routeTo(id));
     const view = this.content?.firstElementChild;
     const list = listOfAddress();
     // A list keeps its rows and its place while conversations open beside it.
     if (list && this.content?.querySelector(`[data-address="${list}"]`)) {
-      this.classList.remove('at-list');
-      this.classList.toggle('at-tab', isTab(location.hash));
+      this.#setFrame(true);
       return client.dispatchEvent(new Event('change'));
     }
     if (id && !list && view instanceof ConversationView && view.conversation === client.store.get(id)) return view.update();
@@ -190,14 +193,27 @@ export class ChatPage extends View {
   #fill() {
     const { client } = this;
     const view = this.#createView();
-    const isAtList = !view && phone.matches;
+    const isAtList = !view && narrowScreen.matches;
     this.#basis = this.#findBasis();
-    this.classList.toggle('at-list', !view);
-    // A search that began in a conversation needs its back arrow, since no tab leads there.
-    const leadsBack = location.hash === SEARCH && !!this.#origin && !isTab(this.#origin.hash);
-    this.classList.toggle('at-tab', !view || (isTab(location.hash) && !leadsBack));
+    this.#setFrame(!!view);
     this.#sidebar.home.replaceChildren(isAtList ? Object.assign(new Home(), { client, isInSidebar: true }) : '');
     this.content?.replaceChildren(view ?? (isAtList ? '' : Object.assign(new StartPage(), { client })));
+  }
+
+  /** Tells a phone whether to show the list of conversations, and the bar at the bottom. @param {boolean} hasView */
+  #setFrame(hasView) {
+    // A search that began in a conversation needs its back arrow, since no tab leads there.
+    const leadsBack = location.hash === SEARCH && !isTab(router.previous ?? HOME);
+    this.classList.toggle('at-list', !hasView);
+    this.classList.toggle('at-tab', !hasView || (isTab(location.hash) && !leadsBack));
+  }
+
+  /** Whether an address is that of a channel that was deleted, or that the user is no longer in. @param {string} address */
+  #isGone(address) {
+    const id = placeOfAddress(address)?.id;
+    if (!id?.startsWith('#')) return false;
+    const channel = this.client.store.get(id);
+    return !channel.joined && this.#visited.has(channel.id);
   }
 
   /** @returns {HTMLElement | undefined} nothing if the address selects nothing */
@@ -230,18 +246,16 @@ export class ChatPage extends View {
     }
   }
 
-  /** After a reload, only the last conversation is known. */
+  /** After a reload, only the history knows where the search began. */
   #leaveSearch() {
-    const origin = this.#origin;
-    if (!origin) return location.assign((!phone.matches && this.client.drawer.get('last')) || '#/');
-    this.#returning = origin;
-    location.assign(origin.hash);
+    goBack(this.#origin?.hash ?? router.previous ?? this.client.drawer.get('last'));
   }
 
   /** Goes elsewhere without a step for the back button. @param {string | null} id @param {import('../route.js').Panel} [panel] @param {number} [found] */
   #redirect(id, panel, found) {
-    history.replaceState(null, '', routeTo(id, panel, listOfAddress()));
-    this.#navigate(found);
+    const address = routeTo(id, panel, listOfAddress());
+    this.#found = found ? { address, index: found } : undefined;
+    redirect(address);
   }
 
   /** Opens a message in its conversation. @param {string} link */
@@ -254,9 +268,8 @@ export class ChatPage extends View {
     } catch (/** @type {any} */ error) {
       if (linkOfAddress() !== link) return;
       client.notice((t) => (/^(no_such_|bad_request)/.test(error.reason) ? t.linkNotFound : t.errorText(error)));
-      if (!(this.content?.firstElementChild instanceof SearchPage)) return this.#redirect(client.store.shown);
-      history.replaceState(null, '', SEARCH);
-      this.#navigate();
+      if (this.content?.firstElementChild instanceof SearchPage) redirect(SEARCH);
+      else this.#redirect(client.store.shown);
     }
   }
 

@@ -2,8 +2,9 @@
 import { button, h, icon, iconButton, keep } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { isWithDeleted, titleOf } from '../logic/store.js';
+import { go, goBack } from '../navigation.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
-import { go } from '../route.js';
+import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { bellOf, hasLevel, openLevels } from './conversation-level.js';
 import { isSearchable, openDetails } from './details.js';
@@ -69,7 +70,8 @@ function toolsOf(client, conversation) {
     tools.push({ name: 'notifications', ...bellOf(client, conversation), press: (anchor) => openLevels(client, conversation, anchor) });
   }
   if (feed.loaded !== 'failed') {
-    tools.push({ name: 'pins', symbol: 'pin', label: t.pins.title, isOpen: showsPins, press: () => go(id, showsPins ? undefined : { pinned: true }) });
+    const press = () => (showsPins ? goBack(routeTo(id)) : go(id, { pinned: true }));
+    tools.push({ name: 'pins', symbol: 'pin', label: t.pins.title, isOpen: showsPins, press });
   }
   if (about) {
     const count = about.users.length;

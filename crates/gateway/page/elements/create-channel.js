@@ -1,9 +1,9 @@
 import { h } from '../dom.js';
 import { channelIn } from '../logic/names.js';
+import { go } from '../navigation.js';
 import { openDialog } from '../parts/dialog.js';
 import { field, form } from '../parts/forms.js';
 import { checkbox } from '../parts/inputs.js';
-import { go } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 

@@ -1,14 +1,14 @@
 import { h, icon, keep } from '../dom.js';
 import { isRoom } from '../logic/store.js';
+import { goTo } from '../navigation.js';
 import { section } from '../parts/forms.js';
 import { row } from '../parts/row.js';
-import { CHANNELS, INVITATIONS, PEOPLE } from '../route.js';
+import { CHANNELS, INVITATIONS, PEOPLE, SETUP } from '../route.js';
 import { t } from '../settings.js';
 import { ChannelList } from './channel-list.js';
 import { openCreation } from './create-channel.js';
 import { commandHint } from './entrance.js';
 import { PeopleList } from './people-list.js';
-import { SETUP } from './setup-steps.js';
 import { View } from './view.js';
 
 /** The number of channels, and of people, that are listed. */
@@ -83,10 +83,10 @@ export class Home extends View {
     const texts = t.team.home;
     const steps = [
       { name: 'first-channel', texts: texts.channelStep, isDone: hasChannel, start: () => openCreation(client, hasChannel ? '' : texts.firstChannel) },
-      { name: 'first-invitation', texts: texts.invitationStep, isDone: hasCompany, start: () => location.assign(INVITATIONS) },
+      { name: 'first-invitation', texts: texts.invitationStep, isDone: hasCompany, start: () => goTo(INVITATIONS) },
     ];
     if (!client.admin || !client.team.hasAnswer) return steps;
-    return [{ name: 'team-step', texts: t.setup.home.teamStep, isDone: !!client.team.name, start: () => location.assign(SETUP) }, ...steps];
+    return [{ name: 'team-step', texts: t.setup.home.teamStep, isDone: !!client.team.name, start: () => goTo(SETUP) }, ...steps];
   }
 
   /** @returns {HTMLElement} */

@@ -1,6 +1,7 @@
 import { button, h, icon, isTouch, redraw } from '../dom.js';
 import { isOpen } from '../logic/items.js';
 import { labelOf } from '../logic/store.js';
+import { goBack, goTo } from '../navigation.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { pageHeader } from './page.js';
@@ -171,13 +172,13 @@ export class ListPage extends View {
     if (pressed.closest(CONTROLS) || (getSelection()?.type === 'Range' && !pressed.matches(':focus-visible'))) return;
     const entry = this.timeline.entryOf(pressed.closest('article')?.dataset.key);
     const item = this.list.items.get(entry?.listing?.item ?? '');
-    if (entry && item) location.assign(this.addressOf(item, entry));
+    if (entry && item) goTo(this.addressOf(item, entry));
   }
 
   /** @param {KeyboardEvent} event */
   #press({ key, target, shiftKey, defaultPrevented, isComposing }) {
     if (defaultPrevented || isComposing || shiftKey || document.querySelector('dialog[open]')) return;
-    if (key === 'Escape' && this.#beside) location.assign(this.address);
+    if (key === 'Escape' && this.#beside) goBack(this.address);
     if (key === 'Enter' && target instanceof Element && target.matches('.list-pane article')) this.#open(target);
   }
 }

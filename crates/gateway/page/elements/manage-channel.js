@@ -2,12 +2,12 @@
 import { button, h, keep } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { labelOf, titleOf } from '../logic/store.js';
+import { leaveConversation } from '../navigation.js';
 import { ask } from '../parts/ask.js';
 import { confirm } from '../parts/dialog.js';
 import { field, section } from '../parts/forms.js';
 import { personInput } from '../parts/inputs.js';
 import { row, rowList } from '../parts/row.js';
-import { go } from '../route.js';
 import { t } from '../settings.js';
 import { openAnnouncements } from './announcements.js';
 import { leavingText } from './closed.js';
@@ -142,7 +142,7 @@ async function leave(client, channel) {
   const question = channel.group ? { title: `${leaveGroup}?`, action: leaveGroup } : { title: leaveTitle, action: leave };
   if (!(await confirm({ ...question, text: leavingText(client, channel) }))) return;
   await client.endings.end('leave', channel);
-  go(null);
+  leaveConversation();
 }
 
 /** @param {Client} client @param {Conversation} channel @returns {Promise<void>} */
@@ -189,7 +189,7 @@ async function remove(client, channel) {
   const { accept } = ask(question, field(t.manage.typeName(isolate(title)), input), async () => {
     await client.endings.end('delete_channel', channel);
     client.notice((t) => t.manage.deleted(isolate(title)));
-    go(null);
+    leaveConversation();
   });
   accept.disabled = true;
 }

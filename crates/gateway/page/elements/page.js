@@ -1,20 +1,13 @@
 /** What all that fills the place beside the list of conversations has in common. */
 import { button, h, icon } from '../dom.js';
-import { ACTIVITY, isTab, SEARCH } from '../route.js';
+import { goBack } from '../navigation.js';
+import { ACTIVITY } from '../route.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../dom.js').Child} Child */
-
-/** Where the back arrow leads: the screen of the bottom bar that was shown last. */
-let lastTab = '#/';
-addEventListener('hashchange', ({ oldURL }) => {
-  const { hash } = new URL(oldURL);
-  // The search has its own way back.
-  if (isTab(hash) && hash !== SEARCH) lastTab = hash || '#/';
-});
 
 /** A phone does not show the list of conversations beside one, so its back arrow counts the messages that wait there. */
 class BackButton extends View {
@@ -41,7 +34,7 @@ class BackButton extends View {
 customElements.define('papo-back', BackButton);
 
 /** @param {Client} client @param {string} [label] @param {() => void} [press] @returns {HTMLElement} */
-export const backButton = (client, label = t.sidebar.label, press = () => location.assign(lastTab)) => Object.assign(new BackButton(label, press), { client });
+export const backButton = (client, label = t.sidebar.label, press = () => goBack()) => Object.assign(new BackButton(label, press), { client });
 
 /** @param {Client} client @param {Parameters<typeof icon>[0]} symbol @param {string} title @param {Child} [action] @returns {HTMLElement} */
 export const pageHeader = (client, symbol, title, action) =>

@@ -1,6 +1,7 @@
 import { button, h, reconcile, redraw } from '../dom.js';
 import { isolate, personIn } from '../logic/names.js';
 import { search } from '../logic/text.js';
+import { goTo } from '../navigation.js';
 import { row } from '../parts/row.js';
 import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
@@ -119,6 +120,6 @@ customElements.define('papo-people-list', PeopleList);
 /** The directory of all people. @param {Client} client @returns {HTMLElement} */
 export function peoplePage(client) {
   const list = Object.assign(new PeopleList(), { client });
-  const invite = !client.guest && button(t.about.inviteButton, () => location.assign(INVITATIONS), 'primary');
+  const invite = !client.guest && button(t.about.inviteButton, () => goTo(INVITATIONS), 'primary');
   return page(pageHeader(client, 'people', t.team.people.title, invite), filterField(list, t.people.search), list);
 }

@@ -1,8 +1,8 @@
 /** Says who somebody is, at their name or picture. */
 import { button, h, icon } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { go } from '../navigation.js';
 import { openPopover } from '../parts/popover.js';
-import { go } from '../route.js';
 import { t } from '../settings.js';
 import { statusText } from './away-note.js';
 import { openManagement } from './manage-person.js';

@@ -1,6 +1,7 @@
 import { button, h, icon, iconButton, isTouch, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { isWithDeleted } from '../logic/store.js';
+import { goTo, router } from '../navigation.js';
 import { SEARCH } from '../route.js';
 import { t } from '../settings.js';
 import { backButton, emptyState, isEqual, setText } from './page.js';
@@ -20,7 +21,7 @@ export function openSearch(client, query) {
   client.search.opened = undefined;
   const page = document.querySelector('papo-search');
   if (page instanceof SearchPage) page.selectField();
-  else location.assign(SEARCH);
+  else goTo(SEARCH);
 }
 
 /** Goes to the search, where the user adds words to the filter for a conversation. @param {Client} client @param {import('../logic/store.js').Conversation} conversation */
@@ -28,7 +29,7 @@ export function searchIn(client, conversation) {
   client.search.forget();
   // A deleted account has no name to filter by.
   begun.set(client, isWithDeleted(conversation) ? '' : `${filterFor(conversation)} `);
-  location.assign(SEARCH);
+  goTo(SEARCH);
 }
 
 /** The search field and its results. */
@@ -203,8 +204,12 @@ export class ResultsBar extends View {
       this.client.search.opened = undefined;
       this.update();
     };
+    const onclick = (/** @type {MouseEvent} */ event) => {
+      event.preventDefault();
+      router.returnTo(SEARCH);
+    };
     this.replaceChildren(h('nav', { 'aria-label': t.search.results },
-      h('a', { href: SEARCH }, icon('back'), this.#text), iconButton('close', t.close, dismiss)));
+      h('a', { href: SEARCH, onclick }, icon('back'), this.#text), iconButton('close', t.close, dismiss)));
   }
 
   update() {

@@ -1,5 +1,6 @@
 /** The tab of the settings for how the user logs in, and for what leaves the chat in their name. */
 import { button, h, keep } from '../dom.js';
+import { goTo } from '../navigation.js';
 import { ask } from '../parts/ask.js';
 import { field, section } from '../parts/forms.js';
 import { TOKENS } from '../route.js';
@@ -38,7 +39,7 @@ export class SecuritySettings extends View {
     const me = client.people.get(client.user);
     const openTokens = () => {
       this.close();
-      location.assign(TOKENS);
+      goTo(TOKENS);
     };
     const download = downloadLink({ id: '', name: `papo-${client.user}.zip`, size: 0, type: 'application/zip' }, 'api/v1/own_data');
     return [

@@ -3,13 +3,12 @@ import { Drawer } from '../logic/drawer.js';
 import { codeIn, readInvitation } from '../logic/invitation.js';
 import { isolate } from '../logic/names.js';
 import { form } from '../parts/forms.js';
-import { addressOfInvitation, invitationOfAddress, routeTo } from '../route.js';
+import { addressOfInvitation, invitationOfAddress, routeTo, SETUP } from '../route.js';
 import { askGreeting, askSession, session } from '../session.js';
 import { t } from '../settings.js';
 import { tabShelf } from '../storage.js';
 import { commandHint, entrance, setupProgress } from './entrance.js';
 import { LoginForm } from './login-form.js';
-import { SETUP } from './setup-steps.js';
 
 /** @typedef {import('../session.js').Session} Session */
 

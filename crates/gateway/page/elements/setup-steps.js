@@ -1,9 +1,10 @@
 import { button, h, keep, redraw } from '../dom.js';
 import { throttle } from '../logic/throttle.js';
 import { channelIn } from '../logic/names.js';
+import { goTo, redirect } from '../navigation.js';
 import { field, form } from '../parts/forms.js';
 import { checkbox } from '../parts/inputs.js';
-import { routeTo } from '../route.js';
+import { routeTo, SETUP } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 import { commandHint, entrance, setupProgress } from './entrance.js';
@@ -12,8 +13,6 @@ import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
-/** Each step has an address, so a reload continues it. */
-export const SETUP = '#/comecar';
 const INVITING = `${SETUP}/convidar`;
 
 /** Whether the address selects a step of the setup. @returns {boolean} */
@@ -99,7 +98,7 @@ export class SetupSteps extends View {
   }
 
   #goToInviting() {
-    location.hash = INVITING;
+    goTo(INVITING);
     this.update();
   }
 
@@ -114,7 +113,7 @@ export class SetupSteps extends View {
 
   #leave() {
     const first = this.client.directory.channels?.find((listing) => listing.default && listing.joined);
-    location.replace(routeTo(first ? `#${first.channel}` : null));
+    redirect(routeTo(first ? `#${first.channel}` : null));
   }
 }
 

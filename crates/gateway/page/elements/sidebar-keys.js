@@ -1,6 +1,6 @@
 /** The keys that move through the list of conversations. */
 import { neighbour } from '../logic/sections.js';
-import { go } from '../route.js';
+import { go } from '../navigation.js';
 
 /** @type {Record<string, 1 | -1 | undefined>} */
 const STEPS = { ArrowUp: -1, ArrowDown: 1 };

@@ -4,10 +4,10 @@ import { isolate } from '../logic/names.js';
 import { defaultLevelOf } from '../logic/preferences.js';
 import { summarize } from '../logic/sections.js';
 import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
+import { leaveConversation } from '../navigation.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { field, form } from '../parts/forms.js';
 import { menuItem, openMenu } from '../parts/menu.js';
-import { go } from '../route.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 
@@ -60,7 +60,7 @@ export function openConversationMenu(client, conversation, anchor) {
     // Anything unread would keep it in the list.
     if (hasUnread) await markers.markConversation(conversation);
     await arrangement.arrange(conversation, { closed: true });
-    if (store.shown === conversation.id) go(null);
+    if (store.shown === conversation.id) leaveConversation();
   };
   const arranges = features.hasActivity && conversation.joined;
   /** @type {Action[]} */

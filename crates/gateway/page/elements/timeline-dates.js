@@ -1,6 +1,7 @@
 /** The menu of a day line, which leads to a date or to the beginning of a conversation. */
 import { button, h } from '../dom.js';
 import { placeOf } from '../logic/store.js';
+import { goTo } from '../navigation.js';
 import { openDialog } from '../parts/dialog.js';
 import { dayInput, field, form, localValue } from '../parts/forms.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
@@ -35,7 +36,7 @@ async function goToTime(client, conversation, time) {
   if (store.shown !== conversation.id) return;
   if (!found?.link) return client.notice(() => texts.empty);
   if (time && Date.parse(found.timestamp) < time.getTime()) client.notice(() => texts.nothingSince);
-  location.assign(addressOfMessage(found.link, listOfAddress()));
+  goTo(addressOfMessage(found.link, listOfAddress()));
 }
 
 /** @param {Client} client @param {Conversation} conversation @param {Date} day is offered first */

@@ -1,5 +1,5 @@
-import { catchBackKey } from '../back.js';
 import { button, h, iconButton } from '../dom.js';
+import { router } from '../navigation.js';
 import { t } from '../settings.js';
 import { raiseNotice } from './notice.js';
 
@@ -16,6 +16,7 @@ export function openDialog({ title, kind }, ...content) {
     'aria-labelledby': heading.id,
     onclose: () => {
       dialog.remove();
+      router.noteDialog();
       raiseNotice();
     },
     // The event's target is the dialog itself only if the click was outside its content.
@@ -24,7 +25,7 @@ export function openDialog({ title, kind }, ...content) {
   document.body.append(dialog);
   dialog.showModal();
   raiseNotice();
-  catchBackKey();
+  router.noteDialog(dialog);
   return dialog;
 }
 

@@ -1,7 +1,8 @@
 /** The frame of the administration: the list of its sections, and the one that the address selects. */
 import { h, icon, keep } from '../../dom.js';
+import { goBack, redirect } from '../../navigation.js';
 import { row, rowList } from '../../parts/row.js';
-import { ADMIN } from '../../route.js';
+import { ADMIN, HOME } from '../../route.js';
 import { t } from '../../settings.js';
 import { backButton, pageHeader } from '../page.js';
 import { View } from '../view.js';
@@ -35,7 +36,7 @@ class Administration extends View {
     super.disconnectedCallback();
     narrow.removeEventListener('change', this.#resized);
     // The user has lost the role. Going elsewhere also closes the administration's dialogs.
-    if (!this.client.admin && location.hash === this.#address) location.replace('#/');
+    if (!this.client.admin && location.hash === this.#address) redirect(HOME);
   }
 
   render() {
@@ -66,7 +67,7 @@ class Administration extends View {
     // The shown pane stays, so its content need not be created again at each change.
     if (this.querySelector(`:scope > [data-identity="${path}"]`)) return keep(path, h('div'));
     const { client } = this;
-    const back = backButton(client, t.admin.title, () => location.assign(ADMIN));
+    const back = backButton(client, t.admin.title, () => goBack(ADMIN));
     const header = h('header', null, back, h('div', { class: 'title' }, h('h1', null, title)));
     const page = h('div', { class: 'page', tabIndex: 0, role: 'region', 'aria-label': title }, create(client, this.registration));
     return keep(path, h('div', { class: 'pane admin-section' }, header, page));
@@ -81,7 +82,10 @@ customElements.define('papo-admin', Administration);
  */
 export function adminPage(client, registration) {
   const moved = SECTIONS.find(({ formerly }) => formerly === location.hash);
-  if (moved) history.replaceState(history.state, '', addressOf(moved));
+  if (moved) {
+    redirect(addressOf(moved));
+    return h('div');
+  }
   const isInside = location.hash === ADMIN || location.hash.startsWith(`${ADMIN}/`);
   return isInside ? Object.assign(new Administration(), { client, registration }) : undefined;
 }
