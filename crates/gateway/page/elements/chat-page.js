@@ -43,6 +43,8 @@ export class ChatPage extends View {
   #isLanding = false;
   /** The last conversation, while it is unknown whether the bare address leads there. @type {string | undefined} */
   #last;
+  /** The same, from opening it before the counts until they come or the user acts. @type {string | undefined} */
+  #guess;
   /** What the shown page depends on. */
   #basis = '';
   /** The address of what is shown. */
@@ -83,6 +85,7 @@ export class ChatPage extends View {
     }, { signal });
     narrowScreen.addEventListener('change', () => this.classList.contains('at-list') && this.#fill(), { signal });
     addEventListener('keydown', (event) => this.#press(event), { signal });
+    for (const type of ['pointerdown', 'keydown', 'wheel']) addEventListener(type, () => (this.#guess = undefined), { signal, capture: true, passive: true });
     addEventListener('online', wake, { signal });
     addEventListener('pagehide', () => client.save(), { signal });
     addEventListener('storage', ({ key, newValue }) => {
@@ -118,6 +121,7 @@ export class ChatPage extends View {
     showCount(this.client.waiting(), shown ? labelOf(shown) : '');
     if (shown && shown.joined) this.#visited.add(shown.id);
     if (this.#isLanding) this.#land();
+    if (this.#guess && this.client.markers.hasAnswer) this.#checkGuess();
     if (this.#last) this.#resume(this.#last);
     else if (!shown && !linkOfAddress() && this.#basis !== this.#findBasis()) this.#fill();
   }
@@ -128,7 +132,7 @@ export class ChatPage extends View {
     const { markers, connection, features } = client;
     const id = placeOfAddress(last)?.id;
     // Nothing is marked as read in the device's copy before the counts come.
-    const isHarmless = !!id && client.store.get(id).feed.isOld && client.waiting() === 0;
+    const isHarmless = !!id && client.copy.has(client.store.get(id)) && client.waiting() === 0;
     if (!markers.hasAnswer && !isHarmless && ['connecting', 'online'].includes(connection.state)) return;
     const staysHere = client.waiting() > 0 && markers.hasAnswer && features.hasActivity;
     // Navigating closes dialogs.
@@ -137,8 +141,20 @@ export class ChatPage extends View {
       return this.#fill();
     }
     this.#last = undefined;
+    if (!markers.hasAnswer && isHarmless) this.#guess = last;
     if (!staysHere && location.hash.length < 3) redirect(last);
     else this.#navigate();
+  }
+
+  /** The bare address shows what calls the user, also if that turns out late. */
+  #checkGuess() {
+    const { client } = this;
+    const isUntouched = location.hash === this.#guess && !document.querySelector('dialog[open]');
+    this.#guess = undefined;
+    if (!isUntouched || !client.waiting() || !client.features.hasActivity) return;
+    // The next drawing would mark the conversation as read.
+    client.show(null);
+    redirect(HOME);
   }
 
   #showLoading() {
