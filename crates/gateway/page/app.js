@@ -7,6 +7,7 @@
 import { ChatPage } from './elements/chat-page.js';
 import { requiredSetup } from './elements/factor-setup.js';
 import { LoginForm } from './elements/login-form.js';
+import { offerShare, reportShareProblem } from './elements/incoming-share.js';
 import { raiseNotice, showNotice } from './parts/notice.js';
 import { reloadFailedMedia } from './elements/picture.js';
 import { confirmLogout, eraseDevice } from './elements/logout.js';
@@ -19,14 +20,15 @@ import { UnsentBar } from './elements/unsent.js';
 import { upgradeRequest } from './elements/upgrade.js';
 import { deviceOf, eraseCopy, eraseSidebar, loadCopy } from './device-copy.js';
 import { h } from './dom.js';
-import { put } from './files.js';
 import { acceptFiles, acceptText, ignoreComposingKeys } from './input.js';
+import { fileToolsOf, sweepKeptFiles } from './kept-files.js';
 import { meetingService } from './logic/call-room.js';
 import { Client } from './logic/client.js';
 import { Diagnosis } from './logic/diagnosis.js';
 import { Drawer } from './logic/drawer.js';
+import { wasWithdrawn } from './logic/link.js';
+import { watchNetwork } from './network.js';
 import { registerWorker } from './notifications.js';
-import { prepare } from './pictures.js';
 import { invitationOfAddress } from './route.js';
 import { askSession, finishLogout, logOutLater, probe, rememberedUser, session } from './session.js';
 import { apply, t } from './settings.js';
@@ -137,7 +139,7 @@ async function showFactorSetup(who, isNewcomer) {
     if (!(await confirmLogout(drawer))) return;
     await session('DELETE').catch(logOutLater);
     drawer.clear();
-    await eraseDevice();
+    await eraseDevice(who.user);
     showLogin({ registration: who.registration });
   };
   eraseCopy();
@@ -177,10 +179,11 @@ function showChat(who, isNewcomer = false, copy = undefined) {
       hasOpened = true;
       diagnosis.opened();
     });
-    socket.addEventListener('close', () => hasOpened || diagnosis.failed());
+    socket.addEventListener('close', () => hasOpened || wasWithdrawn(socket) || diagnosis.failed());
     return socket;
   };
-  const client = new Client({ user, admin, guest, connect, shelf: browserShelf, fileTools: { prepare, put }, device: deviceOf(() => who, copy?.rows) });
+  const device = deviceOf(() => who, copy?.rows);
+  const client = new Client({ user, admin, guest, connect, shelf: browserShelf, fileTools: fileToolsOf(user), device });
   const isSettingUp = admin && isAtSetup();
   const page = isSettingUp ? Object.assign(new SetupSteps(), { client }) : Object.assign(new ChatPage(), { client, registration, isNewcomer });
   const listening = new AbortController();
@@ -260,7 +263,9 @@ function showChat(who, isNewcomer = false, copy = undefined) {
 
   show(page);
   if (!isSettingUp) page.prepend(Object.assign(new UnsentBar(), { client }));
+  if (!isSettingUp) offerShare(client);
   watchUncalled(client);
+  watchNetwork(client, signal);
   followUpdates(client);
   client.connection.start();
 }
@@ -270,6 +275,8 @@ ignoreComposingKeys();
 acceptFiles();
 acceptText();
 registerWorker();
+reportShareProblem();
+sweepKeptFiles();
 // An invitation that is opened in this tab changes only the end of the address.
 addEventListener('hashchange', () => invitationOfAddress() && location.reload());
 setInterval(() => session('GET').catch(() => {}), RENEWAL);

@@ -1,5 +1,6 @@
 import { h, isTouch, redraw } from '../dom.js';
-import { go } from '../route.js';
+import { goBack } from '../navigation.js';
+import { routeTo } from '../route.js';
 import { Composer } from './composer.js';
 import { renderHeader } from './conversation-header.js';
 import { Panel } from './panel.js';
@@ -46,7 +47,7 @@ export class ConversationView extends View {
   #press(event) {
     const { key } = event;
     if (event.defaultPrevented || event.isComposing || document.querySelector('dialog[open]')) return;
-    if (key === 'Escape' && this.#panel) go(this.conversation.id);
+    if (key === 'Escape' && this.#panel) goBack(routeTo(this.conversation.id));
     else if (key === 'Escape') {
       this.#timeline.showNewest();
       this.#timeline.focusField();

@@ -1,4 +1,6 @@
 import { eraseCopy } from '../device-copy.js';
+import { eraseKeptFiles } from '../kept-files.js';
+import { forgetHistory } from '../navigation.js';
 import { forgetDevice } from '../notifications.js';
 import { confirm } from '../parts/dialog.js';
 import { logOutLater, session } from '../session.js';
@@ -18,9 +20,9 @@ export async function confirmLogout(drawer, uploads = []) {
   return !unsent || confirm(question);
 }
 
-/** Erases what this browser keeps outside the user's drawer. @returns {Promise<unknown>} */
-export function eraseDevice() {
-  const erasing = Promise.all([eraseCopy(), forgetDevice()]);
+/** Erases what this browser keeps outside the user's drawer. @param {string} user @returns {Promise<unknown>} */
+export function eraseDevice(user) {
+  const erasing = Promise.all([eraseCopy(), eraseKeptFiles(user), forgetDevice()]);
   // The login form erases again, in case the browser's database does not answer now.
   return Promise.race([erasing, new Promise((resolve) => setTimeout(resolve, PATIENCE))]);
 }
@@ -36,7 +38,8 @@ export async function logOut(client, { everywhere = false } = {}) {
   if (failure && everywhere) return client.notice((t) => `${t.settings.notLoggedOut} ${t.errorText(failure)}`);
   if (failure) logOutLater();
   client.forget();
-  await eraseDevice();
+  await eraseDevice(client.user);
+  await forgetHistory();
   // Without a connection, the page could not be loaded again.
   if (failure) return void client.dispatchEvent(new Event('logged_out'));
   history.replaceState(null, '', location.pathname + location.search);

@@ -1,6 +1,7 @@
 /** What is above the first message of a timeline: a heading, a placeholder while it loads, or an error. */
 import { button, h, icon, redraw } from '../dom.js';
 import { isRoom, isWithDeleted, labelOf } from '../logic/store.js';
+import { goTo } from '../navigation.js';
 import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
 import { openAddMember } from './member-list.js';
@@ -29,7 +30,7 @@ function contentOf(kind, timeline) {
   if (kind === 'empty') return timeline.drawEmpty?.() ?? [];
   if (kind !== 'begin' || !conversation) return [];
   const { title, hint, offer } = headingOf(client, conversation);
-  const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => location.assign(INVITATIONS), 'primary')
+  const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => goTo(INVITATIONS), 'primary')
     : offer && button([icon('plus'), t.people.add], () => openAddMember(client, conversation));
   return [h('h2', null, title), h('p', null, hint), action];
 }

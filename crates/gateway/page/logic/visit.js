@@ -15,7 +15,7 @@ import { isRoom } from './store.js';
  * @property {Entry[]} entries
  * @property {Anchor} [anchor]  The first of them.
  * @property {boolean} isAtEnd
- * @property {boolean} isAttended  Whether the page is visible and focused, and nothing covers the list.
+ * @property {boolean} isAttended  Whether a person is at the page, it is visible and focused, and nothing covers the list.
  */
 
 /** One stay in a conversation or a thread: where it opens, where its new messages begin, and what the user reads. */

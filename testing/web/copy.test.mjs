@@ -1,0 +1,276 @@
+/** The device's copy of recent conversations. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setImmediate as settle } from 'node:timers/promises';
+import { Client } from '../../crates/gateway/page/logic/client.js';
+import { MOST_RECENT } from '../../crates/gateway/page/logic/offline/recent.js';
+import { LIFETIME, MOST_CHARACTERS, readRows } from '../../crates/gateway/page/logic/offline/rows.js';
+import { happened, posted } from './events.mjs';
+import { Clock, Gateway, lookAt, Shelf } from './stand-ins.mjs';
+
+const TIME = '2026-01-01T12:00:00Z';
+const said = (index, message, user = 'bia') => ({ index, user, message, timestamp: TIME, reactions: {}, replies: 0 });
+
+class Table {
+  rows = new Map();
+  isFull = false;
+  keys = async () => [...this.rows.keys()];
+  delete = async (key) => this.rows.delete(key);
+  clear = async () => this.rows.clear();
+  set = async (key, row) => !this.isFull && !!this.rows.set(key, structuredClone(row));
+  texts = (id) => this.rows.get(id)?.entries.map(({ text }) => text);
+}
+
+/** A browser that outlasts its pages, and a chat that answers their reads. */
+class Device {
+  clock = new Clock();
+  shelf = new Shelf();
+  table = new Table();
+  session = { user: 'ana', admin: false, registration: 'open' };
+  channels = { geral: [said(10, 'um'), said(11, 'dois')], obras: [said(12, 'três')] };
+  people = ['ana', 'bia'];
+  services = ['team', 'device_copies'];
+  areCopiesOff = false;
+  index = 100;
+  /** The conversations that were read. */
+  reads = [];
+
+  /** Loads the page, which has no connection yet. */
+  open() {
+    this.client?.save();
+    this.client?.end();
+    this.gateway = new Gateway();
+    const device = { table: this.table, session: () => this.session, rows: readRows(structuredClone(this.table.rows), 'ana') };
+    this.client = new Client({ user: 'ana', admin: false, connect: this.gateway.connect, shelf: this.shelf, device });
+    this.client.connection.start();
+    return this.client;
+  }
+
+  /** Lets the page connect. It gets no answers until `run`. @param {...object} missed */
+  connect(...missed) {
+    const channels = Object.keys(this.channels);
+    this.answered = 0;
+    this.gateway.socket.onopen();
+    this.gateway.tell({ event: 'login', user: 'ana' }, ...channels.map((channel) => ({ event: 'joined', channel })), ...missed);
+    this.gateway.tell({ event: 'caught_up', index: this.index });
+    const conversations = channels.map((channel) => ({ channel, unread: 0, mentions: 0, upto: 0, last: this.channels[channel].at(-1)?.index ?? 0 }));
+    this.gateway.tell({ event: 'unread', index: this.index, conversations });
+  }
+
+  /** Answers all requests for some seconds. */
+  async run(seconds = 4) {
+    for (let step = 0; step < seconds * 10; step++) {
+      const requests = this.gateway.requests.slice(this.answered);
+      this.answered += requests.length;
+      for (const request of requests) this.gateway.tell({ event: request.service, request_id: request.request_id, ...this.#answer(request) });
+      await settle();
+      this.clock.tick(100);
+    }
+  }
+
+  #answer({ service, channel, around, limit }) {
+    const { index } = this;
+    if (service === 'features') return { cluster_version: 4, supported_version: 4, services: this.services };
+    if (service === 'team') return { name: 'Acme', device_copies_off: this.areCopiesOff };
+    if (service === 'people') return { index, people: this.people.map((user) => ({ user })) };
+    if (service === 'about') return { users: this.people, private: true };
+    if (service !== 'messages') return { event: 'answer', outcome: 'failed' };
+    if (!this.channels[channel]) return { event: 'answer', outcome: 'refused', reason: 'no_such_channel' };
+    if (limit > 1) this.reads.push(channel);
+    const all = this.channels[channel];
+    const messages = around ? all.filter((message) => message.index < around + 3) : all.slice(-limit);
+    return { index, messages, older: messages[0] !== all[0], newer: messages.at(-1) !== all.at(-1), may: { here: ['post'] } };
+  }
+
+  async visit() {
+    const client = this.open();
+    this.connect();
+    await this.run();
+    return client;
+  }
+}
+
+const shown = (client) => client.store.get(client.store.shown).feed.entries.map(({ text }) => text);
+
+test('the page opens from the copy, says so, reads nothing in it, and then shows the chat\'s own page', async () => {
+  const device = new Device();
+  await device.visit();
+  device.channels.geral.push(said(101, 'novo'));
+  device.index = 101;
+  const client = device.open();
+  client.show('#geral');
+  const geral = client.store.get('#geral');
+  assert.deepEqual(shown(client), ['um', 'dois']);
+  assert.equal(client.team.name, 'Acme');
+  assert.ok(client.may(geral, 'post'));
+  assert.ok(client.copy.isShown);
+
+  device.connect(posted({ index: 102, channel: 'geral', from: 'bia', text: 'depois de uma lacuna', timestamp: TIME }));
+  lookAt(client, geral.feed, geral.feed.entries);
+  device.clock.tick(2000);
+  assert.deepEqual(shown(client), ['um', 'dois']);
+  assert.equal(geral.reached, 0);
+  await device.run();
+  assert.deepEqual(shown(client), ['um', 'dois', 'novo', 'depois de uma lacuna']);
+  assert.ok(!client.copy.isShown);
+  assert.deepEqual(device.table.texts('#geral'), shown(client));
+});
+
+test('somebody who reads earlier messages of the copy keeps their place when the chat answers', async () => {
+  const device = new Device();
+  await device.visit();
+  const client = device.open();
+  client.show('#geral');
+  const { feed } = client.store.get('#geral');
+  lookAt(client, feed, feed.entries.slice(0, 1));
+  device.connect();
+  await device.run();
+  assert.deepEqual(client.reading.visits.get(feed).start, { index: 10, offset: 30 });
+});
+
+test('events keep the copy current without reads, and a deletion does not wait for its turn', async () => {
+  const device = new Device();
+  await device.visit();
+  device.reads = [];
+  device.gateway.tell(posted({ index: 101, channel: 'obras', from: 'bia', text: 'quatro', timestamp: TIME }));
+  await device.run(2);
+  assert.deepEqual(device.table.texts('#obras'), ['três', 'quatro']);
+  device.gateway.tell(happened(102, 'delete', { channel: 'obras', target: 12, removed: [12] }));
+  assert.deepEqual(device.table.texts('#obras'), ['quatro']);
+  assert.deepEqual(device.reads, []);
+});
+
+test('a contact that ends before any answer still erases what was deleted, lost or restored', async () => {
+  const missed = (service) => ({ event: 'happened', channel: 'geral', from: 'bia', index: 101, service, target: 10, missed: true });
+  const cases = [
+    [[missed('react')], ['#geral', '#obras']],
+    [[missed('delete')], ['#obras']],
+    [[missed('edit')], ['#obras']],
+    [[{ event: 'expired', channel: 'geral', before: TIME }], ['#obras']],
+    [[{ event: 'restored', index: 5 }], []],
+  ];
+  const left = ({ table }) => [...table.rows.keys()].filter((key) => key !== 'chat').sort();
+  for (const [events, expected] of cases) {
+    const device = new Device();
+    await device.visit();
+    device.open();
+    device.connect(...events);
+    assert.deepEqual(left(device), expected, JSON.stringify(events));
+  }
+  const device = new Device();
+  await device.visit();
+  delete device.channels.obras;
+  device.open();
+  device.connect();
+  assert.deepEqual(left(device), ['#geral']);
+});
+
+test('what has gone without a record is erased at the next visit, and after a long gap', async () => {
+  const device = new Device();
+  await device.visit();
+  device.channels.geral.shift();
+  await device.visit();
+  assert.deepEqual(device.table.texts('#geral'), ['dois']);
+
+  device.channels.geral.shift();
+  device.gateway.break();
+  device.clock.now += 120_000;
+  device.client.connection.start();
+  device.connect();
+  await device.run();
+  assert.deepEqual(device.table.texts('#geral'), []);
+});
+
+test('the name of a deleted account leaves the copy', async () => {
+  const device = new Device();
+  await device.visit();
+  device.people = ['ana'];
+  for (const message of Object.values(device.channels).flat()) message.user = '(conta apagada)';
+  device.gateway.tell({ event: 'person', user: 'bia' });
+  await device.run();
+  assert.doesNotMatch(JSON.stringify([...device.table.rows]), /"bia"/);
+  assert.deepEqual(device.table.texts('#obras'), ['três']);
+});
+
+test('the newest messages are kept while the user reads much earlier ones', async () => {
+  const device = new Device();
+  device.channels.geral.push(said(90, 'último'));
+  const client = device.open();
+  client.show('#geral', undefined, 10);
+  device.connect();
+  await device.run();
+  assert.deepEqual(shown(client), ['um', 'dois']);
+  assert.deepEqual(device.table.texts('#geral'), ['um', 'dois', 'último']);
+});
+
+test('the copy is bounded in conversations, size and age', async () => {
+  const device = new Device();
+  device.channels = Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`c${n}`, [said(n + 1, 'oi')]]));
+  device.channels.c29 = Array.from({ length: 50 }, (_, n) => said(40 + n, 'x'.repeat(8000)));
+  const client = await device.visit();
+  assert.equal(device.table.rows.size, MOST_RECENT + 1);
+  assert.ok(!device.table.rows.has('#c0'));
+  const { entries, older } = device.table.rows.get('#c29');
+  assert.ok(older && entries.at(-1).index === 89 && JSON.stringify(entries).length < MOST_CHARACTERS + 100);
+
+  client.show('#c0');
+  await device.run();
+  assert.ok(device.table.rows.has('#c0'));
+  assert.equal(device.table.rows.size, MOST_RECENT + 1);
+  assert.ok(readRows(device.table.rows, 'ana'));
+  device.clock.now += LIFETIME;
+  assert.equal(readRows(device.table.rows, 'ana'), undefined);
+});
+
+test('a chat whose events lack their messages gets few reads for the copy', async () => {
+  const device = new Device();
+  await device.visit();
+  for (let n = 1; n <= 100; n++) {
+    device.index += 1;
+    device.gateway.tell({ event: 'message', channel: 'obras', from: 'bia', index: device.index, timestamp: TIME });
+    await device.run(1);
+  }
+  assert.ok(device.reads.length <= 71, `${device.reads.length} reads`);
+});
+
+test('nothing is kept where an administrator forbids it, or could not yet', async () => {
+  const device = new Device();
+  await device.visit();
+  device.areCopiesOff = true;
+  device.gateway.tell({ event: 'team_changed' });
+  await device.run();
+  assert.equal(device.table.rows.size, 0);
+  device.areCopiesOff = false;
+  await device.visit();
+  assert.equal(device.table.rows.size, 3);
+  device.services = ['team'];
+  await device.visit();
+  assert.equal(device.table.rows.size, 0);
+});
+
+test('a full device loses the row that it cannot renew, and nothing is written after a logout', async () => {
+  const device = new Device();
+  await device.visit();
+  device.table.isFull = true;
+  device.gateway.tell(happened(101, 'delete', { target: 10, removed: [10] }));
+  await device.run();
+  assert.equal(device.table.texts('#geral'), undefined);
+
+  device.table.isFull = false;
+  device.session = undefined;
+  device.table.rows.clear();
+  device.gateway.tell(posted({ index: 102, channel: 'obras', from: 'bia', text: 'quatro', timestamp: TIME }));
+  await device.run();
+  assert.equal(device.table.rows.size, 0);
+});
+
+test('a damaged copy, or that of another account, is not shown', async () => {
+  const device = new Device();
+  await device.visit();
+  const { rows } = device.table;
+  assert.equal(readRows(rows, 'bia'), undefined);
+  for (const junk of [null, 7, 'text', [], {}, { entries: [null] }, { entries: [{ index: 1, from: 'bia', timestamp: 'never' }], may: null }]) {
+    assert.deepEqual([...readRows(new Map([...rows, ['#geral', junk]]), 'ana').conversations.keys()], ['#obras']);
+    assert.equal(readRows(new Map([...rows, ['chat', junk]]), 'ana'), undefined);
+  }
+});
