@@ -1,5 +1,6 @@
 /** Connects the search for dead connections to the browser. */
 import { attendance, watchAttendance } from './attendance.js';
+import { dropLoadingPictures } from './elements/picture.js';
 
 /** What somebody does who expects the page to be connected. Coming back to the tab or the network starts the connection anyway. */
 const ACTIONS = ['keydown', 'input', 'pointerdown', 'wheel', 'hashchange', 'focus'];
@@ -13,6 +14,7 @@ const PATIENCE = 1000;
  * upload. A browser closes a connection whose request is aborted.
  */
 function dropKeptConnections() {
+  dropLoadingPictures();
   for (let n = 0; n < KEPT_CONNECTIONS; n++) {
     fetch('version', { method: 'HEAD', cache: 'no-store', signal: AbortSignal.timeout(PATIENCE) }).catch(() => {});
   }

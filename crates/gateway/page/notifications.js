@@ -3,6 +3,7 @@ import { attendance } from './attendance.js';
 import { Device } from './logic/device.js';
 import { Drawer } from './logic/drawer.js';
 import { Notifier } from './logic/notifier.js';
+import { goTo } from './navigation.js';
 import { language, t } from './settings.js';
 import { browserShelf } from './storage.js';
 
@@ -29,7 +30,7 @@ let registering;
 export function registerWorker() {
   navigator.serviceWorker?.addEventListener('message', ({ data }) => {
     attendance.note();
-    location.hash = data;
+    goTo(data);
   });
   registration();
 }
@@ -123,7 +124,7 @@ async function show(title, body, data) {
     const notification = new Notification(title, { ...options, tag: `${PAGE.pathname} ${data.index}`, icon: 'icons/192.png' });
     notification.onclick = () => {
       attendance.note();
-      location.hash = data.route;
+      goTo(data.route);
       focus();
     };
     direct.set(data.route, notification);
