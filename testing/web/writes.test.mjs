@@ -74,8 +74,8 @@ test('after a restore, no write refers to an old index', async () => {
   client.edit(ID, shown()[0], 'olá');
   client.say(ID, 'resposta', 7);
   page.gateway.tell({ event: 'restored', index: 5 });
-  const kept = client.connection.outbox.writes.map(({ request, failure }) => [request.message, request.reply_to, failure.reason]);
-  assert.deepEqual(kept, [['resposta', undefined, 'restored']]);
+  const kept = client.connection.outbox.writes.map(({ request, failure }) => [request.message, request.target ?? request.reply_to, failure.reason]);
+  assert.deepEqual(kept, [['olá', undefined, 'target_restored'], ['resposta', undefined, 'restored']]);
 });
 
 test('the page offers what the servidor allows', async () => {

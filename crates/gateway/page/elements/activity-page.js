@@ -1,6 +1,7 @@
 import { button, h, icon, keep, redraw } from '../dom.js';
 import { ActivityList } from '../logic/paged-list.js';
 import { isRoom } from '../logic/store.js';
+import { goTo } from '../navigation.js';
 import { ACTIVITY, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { Composer } from './composer.js';
@@ -72,7 +73,7 @@ export class ActivityPage extends ListPage {
     const { entry } = item.lines[item.lines.length - 1];
     const isReplying = entry.index === this.#replying;
     const reply = () => {
-      if (this.client.store.shown) location.assign(routeTo(entry.id, { thread: this.#threadOfAnswer(entry) }, this.address));
+      if (this.client.store.shown) goTo(routeTo(entry.id, { thread: this.#threadOfAnswer(entry) }, this.address));
       else this.#setReplying(isReplying ? undefined : entry.index);
     };
     return [itemButton('thread', t.activity.reply, reply, { name: 'answer', 'aria-expanded': String(isReplying) }), readButton(this.client, item)];

@@ -47,19 +47,15 @@ export class EarlyEdit {
     this.#field.setText(text);
   }
 
-  /** The message as it is now: a write, an entry, or neither if it was discarded. */
-  get #message() {
-    const { client, conversation, feed } = this.#timeline;
+  /** The message, once it is stored. */
+  get #entry() {
     const id = this.write?.request.request_id;
-    return {
-      write: client.writes(conversation).find(({ request }) => request.request_id === id),
-      entry: feed.entries.findLast(({ own, request_id }) => own && request_id === id),
-    };
+    return this.#timeline.feed.entries.findLast(({ own, request_id }) => own && request_id === id);
   }
 
   update() {
     const { draft, textarea, isComposing } = this.#field;
-    const entry = this.write && !this.#isSaving && !isComposing && document.activeElement === textarea && this.#message.entry;
+    const entry = this.write && !this.#isSaving && !isComposing && document.activeElement === textarea && this.#entry;
     if (!entry) return;
     this.#timeline.edit(entry);
     const editor = fieldOf(document.activeElement);
@@ -78,14 +74,8 @@ export class EarlyEdit {
     const isWanted = await confirmEdit(conversation, { text: before, reply_to: feed.thread }, text);
     this.#isSaving = false;
     if (!isWanted) return;
-    client.connection.syncOutbox();
-    const { write, entry } = this.#message;
-    const index = entry?.index ?? write?.index;
-    this.end(write || entry ? '' : text);
-    if (!write && !entry) throw complaint(t.writing.notCorrected);
-    if (text === before) return;
-    if (index) client.edit(conversation.id, /** @type {import('../logic/entry.js').Entry} */ ({ index }), text);
-    else if (write) client.connection.outbox.correct(write, text);
-    client.changed();
+    const isKnown = !!this.write && client.actions.correct(this.write, text);
+    this.end(isKnown ? '' : text);
+    if (!isKnown) throw complaint(t.writing.notCorrected);
   }
 }

@@ -1,9 +1,10 @@
 import { button, h, icon, isTouch } from '../dom.js';
 import { addressOfFile } from '../files.js';
 import { copyTexts, limitOf, literalName } from '../logic/copies.js';
+import { summaryOf } from '../logic/files/display.js';
 import { draftOf } from '../logic/files/held.js';
 import { MOST_FILES } from '../logic/files/uploads.js';
-import { forwardText, referencesOf } from '../logic/forwards.js';
+import { forwardText, gistOf, referencesOf } from '../logic/forwards.js';
 import { isolate } from '../logic/names.js';
 import { flawOf } from '../logic/outgoing.js';
 import { labelOf } from '../logic/store.js';
@@ -24,6 +25,8 @@ import { confirmCall, confirmToken } from './sending.js';
 /** @typedef {import('../logic/files/display.js').FileInfo} FileInfo */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
 
+/** How long the dialog waits for the chat, in milliseconds. The connection may be dead without a sign. */
+const PATIENCE = 3000;
 /** Unsent comments, by user and link. Whoever closes the dialog, as to choose another recipient, gets theirs back. @type {Map<string, string>} */
 const comments = new Map();
 const day = timeFormat({ dateStyle: 'long' });
@@ -41,10 +44,8 @@ async function compose(client, entry, conversation) {
   const { id, link = '' } = entry;
   const source = client.store.get(id);
   // Before the comment is written, so that none is written in vain.
-  client.requireConnection();
-  const details = [source, conversation].map((one) => one.isChannel && client.loadAbout(one.id));
-  await Promise.all([client.store.fetch(conversation.id, { limit: 1 }), ...details]);
-  if (!client.may(conversation, 'post')) throw complaint(t.forwarding.closed(labelOf(conversation)));
+  await refreshRights(client, source, conversation);
+  if (conversation.may && !client.may(conversation, 'post')) throw complaint(t.forwarding.closed(labelOf(conversation)));
 
   const key = `${client.user} ${link}`;
   const submit = async (/** @type {string} */ comment) => {
@@ -61,7 +62,7 @@ async function compose(client, entry, conversation) {
     for (const [n, text] of texts.entries()) client.say(conversation.id, text, undefined, n === 0 ? uploads : []);
     field.setText('');
     dialog.close();
-    client.notice((t) => (copy ? t.forwarding.copy : t.forwarding).sent(labelOf(conversation)));
+    if (client.connection.state === 'online') client.notice((t) => (copy ? t.forwarding.copy : t.forwarding).sent(labelOf(conversation)));
   };
   const field = new MessageField({ client, conversation, submit, press: () => false });
   Object.assign(field.textarea, { placeholder: t.forwarding.comment, ariaLabel: t.forwarding.comment });
@@ -74,13 +75,25 @@ async function compose(client, entry, conversation) {
   const wantsCopy = h('input', { type: 'checkbox', name: 'copy', onchange: () => drawAction(action.disabled) });
   const warning = warningFor(client, source, conversation);
   const dialog = openDialog({ title: t.forwarding.to(labelOf(conversation)) }, h('div', { class: 'forward' },
-    drawLinkedMessage(client, link, true),
+    client.connection.state === 'online' ? drawLinkedMessage(client, link, true) : drawExcerpt(client, entry),
     warning && h('div', { class: 'limited' }, h('p', null, icon('lock'), warning), checkbox(wantsCopy, t.forwarding.copy.offer, termsOfCopy(entry))),
     field.element,
     h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), action)));
   field.setText(comments.get(key) ?? '');
   dialog.addEventListener('close', () => comments.set(key, field.textarea.value));
   if (!isTouch()) field.textarea.focus();
+}
+
+/** A message's card needs the chat. @param {Client} client @param {Entry} entry @returns {HTMLElement} */
+const drawExcerpt = ({ people }, entry) => h('blockquote', { class: 'excerpt' },
+  h('strong', { dir: 'auto' }, people.markedAuthor(entry)), h('p', { dir: 'auto' }, summaryOf(gistOf(entry, t.forwarding.mark), entry.files)));
+
+/** Without a connection, what the page knows must do. @param {Client} client @param {Conversation} source @param {Conversation} target @returns {Promise<void>} */
+async function refreshRights(client, source, target) {
+  const details = [source, target].map((one) => one.isChannel && client.loadAbout(one.id));
+  const refreshing = Promise.all([client.store.fetch(target.id, { limit: 1 }), ...details]);
+  const patience = client.connection.state === 'online' ? PATIENCE : 0;
+  await Promise.race([refreshing, new Promise((resolve) => setTimeout(resolve, patience))]);
 }
 
 /** Other chats send a copy, so people expect the recipient to see it. @param {Client} client @param {Conversation} from @param {Conversation} to */

@@ -4,6 +4,7 @@ import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
 import { keyOf } from '../logic/rows.js';
+import { goTo } from '../navigation.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { menuItem, SEPARATOR } from '../parts/menu.js';
 import { addressOfMessage, routeTo } from '../route.js';
@@ -16,6 +17,7 @@ import { quote } from './quoting.js';
 import { showWhoReacted } from './reactions.js';
 import { savingItems } from './saved.js';
 import { copySource } from './source.js';
+import { editUnsent, unsentWriteOf } from './waiting.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 /** @typedef {import('./timeline.js').Timeline} Timeline */
@@ -37,7 +39,11 @@ export function allows(timeline, action, entry) {
     case 'retry':
     case 'discard':
     case 'take_back':
+    case 'withdraw':
       return true;
+    case 'edit':
+    case 'delete':
+      return !!unsentWriteOf(entry) || client.may(conversation, action, entry);
     case 'more':
       return MENU.some(([item]) => allows(timeline, item, entry));
     case 'unread':
@@ -77,7 +83,8 @@ export function allows(timeline, action, entry) {
 export function perform(timeline, action, entry, part, control) {
   const { client } = timeline;
   const { id } = entry;
-  const openThread = () => location.assign(routeTo(id, { thread: entry.reply_to ?? entry.index }, timeline.list));
+  const unsent = unsentWriteOf(entry);
+  const openThread = () => goTo(routeTo(id, { thread: entry.reply_to ?? entry.index }, timeline.list));
   /** @type {Record<string, () => unknown>} */
   const actions = {
     person: () => openPersonCard(client, part, control),
@@ -91,11 +98,15 @@ export function perform(timeline, action, entry, part, control) {
     react: () => pickEmoji(client, t.actions.react, (chosen) => client.react(id, timeline.entryOf(keyOf(entry)) ?? entry, chosen), control),
     reply: openThread,
     thread: openThread,
-    edit: () => timeline.edit(entry),
+    edit: () => (unsent ? editUnsent(client, unsent) : timeline.edit(entry)),
+    withdraw: () => {
+      const write = entry.changes?.find(({ request }) => request.request_id === part);
+      if (write) client.actions.withdraw(write);
+    },
     unread: () => client.markers.markUnread(entry),
     pin: () => client.pin(id, entry),
     unpin: () => client.pin(id, entry),
-    show: () => location.assign(addressOfMessage(entry.link ?? '')),
+    show: () => goTo(addressOfMessage(entry.link ?? '')),
     who: () => showWhoReacted(client, entry),
     quote: () => quote(timeline, entry, part),
     copy: () => copySource(client, entry),
@@ -104,7 +115,8 @@ export function perform(timeline, action, entry, part, control) {
     link: () => copyLink(client, addressOfMessage(entry.link ?? '')),
     delete: async () => {
       if (!(await askToDelete(client, entry))) return;
-      client.delete(id, entry);
+      if (unsent) client.actions.withdraw(unsent);
+      else client.delete(id, entry);
       // The message that has the focus is about to go.
       if (!isTouch()) timeline.focusField();
     },
@@ -123,10 +135,12 @@ export function menuItemsOf(timeline, entry, choose) {
 }
 
 /** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */
-function askToDelete({ people }, { from, bot, text, files }) {
+function askToDelete({ people }, entry) {
+  const { from, bot, text, files } = entry;
   const excerpt = h('blockquote', { class: 'excerpt' }, h('strong', { dir: 'auto' }, people.markedAuthor({ from, bot })),
     h('p', { dir: 'auto' }, summaryOf(gistOf({ text }, t.forwarding.mark), files)));
-  return confirm({ title: t.timeline.deleteTitle, text: files?.length ? t.files.deleteText : t.timeline.deleteText, action: t.actions.delete }, excerpt);
+  const consequence = files?.length ? t.files.deleteText : t.timeline.deleteText;
+  return confirm({ title: t.timeline.deleteTitle, text: unsentWriteOf(entry) ? t.waiting.deleteText : consequence, action: t.actions.delete }, excerpt);
 }
 
 /** @param {import('../logic/client.js').Client} client @param {string} address @returns {Promise<void>} */

@@ -4,6 +4,7 @@ import { plainText, withDisplayNames } from '../logic/tree.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { savedText } from './saved-mark.js';
+import { kindOfWrite, waitingOn } from './waiting.js';
 
 const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 /** The most characters of a text, and of the names of files. More would keep the listener from the replies. */
@@ -17,7 +18,8 @@ const shorten = (text) => (text.length > LONGEST ? `${text.slice(0, LONGEST).rep
  * @param {{entry: import('../logic/entry.js').Entry, replies: number, unread: number} & import('./saved-mark.js').SavedState} row
  * @param {import('../logic/client.js').Client} client @returns {string}
  */
-export function describeMessage(row, { people }) {
+export function describeMessage(row, client) {
+  const { people } = client;
   const { entry, replies, unread } = row;
   const { files = [], mentions = [], write } = entry;
   const { words, forwarded } = referencesOf(entry);
@@ -34,6 +36,7 @@ export function describeMessage(row, { people }) {
     reactions && t.viewing.reactions(reactions),
     entry.pinned && t.pins.mark,
     savedText(row),
+    ...waitingOn(entry, client).map((waiting) => t.waiting.waits(kindOfWrite(waiting))),
     moment.format(new Date(entry.timestamp)),
   ].filter(Boolean).join('; ');
 }

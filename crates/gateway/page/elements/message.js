@@ -1,4 +1,5 @@
 import { button, h, icon } from '../dom.js';
+import { explain } from '../logic/actions.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf, referencesOf } from '../logic/forwards.js';
@@ -19,6 +20,7 @@ import { drawReactions } from './reactions.js';
 import { drawSavedMark } from './saved-mark.js';
 import { avatar, botTag, drawSymbol, guestTag } from './symbol.js';
 import { drawHeldFiles } from './upload-list.js';
+import { drawWaiting } from './waiting.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/rows.js').Row} Row */
@@ -113,7 +115,7 @@ function drawMessage(row, client) {
   const spoken = { 'aria-label': client.people.markedAuthor(entry), 'aria-description': describeMessage(row, client) };
   // A hook may have the name of a person.
   const picture = client.people.hasAccount(entry) ? client.people.pictureOf(from) : undefined;
-  const isWaiting = !!write?.isHeld && !client.uploads.inWrite(write).every(({ info }) => info);
+  const isWaiting = !!write && client.held.isWaiting(write);
   const files = write?.isHeld ? client.uploads.inWrite(write).flatMap(({ info }) => info ?? []) : entry.files;
   const canRemove = client.features.hasActivity && client.may(client.store.get(entry.id), 'delete', entry);
   const { words, forwarded, linked } = referencesOf(entry);
@@ -141,6 +143,7 @@ function drawMessage(row, client) {
       isInThread && entry.also_to_channel
         && h('p', { class: 'also-sent' }, t.activity.threads[isRoom(client.store.get(entry.id)) ? 'alsoSent' : 'alsoSentToConversation']),
       drawReactions(entry, client),
+      drawWaiting(entry, client),
       (replies > 0 || hasDraft) && drawThreadSummary(row, client)),
   );
   // The content security policy forbids `reconcile` to copy a style, so the colour is on the one element that a row always keeps.
@@ -161,8 +164,7 @@ const drawHeld = (isStuck) => h('p', { class: isStuck ? 'failure' : 'held' }, `$
 
 /** @param {import('../logic/outbox.js').Write} write @param {import('../logic/outbox.js').Failure} failure */
 function whyFailed(write, failure) {
-  if (!isMessage(write)) return `${t.timeline.editFailed} ${t.errorText(failure)}`;
-  return `${t.timeline.failed} ${failure.reason === 'no_such_message' ? t.composer.closed : t.files.why(failure) ?? t.errorText(failure)}`;
+  return `${isMessage(write) ? t.timeline.failed : t.timeline.editFailed} ${explain(t, write, failure)}`;
 }
 
 /** An imported pin names nobody. @param {Entry} entry @param {Client} client */

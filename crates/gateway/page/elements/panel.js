@@ -1,5 +1,7 @@
 import { button, h, icon, iconButton, keep, redraw } from '../dom.js';
+import { isFollowing, toggleFollowing } from '../logic/following.js';
 import { labelOf, titleOf } from '../logic/store.js';
+import { goBack } from '../navigation.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { Composer } from './composer.js';
@@ -50,7 +52,7 @@ export class Panel extends View {
   update() {
     const { client } = this;
     const conversation = this.#conversation;
-    const close = () => location.assign(this.#list ?? routeTo(conversation.id));
+    const close = () => goBack(this.#list ?? routeTo(conversation.id));
     const title = this.#isWhole ? titleOf(conversation) : this.timeline.feed.pinned ? t.pins.title : t.threads.one;
     if (this.ariaLabel !== title) this.ariaLabel = title;
     redraw(this.#header,
@@ -77,22 +79,12 @@ export class Panel extends View {
   /** @returns {HTMLElement | false} */
   #drawFollowing() {
     const { client } = this;
-    const { thread, loaded, following } = this.timeline.feed;
+    const { feed } = this.timeline;
+    const { thread, loaded } = feed;
     if (!thread || loaded !== 'yes' || !this.#conversation.joined || !client.features.hasActivity) return false;
     const texts = t.activity.threads;
-    const content = following ? [icon('bellOff'), texts.unfollow] : [icon('bell'), texts.follow];
-    return button(content, () => client.attempt(this.#toggleFollowing()), 'quiet', { name: 'follow', title: texts.followHint });
-  }
-
-  /** @returns {Promise<void>} */
-  async #toggleFollowing() {
-    const { client, timeline: { feed } } = this;
-    const remove = !!feed.following;
-    client.requireConnection();
-    // The first message may be deleted.
-    await client.connection.ask('follow', { target: feed.entries.find(({ deleted }) => !deleted)?.index ?? feed.thread, remove });
-    feed.following = !remove;
-    client.changed();
+    const content = isFollowing(client, feed) ? [icon('bellOff'), texts.unfollow] : [icon('bell'), texts.follow];
+    return button(content, () => toggleFollowing(client, this.#conversation.id, feed), 'quiet', { name: 'follow', title: texts.followHint });
   }
 }
 

@@ -1,6 +1,5 @@
 /** The line that says that a message is saved, or when its reminder is due. */
 import { h, icon, keep } from '../dom.js';
-import { savingOf } from '../logic/saved.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { View } from './view.js';
@@ -14,7 +13,7 @@ const otherYear = timeFormat({ dateStyle: 'medium' });
 
 /** @param {Client} client @param {number} index @returns {SavedState} */
 export function savedStateOf(client, index) {
-  const saving = savingOf(client, index);
+  const saving = client.saved.of(index);
   return { isSaved: !!saving, remindAt: saving?.remindAt, isDue: !!saving && client.markers.reminders.includes(index) };
 }
 

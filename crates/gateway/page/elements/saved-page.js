@@ -19,7 +19,7 @@ export function savedPage(client) {
     return [
       listing.call && readButton(client, item),
       itemButton('clock', listing.remind_at ? texts.change : texts.remind, remind, { name: 'remind' }),
-      itemButton('close', texts.remove, () => client.attempt(save(client, entry, { remove: true }, texts.removed)), { name: 'unsave' }),
+      itemButton('close', texts.remove, () => save(client, { ...entry, listing }, { remove: true }, texts.removed), { name: 'unsave' }),
     ];
   };
   const drawEmpty = () => [emptyState('bookmark', texts.nothingYet, texts.nothing)];

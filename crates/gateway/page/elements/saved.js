@@ -1,6 +1,5 @@
 /** Messages that the user keeps for later, and their reminders. */
 import { button, h, redraw } from '../dom.js';
-import { savingOf } from '../logic/saved.js';
 import { openDialog } from '../parts/dialog.js';
 import { field, form, localValue } from '../parts/forms.js';
 import { menuItem } from '../parts/menu.js';
@@ -22,28 +21,16 @@ const weekday = timeFormat({ weekday: 'short', hour: 'numeric', minute: '2-digit
 /** The items of a message's menu. @param {Client} client @param {Entry} entry @returns {HTMLElement[]} */
 export function savingItems(client, entry) {
   if (!client.features.hasActivity || !entry.link || entry.deleted) return [];
-  const saving = savingOf(client, entry.index);
+  const saving = client.saved.of(entry.index);
   const toggle = saving
-    ? menuItem('unsave', 'bookmark', texts.unsave, () => client.attempt(save(client, entry, { remove: true }, texts.removed)))
-    : menuItem('save', 'bookmark', texts.save, () => client.attempt(saveOnce(client, entry)));
+    ? menuItem('unsave', 'bookmark', texts.unsave, () => save(client, entry, { remove: true }, texts.removed))
+    : menuItem('save', 'bookmark', texts.save, () => save(client, entry, {}, texts.done));
   return [toggle, menuItem('remind', 'clock', saving?.remindAt ? texts.change : texts.remind, () => openReminder(client, entry))];
 }
 
-/** Saving again would remove a reminder that another device has just set. @param {Client} client @param {Entry} entry @returns {Promise<void>} */
-async function saveOnce(client, entry) {
-  client.requireConnection();
-  const { all = [] } = await client.connection.ask('saved', { limit: 1 });
-  if (all.includes(entry.index)) client.notice(() => texts.done);
-  else await save(client, entry, {}, texts.done);
-}
-
-/** @param {Client} client @param {Entry} entry @param {{remove?: boolean, remind_at?: string}} keys @param {string} outcome @returns {Promise<void>} */
-export async function save(client, { index: target }, keys, outcome) {
-  client.requireConnection();
-  await client.connection.ask('save', { target, ...keys });
-  // The signal that updates the lists may be lost.
-  client.markers.refresh();
-  client.notice(() => outcome);
+/** @param {Client} client @param {Entry} entry @param {{remove?: boolean, remind_at?: string}} keys @param {string} outcome */
+export function save(client, entry, keys, outcome) {
+  client.saved.change(entry, keys, () => client.notice(() => outcome));
 }
 
 /** @param {number} days from today */
@@ -63,11 +50,11 @@ const PRESETS = [
 
 /** @param {Client} client @param {Entry} entry */
 export function openReminder(client, entry) {
-  const current = entry.listing?.remind_at ?? savingOf(client, entry.index)?.remindAt;
+  const current = client.saved.of(entry.index)?.remindAt ?? entry.listing?.remind_at;
   /** @param {Date} [time] without one, the message stays saved */
   const set = async (time) => {
     if (time && !(time.getTime() > Date.now())) throw complaint(texts.past);
-    await save(client, entry, { remind_at: time?.toISOString() }, time ? texts.willRemind(timeText(time)) : texts.cancelled);
+    save(client, entry, { remind_at: time?.toISOString() }, time ? texts.willRemind(timeText(time)) : texts.cancelled);
     dialog.close();
   };
   const value = localValue(current && Date.parse(current) > Date.now() ? new Date(current) : morningIn(1));

@@ -10,8 +10,8 @@ import { channelIn, isolate } from '../logic/names.js';
 import { callToAll, flawOf } from '../logic/outgoing.js';
 import { isRoom, labelOf } from '../logic/store.js';
 import { holdsToken } from '../logic/tokens.js';
+import { go, leaveConversation } from '../navigation.js';
 import { choose, confirm } from '../parts/dialog.js';
-import { go } from '../route.js';
 import { t } from '../settings.js';
 import { leavingText } from './closed.js';
 import { complaint } from './complaint.js';
@@ -177,7 +177,7 @@ const ACTIONS = {
     const text = leavingText(client, channel);
     if (!(await confirm({ title: t.commands.leaveTitle(isolate(labelOf(channel))), text, action: t.commands.leave }))) return false;
     await client.connection.ask('leave', { channel: channel.name });
-    if (channel === destination.conversation) go(null);
+    if (channel === destination.conversation) leaveConversation();
     return true;
   },
 

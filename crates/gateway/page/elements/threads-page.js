@@ -1,4 +1,5 @@
 import { ThreadList } from '../logic/thread-list.js';
+import { goTo } from '../navigation.js';
 import { routeTo, THREADS } from '../route.js';
 import { t } from '../settings.js';
 import { itemButton, ListPage, markButton } from './list-page.js';
@@ -16,7 +17,7 @@ export class ThreadsPage extends ListPage {
   #buttonsOf(item) {
     const { markers, store } = this.client;
     const reply = () => {
-      location.assign(this.addressOf(item));
+      goTo(this.addressOf(item));
       // The thread may be open already.
       this.querySelector('papo-panel')?.querySelector('textarea')?.focus();
     };

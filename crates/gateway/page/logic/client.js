@@ -1,4 +1,5 @@
 import { AccountNews } from './account-news.js';
+import { Actions } from './actions.js';
 import { Connection } from './connection.js';
 import { CustomEmoji } from './custom-emoji.js';
 import { Directory } from './directory.js';
@@ -10,11 +11,11 @@ import { HeldMessages } from './files/held.js';
 import { Uploads } from './files/uploads.js';
 import { watchFollowing } from './following.js';
 import { Health } from './health.js';
+import { inquire } from './inquiry.js';
 import { LinkedMessages } from './linked.js';
 import { lifetimeOf, spreadFor } from './long-lists.js';
 import { Markers } from './markers.js';
 import { DeviceCopy } from './offline/copy.js';
-import { isMessage } from './pending.js';
 import { People } from './people.js';
 import { Preferences } from './preferences.js';
 import { MOST_WATCHED, Presence } from './presence.js';
@@ -24,6 +25,7 @@ import { Reading } from './reading.js';
 import { Replay } from './replay.js';
 import { Retention } from './retention.js';
 import { RoleWatcher } from './roles.js';
+import { SavedMessages } from './saved.js';
 import { Search } from './search.js';
 import { isWithDeleted, Store } from './store.js';
 import { Team } from './team.js';
@@ -31,7 +33,6 @@ import { throttle } from './throttle.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').Entry} Entry */
-/** @typedef {import('./outbox.js').Write} Write */
 /** @typedef {import('./store.js').Conversation} Conversation */
 
 /** The number of channels whose details are fetched in parallel. */
@@ -58,8 +59,6 @@ export class Client extends EventTarget {
   #isLearning = false;
   /** The number of missed messages that are new to this page. */
   #missed = 0;
-  /** The writes that are stored, but have not arrived as events. @type {Write[]} */
-  #stored = [];
   #replay;
   #hearFollowing = watchFollowing(this);
   /** What the user was when the page was loaded. */
@@ -84,8 +83,15 @@ export class Client extends EventTarget {
     this.drawer = new Drawer(user, shelf);
     const { positions, conversations, lastRecord, people } = this.drawer.get('state') ?? {};
     this.#replay = new Replay(lastRecord);
-    const connection = new Connection({ connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event) });
+    /** @type {Connection} */
+    const connection = new Connection({
+      connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event), inquire: (write) => inquire(this, write),
+    });
     this.connection = connection;
+    /** @type {Actions} */
+    this.actions = new Actions(this);
+    /** @type {SavedMessages} */
+    this.saved = new SavedMessages(this);
     /** @type {import('./people.js').Chat} */
     const chat = { ask: (service, keys) => connection.ask(service, keys), changed: () => this.changed() };
     this.features = new Features(chat, () => this.#upgraded());
@@ -170,6 +176,7 @@ export class Client extends EventTarget {
     const { store } = this;
     const news = store.apply(event);
     this.markers.hear(event);
+    this.saved.hear(event);
     this.#hearFollowing(event);
     this.people.hear(event);
     this.emoji.hear(event);
@@ -229,9 +236,8 @@ export class Client extends EventTarget {
         this.presence.online = new Set(event.online);
         break;
     }
-    if (event.write && event.outcome === 'stored') this.#hearStored({ ...event.write, index: event.index });
+    this.actions.hear(event);
     this.dispatchEvent(new CustomEvent('heard', { detail: event }));
-    this.#dropFailedChanges();
     if (event.event === 'session_rejected' || event.event === 'login') this.dispatchEvent(new Event(event.event));
     this.changed();
   }
@@ -281,41 +287,12 @@ export class Client extends EventTarget {
 
   /** The chat was restored from a backup, so an index may now be that of another message. */
   #restored() {
-    const { outbox } = this.connection;
-    this.#stored = [];
-    for (const write of outbox.writes) {
-      if (write.request.target) outbox.remove(write);
-      if (!write.request.reply_to) continue;
-      // The user decides whether the text is sent without its thread.
-      delete write.request.reply_to;
-      delete write.request.also_to_channel;
-      outbox.fail(write, { reason: 'restored' });
-    }
+    this.actions.forgetIndexes();
     this.dispatchEvent(new Event('restored'));
     // At once, so that the elements drop their rows before new ones arrive under the same indexes.
     this.dispatchEvent(new Event('change'));
     this.#learn();
     this.notice((t) => t.restored);
-  }
-
-  /** @param {Write} write */
-  #hearStored(write) {
-    for (const upload of this.uploads.inWrite(write)) this.uploads.forget(upload);
-    const conversation = this.#conversationOf(write);
-    // The event may arrive later. Until then, the write keeps its place on the screen.
-    if (conversation.joined) this.#stored = [...this.#stored.filter((earlier) => this.#isAwaited(earlier)), write];
-    else for (const feed of this.store.feedsOf(conversation)) if (feed.loaded === 'yes') feed.open();
-  }
-
-  /** Reports and discards failed writes that hold no text of the user, or whose message is gone. */
-  #dropFailedChanges() {
-    for (const write of this.connection.outbox.writes) {
-      const { failure, request: { service } } = write;
-      if (!failure || isMessage(write) || (service === 'edit' && failure.reason !== 'no_such_message')) continue;
-      this.connection.outbox.remove(write);
-      // The page offers no emoji that the chat refuses, except for the reactions of others whose emoji is gone.
-      this.notice((t) => t.errorText(service === 'react' && failure.reason === 'bad_request' ? { reason: 'no_such_emoji' } : failure));
-    }
   }
 
   /** Fetches the details of the user's channels, where they are unknown. */
@@ -329,6 +306,8 @@ export class Client extends EventTarget {
 
   /** Fetches what is shown and missing, updates the elements and saves the state. The last two happen once for many changes. */
   changed() {
+    this.actions.update();
+    this.markers.update();
     this.reading.update();
     this.held.update();
     this.#draw();
@@ -488,59 +467,42 @@ export class Client extends EventTarget {
    */
   say(id, message, thread, uploads = [], alsoToChannel = false) {
     const reply = thread && { reply_to: thread, ...(alsoToChannel && { also_to_channel: true }) };
-    this.#write(id, this.store.get(id).isChannel ? 'publish' : 'message', { message, ...reply }, uploads.map(({ key }) => key));
+    const service = this.store.get(id).isChannel ? 'publish' : 'message';
+    this.actions.add(id, { service, message, ...reply }, { uploads: uploads.map(({ key }) => key) });
   }
 
   /** @param {string} id @param {Entry} entry @param {string} message */
-  edit(id, { index: target }, message) {
-    for (const { request, failure } of this.connection.outbox.writes) {
-      if (failure && request.target === target) this.discard(request.request_id);
-    }
-    this.#write(id, 'edit', { target, message });
+  edit(id, { index: target, link, text }, message) {
+    const failed = this.connection.outbox.writes.filter(({ request, failure }) => failure && request.service === 'edit' && request.target === target);
+    for (const { request } of failed) this.discard(request.request_id);
+    // The entry shows the text of a failed edit in place of its own.
+    const undo = failed[0]?.undo ?? (typeof text === 'string' ? { service: 'edit', target, message: text } : undefined);
+    this.actions.add(id, { service: 'edit', target, message }, { link, undo });
   }
 
   /** Gives a reaction, or takes it back if the entry shows it. @param {string} id @param {Entry} entry @param {string} emoji */
   react(id, entry, emoji) {
-    for (const keys of toggleReaction(entry, emoji, this)) this.#write(id, 'react', keys);
+    for (const keys of toggleReaction(entry, emoji, this)) this.actions.add(id, { service: 'react', ...keys }, { link: entry.link });
   }
 
   /** Pins a message, or unpins it if the entry is pinned. @param {string} id @param {Entry} entry */
-  pin(id, { index: target, pinned = false }) {
-    this.#write(id, 'pin', { target, remove: pinned });
+  pin(id, { index: target, link, pinned = false }) {
+    this.actions.add(id, { service: 'pin', target, remove: pinned }, { link });
   }
 
   /** @param {string} id @param {Entry} entry */
-  delete(id, { index: target }) {
-    this.#write(id, 'delete', { target });
+  delete(id, { index: target, link }) {
+    this.actions.add(id, { service: 'delete', target }, { link });
   }
 
   /** Removes one file from a message. @param {string} id @param {Entry} entry @param {string} file */
-  detach(id, { index: target }, file) {
-    this.#write(id, 'detach', { target, file });
-  }
-
-  /** @param {string} id @param {string} service @param {object} keys @param {string[]} [uploads] */
-  #write(id, service, keys, uploads) {
-    const { isChannel, name } = this.store.get(id);
-    this.connection.write(service, { ...(isChannel ? { channel: name } : { dst: name }), ...keys }, uploads);
-    this.changed();
+  detach(id, { index: target, link }, file) {
+    this.actions.add(id, { service: 'detach', target, file }, { link });
   }
 
   /** The user's writes in a conversation that have not arrived as events, in order. @param {Conversation} conversation */
   writes(conversation) {
-    const all = [...this.#stored, ...this.connection.outbox.writes];
-    return all.filter((write) => this.#conversationOf(write) === conversation && this.#isAwaited(write));
-  }
-
-  /** @param {Write} write */
-  #conversationOf({ request }) {
-    return this.store.get(this.store.idOf(request) ?? '');
-  }
-
-  /** @param {Write} write */
-  #isAwaited(write) {
-    const { journal, heard } = this.#conversationOf(write);
-    return (write.index ?? Infinity) > heard && !journal.has(this.user, write.request.request_id);
+    return this.actions.in(conversation);
   }
 
   /** Sends a failed write again. @param {string} request_id */
@@ -587,7 +549,7 @@ export class Client extends EventTarget {
     return `#${channel}`;
   }
 
-  /** Changes are not put off like messages: nothing would show that they wait, and they would take effect when nobody expects it. */
+  /** Changes of channels and accounts are not put off like actions on messages: they would take effect when nobody expects it. */
   requireConnection() {
     if (!['online', 'connecting', 'lost'].includes(this.connection.state)) throw Object.assign(new Error('offline'), { reason: 'offline' });
   }

@@ -4,9 +4,13 @@ import { newId, Outbox } from './outbox.js';
 
 /** An event of the gateway. @typedef {{event: string, [key: string]: any}} ChatEvent */
 /** @typedef {Pick<WebSocket, 'readyState'|'send'|'close'|'onopen'|'onmessage'|'onclose'>} Socket */
+/** @typedef {import('./outbox.js').Write} Write */
+/** @typedef {Promise<import('./inquiry.js').Verdict | undefined>} Inquiry */
 
 /** A write is sent again if there is no answer after this time. Its request id makes that harmless. */
 const ANSWER_DEADLINE = 20_000;
+/** The time until a write is tried again after a temporary failure, unless the chat names one. */
+const RETRY = 1500;
 
 /** The reasons of temporary failures, after which the same request may succeed. */
 export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
@@ -43,24 +47,31 @@ export class Connection {
   /** @type {Map<string, {request: object, resolve: (event: ChatEvent) => void, reject: (error: Error) => void, isOnce?: boolean,
    *   isRepeated?: boolean}>} */
   #asked = new Map();
-  /** @type {import('./outbox.js').Write | undefined} */
+  /** The latest index that the page has heard of. */
+  #index = 0;
+  /** @type {Write | undefined} */
   #sending;
+  /** What the chat is being asked about that write. @type {Inquiry | undefined} */
+  #inquiry;
+  #inquire;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #resend;
 
   /**
-   * @param {{connect: () => Socket, drawer: import('./drawer.js').Drawer, positions?: any, listener: (event: ChatEvent) => void}} options
+   * @param {{connect: () => Socket, drawer: import('./drawer.js').Drawer, positions?: any, listener: (event: ChatEvent) => void,
+   *   inquire?: (write: Write) => Inquiry | undefined}} options
    */
-  constructor({ connect, drawer, positions = null, listener }) {
+  constructor({ connect, drawer, positions = null, listener, inquire = () => undefined }) {
     this.#link = new Link({
       connect,
-      opened: () => this.#resume(),
+      opened: (wishes) => this.#resume(wishes),
       closed: () => this.#closed(),
       hear: (event) => this.#hear(event),
       isWaiting: () => !this.#caughtUp || !!this.#sending || this.#asked.size > 0,
       isBehind: () => !this.#caughtUp || [...this.#asked.values()].some(({ isRepeated }) => isRepeated),
     });
     this.#listener = listener;
+    this.#inquire = inquire;
     this.positions = positions;
     this.outbox = new Outbox(drawer);
   }
@@ -127,11 +138,20 @@ export class Connection {
 
   /**
    * Puts a write into the outbox, which sends it as soon as possible.
-   * @param {string} service @param {object} keys @param {string[]} [uploads] the keys of a message's files
+   * @param {string} service @param {object} keys @param {import('./outbox.js').Details} [details] @returns {Write}
    */
-  write(service, keys, uploads) {
+  write(service, keys, details) {
     this.syncOutbox();
-    this.outbox.add(service, keys, uploads);
+    const write = this.outbox.add(service, keys, details);
+    this.check();
+    this.sendNext();
+    return write;
+  }
+
+  /** Withdraws a write. The answer to one that is in flight is not awaited, since the withdrawal may still overtake it. @param {Write} write */
+  withdraw(write) {
+    this.outbox.withdraw(write);
+    if (write.request.request_id === this.#sending?.request.request_id) this.#endTurn();
     this.check();
     this.sendNext();
   }
@@ -144,37 +164,86 @@ export class Connection {
   /** Sends the next write, unless one is in flight. It may be another tab's. */
   sendNext() {
     this.syncOutbox();
+    // An event may have settled a withdrawal.
+    if (this.#sending?.withdrawn && !this.outbox.holds(this.#sending)) {
+      this.outbox.remove(this.#sending);
+      this.#endTurn();
+    }
     if (!this.#caughtUp || this.#sending) return;
     const write = this.outbox.next();
     if (!write) return;
     const delay = this.outbox.delayOf(write);
     if (delay) return this.#sendAgainIn(delay);
+    const inquiry = this.#inquire(write);
+    if (!inquiry && this.outbox.isForgotten(write)) return this.#judge(write, { outcome: 'failed', reason: 'expired' });
+    this.#endTurn();
     this.#sending = write;
-    this.outbox.markSent(write);
+    this.#inquiry = inquiry;
+    if (inquiry) this.#await(write, inquiry);
+    else this.#transmit(write);
+  }
+
+  /** @param {Write} write */
+  #transmit(write) {
+    this.outbox.markSent(write, this.#index);
     this.#send(write.request);
     this.#sendAgainIn(ANSWER_DEADLINE);
+  }
+
+  /** @param {Write} write @param {Inquiry} inquiry @returns {Promise<void>} */
+  async #await(write, inquiry) {
+    const { service } = write.request;
+    const verdict = await inquiry.catch(() => null);
+    if (inquiry !== this.#inquiry) return;
+    this.syncOutbox();
+    const hasChanged = !this.outbox.holds(write) || write.failure || write.request.service !== service;
+    if (verdict === null) this.#sendAgainIn(RETRY);
+    else if (hasChanged) this.#sendAgainIn(0);
+    else if (verdict) this.#judge(write, verdict);
+    else this.#transmit(write);
+  }
+
+  /** Settles a write without sending it. @param {Write} write @param {import('./inquiry.js').Verdict} verdict */
+  #judge(write, verdict) {
+    const { request: { request_id }, withdrawn } = write;
+    const { outcome, index = 0, reason } = verdict;
+    if (outcome === 'failed') this.outbox.fail(write, { reason });
+    else if (outcome === 'withdrawn') this.outbox.remove(write);
+    else if (!this.outbox.undoIfWithdrawn(request_id, index)) this.outbox.confirm(write, index);
+    this.#endTurn();
+    this.sendNext();
+    this.#listener(withdrawn ? { event: 'withdrawn' } : { event: 'answer', request_id, ...verdict, write });
   }
 
   /** @param {ChatEvent} event */
   #hear(event) {
     // A gateway that is older than the page may not know a request.
     if (event.event === 'error') event = { event: 'answer', request_id: event.request_id, outcome: 'failed' };
+    if (Number.isInteger(event.index)) this.#index = Math.max(this.#index, event.index);
     switch (event.event) {
       case 'progress':
         this.positions = event.positions;
         break;
+      case 'restored':
+        this.#index = 0;
+        break;
       case 'caught_up':
-        this.#caughtUp = true;
-        this.sendNext();
+        this.#index = event.index ?? 0;
         break;
       case 'offline':
         this.#failAskedOnce();
         break;
     }
+    if (event.event === 'answer' && this.outbox.find(event.request_id)) this.syncOutbox();
     const write = event.event === 'answer' ? this.outbox.find(event.request_id) : undefined;
+    const isWithdrawn = !!write?.withdrawn;
     if (write) this.#settleWrite(write, event);
     else if (event.request_id) this.#settleAsked(event);
-    this.#listener({ ...event, write });
+    const catchesUp = event.event === 'caught_up';
+    this.#listener({ ...event, write: isWithdrawn ? undefined : write });
+    // Only now, because the listener may have noticed a restore, after which a write could hit another message.
+    this.#caughtUp ||= catchesUp && this.#link.isOpen;
+    if (catchesUp) this.sendNext();
   }
 
   /** Passes an answer to the caller of `ask`. @param {ChatEvent} event */
@@ -190,16 +259,20 @@ export class Connection {
     else asked.resolve(event);
   }
 
-  /** @param {import('./outbox.js').Write} write @param {ChatEvent} answer */
-  #settleWrite(write, { outcome, index, reason, description, retry_after_ms = 1500 }) {
+  /** @param {Write} write @param {ChatEvent} answer */
+  #settleWrite(write, { outcome, index, reason, description, retry_after_ms = RETRY }) {
+    if (write.withdrawn) {
+      // The answer may be to the write or to its withdrawal, which share their id. The next inquiry tells them apart.
+      if (write === this.#sending) this.#sendAgainIn(outcome === 'stored' ? 0 : retry_after_ms);
+      return;
+    }
     if (outcome === 'unknown' || (outcome !== 'stored' && PASSING.has(reason))) {
       this.#sendAgainIn(retry_after_ms);
       return;
     }
     if (outcome === 'stored') this.outbox.confirm(write, index);
-    else this.outbox.fail(write, { reason, description });
-    if (write === this.#sending) this.#sending = undefined;
-    clearTimeout(this.#resend);
+    else if (!write.failure) this.outbox.fail(write, { reason, description });
+    if (write === this.#sending) this.#endTurn();
     this.sendNext();
   }
 
@@ -207,19 +280,25 @@ export class Connection {
   #sendAgainIn(pause) {
     clearTimeout(this.#resend);
     this.#resend = setTimeout(() => {
-      this.#sending = undefined;
+      this.#endTurn();
       this.sendNext();
     }, pause);
   }
 
-  #resume() {
-    this.#send({ service: 'resume', positions: this.positions, understands: UNDERSTANDS });
+  #endTurn() {
+    clearTimeout(this.#resend);
+    this.#sending = undefined;
+    this.#inquiry = undefined;
+  }
+
+  /** @param {object} wishes */
+  #resume(wishes) {
+    this.#send({ service: 'resume', positions: this.positions, understands: UNDERSTANDS, ...wishes });
     for (const { request } of this.#asked.values()) this.#send(request);
   }
 
   #closed() {
-    clearTimeout(this.#resend);
-    this.#sending = undefined;
+    this.#endTurn();
     this.#caughtUp = false;
     for (const asked of this.#asked.values()) asked.isRepeated = true;
   }

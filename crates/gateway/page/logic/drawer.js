@@ -20,7 +20,8 @@ const SHAPES = {
   emoji: (recent) => isList(recent, isText),
   folded: (keys) => isList(keys, isText),
   last: (route) => isText(route) && route.startsWith('#'),
-  outbox: ({ request, written, uploads = [], files = [] }) => isText(request.service) && isText(request.request_id) && isText(request.channel ?? request.dst)
+  outbox: ({ request, written, uploads = [], files = [], marked = [], withdrawn }) => isText(request.service) && isText(request.request_id)
+    && isText(request.channel ?? request.dst) && isList(marked, isRecord) && (!withdrawn || isText(withdrawn.request.service))
     && isText(request.message ?? '') && new Date(written).getTime() >= 0 && isList(uploads, isText) && isList(files, isFile),
   preferences: ({ conversations }) => isList(conversations, isPlace),
   sidebar: ({ sections, conversations }) => isList(sections, ({ id, name }) => id > 0 && isText(name)) && isList(conversations, isPlace),

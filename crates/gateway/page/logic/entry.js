@@ -44,6 +44,7 @@
  * @property {number | string} [days]
  * @property {boolean | string} [remove]
  * @property {import('./outbox.js').Write} [write]  The user's write that the entry shows in advance.
+ * @property {import('./outbox.js').Write[]} [changes]  All of the user's actions on a stored message that have not arrived as events.
  */
 
 /** The operations that a conversation shows as a sentence. */

@@ -1,12 +1,16 @@
+import { PASSING } from './connection.js';
 import { Progress } from './progress.js';
 import { placeOf } from './store.js';
 import { throttle } from './throttle.js';
 import { adopt, counterOf, countersOf, isAhead, recount } from './unread.js';
+import { detailsOfMark, isReadingMark, isTick, messagesFrom, showMarks, threadOf } from './waiting-marks.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').Entry} Entry */
+/** @typedef {import('./outbox.js').Write} Write */
 /** @typedef {import('./store.js').Conversation} Conversation */
 /** @typedef {{service: string, keys: object, mark?: number, stored?: (answer: ChatEvent) => void, refused?: () => void}} Request */
+/** The last unread message of a conversation or a thread. @typedef {{conversation: Conversation, thread?: number, target: number}} End */
 
 /** The minimum time between two requests of a kind, in milliseconds. */
 const PAUSE = 1000;
@@ -17,17 +21,21 @@ const REPEAT = 5000;
 export class Markers {
   /** Whether the first request for the counts has ended. */
   hasAnswer = false;
-  /** The messages whose reminders are due. @type {number[]} */
-  reminders = [];
 
+  /** The messages whose reminders are due, as the account has reported them. @type {number[]} */
+  #reminders = [];
   /** Whether this connection has brought counts. Older ones may lack a `mark_unread`, which a marker would undo. */
   #isCurrent = false;
   /** Whether marks have changed since the last counts. */
   #awaitsMarks = false;
   /** The index that all counts reflect. */
   #index = 0;
-  /** The index of this page's last `mark_unread`; infinite until it is stored. */
-  #ownMark = 0;
+  /** The id of the last `mark_unread` that the user made on the present connection. @type {string | undefined} */
+  #ownMark;
+  /** The marks that are stored, but not in the counts yet. @type {Write[]} */
+  #stored = [];
+  /** The marks that the counts show in advance, each with its conversation. @type {Map<Write, Conversation>} */
+  #shown = new Map();
   /** The requests of the last `REPEAT` milliseconds, as JSON. @type {Set<string>} */
   #sent = new Set();
   #refresh = throttle(async () => void this.#client.connection.signal('unread', {}), PAUSE);
@@ -39,18 +47,81 @@ export class Markers {
     this.#client = client;
   }
 
-  /** Whether the user has marked a message as unread, and the counts do not show it yet. Nothing is read meanwhile. @returns {boolean} */
+  /** Whether the user has just marked a message as unread, and the account's counts lack it. Nothing is read meanwhile. @returns {boolean} */
   get isMarking() {
-    return this.#ownMark > this.#index;
+    return !!this.#ownMark && this.#marks.some(({ request }) => request.request_id === this.#ownMark);
+  }
+
+  /** The messages whose reminders are due. @returns {number[]} */
+  get reminders() {
+    return this.#reminders.filter((index) => !this.isTicked(index));
+  }
+
+  /** Whether the user has marked a message as read, and the account's counts lack it. @param {number} index @returns {boolean} */
+  isTicked(index) {
+    return [...this.#shown.keys()].some((write) => isTick(write) && write.request.target === index);
+  }
+
+  /** Whether a mark that the account's counts lack covers a message. @param {Entry} entry @returns {boolean} */
+  willBeRead(entry) {
+    const conversation = this.#client.store.get(entry.id);
+    const thread = threadOf(entry);
+    const { upto = 0 } = (thread ? conversation.threads.get(thread) : conversation)?.wish ?? {};
+    return entry.index <= upto || this.isTicked(entry.index);
+  }
+
+  /** @returns {Write[]} */
+  get #marks() {
+    return [...this.#stored, ...this.#client.actions.unanswered.filter(isReadingMark)];
   }
 
   /** @param {ChatEvent} event any event of the connection */
   hear(event) {
-    if (event.event === 'offline' || event.event === 'lost') [this.#isCurrent, this.#sent] = [false, new Set()];
-    if (event.event === 'restored') [this.#ownMark, this.reminders] = [0, []];
+    if (event.event === 'offline' || event.event === 'lost') {
+      this.#isCurrent = false;
+      this.#sent = new Set();
+      this.#ownMark = undefined;
+    }
+    if (event.event === 'restored') {
+      this.#index = 0;
+      this.#stored = [];
+      this.#reminders = [];
+    }
+    if (event.write && isReadingMark(event.write)) this.#hearAnswer(event.write, event);
     if (event.event === 'marks_changed') this.#awaitsMarks = true;
     if (event.event === 'counts' || event.event === 'unread') this.#adopt(event);
     if (event.event === 'unread' || (event.event === 'answer' && event.service === 'unread')) this.hasAnswer = true;
+  }
+
+  /** @param {Write} write @param {ChatEvent} answer */
+  #hearAnswer(write, { outcome, index, reason }) {
+    const { actions, connection } = this.#client;
+    const { service, target } = write.request;
+    const conversation = actions.conversationOf(write);
+    if (service === 'mark_read' && reason === 'no_such_message') {
+      // A deleted message needs no mark, but those before it do.
+      connection.outbox.remove(write);
+      const counter = counterOf(conversation, write.thread);
+      if (!isTick(write)) counter.reached = Math.max(counter.reached, target);
+    }
+    if (outcome !== 'stored' || index <= this.#index) return;
+    this.#stored.push({ ...write, index });
+    if (isTick(write)) conversation.cleared.set(target, { asOf: index, stored: index });
+    // The signal may be lost.
+    this.refresh();
+  }
+
+  /** Lets the counts follow the outbox, which other tabs change too. */
+  update() {
+    const marks = this.#marks;
+    const before = this.#shown;
+    if (marks.length === before.size && marks.every((write) => before.has(write))) return;
+    const now = new Map(marks.map((write) => [write, this.#client.actions.conversationOf(write)]));
+    this.#shown = now;
+    for (const conversation of new Set([...before.values(), ...now.values()])) {
+      const within = (/** @type {Map<Write, Conversation>} */ all) => [...all.keys()].filter((write) => all.get(write) === conversation);
+      showMarks(conversation, within(before), within(now));
+    }
   }
 
   /** @param {ChatEvent} counts */
@@ -58,8 +129,9 @@ export class Markers {
     const { store, user } = this.#client;
     store.adoptCounts(counts);
     this.#isCurrent ||= counts.event === 'unread' || counts.conversations.length > 0;
-    if (counts.event === 'unread') [this.#index, this.#awaitsMarks, this.reminders] = [counts.index, false, counts.reminders ?? []];
-    if (!this.isMarking) this.#ownMark = 0;
+    if (counts.event === 'unread') [this.#index, this.#awaitsMarks, this.#reminders] = [counts.index, false, counts.reminders ?? []];
+    this.#stored = this.#stored.filter(({ index = 0 }) => index > this.#index);
+    this.update();
     for (const conversation of store.conversations.values()) {
       // What has stopped a marker may be read or deleted by now.
       for (const [root, { seen }] of countersOf(conversation)) if (seen.size) new Progress(user, conversation, root).advance();
@@ -81,46 +153,42 @@ export class Markers {
     this.#sendAll(!this.#awaitsMarks);
   }
 
-  /** Notes that one message is read, whatever lies before it. @param {Entry} entry @param {number} [stored] the write that says so, if any */
-  clear({ id, index, asOf, reply_to }, stored) {
+  /** Notes that one message is read, whatever lies before it. @param {Entry} entry */
+  clear({ id, index, asOf, reply_to }) {
     const conversation = this.#client.store.get(id);
-    conversation.cleared.set(index, { asOf: stored ?? asOf, stored });
+    conversation.cleared.set(index, { asOf });
     for (const root of new Set([undefined, reply_to])) recount(conversation, root);
   }
 
-  /** Marks a message and the later ones as unread. @param {Entry} entry @returns {Promise<void>} */
-  markUnread({ index: target }) {
-    return this.#attempt(async (connection) => {
-      this.#client.reading.lookAway();
-      this.#ownMark = Infinity;
-      try {
-        this.#ownMark = (await connection.ask('mark_unread', { target })).index;
-      } catch (error) {
-        this.#ownMark = 0;
-        throw error;
-      }
-    });
+  /** Marks a message and the later ones as unread. @param {Entry} entry */
+  markUnread(entry) {
+    const { actions, connection, reading, store } = this.#client;
+    reading.lookAway();
+    const { id, index: target, link } = entry;
+    const details = detailsOfMark(store.get(id), threadOf(entry));
+    const marked = messagesFrom(store, entry);
+    const lastRead = marked.findLast(({ index }) => index <= (details.before?.read ?? 0))?.index;
+    const undo = lastRead ? { service: 'mark_read', target: lastRead, earlier: true } : undefined;
+    const write = actions.add(id, { service: 'mark_unread', target }, { ...details, marked, link, undo });
+    if (connection.state === 'online') this.#ownMark = write?.request.request_id;
   }
 
-  /** Marks one message and its due reminder as read. @param {Entry} entry @returns {Promise<void>} */
-  markOne(entry) {
-    return this.#attempt(async (connection) => {
-      this.clear(entry, (await connection.ask('mark_read', { target: entry.index })).index);
-      this.reminders = this.reminders.filter((index) => index !== entry.index);
-    });
+  /** Marks one message and its due reminder as read. @param {Entry} entry */
+  markOne({ id, index: target, link }) {
+    if (!this.isTicked(target)) this.#client.actions.add(id, { service: 'mark_read', target }, { link });
   }
 
   /** Marks a conversation and its threads as read. @param {Conversation} conversation @returns {Promise<void>} */
   markConversation(conversation) {
-    return this.markPlaces(conversation, countersOf(conversation).filter(([, { unread }]) => unread).map(([root]) => root));
+    return this.markPlaces(conversation, unreadPlaces(conversation));
   }
 
   /** Marks threads as read; `undefined` is the conversation itself. @param {Conversation} conversation @param {(number | undefined)[]} roots */
   markPlaces(conversation, roots) {
     // This index is past all late calls and marks that the user was shown, and before all others.
     const upto = conversation.counted;
-    return this.#attempt((connection) => Promise.all(roots.map(async (thread) => {
-      await connection.ask('read', { ...placeOf(conversation), thread, upto });
+    return this.#attempt(roots.map((thread) => lastUnread(conversation, thread)), (connection) => Promise.all(roots.map(async (thread) => {
+      await connection.askOnce('read', { ...placeOf(conversation), thread, upto });
       const counter = counterOf(conversation, thread);
       if (upto >= counter.mark) counter.reached = Math.max(counter.reached, upto);
       recount(conversation, thread);
@@ -129,28 +197,46 @@ export class Markers {
 
   /** Marks everything as read. @returns {Promise<void>} */
   markAll() {
-    return this.#attempt(async (connection) => {
-      const { index } = await connection.ask('mark_all_read', {});
-      if (this.#index < index) this.reminders = [];
-      for (const conversation of this.#client.store.conversations.values()) {
+    const { conversations } = this.#client.store;
+    const joined = [...conversations.values()].filter((conversation) => conversation.joined);
+    const ends = joined.flatMap((conversation) => unreadPlaces(conversation).map((thread) => lastUnread(conversation, thread)));
+    return this.#attempt(ends, async (connection) => {
+      const { index } = await connection.askOnce('mark_all_read', {});
+      if (this.#index < index) this.#reminders = [];
+      for (const conversation of conversations.values()) {
         const { counted, last } = conversation;
         if (counted < index) adopt(conversation, { unread: 0, mentions: 0, upto: counted, last }, counted);
       }
     });
   }
 
-  /** @param {(connection: import('./connection.js').Connection) => Promise<unknown>} action @returns {Promise<void>} */
-  async #attempt(action) {
+  /**
+   * Marks places as read at once. If that must wait, it ends at the messages that the page knows now, so that later ones stay unread.
+   * @param {End[]} ends @param {(connection: import('./connection.js').Connection) => Promise<unknown>} action @returns {Promise<void>}
+   */
+  async #attempt(ends, action) {
     const client = this.#client;
+    const { actions, connection, features } = client;
+    // A mark that is still in the outbox would follow the request, and undo it.
+    const isBehindMark = actions.unanswered.some(({ request }) => request.service === 'mark_unread');
+    const mustWait = connection.state !== 'online' || !this.hasAnswer;
     try {
-      client.requireConnection();
-      await action(client.connection);
+      if (features.hasActivity && (mustWait || isBehindMark || this.#stored.some((write) => !isTick(write)))) this.#putOff(ends);
+      else await action(connection);
       // The signal may be lost.
       this.refresh();
     } catch (/** @type {any} */ error) {
-      client.notice((t) => t.errorText(error));
+      if (features.hasActivity && (error.reason === 'offline' || PASSING.has(error.reason))) this.#putOff(ends);
+      else client.notice((t) => t.errorText(error));
     }
     client.changed();
+  }
+
+  /** @param {End[]} ends */
+  #putOff(ends) {
+    for (const { conversation, thread, target } of ends) {
+      if (target) this.#client.actions.add(conversation.id, { service: 'mark_read', target, earlier: true }, detailsOfMark(conversation, thread));
+    }
   }
 
   /** @param {boolean} withUncounted @returns {Request[]} */
@@ -175,15 +261,26 @@ export class Markers {
   }
 }
 
+/** @param {Conversation} conversation @returns {(number | undefined)[]} */
+const unreadPlaces = (conversation) => countersOf(conversation).filter(([, { unread }]) => unread).map(([root]) => root);
+
+/** @param {Conversation} conversation @param {number} [thread] @returns {End} */
+function lastUnread(conversation, thread) {
+  const { newest, unlisted, last } = counterOf(conversation, thread);
+  return { conversation, thread, target: Math.max(newest.at(-1)?.index ?? last, unlisted.unread ? last : 0) };
+}
+
 /** What the account has yet to learn, or has lost in a crash. @param {Conversation} conversation @param {boolean} withUncounted @returns {Request[]} */
 function requestsOf(conversation, withUncounted) {
   /** @type {Request[]} */
   const requests = [];
   for (const [thread, counter] of countersOf(conversation)) {
-    const { reached, marked, mark } = counter;
+    const { reached, mark, wish, report: { marked = 0 } } = counter;
     // A marker beyond the counts could pass a `mark_unread` that the page has not heard of.
     const upto = withUncounted ? reached : Math.min(reached, conversation.counted);
     if (upto <= conversation.counted && !isAhead(counter, upto)) continue;
+    // Unlike `read`, the request `mark_read` would undo a waiting mark if it arrived later.
+    if (upto < marked && wish?.unread.length) continue;
     const refused = () => {
       Object.assign(counter, { reached: 0, read: counter.report.upto });
       recount(conversation, thread);

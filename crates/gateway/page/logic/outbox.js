@@ -1,12 +1,35 @@
+import { undoOf } from './undoing.js';
+
 /** @typedef {import('./drawer.js').Drawer} Drawer */
 /** @typedef {{reason?: string, description?: string}} Failure */
 /**
- * A write that the chat has not confirmed yet. `sent` is the time of the first attempt, after which it may have taken effect. It has an
- * `index` once it is stored. A message with files has the keys of its `uploads`, and `isHeld` until they are complete; then it has `files`.
- * A `correction` is the text that the user gave a message after it had left.
- * @typedef {{request: {service: string, request_id: string, [key: string]: any}, written: number, sent?: number, failure?: Failure,
- *   index?: number, correction?: string, uploads?: string[], isHeld?: boolean, files?: import('./files/display.js').FileInfo[]}} Write
+ * What the page notes about an action when the user takes it.
+ * @typedef {object} Details
+ * @property {string[]} [uploads]  The keys of a message's files.
+ * @property {string} [link]  Leads to the message that it is about.
+ * @property {number} [thread]  The thread that it follows, or in which it marks something as read or unread.
+ * @property {import('./undoing.js').Action} [undo]  Brings back the state before it, where that does not follow from the request.
+ * @property {boolean} [hasWaited]  Whether there was no connection.
+ * @property {boolean} [isUnlessSaved]  Whether it is needless if the message is saved already.
+ * @property {{read: number, unread: number, mentions: number}} [before]  The counts before a mark.
+ * @property {import('./unread.js').Item[]} [marked]  The messages that a mark makes unread.
  */
+/**
+ * @typedef {object} WriteState
+ * @property {{service: string, request_id: string, [key: string]: any}} request
+ * @property {number} written
+ * @property {number} [sent]  The time of the first attempt, after which it may have taken effect.
+ * @property {number} [after]  An index that the chat had reached before that attempt.
+ * @property {boolean} [isBeforeRestore]  Whether the chat was restored after that attempt.
+ * @property {Failure} [failure]
+ * @property {number} [index]  Where it is stored.
+ * @property {string} [correction]  The text that the user gave a message after it had left.
+ * @property {boolean} [isHeld]  Whether it waits for its uploads. Then it gets `files`.
+ * @property {import('./files/display.js').FileInfo[]} [files]
+ * @property {Write} [withdrawn]  What it was before the user withdrew it. Its request is then `withdraw`, under the same id. So a page of an
+ *   earlier release cannot send the original either.
+ */
+/** A write that the chat has not confirmed yet. @typedef {WriteState & Details} Write */
 
 /** Returns a new request id. Does not use `randomUUID`, which browsers provide only over TLS. */
 export const newId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -26,6 +49,10 @@ export class Outbox {
   #drawer;
   /** @type {Write[]} */
   writes = [];
+  /** Whether a write must let an earlier message with files go first. @type {(write: Write) => boolean} */
+  mustWait = () => false;
+  /** The writes that this tab has withdrawn before they left. Another tab may have sent one in that very moment. @type {Map<string, Write>} */
+  #dropped = new Map();
   /** When this tab first saw each write of another tab. @type {WeakMap<Write, number>} */
   #seen = new WeakMap();
 
@@ -48,10 +75,11 @@ export class Outbox {
     const writes = stored.map((write) => {
       const known = this.find(write.request.request_id);
       if (!known) this.#seen.set(write, Date.now());
-      return Object.assign(known ?? write, write);
+      return known ? overwrite(known, write) : write;
     });
     if (sending && this.writes.includes(sending) && !writes.includes(sending)) writes.push(sending);
     this.writes = writes.sort((a, b) => a.written - b.written || a.request.request_id.localeCompare(b.request.request_id));
+    for (const write of this.writes) if (this.#dropped.delete(write.request.request_id)) this.withdraw(write);
   }
 
   /** How long this tab leaves a write to the tab that made it, in milliseconds. It never delays its own. @param {Write} write @returns {number} */
@@ -60,24 +88,32 @@ export class Outbox {
     return hasOwn ? 0 : Math.max(0, (this.#seen.get(write) ?? 0) + TAKEOVER - Date.now());
   }
 
-  /** @param {string} service @param {object} keys @param {string[]} [uploads] @returns {Write} */
-  add(service, keys, uploads = []) {
+  /** @param {string} service @param {object} keys @param {Details & {written?: number}} [details] @returns {Write} */
+  add(service, keys, { uploads = [], ...details } = {}) {
     const last = this.writes.at(-1)?.written ?? 0;
     /** @type {Write} */
-    const write = { request: { service, request_id: newId(), ...keys }, written: Math.max(Date.now(), last + 1) };
+    const write = { request: { service, request_id: newId(), ...keys }, written: Math.max(Date.now(), last + 1), ...details };
     // A page of an earlier release would send the write at once. The keys are no ids, so the chat refuses it, and no file is left out.
     if (uploads.length) Object.assign(write, { uploads, isHeld: true, request: { ...write.request, files: uploads } });
-    this.writes.push(write);
+    const others = this.writes.filter(({ request }) => request.request_id !== write.request.request_id);
+    this.writes = [...others, write].sort((a, b) => a.written - b.written);
     this.#store(write);
     return write;
   }
 
   /** The next write to send. Only one is sent at a time, which keeps their order. @returns {Write | undefined} */
   next() {
-    for (const write of this.writes) {
-      if (write.sent && !write.failure && Date.now() - write.sent > REMEMBERED) this.fail(write, { reason: 'expired' });
-    }
-    return this.writes.find((write) => !write.failure && !write.isHeld);
+    return this.writes.find((write) => !write.failure && !write.isHeld && !this.mustWait(write));
+  }
+
+  /** Whether the chat may have forgotten the id of a write, as far as the device's clock tells. @param {Write} write @returns {boolean} */
+  isForgotten({ sent }) {
+    return !!sent && Math.abs(Date.now() - sent) > REMEMBERED;
+  }
+
+  /** Whether no tab has settled or removed a write. @param {Write} write @returns {boolean} */
+  holds({ request }) {
+    return !!this.#drawer.get(`outbox:${request.request_id}`);
   }
 
   /** Lets a message go whose files are complete. @param {Write} write @param {import('./files/display.js').FileInfo[]} files */
@@ -86,8 +122,9 @@ export class Outbox {
     this.#store(write);
   }
 
-  /** @param {Write} write */
-  markSent(write) {
+  /** @param {Write} write @param {number} index the latest that the page knows */
+  markSent(write, index) {
+    if (!write.sent) write.after = index;
     write.sent ??= Date.now();
     this.#store(write);
   }
@@ -106,26 +143,94 @@ export class Outbox {
 
   /** The chat has stored a write. @param {Write} write @param {number} index */
   confirm(write, index) {
-    const { correction, request: { channel, dst, message } } = write;
-    if ((correction ?? message) !== message) this.add('edit', { channel, dst, target: index, message: correction });
+    const { correction, request: { request_id, channel, dst, message } } = write;
+    // Two tabs may get the answer. They derive the same id, so the edit takes effect once.
+    const edit = { request_id: `${request_id}-edit`, channel, dst, target: index, message: correction };
+    if ((correction ?? message) !== message) this.add('edit', edit, { undo: { service: 'edit', target: index, message } });
     this.remove(write);
   }
 
   /** @param {Write} write @param {Failure} failure */
   fail(write, failure) {
+    // Another tab has dealt with it.
+    if (!this.holds(write)) return this.remove(write);
     if (write.correction !== undefined) write.request.message = write.correction;
     write.failure = failure;
     this.#store(write);
   }
 
+  /** Lets a write that was too old to be repeated wait again, under its id. @param {Write} write */
+  revive(write) {
+    delete write.failure;
+    this.#store(write);
+  }
+
   /**
    * Retries a failed write. It gets a new id, since the chat would answer the old one as before.
-   * @param {Write} write
+   * @param {Write} write @param {string} [request_id] with it, the write keeps its place in the order
    */
-  retry(write) {
-    const { service, request_id: _, ...keys } = write.request;
+  retry(write, request_id) {
+    const { request: { service, ...keys }, uploads, link, thread, undo, before, marked, written } = write;
     this.remove(write);
-    this.add(service, keys, write.uploads);
+    const details = { uploads, link, thread, undo, before, marked, ...(request_id && { written }) };
+    this.add(service, { ...keys, request_id: request_id ?? newId() }, details);
+  }
+
+  /** Removes a write that has not left. Any other waits until the chat has said whether it arrived. @param {Write} chosen */
+  withdraw(chosen) {
+    const { request_id, channel, dst } = chosen.request;
+    const write = this.find(request_id) ?? chosen;
+    if (write.withdrawn) return;
+    const { request, written, sent, after, undo, thread, link, isBeforeRestore } = write;
+    const withdrawn = { request: { ...request, message: undefined, files: undefined }, written, undo, thread };
+    // A write that is gone may have been sent and confirmed by another tab.
+    const isKnown = this.writes.includes(write);
+    if (isKnown && (!sent || write.failure)) {
+      this.#dropped.set(request_id, withdrawn);
+      return this.remove(write);
+    }
+    const withdrawal = { request: { service: 'withdraw', request_id, channel, dst }, written, link, isBeforeRestore, withdrawn };
+    overwrite(write, { ...withdrawal, sent: sent ?? Date.now(), after: after ?? 0 });
+    if (!isKnown) this.writes = [...this.writes, write].sort((a, b) => a.written - b.written);
+    this.#store(write);
+  }
+
+  /** A write has taken effect at an index. @param {string} id @param {number} index @returns {boolean} whether the user had withdrawn it */
+  undoIfWithdrawn(id, index) {
+    const withdrawal = this.find(id);
+    const original = withdrawal?.withdrawn ?? this.#dropped.get(id);
+    if (!original) return false;
+    this.#dropped.delete(id);
+    const { request: { channel, dst }, written, thread } = original;
+    const undo = undoOf(original, index);
+    if (!undo) {
+      const told = withdrawal ?? this.add('withdraw', { request_id: id, channel, dst });
+      this.fail(Object.assign(told, { withdrawn: original }), { reason: 'too_late' });
+      return true;
+    }
+    const { service, ...keys } = undo;
+    this.add(service, { ...keys, request_id: `${id}-undo`, channel, dst }, { written, thread, link: withdrawal?.link, hasWaited: true });
+    if (withdrawal) this.remove(withdrawal);
+    return true;
+  }
+
+  /** The chat was restored from a backup, so an index may now be that of another message. */
+  forgetIndexes() {
+    for (const [id, { request }] of this.#dropped) if (request.target) this.#dropped.delete(id);
+    for (const write of this.writes) {
+      const { request, withdrawn } = write;
+      const { target, reply_to } = request;
+      for (const key of ['target', 'reply_to', 'also_to_channel']) delete request[key];
+      if (write.sent) Object.assign(write, { after: 0, isBeforeRestore: true });
+      this.#store(write);
+      // The user decides whether a reply is sent without its thread.
+      if (reply_to) this.fail(write, { reason: 'restored' });
+      if (target) this.fail(write, { reason: 'target_restored' });
+      if (!withdrawn?.request.target) continue;
+      withdrawn.request = { service: withdrawn.request.service, request_id: request.request_id, emoji: withdrawn.request.emoji };
+      withdrawn.undo = undefined;
+      this.fail(write, { reason: 'unchecked' });
+    }
   }
 
   /** @param {Write} write */
@@ -138,4 +243,10 @@ export class Outbox {
   #store(write) {
     this.#drawer.set(`outbox:${write.request.request_id}`, write);
   }
+}
+
+/** Others hold on to a write, so it stays the same object. @param {Write} write @param {Write} state @returns {Write} */
+function overwrite(write, state) {
+  for (const key of Object.keys(write)) if (!(key in state)) Reflect.deleteProperty(write, key);
+  return Object.assign(write, state);
 }

@@ -74,7 +74,8 @@ export class PagedList extends Collection {
     this.#needed.push(...listings);
     return listings.flatMap((listing) => {
       const entry = this.get(listing.index);
-      return entry && this.accepts({ entry, listing }) ? { entry, listing } : [];
+      if (!entry || !this.accepts({ entry, listing })) return [];
+      return { entry, listing: listing.unread && this.client.markers.willBeRead(entry) ? { ...listing, unread: false } : listing };
     });
   }
 

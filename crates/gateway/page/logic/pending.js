@@ -9,15 +9,17 @@ export const isMessage = ({ request: { service } }) => service === 'publish' || 
 
 /** Returns the entries as they will be after the writes. @param {Entry[]} entries @param {Write[]} writes @param {string} user @returns {Entry[]} */
 export function withChanges(entries, writes, user) {
-  const changes = writes.filter((write) => !isMessage(write));
+  // A failed edit keeps its text in sight.
+  const changes = writes.filter((write) => !isMessage(write) && (!write.failure || write.request.service === 'edit'));
   if (!changes.length) return entries;
   return entries.map((entry) => changes.reduce((changed, write) => afterWrite(changed, write, user), entry));
 }
 
-/** @param {Entry} entry @param {Write} write @param {string} user @returns {Entry} */
-function afterWrite(entry, write, user) {
+/** @param {Entry} stored @param {Write} write @param {string} user @returns {Entry} */
+function afterWrite(stored, write, user) {
   const { service, target, message, emoji, remove, file } = write.request;
-  if (target !== entry.index || entry.deleted) return entry;
+  if (target !== stored.index || stored.deleted) return stored;
+  const entry = { ...stored, changes: [...stored.changes ?? [], write] };
   switch (service) {
     case 'edit':
       return { ...entry, text: message, tree: undefined, write };
@@ -27,8 +29,10 @@ function afterWrite(entry, write, user) {
       return { ...entry, pinned: !remove };
     case 'detach':
       return { ...entry, files: entry.files?.filter(({ id }) => id !== file) };
-    default:
+    case 'delete':
       return { ...entry, write };
+    default:
+      return entry;
   }
 }
 

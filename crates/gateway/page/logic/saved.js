@@ -9,7 +9,7 @@ const PAGE = 10;
 /** The minimum time between two requests, in milliseconds. */
 const PAUSE = 300;
 
-class SavedMessages {
+export class SavedMessages {
   /** @type {Map<number, Saving>} */
   #saved = new Map();
   /** The saved messages whose reminders were fetched since the last change. @type {Set<number>} */
@@ -23,20 +23,55 @@ class SavedMessages {
   /** @param {Client} client */
   constructor(client) {
     this.#client = client;
-    client.addEventListener('heard', (heard) => {
-      const { event } = /** @type {CustomEvent} */ (heard).detail;
-      if (event === 'restored') this.#saved.clear();
-      // All counts are read again after a gap, in which a signal may have been lost.
-      this.#isOutdated ||= ['marks_changed', 'unread', 'restored'].includes(event);
-    });
   }
 
-  /** @param {number} index @returns {Saving | undefined} */
+  /** @param {import('./connection.js').ChatEvent} event any event of the connection */
+  hear({ event, write, outcome }) {
+    if (event === 'restored') this.#saved.clear();
+    // All counts are read again after a gap, in which a signal may have been lost.
+    this.#isOutdated ||= ['marks_changed', 'unread', 'restored'].includes(event);
+    if (write?.request.service !== 'save' || outcome !== 'stored') return;
+    const saving = savingAfter(write);
+    if (saving) this.#saved.set(write.request.target, saving);
+    else this.#saved.delete(write.request.target);
+    // The signal that updates the lists may be lost.
+    this.#client.markers.refresh();
+  }
+
+  /**
+   * Returns what is known of a message, with the user's waiting actions, and lets the client redraw when it knows more.
+   * @param {number} index @returns {Saving | undefined} nothing unless it is saved
+   */
   of(index) {
     const saving = this.#saved.get(index);
     if (saving && !this.#current.has(index)) this.#wanted.add(index);
     if (this.#isOutdated || this.#wanted.size) this.#load();
-    return saving;
+    const waiting = this.#client.connection.outbox.writes.findLast(({ request, failure }) => request.target === index && request.service === 'save' && !failure);
+    return waiting ? savingAfter(waiting) : saving;
+  }
+
+  /**
+   * Saves a message, sets or removes its reminder, or takes it out of the list.
+   * @param {import('./entry.js').Entry} entry @param {{remove?: boolean, remind_at?: string}} keys @param {() => void} confirm
+   */
+  change({ id, index: target, link, listing }, keys, confirm) {
+    const known = this.of(target);
+    const remind_at = known?.remindAt ?? listing?.remind_at;
+    const isSaved = !!(known || remind_at || keys.remove);
+    const undo = isSaved ? { service: 'save', target, remind_at } : { service: 'save', target, remove: true };
+    const isUnlessSaved = !isSaved && !keys.remind_at;
+    this.#client.actions.add(id, { service: 'save', target, ...keys }, { link, undo, isUnlessSaved }, confirm);
+  }
+
+  /** What the account has reported, for the device's copy. @returns {[number, Saving][]} */
+  snapshot() {
+    return [...this.#saved];
+  }
+
+  /** Shows the marks of an earlier visit until the account reports its own. @param {unknown} snapshot */
+  restore(snapshot) {
+    if (this.#client.markers.hasAnswer || !Array.isArray(snapshot)) return;
+    this.#saved = new Map(snapshot.filter((item) => Number.isInteger(item?.[0]) && item[1]));
   }
 
   /** @returns {Promise<void>} */
@@ -69,15 +104,5 @@ class SavedMessages {
   }
 }
 
-/** @type {WeakMap<Client, SavedMessages>} */
-const byClient = new WeakMap();
-
-/**
- * Returns what is known of a message, and lets the client redraw when it knows more.
- * @param {Client} client @param {number} index @returns {Saving | undefined} nothing unless it is saved
- */
-export function savingOf(client, index) {
-  const saved = byClient.get(client) ?? new SavedMessages(client);
-  byClient.set(client, saved);
-  return saved.of(index);
-}
+/** @param {import('./outbox.js').Write} write @returns {Saving | undefined} */
+const savingAfter = ({ request: { remove, remind_at } }) => (remove ? undefined : { remindAt: remind_at });

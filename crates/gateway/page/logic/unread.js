@@ -3,7 +3,10 @@
 /** @typedef {import('./store.js').Conversation} Conversation */
 /** An unread message. `at` is the edit that has made it a late call. @typedef {{index: number, thread?: number, mention?: boolean, at?: number}} Item */
 /** The unread messages that the counts do not name. None is after `end`. @typedef {{unread: number, mentions: number, end: number}} Unlisted */
-/** The account's counts. @typedef {{upto: number, listed: Item[], unlisted: Unlisted}} Report */
+/**
+ * The account's counts. They are `isKept` if they come from an earlier visit.
+ * @typedef {{upto: number, listed: Item[], unlisted: Unlisted, marked?: number, isKept?: boolean}} Report
+ */
 /**
  * What is unread in a conversation or in a thread.
  * @typedef {object} Counter
@@ -11,13 +14,14 @@
  * @property {number} read  The user has read up to this index, on any device.
  * @property {number} reached  The message up to which the user has read in this browser. Only this marker is sent.
  * @property {Set<number>} seen  The messages after `read` that were on the screen.
- * @property {number} marked  The index of the `mark_unread` that is in force, or 0.
+ * @property {number} marked  The index of the `mark_unread` that is in force, or 0. It is infinite for one that the counts lack.
  * @property {number} mark  The latest one that this browser knows of.
  * @property {number} unread
  * @property {number} mentions
  * @property {Item[]} newest  The newest unread messages, and all late calls.
  * @property {Unlisted} unlisted
  * @property {Report} report
+ * @property {{upto: number, unread: Item[]} | undefined} wish  What the user has marked as read and as unread, while the counts lack it.
  * @property {import('./visit.js').Place | undefined} place
  */
 
@@ -29,7 +33,7 @@ const PLACE_LIFETIME = 12 * 3600_000;
 /** @returns {Counter} */
 const newCounter = () => ({
   last: 0, read: 0, reached: 0, seen: new Set(), marked: 0, mark: 0, unread: 0, mentions: 0, newest: [], unlisted: NOTHING.unlisted,
-  report: NOTHING, place: undefined,
+  report: NOTHING, place: undefined, wish: undefined,
 });
 
 /** The counters of a conversation and its threads. @returns {Counter & Pick<Conversation, 'threads' | 'late' | 'cleared'>} */
@@ -56,14 +60,24 @@ export const isAhead = ({ report: { upto, listed, unlisted } }, marker) =>
 /** Takes what the user has read off the account's counts. @param {Conversation} conversation @param {number} [root] */
 export function recount(conversation, root) {
   const [counter, { cleared }] = [counterOf(conversation, root), conversation];
-  const { report, seen } = counter;
-  const read = counter.read = Math.max(counter.read, counter.reached);
-  const newest = report.listed.filter(({ index, at }) => (at || index > read) && !cleared.has(index));
+  const { report, seen, wish } = counter;
+  const read = counter.read = Math.max(wish ? Math.max(report.upto, wish.upto) : counter.read, counter.reached);
   const unlisted = read >= report.unlisted.end ? NOTHING.unlisted : report.unlisted;
+  const listed = report.listed.filter(({ index, at }) => at || index > read);
+  const wished = (wish?.unread ?? []).filter(({ index }) => index <= read || !unlisted.unread || index > unlisted.end);
+  const newest = merged(wished, listed).filter(({ index }) => !cleared.has(index));
+  if (wish?.unread.length) {
+    counter.read = Math.min(read, ...wish.unread.map(({ index }) => index - 1));
+    counter.marked = Infinity;
+  }
   Object.assign(counter, { newest, unlisted, unread: unlisted.unread + newest.length, mentions: unlisted.mentions + mentionsIn(newest) });
   for (const index of seen) if (index <= read) seen.delete(index);
   conversation.late = conversation.late.filter(({ index }) => !cleared.has(index));
 }
+
+/** @param {Item[]} some @param {Item[]} others @returns {Item[]} each message once, in order */
+const merged = (some, others) =>
+  (some.length ? [...new Map([...some, ...others].map((item) => [item.index, item])).values()].sort((a, b) => a.index - b.index) : others);
 
 /** @param {Item[]} items */
 const mentionsIn = (items) => items.filter(({ mention }) => mention).length;
@@ -89,7 +103,7 @@ export function adopt(conversation, reported, index) {
     // Counting stops at a limit, but `first` is exact.
     const atLeast = first < listed[0]?.index ? 1 : 0;
     const unlisted = { unread: Math.max(atLeast, unread - listed.length), mentions: Math.max(0, mentions - mentionsIn(listed)), end };
-    Object.assign(counter, { report: { upto, listed, unlisted }, marked, read: upto, last: Math.max(counter.last, listed.at(-1)?.index ?? 0) });
+    Object.assign(counter, { report: { upto, listed, unlisted, marked }, marked, read: upto, last: Math.max(counter.last, listed.at(-1)?.index ?? 0) });
     if (marked <= counter.mark) continue;
     // Sending what was read before the mark would undo it.
     Object.assign(counter, { mark: marked, reached: 0, seen: new Set(), place: undefined });

@@ -22,6 +22,7 @@ import offline from './offline/en.js';
 import setup from './setup/en.js';
 import forwarding from './forwarding/en.js';
 import viewing from './viewing/en.js';
+import waiting from './waiting/en.js';
 import writing from './writing/en.js';
 import content from './content/en.js';
 
@@ -35,6 +36,7 @@ const errors = {
   ...tokens.factor.refusals,
   ...logins.refusals,
   ...setup.refusals,
+  ...waiting.refusals,
   wrong_password: 'Name and password do not match. Check both and try again.',
   user_exists: 'Somebody has that name. Choose another one, or log in if it is yours.',
   password_required: 'Choose a password.',
@@ -115,6 +117,7 @@ export default {
   setup,
   preferences,
   messages,
+  waiting,
   health,
   frame,
   details,

@@ -22,6 +22,7 @@ import offline from './offline/pt-BR.js';
 import setup from './setup/pt-BR.js';
 import forwarding from './forwarding/pt-BR.js';
 import viewing from './viewing/pt-BR.js';
+import waiting from './waiting/pt-BR.js';
 import writing from './writing/pt-BR.js';
 import content from './content/pt-BR.js';
 
@@ -35,6 +36,7 @@ const errors = {
   ...tokens.factor.refusals,
   ...logins.refusals,
   ...setup.refusals,
+  ...waiting.refusals,
   wrong_password: 'Nome ou senha não conferem. Confira os dois e tente de novo.',
   user_exists: 'Esse nome já é de alguém. Escolha outro, ou entre se ele for seu.',
   password_required: 'Escolha uma senha.',
@@ -113,6 +115,7 @@ export default {
   setup,
   preferences,
   messages,
+  waiting,
   health,
   frame,
   details,
