@@ -74,25 +74,45 @@ export async function say(page, text) {
   await page.click('.send');
 }
 
-/** Points at a message, which shows its toolbar. @param {object} page @param {string} selector @param {boolean} [isPhone] */
-export async function point(page, selector, isPhone) {
+/** Points at a message, which shows its toolbar. @param {object} page @param {string} selector */
+export async function point(page, selector) {
   // The toolbar follows only a pointer that enters a message.
-  if (!isPhone) await page.mouse.move(0, 0);
-  await page[isPhone ? 'tap' : 'hover'](selector, { position: { x: 6, y: 12 } });
+  await page.mouse.move(0, 0);
+  await page.hover(selector, { position: { x: 6, y: 12 } });
 }
 
-/** Rests a finger on something until `shown` appears. @param {object} page @param {string} selector @param {string} shown */
-export async function hold(page, selector, shown) {
-  await page.locator(selector).scrollIntoViewIfNeeded();
-  const { x, y, height } = await page.locator(selector).boundingBox();
+/** Rests a finger on something until `shown` appears. @param {object} page @param {string} selector @param {string} shown @param {number} [timeout] */
+export async function hold(page, selector, shown, timeout) {
+  const held = page.locator(selector).first();
+  await held.scrollIntoViewIfNeeded();
+  const { x, y, height } = await held.boundingBox();
   const debug = await page.context().newCDPSession(page);
   await debug.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + 12, y: y + height / 2 }] });
-  await page.waitForSelector(shown);
-  await debug.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  try {
+    await page.waitForSelector(shown, { timeout });
+  } finally {
+    await debug.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  }
 }
 
-/** Presses a button of a message's toolbar, or of its menu. @param {object} page @param {string} selector @param {string} action */
+/** Holds a message, and presses something in its sheet. @param {object} page @param {string} selector @param {string} action */
+async function actByFinger(page, selector, action) {
+  const item = action === 'more' ? '.message-sheet' : `.message-sheet [data-action=${action}]`;
+  // A sheet offers what was allowed when it opened.
+  await eventually(async () => {
+    if (await page.isVisible('.message-sheet')) await page.keyboard.press('Escape');
+    await hold(page, selector, item, 3000);
+  });
+  if (action === 'more') return;
+  const sheet = await page.$('.message-sheet');
+  await page.tap(item);
+  // A tap returns before its click.
+  await sheet.waitForElementState('hidden');
+}
+
+/** Presses a button of a message's toolbar, or of its menu or sheet. @param {object} page @param {string} selector @param {string} action */
 export async function act(page, selector, action) {
+  if (await page.evaluate(() => matchMedia('(pointer: coarse)').matches)) return actByFinger(page, selector, action);
   if (!['show', 'react', 'reply', 'edit', 'more'].includes(action)) {
     const item = `.popup [data-action=${action}]`;
     // A menu offers what was allowed when it opened.
@@ -103,19 +123,17 @@ export async function act(page, selector, action) {
     });
     return page.click(item);
   }
-  const isPhone = await page.evaluate(() => {
+  await page.evaluate(() => {
     window.hasActed = false;
     window.noteAction ??= ({ target }) => (window.hasActed ||= !!target.closest('.actions button'));
     addEventListener('click', window.noteAction, { capture: true });
-    return matchMedia('(pointer: coarse)').matches;
   });
   // Whatever arrives may move the message from under the pointer. A press that has timed out may still count, and is not repeated.
   await eventually(async () => {
     if (await page.evaluate(() => window.hasActed)) return;
-    await point(page, selector, isPhone);
-    await page[isPhone ? 'tap' : 'click'](`${selector} .actions [data-action=${action}]`, { timeout: 5000 });
+    await point(page, selector);
+    await page.click(`${selector} .actions [data-action=${action}]`, { timeout: 5000 });
   });
-  // A tap returns before its click.
   await page.waitForFunction(() => window.hasActed);
 }
 

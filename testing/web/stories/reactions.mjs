@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
-import { eventually, PHONE, point, request, say } from '../people.mjs';
+import { eventually, PHONE, request, say } from '../people.mjs';
 import { act, arrive, gone, meet, message } from '../stage.mjs';
 
 const shows = (page, chips) => eventually(async () => assert.equal((await page.locator('article .reaction').allTextContents()).join(' '), chips));
@@ -60,8 +60,8 @@ test('files are removed one by one, and their message keeps its quick reaction a
   await request(lena, [{ service: 'publish', channel: 'engano', files }]);
   await act(mauro, 'article', 'pin');
   await lena.waitForSelector('.pinned:has-text("Mauro")');
-  await point(mauro, 'article', true);
-  await mauro.tap('.quick [value="👍"]');
+  await act(mauro, 'article', 'more');
+  await mauro.tap('.message-sheet .quick [value="👍"]');
   await shows(lena, '👍1');
   assert.equal(await mauro.locator('[data-action=detach]').count(), 0);
   for (const [file, left] of [[files[0], 1], [files[1], 0]]) {

@@ -84,7 +84,6 @@ test('viewing: the viewer goes through a conversation’s pictures, and runs no 
   await send(page, 'Newest', { 'tall.jpg': await photo(page, 400, 3000), 'wide.jpg': await photo(page, 900, 500), 'plan.svg': bytes(svg) });
   await page.reload();
   await page.waitForSelector('[title="tall.jpg"] [data-state=shown]');
-  await point(page, message('Newest'), true);
   await inspect(page, 'viewing-pictures');
   await page.tap(`${card('plan.svg')} [name=view]`);
   assert.match(await page.getAttribute(viewed('plan.svg'), 'src'), /^data:/);

@@ -21,6 +21,7 @@ import { BottomBar } from './places.js';
 import { PrivatePage } from './private-page.js';
 import { NameOffer } from './profile.js';
 import { savedPage } from './saved-page.js';
+import { openHitSheet } from './search-hit-sheet.js';
 import { SearchOrigin } from './search-origin.js';
 import { openSearch, ResultsBar, searchIn, SearchPage } from './search-page.js';
 import { openShortcuts } from './shortcuts.js';
@@ -250,7 +251,7 @@ export class ChatPage extends View {
       case SAVED:
         return client.features.hasActivity ? savedPage(client) : undefined;
       case SEARCH:
-        return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch() });
+        return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch(), openSheet: openHitSheet });
       case CHANNELS:
         return client.guest ? undefined : channelsPage(client);
       case PEOPLE:

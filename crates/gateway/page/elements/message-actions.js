@@ -1,17 +1,22 @@
 import { h, iconButton } from '../dom.js';
+import { awaitHold, isByFinger } from '../parts/hold.js';
 import { openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
 import { allows, LABELS, menuItemsOf, perform } from './message-action-list.js';
+import { openMessageSheet } from './message-sheet.js';
 import { offerQuickReactions } from './quick-reactions.js';
 
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 
 /** The buttons of the toolbar, each with its icon. */
 const BUTTONS = /** @type {const} */ ([['show', 'eye'], ['react', 'smile'], ['reply', 'thread'], ['edit', 'pencil'], ['more', 'more']]);
+const QUICK_REACTIONS = 3;
+/** The parts of a message in which a resting finger means something else. */
+const NOT_HELD = '.reaction, .editor, papo-composer, audio, video';
 /** The keys that act on the message that was reached with the arrow keys. @type {Record<string, string>} */
 const KEYS = { r: 'react', t: 'thread', e: 'edit', q: 'quote', f: 'forward', c: 'copy', l: 'link', u: 'unread', delete: 'delete', backspace: 'delete' };
 
-/** What the user can do with the messages of a timeline: by pointer, and by keyboard. */
+/** What the user can do with the messages of a timeline: by mouse, by finger, and by keyboard. */
 export class MessageActions {
   #quick = h('span', { class: 'quick' });
   /** One toolbar for all messages. It moves to the message under the pointer, or with the focus. */
@@ -28,10 +33,9 @@ export class MessageActions {
   constructor(timeline, log) {
     this.#timeline = timeline;
     this.#log = log;
-    // A finger must not press a button that appears under it.
     log.addEventListener('pointerover', ({ target, pointerType }) => pointerType !== 'touch' && this.#offer(messageAt(target)));
     log.addEventListener('focusin', ({ target }) => this.#offer(messageAt(target)));
-    log.addEventListener('pointerdown', () => (this.#isBrowsing = false));
+    log.addEventListener('pointerdown', (event) => this.#touch(event));
     log.addEventListener('click', ({ target }) => this.#click(/** @type {Element} */ (target)));
     log.addEventListener('keydown', (event) => this.#press(event));
   }
@@ -58,11 +62,28 @@ export class MessageActions {
     this.#message = message ?? this.#message;
     const entry = this.#timeline.entryOf(message?.dataset.key);
     if (!message || !entry) return;
-    offerQuickReactions(this.#quick, entry, this.#timeline.client);
+    offerQuickReactions(this.#quick, entry, this.#timeline.client, QUICK_REACTIONS);
     const buttons = [...this.#toolbar.querySelectorAll('button')];
     for (const button of buttons) button.toggleAttribute('hidden', !allows(this.#timeline, button.dataset.action ?? '', entry));
     if (buttons.every(({ hidden }) => hidden)) this.#toolbar.remove();
     else if (this.#toolbar.parentElement !== message) message.append(this.#toolbar);
+  }
+
+  /** @param {PointerEvent} event */
+  #touch(event) {
+    this.#isBrowsing = false;
+    const target = /** @type {Element} */ (event.target);
+    const message = messageAt(target);
+    if (message && !target.closest(NOT_HELD)) awaitHold(event, () => this.#openSheet(message, target));
+  }
+
+  /** @param {HTMLElement} message @param {Element} held */
+  #openSheet(message, held) {
+    const entry = this.#timeline.entryOf(message.dataset.key);
+    if (!entry) return;
+    // The focus returns here, and not to a text field whose keyboard would open again.
+    message.focus({ preventScroll: true });
+    openMessageSheet(this.#timeline, entry, held.isConnected ? held : message);
   }
 
   /** @param {Element} target */
@@ -100,7 +121,9 @@ export class MessageActions {
     const entry = timeline.entryOf(message.dataset.key);
     if (!entry || !allows(timeline, action, entry)) return false;
     if (action === 'more') {
-      this.#openMenu(message, entry);
+      // A screen reader on a phone finds the toolbar, which is not drawn there.
+      if (isByFinger()) this.#openSheet(message, message);
+      else this.#openMenu(message, entry);
       return true;
     }
     const opened = perform(timeline, action, entry, action === 'quote' ? part || selectedIn(message) : part, control);

@@ -2,6 +2,7 @@ import { button, h, icon, iconButton, isTouch, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
 import { isWithDeleted } from '../logic/store.js';
 import { goTo, router } from '../navigation.js';
+import { awaitHold } from '../parts/hold.js';
 import { SEARCH } from '../route.js';
 import { t } from '../settings.js';
 import { backButton, emptyState, isEqual, setText } from './page.js';
@@ -36,6 +37,8 @@ export function searchIn(client, conversation) {
 export class SearchPage extends View {
   /** Returns to where the user was. */
   leave = () => {};
+  /** Opens the sheet of a held result. Importing it here would form a cycle. @type {(client: Client, link: HTMLElement) => unknown} */
+  openSheet = () => {};
 
   #input = h('input', {
     type: 'search', name: 'query', placeholder: t.search.placeholder, 'aria-label': t.search.title, dir: 'auto', maxLength: 1000,
@@ -45,7 +48,7 @@ export class SearchPage extends View {
   #status = h('p', { class: 'outcome', role: 'status' });
   #retry = button(t.retry, () => this.client.search.loadMore(), '', { name: 'retry' });
   #indexing = h('p', { class: 'warning', role: 'status' });
-  #list = h('ul', { class: 'hits', 'aria-label': t.search.results });
+  #list = h('ul', { class: 'hits', 'aria-label': t.search.results, onpointerdown: (/** @type {PointerEvent} */ event) => this.#touch(event) });
   #more = button('', () => this.#showMore(), '', { name: 'more' });
   #help = filterHelp();
   #blank = emptyState('search', t.frame.searchTitle, t.frame.searchText, button(t.frame.jump, () => openSwitcher(this.client)));
@@ -173,6 +176,12 @@ export class SearchPage extends View {
     this.update();
     if (hasFocus) this.#links()[search.hits.findIndex(({ index }) => index < oldest)]?.focus({ preventScroll: true });
     if (search.failure) this.#retry.focus();
+  }
+
+  /** @param {PointerEvent} event */
+  #touch(event) {
+    const link = /** @type {Element} */ (event.target).closest('a');
+    if (link) awaitHold(event, () => this.openSheet(this.client, link));
   }
 
   #links() {

@@ -16,5 +16,11 @@ export default {
   searchText: 'Type some words, or narrow the search by person, place or date.',
   jump: 'Go to a channel or person',
   you: 'You',
+  sheet: {
+    title: (author) => `Message from ${author}`,
+    select: 'Select text',
+    selectHint: 'Hold a word to select it.',
+    copyAddress: 'Copy this web address',
+  },
   showHealth: (problems) => (problems === 1 ? 'Details' : `${problems} problems`),
 };

@@ -15,6 +15,13 @@ export default {
   searchText: 'Digite algumas palavras, ou filtre por pessoa, lugar ou data.',
   jump: 'Ir para um canal ou uma pessoa',
   you: 'Você',
+  sheet: {
+    /** @param {string} author @returns {string} */
+    title: (author) => `Mensagem de ${author}`,
+    select: 'Selecionar texto',
+    selectHint: 'Toque e segure uma palavra para selecioná-la.',
+    copyAddress: 'Copiar este endereço',
+  },
   /** @param {number} problems @returns {string} */
   showHealth: (problems) => (problems === 1 ? 'Detalhes' : `${problems} problemas`),
 };
