@@ -227,7 +227,8 @@ test('an administrator removes somebody from the chat', async (context) => {
 });
 
 test('a page reloads into another version with its draft and its outbox, even if a file is missing at first', async () => {
-  const page = await enter(browser, address, 'Nina');
+  // The worker would have the file.
+  const page = await enter(browser, address, 'Nina', { serviceWorkers: 'block' });
   let isHeld = true;
   await page.routeWebSocket('**/chat', (socket) => {
     const gateway = socket.connectToServer();

@@ -8,12 +8,13 @@ import { Session } from './session.mjs';
 import { Clock, Shelf, lookAt } from './stand-ins.mjs';
 
 /** Counts the reloads of a tab in half an hour. Each of them loads the old version again. */
-async function reloads(served, { isBusy = () => false, shelf = new Shelf() } = {}) {
+async function reloads(served, { isBusy = () => false, shelf = new Shelf(), refresh = () => undefined } = {}) {
   const clock = new Clock();
   let [count, asked] = [0, 0];
   const load = () => new Reloader({
     version: 'old', served: async () => served(asked++), isBusy, memory: new Drawer('', shelf), reload: () => ++count < 5 && load(),
-  }).check();
+    refresh: async () => refresh(asked),
+  }).start(count > 0);
   load();
   for (let second = 0; second < 1800; second++) {
     await settle();
@@ -33,6 +34,18 @@ test('a page does not reload while the user is busy, or if it could not remember
   assert.equal(await reloads(() => 'new', { isBusy: () => true }), 0);
   const shelf = Object.assign(new Shelf(), { setItem: () => assert.fail('the storage is full') });
   assert.equal(await reloads(() => 'new', { shelf }), 0);
+});
+
+test('a page from the device gives way to another version without waiting for agreement, but only once', async () => {
+  const opens = (version, isFromDevice = true) => () => ({ version, isFromDevice });
+  assert.equal(await reloads(() => undefined, { refresh: opens('new') }), 1);
+  assert.equal(await reloads(() => undefined, { refresh: opens('new'), isBusy: () => true }), 0);
+  for (const refresh of [opens('old'), opens(undefined), opens('new', false)]) assert.equal(await reloads(() => undefined, { refresh }), 0);
+});
+
+test('a page reloads only once the other version is whole on the device', async () => {
+  assert.equal(await reloads(() => 'new', { refresh: () => ({}) }), 0);
+  assert.equal(await reloads(() => 'new', { refresh: (asked) => (asked > 30 ? { version: 'new' } : {}) }), 1);
 });
 
 test('only cluster version 1 is too old for the page, which learns by itself when an upgrade is finished', async () => {

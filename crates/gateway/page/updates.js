@@ -1,4 +1,4 @@
-/** Connects the `Reloader` to the browser. */
+/** Connects the `Reloader` to the browser, and to the worker that keeps the page on the device. */
 import { Drawer } from './logic/drawer.js';
 import { Reloader } from './logic/reloader.js';
 import { tabShelf } from './storage.js';
@@ -7,6 +7,10 @@ import { tabShelf } from './storage.js';
 const IDLE = 10_000;
 /** Stands for the version of gateways that tell none. */
 const UNVERSIONED = 'none';
+/** How long the worker may take to refresh the page on the device, in milliseconds. One of release 0.3.0 never answers. */
+const PATIENCE = 30_000;
+/** The list of emoji is put on the device so many milliseconds after the start. */
+const EMOJI_DELAY = 10_000;
 
 let activeAt = 0;
 /** @type {import('./logic/client.js').Client | undefined} */
@@ -27,20 +31,51 @@ async function served() {
   }
 }
 
+/** The worker that answers this page's requests, unless it is that of another chat at a shorter path. @returns {ServiceWorker | undefined} */
+function ownWorker() {
+  const controller = navigator.serviceWorker?.controller;
+  return controller?.scriptURL === new URL('worker.js', location.href).href ? controller : undefined;
+}
+
+/** Has the worker refresh the page on the device. @returns {Promise<import('./logic/reloader.js').Refresh | undefined>} */
+async function refresh() {
+  const worker = ownWorker();
+  if (!worker) return undefined;
+  const { port1, port2 } = new MessageChannel();
+  worker.postMessage('refresh', [port2]);
+  return new Promise((resolve) => {
+    port1.onmessage = ({ data }) => resolve(data);
+    setTimeout(() => resolve(undefined), PATIENCE);
+  });
+}
+
 /** Drafts and the outbox survive a reload if the browser has stored them. Forms, running uploads and what is playing do not. @returns {boolean} */
 function isBusy() {
-  const hasForm = !!document.querySelector('dialog[open], .editor') || [...document.querySelectorAll('input')].some(({ value }) => value);
+  // The login may have failed because this version is no longer the gateways'.
+  const hasFailedLogin = !!document.querySelector('papo-login [role=alert]:not(:empty)');
+  const hasInput = !hasFailedLogin && [...document.querySelectorAll('input')].some(({ value }) => value);
+  const hasForm = hasInput || !!document.querySelector('dialog[open], .editor');
   const isPlaying = [...document.querySelectorAll('audio'), ...document.querySelectorAll('video')].some(({ paused }) => !paused);
-  return hasForm || isPlaying || !!current?.uploads.isBusy || Date.now() - activeAt < IDLE || !current?.drawer.isComplete;
+  return hasForm || isPlaying || !!current?.uploads.isBusy || Date.now() - activeAt < IDLE || current?.drawer.isComplete === false;
 }
 
 const reloader = new Reloader({
   version: document.querySelector('meta[name=papo-version]')?.getAttribute('content') ?? UNVERSIONED,
   served,
+  refresh,
   isBusy,
   reload: () => location.reload(),
   memory: new Drawer('', tabShelf),
 });
+
+// These do not wait for a login, since a page from the device may be too old to log in.
+if (ownWorker()) {
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  reloader.start(navigation?.type === 'reload');
+  addEventListener('online', () => reloader.check());
+}
+// The worker keeps what passes through it.
+setTimeout(() => ownWorker() && fetch('emoji.json').then((response) => response.blob()).catch(() => {}), EMOJI_DELAY);
 
 /** Keeps the page up to date. @param {import('./logic/client.js').Client} client */
 export function followUpdates(client) {

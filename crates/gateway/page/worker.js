@@ -1,5 +1,6 @@
 /** The service worker. The gateway's build joins it with the modules of `worker/` into one script. */
 import { notifyForPage, openNotification, receivePush } from './worker/notifications.js';
+import { answerFetch, install, refreshForPage } from './worker/opening.js';
 import { worker } from './worker/scope.js';
 import { renew } from './worker/subscription.js';
 
@@ -8,9 +9,10 @@ function on(name, handle) {
   worker.addEventListener(name, (/** @type {any} */ event) => event.waitUntil(handle(event)));
 }
 
-on('install', () => worker.skipWaiting());
+worker.addEventListener('fetch', answerFetch);
+on('install', (event) => Promise.all([install(event), worker.skipWaiting()]));
 on('activate', () => worker.clients.claim());
 on('push', receivePush);
-on('message', ({ data }) => notifyForPage(data));
+on('message', (event) => (event.data === 'refresh' ? refreshForPage(event) : notifyForPage(event.data)));
 on('notificationclick', ({ notification }) => openNotification(notification));
 on('pushsubscriptionchange', ({ oldSubscription }) => renew(oldSubscription?.endpoint));

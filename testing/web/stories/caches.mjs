@@ -8,6 +8,8 @@ import { test } from 'node:test';
 import { eventually, go, logIn, open, say, settled } from '../people.mjs';
 import { address, arrive, browser } from '../stage.mjs';
 
+/** As over plain HTTP. kept-page.mjs has the stories with the worker. */
+const NO_WORKER = { serviceWorkers: 'block' };
 const ASSET = /assets\/[\w.-]+/g;
 
 /**
@@ -68,9 +70,9 @@ test('only addresses that name their content last, and only those who ask get gz
   assert.deepEqual([other.status, other.headers.get('cache-control')], [404, 'no-store']);
 });
 
-test('a later visit fetches no file, and an upgrade still reaches it through a CDN', async (context) => {
+test('without the worker, a later visit fetches no file, and an upgrade still reaches it through a CDN', async (context) => {
   const cdn = await startCdn(context);
-  const page = await arrive(context, 'Cássia', {}, cdn.address);
+  const page = await arrive(context, 'Cássia', NO_WORKER, cdn.address);
   await go(page, '#/p/Cássia');
   await say(page, 'de antes');
   await settled(page, 'de antes');

@@ -9,9 +9,9 @@ import { address, arrive, browser, gone, meet } from '../stage.mjs';
 
 const EN = { locale: 'en' };
 
-/** Opens a browser that closes with the test. @param {object} context @param {Function} [script] runs before the page */
-async function blank(context, script) {
-  const page = await (await browser.newContext(EN)).newPage();
+/** Opens a browser that closes with the test. @param {object} context @param {Function} [script] runs before the page @param {object} [options] */
+async function blank(context, script, options) {
+  const page = await (await browser.newContext({ ...EN, ...options })).newPage();
   context.after(() => page.context().close());
   page.on('pageerror', (error) => assert.fail(error));
   if (script) await page.addInitScript(script);
@@ -76,7 +76,8 @@ test('the page names a changed Host header, and a cookie that is not kept', asyn
 });
 
 test('a missing file, an old browser and a foreign answer leave no blank page', async (context) => {
-  const page = await blank(context, () => location.search === '?old' && delete Array.prototype.findLast);
+  // The worker would have the files after the first of these visits.
+  const page = await blank(context, () => location.search === '?old' && delete Array.prototype.findLast, { serviceWorkers: 'block' });
   await page.goto(`${address}/?old`);
   await page.waitForSelector('text=Papo needs Safari 16.4');
   const faults = [['session', 200, 'Something other than the chat'], ['assets/*.js', 403, 'could not be loaded'], ['assets/*.js', null, 'has not loaded yet']];

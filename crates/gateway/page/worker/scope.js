@@ -12,3 +12,6 @@ export const isPage = (url) => [scope, `${scope}index.html`].includes(url.replac
 
 /** @param {number} milliseconds @returns {Promise<undefined>} */
 export const pause = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** Waits for a promise, but not for long. @template T @param {Promise<T>} promise @param {number} milliseconds @returns {Promise<T | undefined>} */
+export const within = (promise, milliseconds) => Promise.race([promise, pause(milliseconds)]);

@@ -1,0 +1,142 @@
+/**
+ * Keeps one whole version of the page on the device, and replaces it when the gateway serves another, whether newer or older.
+ *
+ * The index names its script and its styles, the assets. It is written last, so that a version takes over at once or not at all.
+ */
+import { deleteAllFiles, deleteFiles, hashOf, readFile, writeFile } from './cache.js';
+import { scope, within } from './scope.js';
+
+/** @typedef {import('./cache.js').Download} Download */
+/** @typedef {{version: string, assets: string[]}} Index */
+
+/** Stands for the version of something that is not Papo's page, such as the login of a proxy. */
+export const FOREIGN = 'foreign';
+/** An entry that exists while the page's address answers with something that could not be kept. */
+const OUTDATED = `${scope}outdated`;
+/** The files that the page can do without, and that are kept before their first use. */
+const EXTRAS = ['icon.svg', 'icons/192.png', 'icons/badge.png', 'manifest.webmanifest'].map((path) => scope + path);
+/** A word in the media type of each kind of file. Proxies and portals answer with HTML instead. @type {Record<string, string>} */
+const TYPES = { js: 'javascript', css: 'css', svg: 'svg', png: 'png', json: 'json', webmanifest: 'json' };
+/** How long the index may take, and how long all files; in milliseconds. */
+const INDEX_PATIENCE = 10_000;
+const PATIENCE = 120_000;
+
+/** Whether a status only says that no gateway can be reached. 511 comes with the login of a network. @param {Response} response @returns {boolean} */
+export const isOutage = ({ status }) => [404, 408, 429].includes(status) || (status >= 500 && status !== 511);
+
+/** @param {string} html @returns {Index | undefined} undefined unless it is a whole index of Papo */
+function parseIndex(html) {
+  const version = html.match(/<meta name="papo-version" content="([^"]+)"/)?.[1];
+  const assets = [...html.matchAll(/href="(assets\/[\w.-]+)"/g)].map(([, path]) => scope + path);
+  return version && assets.length && html.includes('</html>') ? { version, assets } : undefined;
+}
+
+/** The kept index, if all its assets are there too. @returns {Promise<Index & {response: Response, isOutdated: boolean} | undefined>} */
+export async function readPage() {
+  const [response, outdated] = await Promise.all([readFile(scope), readFile(OUTDATED)]);
+  const index = response && parseIndex(await response.clone().text());
+  if (!index) return undefined;
+  const assets = await Promise.all(index.assets.map(readFile));
+  return assets.every(Boolean) ? { ...index, response, isOutdated: !!outdated } : undefined;
+}
+
+/** Reads a response to its end. Throws unless it is a file of the expected kind. @param {string} url @param {Response} response @returns {Promise<Download>} */
+async function receive(url, response) {
+  const { status, redirected, headers } = response;
+  const type = TYPES[url.slice(url.lastIndexOf('.') + 1)];
+  if (status !== 200 || redirected || !headers.get('content-type')?.includes(type)) throw new Error(`${url} was answered with something else`);
+  const body = await response.arrayBuffer();
+  if (type === 'json') JSON.parse(new TextDecoder().decode(body));
+  return { url, headers, body };
+}
+
+/** @param {string} url @param {RequestCache} cache @returns {Promise<Download>} */
+async function download(url, cache) {
+  return receive(url, await fetch(url, { cache, signal: AbortSignal.timeout(PATIENCE) }));
+}
+
+/** Whether an asset has the content that its name promises. @param {Download} asset @returns {Promise<boolean>} */
+const isGenuine = async ({ url, body }) => url.includes(await hashOf(body));
+
+/** Takes an asset from the browser's cache, where the page has left it, or else from the gateway. @param {string} url @returns {Promise<Download>} */
+async function downloadAsset(url) {
+  const asset = await download(url, 'default').catch(() => undefined);
+  // A CDN may have given a failure a lifetime, and the next request may reach another gateway.
+  return asset && (await isGenuine(asset)) ? asset : download(url, 'reload');
+}
+
+/** Keeps a file that the page can do without, if the response is that file. @param {string} url @param {Response} response @returns {Promise<void>} */
+export const keepExtra = (url, response) => receive(url, response).then(writeFile).catch(() => {});
+
+/** Adds the missing extras to a kept page. @returns {Promise<void>} */
+export async function keepExtras() {
+  if (!(await readFile(scope))) return;
+  await Promise.allSettled(EXTRAS.map(async (url) => (await readFile(url)) ?? writeFile(await download(url, 'no-cache'))));
+}
+
+/** Lets the network go first at later visits. The kept page stays for those without a network. @returns {Promise<unknown>} */
+function markOutdated() {
+  return writeFile({ url: OUTDATED, headers: new Headers(), body: new ArrayBuffer(0) }).catch(deleteAllFiles).catch(() => {});
+}
+
+/**
+ * Makes a version the kept one. Throws if the gateways lack one of its assets.
+ * @param {Download} file the index @param {Index} index what it says @returns {Promise<void>}
+ */
+async function keep(file, index) {
+  const kept = await readPage();
+  if (kept?.version === index.version) {
+    // The headers may change without the version.
+    await writeFile(file).catch(() => {});
+    if (kept.isOutdated) await deleteFiles((url) => url === OUTDATED).catch(() => {});
+    return;
+  }
+  const assets = await Promise.all(index.assets.map(downloadAsset));
+  // Something on the way changes the files, and may have damaged them.
+  if (!(await Promise.all(assets.map(isGenuine))).every(Boolean)) return void (await markOutdated());
+  // A page of the last version may be loading right now.
+  const needed = [scope, ...index.assets, ...kept?.assets ?? []];
+  try {
+    await Promise.all(assets.map(writeFile));
+    await writeFile(file);
+    await deleteFiles((url) => !needed.includes(url));
+  } catch (error) {
+    console.warn('the page could not be kept', error);
+    await deleteAllFiles().catch(() => {});
+  }
+}
+
+/**
+ * Keeps what the page's address has answered, if it is the page. Throws if a part of it is missing.
+ * @param {Response} response @returns {Promise<string | undefined>} its version
+ */
+export async function keepAnswer(response) {
+  if (isOutage(response)) return undefined;
+  const { status, headers } = response;
+  const body = await response.arrayBuffer();
+  const index = status === 200 ? parseIndex(new TextDecoder().decode(body)) : undefined;
+  if (index) await keep({ url: scope, headers, body }, index);
+  else await markOutdated();
+  return index?.version ?? FOREIGN;
+}
+
+/** @returns {Promise<Response>} */
+const fetchIndex = () => fetch(scope, {
+  cache: 'no-cache',
+  redirect: 'manual',
+  // Proxies send only those to their login who ask for a page.
+  headers: { accept: 'text/html' },
+  signal: AbortSignal.timeout(INDEX_PATIENCE),
+});
+
+/** @type {Promise<string | undefined> | undefined} */
+let refreshing;
+
+/**
+ * Brings the kept page up to date.
+ * @returns {Promise<string | undefined>} the version that opens from now on; undefined if no whole version could be fetched
+ */
+export function refresh() {
+  refreshing ??= within(fetchIndex().then(keepAnswer).catch(() => undefined), PATIENCE).finally(() => (refreshing = undefined));
+  return refreshing;
+}
