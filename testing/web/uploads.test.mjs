@@ -4,7 +4,6 @@ import { boxOf, fittingName, inlineId, sizeText, summaryOf } from '../../crates/
 import { PART } from '../../crates/gateway/page/logic/files/transfer.js';
 import { awaitedIn, unsentElsewhere } from '../../crates/gateway/page/logic/pending.js';
 import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
-import en from '../../crates/gateway/page/texts/en.js';
 import { happened, posted } from './events.mjs';
 import { Shelf } from './stand-ins.mjs';
 import { fileOf, ID, open, refused, ROOM, stored } from './uploading.mjs';

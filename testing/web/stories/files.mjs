@@ -115,7 +115,7 @@ test('files: an upload outlasts a broken connection and its gateways, and its me
   const large = noise(3_000_001);
   await pick(dan, { 'large.bin': large });
   await say(dan, 'The export');
-  await dan.waitForSelector('article:has(.held) .upload:has-text("No connection")');
+  await dan.waitForSelector('article:has(.held) .upload:has-text("Waiting for a connection")');
   await say(dan, 'It takes a while');
   await settled(eva, 'It takes a while');
   await inspect(dan, 'files-held');
@@ -125,7 +125,7 @@ test('files: an upload outlasts a broken connection and its gateways, and its me
   assert.ok((await download(eva, '.file')).bytes.equals(large));
 });
 
-test('files: in a thread, one is cancelled, and a reload says what it has interrupted', async (context) => {
+test('files: in a thread, one is cancelled, and with full storage a reload says what it has interrupted', async (context) => {
   const page = await arrive(context, 'Finn', EN);
   await go(page, '#/p/Finn');
   await say(page, 'Notes');
@@ -134,6 +134,11 @@ test('files: in a thread, one is cancelled, and a reload says what it has interr
   await give(page, `${PANEL} .log`, 'drop', { 'done.txt': bytes('done') });
   await page.waitForSelector(`${PANEL} .upload[data-state=complete]`);
   await page.route(PARTS, () => {});
+  await page.evaluate(() => {
+    IDBObjectStore.prototype.put = () => {
+      throw new DOMException('', 'QuotaExceededError');
+    };
+  });
   await pick(page, { 'slow.txt': bytes('slow'), 'wrong.txt': bytes('wrong') }, `${PANEL} ${CLIP}`);
   await page.fill(`${PANEL} textarea`, 'All of them');
   await page.keyboard.press('Enter');
@@ -141,7 +146,8 @@ test('files: in a thread, one is cancelled, and a reload says what it has interr
   await page.waitForSelector('.notice:has-text("back in your draft")');
   await gone(page, '.held');
   await page.keyboard.press('Enter');
-  await page.waitForSelector('.held');
+  await page.waitForSelector('article:has(.held) .upload:has-text("Keep this page open")');
+  await inspect(page, 'files-unkept');
 
   const warned = page.waitForEvent('dialog').then((dialog) => dialog.accept());
   await Promise.all([warned, page.reload()]);
