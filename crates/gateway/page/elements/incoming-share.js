@@ -6,8 +6,8 @@ import { addToDraft, isFresh, SHARE } from '../logic/files/share.js';
 import { MOST_FILES } from '../logic/files/uploads.js';
 import { isolate } from '../logic/names.js';
 import { labelOf } from '../logic/store.js';
+import { go } from '../navigation.js';
 import { showNotice } from '../parts/notice.js';
-import { go } from '../route.js';
 import { t } from '../settings.js';
 import { pickRecipient } from './pickers.js';
 

@@ -3,8 +3,9 @@ import { channelIn, isolate } from '../logic/names.js';
 import { summarize, urgencyOf } from '../logic/sections.js';
 import { isRoom, isWithDeleted, titleOf } from '../logic/store.js';
 import { fold } from '../logic/text.js';
+import { go, goTo } from '../navigation.js';
 import { form } from '../parts/forms.js';
-import { go, SEARCH } from '../route.js';
+import { SEARCH } from '../route.js';
 import { t } from '../settings.js';
 import { openCreation } from './create-channel.js';
 import { pick } from './picker.js';
@@ -99,7 +100,7 @@ export function openSwitcher(client) {
 /** @param {Client} client @param {string} query */
 function searchFor(client, query) {
   if (query) client.search.start(query);
-  location.assign(SEARCH);
+  goTo(SEARCH);
 }
 
 /** @param {Client} client @param {string} title @param {(user: string) => void} choose */
