@@ -16,6 +16,8 @@ import { pickRecipient } from './pickers.js';
 
 /** How long the chat may take to say whether the user can post in the chosen conversation, in milliseconds. */
 const PATIENCE = 2000;
+/** The key that notes who was asked about a share. No other account sees that share. */
+const ASKED = 'asked';
 
 /** Says why a share has not arrived, if the address names a reason. */
 export function reportShareProblem() {
@@ -32,11 +34,13 @@ export function reportShareProblem() {
 export async function offerShare(client) {
   const share = await shares.get(SHARE);
   if (!share) return;
-  if (!isFresh(share) || (share.user ?? client.user) !== client.user) return void await shares.clear();
+  const asked = await shares.get(ASKED);
+  const isOfAnother = asked?.received === share.received && asked.user !== client.user;
+  if (!isFresh(share) || isOfAnother) return void await shares.clear();
   // The session may have ended meanwhile, and the share then waits for the login.
   if (!isShown(client)) return;
   ask(client, share);
-  if (!share.user) await shares.set(SHARE, { ...share, user: client.user });
+  await shares.set(ASKED, { received: share.received, user: client.user });
 }
 
 /** @param {Client} client @returns {boolean} */

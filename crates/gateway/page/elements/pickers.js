@@ -133,14 +133,9 @@ export function pickConversation(client, title, choose) {
  * @param {Client} client @param {string} title @param {(id: string) => void} choose @returns {HTMLDialogElement}
  */
 export function pickRecipient(client, title, choose) {
-  const { store } = client;
-  const recent = () => Object.values(store.list()).flat().filter((one) => !isWithDeleted(one)).sort((a, b) => b.last - a.last);
-  const isClosed = (/** @type {Item} */ { key = '' }) => {
-    const conversation = store.find(key);
-    return !!conversation?.joined && !!conversation.may && !client.may(conversation, 'post');
-  };
+  const recent = () => Object.values(client.store.list()).flat().filter((one) => !isWithDeleted(one)).sort((a, b) => b.last - a.last);
   const list = () => distinct([...recent().map((conversation) => itemOf(client, conversation)), ...channelsOf(client), ...peopleOf(client)])
-    .filter((item) => item.kind !== 'archive' && !isClosed(item)).map((item) => ({ ...item, choose: () => choose(item.key ?? '') }));
+    .filter(({ kind }) => kind !== 'archive').map((item) => ({ ...item, choose: () => choose(item.key ?? '') }));
   const { dialog } = pickLive(client, { title, placeholder: t.search.findConversation, nothing: t.switcher.nothing }, list);
   client.people.refresh();
   client.directory.refresh();

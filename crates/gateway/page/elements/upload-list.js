@@ -57,7 +57,7 @@ class Tile {
     const job = this.#client.uploads.jobOf(this.upload);
     const state = info ? t.files.size(size) : this.#describeProgress();
     const saysLocation = location !== 'none' && (info || this.#isOffline);
-    const mustStay = !info && job?.isRefused;
+    const mustStay = !info && job && (job.isRefused || this.#client.drawer.hasUnsavedText);
     return [state, saysLocation && t.files.location[location], mustStay && t.files.stayOpen].filter(Boolean).join(' · ');
   }
 

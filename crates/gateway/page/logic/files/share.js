@@ -2,8 +2,8 @@
 import { MOST_KEPT } from './kept.js';
 
 /**
- * `leftOut` counts the files that were too large. `user` is the account that was asked where it goes.
- * @typedef {{text: string, files: File[], leftOut: number, received: number, user?: string}} Share
+ * `leftOut` counts the files that were too large.
+ * @typedef {{text: string, files: File[], leftOut: number, received: number}} Share
  */
 /** Why nothing was received. The address of the page carries it. @typedef {'empty' | 'failed' | 'foreign' | 'missed'} ShareProblem */
 

@@ -69,7 +69,7 @@ export default {
 
   incoming: {
     title: 'Share to…',
-    hint: 'It goes into the draft there, and you send it.',
+    hint: 'Nothing is sent until you press Send.',
     leftOut: (count, bytes) => `${count === 1 ? 'One file was' : `${count} files were`} left out. You can share ${size(bytes)} at a time.`,
     gone: 'What you shared is no longer here. Share it again.',
     problems: {

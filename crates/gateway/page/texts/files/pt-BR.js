@@ -68,7 +68,7 @@ export default {
 
   incoming: {
     title: 'Compartilhar com…',
-    hint: 'Vai para o rascunho da conversa, e você envia.',
+    hint: 'Nada é enviado até você apertar Enviar.',
     leftOut: (/** @type {number} */ count, /** @type {number} */ bytes) =>
       `${count === 1 ? 'Um arquivo ficou' : `${count} arquivos ficaram`} de fora. Dá para compartilhar ${size(bytes)} por vez.`,
     gone: 'O que você compartilhou não está mais aqui. Compartilhe de novo.',
