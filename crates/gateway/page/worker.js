@@ -1,7 +1,8 @@
 /** The service worker. The gateway's build joins it with the modules of `worker/` into one script. */
 import { notifyForPage, openNotification, receivePush } from './worker/notifications.js';
 import { answerFetch, install, refreshForPage } from './worker/opening.js';
-import { worker } from './worker/scope.js';
+import { scope, worker } from './worker/scope.js';
+import { isShare, receiveShare } from './worker/share.js';
 import { renew } from './worker/subscription.js';
 
 /** Handles an event, and keeps the worker running meanwhile. @param {string} name @param {(event: any) => Promise<unknown>} handle */
@@ -9,7 +10,10 @@ function on(name, handle) {
   worker.addEventListener(name, (/** @type {any} */ event) => event.waitUntil(handle(event)));
 }
 
-worker.addEventListener('fetch', answerFetch);
+worker.addEventListener('fetch', (/** @type {any} */ event) => {
+  if (isShare(event.request, scope)) event.respondWith(receiveShare(event.request, scope));
+  else answerFetch(event);
+});
 on('install', (event) => Promise.all([install(event), worker.skipWaiting()]));
 on('activate', () => worker.clients.claim());
 on('push', receivePush);
