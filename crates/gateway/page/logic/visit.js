@@ -27,6 +27,8 @@ export class Visit {
 
   /** The counter's `mark` when the user came. Undefined until the counts are known. @type {number | undefined} */
   #mark;
+  /** The counter's `mark` while a `mark_unread` waited here. Storing that one must not count as earlier than this stay. */
+  #markBefore = Infinity;
   /** The counter's `mark` when the line was placed. Undefined while the line may move. @type {number | undefined} */
   #lineMark;
   /** The user has chosen to skip the messages up to this index. */
@@ -75,6 +77,8 @@ export class Visit {
   /** Follows the counts and the feed. */
   update() {
     const { markers } = this.#client;
+    const { marked, mark } = this.#progress.counter;
+    if (marked === Infinity && !markers.isMarking) this.#markBefore = Math.min(this.#markBefore, mark);
     const isNew = this.#mark === undefined;
     // The stay begins when the chat's own page has replaced the copy.
     if (this.#feed.isOld) return void (markers.hasAnswer && this.#feed.replaceOld(this.#opening().index));
@@ -83,7 +87,7 @@ export class Visit {
     if (isNew && (!markers.hasAnswer || markers.isMarking)) return;
     if (isNew) this.#reminders = new Set(markers.reminders);
     // After a restore, marks begin again at lower indexes.
-    this.#mark = Math.min(this.#mark ?? Infinity, this.#progress.counter.mark);
+    this.#mark = Math.min(this.#mark ?? this.#markBefore, mark);
     this.#skipped = Math.min(this.#skipped, this.#conversation.last);
     if (!this.start && (isNew || this.#feed.loaded === 'no')) this.#goTo(this.#opening());
     this.#oldPlace = undefined;

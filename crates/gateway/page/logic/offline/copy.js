@@ -70,12 +70,13 @@ export class DeviceCopy {
 
   /** @param {import('./rows.js').Rows} rows */
   #adopt({ chat, conversations }) {
-    const { store, features, people, team } = this.#client;
+    const { store, features, people, team, saved } = this.#client;
     this.#isOn = true;
     this.time = chat.time;
     features.assume(chat.features);
     people.assume(chat.people);
     team.name = chat.team;
+    saved.restore(chat.saved);
     for (const [id, row] of conversations) this.#rows.set(store.get(id), row);
   }
 
@@ -258,7 +259,7 @@ export class DeviceCopy {
   }
 
   #writeChat() {
-    const { features, team, people } = this.#client;
+    const { features, team, people, saved } = this.#client;
     const named = [...this.#rows].flatMap(([{ name, group }, { entries }]) => [name, ...group ?? [], ...entries.map(({ from }) => from)]);
     const { time = 0 } = this;
     const row = {
@@ -267,6 +268,7 @@ export class DeviceCopy {
       session: this.#device?.session(),
       features: features.offer,
       team: team.name,
+      saved: saved.snapshot(),
       people: people.saveSome([this.#client.user, ...named]),
     };
     const text = JSON.stringify(row);

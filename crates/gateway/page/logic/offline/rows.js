@@ -8,6 +8,7 @@
  * @property {import('../../session.js').Session} session  What the gateway said about the user. It holds no secret.
  * @property {import('../features.js').Offer} features
  * @property {string} [team]
+ * @property {any} saved  Which messages the user has saved.
  * @property {import('../people.js').Person[]} people  Those whom the copy names, where the whole list is too long to keep.
  */
 /** @typedef {{chat: ChatRow, conversations: Map<string, ConversationRow>}} Rows */

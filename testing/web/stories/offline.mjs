@@ -1,0 +1,139 @@
+/** The page opens from the device's copy, and the copy is erased when it must be. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { inspect } from '../inspect.mjs';
+import { network } from '../network.mjs';
+import { eventually, go, LANGUAGES, logIn, request, say, settled, texts } from '../people.mjs';
+import { address, arrive, arriveAsAdmin, chooseAtName, comeBack, conclude, gone, informed, meet, message, SCREENS } from '../stage.mjs';
+import { stored, storedText } from '../storage.mjs';
+
+const holds = (page, text) => eventually(async () => assert.ok((await storedText(page)).includes(text), `"${text}" is not stored`));
+const lacks = (page, text) => eventually(async () => assert.ok(!(await storedText(page)).includes(text), `"${text}" is still stored`));
+
+/** Registers somebody behind a network of their own, and waits until the page's files are on the device. */
+async function travel(context, user, options) {
+  const net = await network(address);
+  context.after(net.close);
+  const page = await arrive(context, user, options, net.address);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await eventually(async () => assert.ok(await page.evaluate(async () => !!(await caches.match(location.origin + location.pathname)))));
+  return { net, page };
+}
+
+for (const [n, screen] of SCREENS.entries()) {
+  const t = LANGUAGES[screen.locale];
+
+  test(`the page opens without a network, and erases at the next contact what is gone (${screen.locale})`, async (context) => {
+    const [user, colleague, channel, secret] = [`Olga${n}`, `Otto${n}`, `metro${n}`, `sigilo${n}`];
+    const { net, page } = await travel(context, user, screen);
+    const other = await arrive(context, colleague);
+    await meet(channel, other, page);
+    await request(other, [{ service: 'channel', channel: secret, private: true }]);
+    await request(other, [{ service: 'invite', channel: secret, user }]);
+    await request(other, [
+      { service: 'publish', channel: secret, message: 'O preço é 4711' },
+      { service: 'message', dst: user, message: 'Almoço ao meio-dia?' },
+      { service: 'publish', channel, message: 'A senha é abacaxi' },
+      { service: 'publish', channel, message: 'A reunião é na **sala 12**' },
+    ], 1);
+    for (const text of ['abacaxi', '4711', 'Almoço']) await holds(page, text);
+    await page.fill('textarea', 'Meu rascunho');
+
+    net.cut();
+    await page.reload();
+    await page.waitForSelector(`${message('sala 12')} strong`);
+    await page.waitForSelector(`.connection:has-text("${t.status.offline}"):has-text("${t.offline.asOf('|').split('|')[0]}")`);
+    assert.equal(await page.inputValue('textarea'), 'Meu rascunho');
+    await inspect(page, `offline-${screen.locale}`);
+    await go(page, '#/');
+    await page.waitForSelector(`papo-sidebar a:has-text("${secret}")`);
+    await inspect(page, `offline-home-${screen.locale}`);
+    await go(page, '#/salvas');
+    await page.waitForSelector(`text=${t.offline.notHere}`);
+    await go(page, `#/p/${colleague}`);
+    await settled(page, 'Almoço');
+    await say(page, 'Pode ser');
+
+    const target = await other.evaluate(() => {
+      const { store } = document.querySelector('papo-chat').client;
+      return store.get(store.shown).feed.entries.find(({ text }) => text?.includes('abacaxi')).index;
+    });
+    await request(other, [{ service: 'delete', channel, target }, { service: 'remove', channel: secret, user }]);
+    await request(other, [{ service: 'message', dst: user, message: 'Ou à uma?' }]);
+    net.restore();
+    await settled(page, 'Pode ser');
+    await page.waitForSelector('.connection:empty', { state: 'attached' });
+    await eventually(async () => assert.deepEqual(await texts(page), ['Almoço ao meio-dia?', 'Ou à uma?', 'Pode ser']));
+    for (const text of ['abacaxi', '4711']) await lacks(page, text);
+    for (const text of ['sala 12', 'Meu rascunho']) await holds(page, text);
+
+    net.cut();
+    await chooseAtName(page, 'logout');
+    await page.waitForSelector(`dialog:has-text("${t.settings.unsent(1)}")`);
+    await conclude(page);
+    await page.waitForSelector('papo-login');
+    assert.deepEqual((await stored(page)).database, []);
+    await lacks(page, channel);
+    await page.reload();
+    await page.waitForSelector('.unreachable');
+  });
+}
+
+test('a session that has ended takes the copy along, but leaves the drafts to their author', async (context) => {
+  const { net, page } = await travel(context, 'Odete');
+  await meet('plantão-noturno', page);
+  await say(page, 'Só para mim');
+  await holds(page, '"text":"Só para mim"');
+  await page.fill('textarea', 'Um começo');
+  await page.goto('about:blank');
+  const desk = await comeBack(context, 'Odete');
+  await desk.evaluate(() => fetch('session?all', { method: 'DELETE' }));
+
+  await page.goto(net.address);
+  await page.waitForSelector('papo-login');
+  await lacks(page, 'Só para mim');
+  assert.deepEqual((await storedText(page)).match(/.{7}plantão-noturno/g), ['draft:#plantão-noturno']);
+  await logIn(page, 'Odete');
+  await go(page, '#/c/plantão-noturno');
+  await settled(page, 'Só para mim');
+  assert.equal(await page.inputValue('textarea'), 'Um começo');
+});
+
+test('an administrator turns the copies off', async (context) => {
+  const { net, page } = await travel(context, 'Oscar');
+  const admin = await arriveAsAdmin(context, 'Ofélia');
+  await meet('cofre', page);
+  await say(page, 'A combinação');
+  await holds(page, '"text":"A combinação"');
+  try {
+    await request(admin, [{ service: 'device_copies', off: true }]);
+    await eventually(async () => assert.deepEqual((await stored(page)).database, []));
+    net.cut();
+    await page.reload();
+    await page.waitForSelector('.unreachable');
+  } finally {
+    await request(admin, [{ service: 'device_copies', off: false }]);
+  }
+});
+
+const BROKEN_DATABASES = {
+  forbidden: () => Object.defineProperty(window, 'indexedDB', { get: () => { throw new DOMException('no', 'SecurityError'); } }),
+  silent: () => (IDBFactory.prototype.open = () => ({})),
+  full: () => (IDBObjectStore.prototype.put = () => { throw new DOMException('full', 'QuotaExceededError'); }),
+};
+
+test('the page works where the browser\'s database does not', async (context) => {
+  const first = await arrive(context, 'Olavo');
+  await meet('sem-espaço', first);
+  for (const [kind, breakIt] of Object.entries(BROKEN_DATABASES)) {
+    const page = await first.context().newPage();
+    page.on('pageerror', (error) => assert.fail(error));
+    await page.addInitScript(breakIt);
+    await page.goto(first.url());
+    await informed(page);
+    await say(page, kind);
+    await settled(page, kind);
+    await gone(page, '.connection:not(:empty)');
+    await page.close();
+  }
+});
