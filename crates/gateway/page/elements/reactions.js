@@ -1,5 +1,5 @@
 import { button, h, icon } from '../dom.js';
-import { giversOf, groupsOf, mostUsed, withTone } from '../logic/reactions.js';
+import { giversOf, groupsOf } from '../logic/reactions.js';
 import { openDialog } from '../parts/dialog.js';
 import { onHold } from '../parts/hold.js';
 import { t } from '../settings.js';
@@ -8,18 +8,6 @@ import { drawEmoji } from './picture.js';
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/entry.js').Entry} Entry */
 /** @typedef {import('../logic/reactions.js').ReactionGroup} ReactionGroup */
-
-const QUICK = 3;
-
-/** @type {{client: Client, place: unknown, ranking: string[]} | undefined} */
-let quick;
-
-/** The emoji of the toolbar. They change only with the conversation, and so never under the pointer. @param {Client} client @returns {string[]} */
-export function quickReactions(client) {
-  const { drawer, store, emoji: custom } = client;
-  if (quick?.client !== client || quick.place !== store.shown) quick = { client, place: store.shown, ranking: mostUsed(drawer) };
-  return quick.ranking.filter((emoji) => !emoji.startsWith(':') || custom.fileOf(emoji)).slice(0, QUICK).map((emoji) => withTone(emoji, drawer.get('tone')));
-}
 
 /** Mixed skin tones are shown as none. @param {ReactionGroup} group @param {Client} client */
 function drawFace({ emoji, variants }, { emoji: custom }) {

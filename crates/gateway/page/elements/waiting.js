@@ -1,7 +1,7 @@
 /** Actions that wait in the outbox, as their messages show them. */
 import { button, h, icon, isTouch } from '../dom.js';
 import { editable, referencesOf } from '../logic/forwards.js';
-import { isMessage } from '../logic/pending.js';
+import { isMessage, withChanges } from '../logic/pending.js';
 import { openDialog } from '../parts/dialog.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -48,6 +48,15 @@ export function kindOfWrite(write) {
 
 /** @param {Entry} entry @param {Client} client @returns {Write[]} */
 export const waitingOn = ({ changes = [] }, { actions }) => changes.filter((write) => actions.isWaiting(write));
+
+/** What waits for a message outside a timeline, as plain sentences. @param {Client} client @param {Entry} entry @returns {string[]} */
+export function waitingTextsOf(client, entry) {
+  const [changed] = withChanges([entry], client.writes(client.store.get(entry.id)), client.user);
+  return waitingOn(changed, client).map((write) => t.waiting.waits(kindOfWrite(write)));
+}
+
+/** @param {string} text one of `waitingTextsOf` @returns {HTMLElement} */
+export const drawWaitingText = (text) => h('p', { class: 'waits' }, icon('clock'), h('span', { class: 'name' }, text));
 
 /** One line for each action that waits. `MessageActions` handles the buttons. @param {Entry} entry @param {Client} client @returns {HTMLElement[]} */
 export function drawWaiting(entry, client) {

@@ -173,7 +173,8 @@ export class Actions {
     const isShownOnMessage = isMessage(write) || (service === 'edit' && target && failure.reason !== 'no_such_message');
     if (isShownOnMessage) return;
     if (!write.withdrawn && service !== 'edit' && !hasWaited(write)) this.#outbox.remove(write);
-    this.#client.notice((t) => explain(t, write, failure));
+    const isLate = hasWaited(write) && !write.withdrawn;
+    this.#client.notice((t) => (isLate ? `${t.waiting.notDone} ` : '') + explain(t, write, failure));
   }
 
   /** The chat was restored from a backup, so an index may now be that of another message. */

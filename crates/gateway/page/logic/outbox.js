@@ -156,6 +156,8 @@ export class Outbox {
     if (!this.holds(write)) return this.remove(write);
     if (write.correction !== undefined) write.request.message = write.correction;
     write.failure = failure;
+    // It may hold the text of a message that is gone.
+    if (!write.request.target || failure.reason === 'no_such_message') delete write.undo;
     this.#store(write);
   }
 

@@ -18,7 +18,7 @@ export function withChanges(entries, writes, user) {
 /** @param {Entry} stored @param {Write} write @param {string} user @returns {Entry} */
 function afterWrite(stored, write, user) {
   const { service, target, message, emoji, remove, file } = write.request;
-  if (target !== stored.index || stored.deleted) return stored;
+  if (target !== stored.index || stored.deleted || (write.index ?? Infinity) <= stored.asOf) return stored;
   const entry = { ...stored, changes: [...stored.changes ?? [], write] };
   switch (service) {
     case 'edit':

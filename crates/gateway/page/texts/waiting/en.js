@@ -1,10 +1,11 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
-  title: 'Waiting to be sent',
+  title: 'Not sent yet',
   show: 'Show all',
   waiting: (n) => (n === 1 ? '1 action is waiting to be sent.' : `${n.toLocaleString('en')} actions are waiting to be sent.`),
   failed: (n) => (n === 1 ? '1 action has failed.' : `${n.toLocaleString('en')} actions have failed.`),
   nothing: 'Nothing is waiting',
+  notDone: 'An action that was waiting has failed.',
   waits: (what) => `Waiting: ${what}`,
   withdraw: 'Withdraw',
   withdrawing: 'Being withdrawn. This ends once there is a connection.',

@@ -1,11 +1,12 @@
 export default {
-  title: 'À espera do envio',
+  title: 'Ainda não enviado',
   show: 'Ver tudo',
   /** @param {number} n */
   waiting: (n) => (n === 1 ? '1 ação espera o envio.' : `${n.toLocaleString('pt-BR')} ações esperam o envio.`),
   /** @param {number} n */
   failed: (n) => (n === 1 ? '1 ação falhou.' : `${n.toLocaleString('pt-BR')} ações falharam.`),
   nothing: 'Nada espera o envio',
+  notDone: 'Uma ação que estava à espera falhou.',
   /** @param {string} what */
   waits: (what) => `À espera: ${what}`,
   withdraw: 'Desistir',
