@@ -26,12 +26,12 @@ import { meetingService } from './logic/call-room.js';
 import { Client } from './logic/client.js';
 import { Diagnosis } from './logic/diagnosis.js';
 import { Drawer } from './logic/drawer.js';
-import { wasWithdrawn } from './logic/link.js';
 import { watchNetwork } from './network.js';
 import { registerWorker } from './notifications.js';
 import { invitationOfAddress } from './route.js';
 import { askSession, finishLogout, logOutLater, probe, rememberedUser, session } from './session.js';
 import { apply, t } from './settings.js';
+import { closeEarlySocket, openSocket } from './sockets.js';
 import { hasOutcome, takeOutcome } from './sso.js';
 import { browserShelf } from './storage.js';
 import { followUpdates } from './updates.js';
@@ -41,8 +41,6 @@ import { followUpdates } from './updates.js';
 /** How often the session cookie is renewed. */
 const RENEWAL = 24 * 3600_000;
 const PAUSE = 2000;
-/** How long the page waits for the device's copy after the gateway has answered, in milliseconds. */
-const COPY_PATIENCE = 1000;
 
 /** Replaces everything on the page, also open dialogs. @param {HTMLElement} element */
 function show(element) {
@@ -50,15 +48,8 @@ function show(element) {
   raiseNotice();
 }
 
-/** What early.js has requested. Each is used once. @type {{earlySocket?: WebSocket, earlySession?: Promise<Session | undefined>}} */
-let { earlySocket, earlySession } = /** @type {any} */ (window);
-
-/** Returns the early socket if it is still usable, or else a new one. @returns {WebSocket} */
-function takeSocket() {
-  const socket = earlySocket;
-  earlySocket = undefined;
-  return socket && socket.readyState <= WebSocket.OPEN ? socket : new WebSocket(new URL('chat', location.href).href.replace(/^http/, 'ws'));
-}
+/** What early.js has asked the gateway. It is used once. @type {Promise<Session | undefined> | undefined} */
+let earlySession = /** @type {any} */ (window).earlySession;
 
 /** Asks the gateway who is logged in. @returns {Promise<Session>} */
 async function askWho() {
@@ -70,13 +61,17 @@ async function askWho() {
 
 /** Shows the chat from the device's copy, if there is one and the address asks for nothing else. @param {Promise<Session>} asking @returns {Promise<boolean>} */
 async function openFromDevice(asking) {
-  const answered = Promise.allSettled([asking]);
   if (opensSetupLink() || invitationOfAddress() || isAtSetup() || hasOutcome()) return false;
-  const tooLate = answered.then(() => new Promise((resolve) => setTimeout(resolve, COPY_PATIENCE)));
-  const rows = await Promise.race([loadCopy(), tooLate]);
-  if (!rows || rows.chat.session.user !== rememberedUser()) return false;
-  showChat(rows.chat.session, false, { rows, asking });
-  return true;
+  const rows = await loadCopy(asking);
+  if (!rows) return false;
+  try {
+    showChat(rows.chat.session, false, { rows, asking });
+    return true;
+  } catch (error) {
+    console.error('the copy on this device is damaged', error);
+    eraseCopy();
+    return false;
+  }
 }
 
 /** Shows the chat or the login form. */
@@ -115,8 +110,7 @@ function showWaiting(why) {
 
 /** @param {Partial<LoginForm>} options */
 function showLogin(options) {
-  // It carries the cookie from before the login.
-  earlySocket?.close();
+  closeEarlySocket();
   eraseCopy();
   document.title = 'Papo';
   show(Object.assign(new LoginForm(), { ...options, done: showChat }));
@@ -124,8 +118,7 @@ function showLogin(options) {
 
 /** @param {string} registration @param {Session} [current] */
 function showSetupLink(registration, current) {
-  // It may carry the cookie of another account.
-  earlySocket?.close();
+  closeEarlySocket();
   eraseCopy();
   const done = (/** @type {Session | undefined} */ who) => (who ? showChat(who) : showLogin({ registration }));
   show(Object.assign(new SetupLink(), { registration, current, done }));
@@ -172,16 +165,7 @@ function showChat(who, isNewcomer = false, copy = undefined) {
     client.connection.explain(cause);
     client.changed();
   });
-  const connect = () => {
-    const socket = takeSocket();
-    let hasOpened = socket.readyState === WebSocket.OPEN;
-    socket.addEventListener('open', () => {
-      hasOpened = true;
-      diagnosis.opened();
-    });
-    socket.addEventListener('close', () => hasOpened || wasWithdrawn(socket) || diagnosis.failed());
-    return socket;
-  };
+  const connect = () => openSocket(diagnosis);
   const device = deviceOf(() => who, copy?.rows);
   const client = new Client({ user, admin, guest, connect, shelf: browserShelf, fileTools: fileToolsOf(user), device });
   const isSettingUp = admin && isAtSetup();

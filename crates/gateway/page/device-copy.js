@@ -8,15 +8,28 @@ import { browserShelf } from './storage.js';
 /** @typedef {import('./logic/offline/rows.js').Rows} Rows */
 
 const KIND = 'copy';
+/** How long the page waits for the copy after the gateway has answered, in milliseconds. */
+const PATIENCE = 1000;
 
-/** @returns {Promise<Rows | undefined>} the copy of the account that was logged in at the last visit */
-export async function loadCopy() {
-  const user = rememberedUser();
-  if (!user) return undefined;
+/** @param {string} user @returns {Promise<Rows | undefined>} */
+async function readCopy(user) {
   const stored = await new Table(KIND, user).getAll();
   const rows = readRows(stored, user);
   if (!rows && stored.size) eraseCopy();
   return rows;
+}
+
+/**
+ * Returns the copy of the account that was logged in at the last visit.
+ * @param {Promise<unknown>} asking the question to the gateway who is logged in. Once that is settled, a slow database is not waited for
+ * @returns {Promise<Rows | undefined>}
+ */
+export async function loadCopy(asking) {
+  const user = rememberedUser();
+  if (!user) return undefined;
+  const tooLate = Promise.allSettled([asking]).then(() => new Promise((resolve) => setTimeout(resolve, PATIENCE)));
+  const rows = await Promise.race([readCopy(user), tooLate]);
+  return rememberedUser() === user ? rows : undefined;
 }
 
 /**

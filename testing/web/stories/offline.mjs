@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { network } from '../network.mjs';
 import { eventually, go, LANGUAGES, logIn, request, say, settled, texts } from '../people.mjs';
-import { address, arrive, arriveAsAdmin, chooseAtName, comeBack, conclude, gone, informed, meet, message, SCREENS } from '../stage.mjs';
+import { act, address, arrive, arriveAsAdmin, chooseAtName, comeBack, conclude, gone, informed, meet, message, PANEL, SCREENS } from '../stage.mjs';
 import { stored, storedText } from '../storage.mjs';
 
 const holds = (page, text) => eventually(async () => assert.ok((await storedText(page)).includes(text), `"${text}" is not stored`));
@@ -45,6 +45,9 @@ for (const [n, screen] of SCREENS.entries()) {
     await page.waitForSelector(`.connection:has-text("${t.status.offline}"):has-text("${t.offline.asOf('|').split('|')[0]}")`);
     assert.equal(await page.inputValue('textarea'), 'Meu rascunho');
     await inspect(page, `offline-${screen.locale}`);
+    await act(page, message('sala 12'), 'reply');
+    await page.waitForSelector(message('sala 12', PANEL));
+    await inspect(page, `offline-thread-${screen.locale}`);
     await go(page, '#/');
     await page.waitForSelector(`papo-sidebar a:has-text("${secret}")`);
     await inspect(page, `offline-home-${screen.locale}`);

@@ -5,6 +5,7 @@ import { goTo } from '../navigation.js';
 import { INVITATIONS } from '../route.js';
 import { t } from '../settings.js';
 import { openAddMember } from './member-list.js';
+import { emptyState } from './page.js';
 
 /** @typedef {import('./timeline.js').Timeline} Timeline */
 
@@ -22,7 +23,7 @@ function contentOf(kind, timeline) {
     const text = failure.reason === 'no_such_channel' ? t.timeline.gone : t.errorText(failure);
     return [h('p', null, text), button(t.retry, () => retry(timeline))];
   }
-  if (kind === 'offline') return [h('p', { class: 'hint' }, timeline.feed.entries.length ? t.offline.noOlder : t.offline.notHere)];
+  if (kind === 'offline') return [whatIsMissing(timeline.feed)];
   if (kind === 'loading') {
     const skeleton = () => h('div', { class: 'skeleton' }, h('i'), h('b'), h('s'));
     return [h('span', { class: 'spoken' }, t.loading), skeleton(), skeleton(), skeleton()];
@@ -33,6 +34,12 @@ function contentOf(kind, timeline) {
   const action = offer === 'invite' ? button([icon('plus'), t.team.home.invitationStep[0]], () => goTo(INVITATIONS), 'primary')
     : offer && button([icon('plus'), t.people.add], () => openAddMember(client, conversation));
   return [h('h2', null, title), h('p', null, hint), action];
+}
+
+/** Says what needs a connection. @param {Timeline['feed']} feed @returns {HTMLElement} */
+function whatIsMissing({ entries, thread, isOld }) {
+  if (!entries.length) return emptyState('clock', t.offline.notHere, t.offline.later);
+  return h('p', { class: 'hint' }, thread && isOld ? t.offline.noReplies : t.offline.noOlder);
 }
 
 /** @param {Timeline} timeline @param {boolean} isOldest @returns {'hidden' | 'failed' | 'loading' | 'offline' | 'begin' | 'empty'} */

@@ -25,6 +25,7 @@ export class Reading {
     if (!store.shown) return;
     const conversation = store.get(store.shown);
     if (!before.has(conversation.feed)) this.#client.copy.show(conversation);
+    this.#showRoot(conversation);
     if (found) {
       conversation.feed.aimAt(store.panel?.thread ?? found);
       store.panel?.aimAt(found);
@@ -32,6 +33,13 @@ export class Reading {
     for (const feed of store.feedsOf(conversation).filter(({ pinned }) => !pinned)) {
       this.visits.set(feed, (!found && before.get(feed)) || new Visit(this.#client, conversation, feed, isRevisit));
     }
+  }
+
+  /** Without a connection, a thread begins with the message that its conversation has. @param {import('./store.js').Conversation} conversation */
+  #showRoot({ feed }) {
+    const { store: { panel }, connection } = this.#client;
+    const root = feed.entries.find(({ index }) => index === panel?.thread);
+    if (root && connection.state !== 'online') panel?.showOld({ entries: [root], older: !!root.replies, through: 0 });
   }
 
   /** Fetches what is shown and missing, and places the lines before new messages. */

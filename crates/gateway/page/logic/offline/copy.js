@@ -83,7 +83,8 @@ export class DeviceCopy {
   /** Whether the screen shows anything from the copy that the chat has not confirmed. @returns {boolean} */
   get isShown() {
     const { store, markers } = this.#client;
-    return (!!this.#device?.rows && !markers.hasAnswer) || (!!store.shown && store.get(store.shown).feed.isOld);
+    const feeds = store.shown ? store.feedsOf(store.get(store.shown)) : [];
+    return (!!this.#device?.rows && !markers.hasAnswer) || feeds.some(({ isOld }) => isOld);
   }
 
   /** @param {Conversation} conversation @returns {boolean} */

@@ -1,6 +1,8 @@
 export default {
   /** @param {string} time */
-  asOf: (time) => `Você vê as conversas como estavam em: ${time}.`,
-  notHere: 'Isto não está neste aparelho. Vai aparecer quando a conexão voltar.',
+  asOf: (time) => `Última atualização: ${time}.`,
+  notHere: 'Não está neste aparelho',
+  later: 'Isto vai aparecer quando a conexão voltar.',
   noOlder: 'As mensagens anteriores vão aparecer quando a conexão voltar.',
+  noReplies: 'As respostas vão aparecer quando a conexão voltar.',
 };
