@@ -19,6 +19,7 @@ mod minify;
 mod presence;
 mod relay;
 mod rendering;
+mod share;
 mod shortening;
 mod socket;
 mod tree;
@@ -38,5 +39,6 @@ pub(super) fn routes() -> Router<Web> {
         .route(CHAT, any(socket::open))
         .route("/version", get(files::version))
         .route("/emoji.json", get(emoji::serve))
+        .route("/share", any(share::missed))
         .fallback(files::serve)
 }
