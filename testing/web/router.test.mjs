@@ -201,6 +201,10 @@ test('after any way through the page, each press of back closes one thing, and n
         tab.closeDialog();
         tab.router.open(address);
       }),
+      () => arrive((address) => {
+        tab.closeDialog();
+        tab.type(address);
+      }),
       () => tab.openDialog(),
       () => {
         tab.closeDialog();

@@ -132,7 +132,8 @@ export class Router {
     const known = this.#entries;
     // The entries before this one may have been replaced since it was stored.
     this.#entries = stored.map((entry, position) => (position < stored.length - 1 ? known[position] ?? entry : entry));
-    if (step?.depth === stored.length) return this.#settle(step.page);
+    // In Firefox, a step falls short if an entry was added meanwhile. Only the user can have gone further.
+    if (step && stored.length >= step.depth) return this.#settle(step.page);
     if (stored.length > known.length) {
       const ahead = state.user === this.#user ? screensIn(stored.slice(known.length)) : [];
       const trail = ahead.reduce((before, address) => afterOpening(before, address, this.#isPhone), this.#trail);
