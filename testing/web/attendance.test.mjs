@@ -9,7 +9,7 @@ let clock, memory, changes;
 /** How far the device's time is ahead of the steady clock. */
 let lead;
 
-const load = (wasOpened) => new Attendance({ steadyNow: () => clock.now - lead, memory, changed: () => (changes += 1) }, wasOpened);
+const load = (kind) => new Attendance({ steadyNow: () => clock.now - lead, memory, changed: () => (changes += 1) }, kind);
 
 beforeEach(() => {
   clock = new Clock();
@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 
 test('a person is there from opening the page until ten minutes after the last input, and again at the next', () => {
-  const attendance = load(true);
+  const attendance = load('navigate');
   clock.tick(ATTENTION - 1);
   assert.ok(attendance.isPresent);
   attendance.note();
@@ -33,7 +33,7 @@ test('a person is there from opening the page until ten minutes after the last i
 
 test('a sleep or a changed clock counts as leaving, before any timer has run', () => {
   for (const jump of [2 * MINUTE, 600 * MINUTE, -10 * MINUTE]) {
-    const attendance = load(true);
+    const attendance = load('navigate');
     clock.now += jump;
     lead += jump;
     assert.equal(attendance.isPresent, false);
@@ -43,14 +43,18 @@ test('a sleep or a changed clock counts as leaving, before any timer has run', (
 });
 
 test('a reload is no input, but carries the last one over', () => {
-  assert.equal(load(false).isPresent, false);
-  const first = load(true);
+  assert.equal(load('back_forward').isPresent, false);
+  const first = load('navigate');
   clock.tick(ATTENTION - MINUTE);
   first.save();
-  const second = load(false);
+  const second = load('reload');
   assert.ok(second.isPresent);
   clock.tick(MINUTE);
   assert.equal(second.isPresent, false);
   second.save();
-  assert.equal(load(false).isPresent, false);
+  assert.equal(load('reload').isPresent, false);
+});
+
+test('without storage, only a person reloads the page', () => {
+  assert.ok(load('reload').isPresent);
 });

@@ -9,27 +9,18 @@ const EARLY = { capture: true, passive: true };
 
 const changes = new EventTarget();
 
-/** @returns {boolean} whether a person has opened this page. Upgrades reload pages, and browsers restore them, at an empty desk too */
-function wasOpened() {
+/** @returns {string | undefined} how the browser has loaded this page */
+function kindOfLoad() {
+  if (/** @type {any} */ (document).wasDiscarded) return 'back_forward';
   const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
-  if (/** @type {any} */ (document).wasDiscarded) return false;
-  // Without storage, a page does not reload itself for an upgrade.
-  if (load?.type === 'reload') return !hasStorage();
-  return load?.type !== 'back_forward';
-}
-
-/** @returns {boolean} */
-function hasStorage() {
-  const memory = new Drawer('', tabShelf);
-  memory.set('has_storage', true);
-  return memory.isComplete;
+  return load?.type;
 }
 
 export const attendance = new Attendance({
   steadyNow: () => performance.now(),
   memory: new Drawer('', tabShelf),
   changed: () => changes.dispatchEvent(new Event('change')),
-}, wasOpened());
+}, kindOfLoad());
 
 /** Calls `listener` when the person has come or gone. @param {() => void} listener @param {AbortSignal} signal @returns {void} */
 export function watchAttendance(listener, signal) {

@@ -21,14 +21,21 @@ export class Attendance {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
 
-  /** @param {Desk} desk @param {boolean} wasOpened whether a person has opened the page, which was neither reloaded nor restored */
-  constructor(desk, wasOpened) {
+  /**
+   * Opening the page counts as an input. Upgrades reload pages, and browsers restore them, at an empty desk too.
+   * @param {Desk} desk @param {string} [load] the browser's type of the navigation
+   */
+  constructor(desk, load) {
     this.#desk = desk;
-    const wall = wasOpened ? Date.now() : desk.memory.get(KEY) ?? 0;
+    const carried = desk.memory.get(KEY);
+    // A page that can store nothing does not reload itself for an upgrade.
+    const wasOpened = load === 'navigate' || (load !== 'back_forward' && carried === undefined);
+    const wall = wasOpened ? Date.now() : carried ?? 0;
     const age = Date.now() - wall;
     if (age >= 0) this.#input = { wall, steady: desk.steadyNow() - age };
     if (this.isPresent) this.#check();
     else this.#input = undefined;
+    this.save();
   }
 
   /** @returns {boolean} */
@@ -50,7 +57,7 @@ export class Attendance {
 
   /** Passes the last input on to the page that a reload brings. */
   save() {
-    this.#desk.memory.set(KEY, this.isPresent ? this.#input?.wall : undefined);
+    this.#desk.memory.set(KEY, this.isPresent ? this.#input?.wall : 0);
   }
 
   #check() {
