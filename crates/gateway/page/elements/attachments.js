@@ -98,12 +98,12 @@ function drawFold(files) {
 /** @param {FileInfo} file @param {boolean} isAlone @param {() => void} open @returns {HTMLElement} */
 function drawPicture(file, isAlone, open) {
   const { name } = file;
-  const hint = h('span', { class: 'why' });
-  const instead = h('span', { class: 'instead' }, icon('picture'), h('span', { class: 'name', dir: 'auto' }, name), hint);
+  const instead = h('span', { class: 'instead' }, icon('picture'), h('span', { class: 'name', dir: 'auto' }, name));
   const image = picture(inlineId(file) ?? '', '');
   image.addEventListener('error', async () => {
-    const why = await findObstacle(file, t.files.stalled);
-    hint.textContent = why === t.files.stalled ? why : '';
+    const isOffline = await findObstacle(file, t.files.stalled) === t.files.stalled;
+    // The button's text must stay within its label, so the style sheet shows this.
+    instead.dataset.why = isOffline ? t.files.stalled : '';
   });
   const frame = button([image, instead], open, 'frame', { title: name, 'aria-label': t.files.open(name) });
   const { width, height, isCut = false } = boxOf(file, isAlone);
