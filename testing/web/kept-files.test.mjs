@@ -15,6 +15,7 @@ class Device {
   shelf = new Shelf();
   files = new Map();
   isFull = false;
+  detach = async (prepared) => prepared;
   #locks = new Map();
 
   /** Opens a tab. Its `crash` frees its locks, and tells the other tabs nothing. */
@@ -31,7 +32,7 @@ class Device {
       this.#locks.set(name, released);
       return released;
     };
-    const page = await open(this.shelf, { table, locks: hasLocks ? { request } : undefined });
+    const page = await open(this.shelf, { table, detach: (prepared) => this.detach(prepared), locks: hasLocks ? { request } : undefined });
     return Object.assign(page, { crash });
   }
 }
@@ -143,6 +144,21 @@ test('what exceeds a bound or is refused by the browser needs its tab, and remov
   assert.deepEqual([page.uploads.isBusy, device.files.size], [true, 5]);
   for (const upload of page.uploads.inDraft()) page.uploads.remove(upload);
   assert.equal(device.files.size, 0);
+});
+
+test('nothing is stored of a file that is removed while it is copied, or whose user logs out then', async () => {
+  for (const end of [({ uploads }) => uploads.remove(uploads.inDraft()[0]), ({ client }) => client.forget()]) {
+    const device = new Device();
+    let finish;
+    device.detach = (prepared) => new Promise((resolve) => (finish = () => resolve(prepared)));
+    const page = await device.open();
+    page.uploads.add(ID, [fileOf('a', 5)]);
+    await page.wait(0);
+    end(page);
+    finish();
+    await page.wait(0);
+    assert.equal(device.files.size, 0);
+  }
 });
 
 test('a file that the browser has evicted is asked for', async () => {

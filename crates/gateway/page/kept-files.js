@@ -6,13 +6,33 @@ import { isFresh, SHARE } from './logic/files/share.js';
 import { prepare } from './pictures.js';
 import { browserShelf } from './storage.js';
 
+/** @typedef {import('./logic/files/uploads.js').Prepared} Prepared */
+
 const FILES = 'files';
+/** How many bytes are copied at a time. */
+const PIECE = 8 << 20;
+
+/**
+ * Copies the bytes of a blob. In a private window, the database would only note where the chosen file lies, which may be gone later.
+ * @param {Blob} blob @returns {Promise<Blob>}
+ */
+async function copyOf(blob) {
+  const pieces = [];
+  for (let at = 0; at < blob.size; at += PIECE) pieces.push(new Blob([await blob.slice(at, at + PIECE).arrayBuffer()]));
+  return new Blob(pieces, { type: blob.type });
+}
+
+/** @param {Prepared} prepared @returns {Promise<Prepared>} one that does not depend on the chosen file */
+async function detach(prepared) {
+  const { blob, preview } = prepared;
+  return { ...prepared, blob: await copyOf(blob), preview: preview && await copyOf(preview) };
+}
 
 /** A share arrives before it is known who is logged in. */
 export const shares = new Table(SHARE, '');
 
 /** @param {string} user @returns {import('./logic/files/uploads.js').FileTools} */
-export const fileToolsOf = (user) => ({ prepare, put, table: new Table(FILES, user), locks: navigator.locks });
+export const fileToolsOf = (user) => ({ prepare, put, detach, table: new Table(FILES, user), locks: navigator.locks });
 
 /** Erases the bytes of all unsent files of a user, and a share that waits. @param {string} user @returns {Promise<void>} */
 export async function eraseKeptFiles(user) {

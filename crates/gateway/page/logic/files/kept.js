@@ -13,13 +13,15 @@ const READ_ATTEMPTS = 3;
 export class KeptFiles {
   /** What this tab has read. Blobs are only handles, so this takes little memory. @type {Map<string, Prepared>} */
   #read = new Map();
-  /** The keys of the files that this tab stores. They count before their uploads say that they are kept. @type {Set<string>} */
-  #stored = new Set();
+  /** The files that this tab stores. They count before their uploads say that they are kept. @type {Map<string, symbol>} */
+  #stored = new Map();
   #table;
+  #detach;
 
-  /** @param {FileTable} [table] */
-  constructor(table) {
+  /** @param {Pick<import('./uploads.js').FileTools, 'table' | 'detach'>} [tools] */
+  constructor({ table, detach } = {}) {
     this.#table = table;
+    this.#detach = detach;
   }
 
   /**
@@ -32,10 +34,14 @@ export class KeptFiles {
     const others = uploads.filter((upload) => upload.key !== key && (upload.isKept || this.#stored.has(upload.key)));
     const used = others.reduce((sum, upload) => sum + upload.size, 0);
     if (!this.#table || size > LARGEST_KEPT || used + size > MOST_KEPT) return undefined;
-    this.#stored.add(key);
-    const isStored = await this.#table.set(key, prepared);
+    const attempt = Symbol();
+    this.#stored.set(key, attempt);
+    const detached = await this.#detach?.(prepared).catch(() => undefined);
+    // The file may have been removed or replaced meanwhile, or the user has logged out.
+    if (this.#stored.get(key) !== attempt) return undefined;
+    const isStored = detached && await this.#table.set(key, detached);
     const copy = isStored ? await this.load({ key, size }) : undefined;
-    if (!copy) this.#stored.delete(key);
+    if (!copy && this.#stored.get(key) === attempt) this.#stored.delete(key);
     return copy;
   }
 
@@ -62,5 +68,10 @@ export class KeptFiles {
     this.#read.delete(key);
     this.#stored.delete(key);
     this.#table?.delete(key);
+  }
+
+  /** Stores nothing more. */
+  end() {
+    this.#stored.clear();
   }
 }

@@ -30,6 +30,7 @@ import { Transfer } from './transfer.js';
  * @typedef {object} FileTools
  * @property {(file: File) => Promise<Prepared>} prepare
  * @property {import('./transfer.js').Put} put
+ * @property {(prepared: Prepared) => Promise<Prepared>} [detach]  Copies the bytes that still lie in the chosen file.
  * @property {import('./kept.js').FileTable} [table]
  * @property {import('./tabs.js').Locks} [locks]
  */
@@ -79,7 +80,7 @@ export class Uploads extends EventTarget {
     super();
     this.#client = client;
     this.#tools = tools;
-    this.#kept = new KeptFiles(tools?.table);
+    this.#kept = new KeptFiles(tools);
     this.#tabs = new Tabs(tools?.locks, () => this.#beat());
     this.sync();
   }
@@ -224,6 +225,7 @@ export class Uploads extends EventTarget {
     this.#isOver = true;
     for (const { transfer } of this.#jobs.values()) transfer.stop();
     this.#jobs.clear();
+    this.#kept.end();
     this.#tabs.end();
     clearTimeout(this.#timer);
   }
