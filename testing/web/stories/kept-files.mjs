@@ -1,5 +1,7 @@
 /** Files that wait on the device for a network, and what other apps share to Papo. */
 import assert from 'node:assert/strict';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { PART } from '../../../crates/gateway/page/logic/files/transfer.js';
 import { download, noise, photo, pick } from '../attaching.mjs';
@@ -55,14 +57,19 @@ test('kept files: a photo that is sent offline survives its page, and arrives on
   const jpeg = await photo(first, 2400, 1800);
   net.cut();
   await first.waitForSelector('.connection:not(:empty)');
+  const folder = await mkdtemp(`${tmpdir()}/papo-`);
+  await writeFile(`${folder}/reading.txt`, '4711');
+  const [chooser] = await Promise.all([first.waitForEvent('filechooser'), first.tap('[name=attach]')]);
+  await chooser.setFiles(`${folder}/reading.txt`);
   await pick(first, { 'meter.jpg': bytes(jpeg.subarray(0, 2), exifSegment({ gps: 'place' }), jpeg.subarray(2)), 'wrong.txt': bytes('wrong') });
-  await keeps(first, ['files', 'files']);
+  await keeps(first, ['files', 'files', 'files']);
+  await rm(folder, { recursive: true });
   await first.tap('.upload:has-text("wrong.txt") .icon-button');
-  await keeps(first, ['files']);
+  await keeps(first, ['files', 'files']);
   await say(first, 'The meter');
   await say(first, 'Is that much?');
   await pick(first, { 'later.png': png(60, 40) });
-  await keeps(first, ['files', 'files']);
+  await keeps(first, ['files', 'files', 'files']);
   await first.waitForSelector('article .upload:has-text("Waiting for a connection"):has(img)');
   await inspect(first, 'kept-waiting');
 
@@ -73,6 +80,7 @@ test('kept files: a photo that is sent offline survives its page, and arrives on
   await Promise.all(tabs.map((tab) => tab.goto(url)));
   await settled(mate, 'Is that much?');
   assert.deepEqual(await mate.locator('article .text').allTextContents(), ['The meter', 'Is that much?']);
+  assert.equal(`${(await download(mate, '.file')).bytes}`, '4711');
   await mate.click('[title="meter.jpg"]');
   const { bytes: sent } = await download(mate, '.viewer .download');
   assert.ok(!sent.includes(SECONDS) && sent.subarray(2 - jpeg.length).equals(jpeg.subarray(2)));
@@ -109,6 +117,7 @@ test('kept files: an upload goes on after a change of networks, and in another t
   await pick(first, { 'large.bin': large });
   await say(first, 'The export');
   await reached;
+  await keeps(first, ['files']);
   await first.close();
   await settled(second, 'The export');
   assert.deepEqual([...new Set(offsets)], [2 * PART, 3 * PART]);
