@@ -3,7 +3,7 @@
  * a Service is on Kubernetes.
  */
 import { execFile, execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -56,6 +56,17 @@ export async function importMessages(messages) {
   const folder = mkdtempSync(join(keys, '../import-'));
   writeFileSync(join(folder, 'messages.jsonl'), messages.map((message) => `${JSON.stringify(message)}\n`).join(''));
   await promisify(execFile)(program('papo'), ['import', folder, '--in-flight=1', `--broker=${host}:${broker}`, `--keys=${keys}/operators.yaml`]);
+}
+
+/** All that has taken effect in the chat, in the order of its log, as a backup has it. @returns {Promise<object[]>} */
+export async function exportRecords() {
+  const folder = mkdtempSync(join(keys, '../export-'));
+  await promisify(execFile)(program('papo'), ['export', folder, '--no-files', `--broker=${host}:${broker}`, `--keys=${keys}/operators.yaml`]);
+  const read = (name) => readFileSync(join(folder, `${name}.jsonl`), 'utf8').split('\n').filter(Boolean).map((line) => JSON.parse(line));
+  const messages = read('messages').map((message) => ({ service: message.dst ? 'message' : 'publish', ...message }));
+  const all = [...messages, ...read('others'), ...read('rest')].flatMap(({ also = [], ...record }) => [...also, record]);
+  rmSync(folder, { recursive: true });
+  return all.filter(({ service }) => service).sort((a, b) => a.index - b.index);
 }
 
 /** Connects a browser with a gateway; with the next one if that is gone. */
