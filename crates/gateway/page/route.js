@@ -64,8 +64,3 @@ export const linkOfAddress = (hash = location.hash) => decode(/^#\/m\/(.+)$/.exe
 
 /** The invitation in the address, if any. */
 export const invitationOfAddress = () => /^#convite=(.+)$/.exec(location.hash)?.[1] ?? '';
-
-/** @param {string | null} id @param {Panel} [panel] */
-export function go(id, panel) {
-  location.hash = routeTo(id, panel);
-}

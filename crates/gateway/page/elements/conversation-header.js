@@ -12,7 +12,7 @@ import { drawLinked } from './formatted.js';
 import { mayManageAccount } from './manage-channel.js';
 import { openManagement } from './manage-person.js';
 import { backButton } from './page.js';
-import { searchIn } from './search-page.js';
+import { searchIn } from './search-opening.js';
 import { botTag, drawSymbol, guestTag, isWithGuest, kindOf, pictureOf } from './symbol.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */

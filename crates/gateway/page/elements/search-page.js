@@ -1,35 +1,22 @@
 import { button, h, icon, iconButton, isTouch, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
-import { isWithDeleted } from '../logic/store.js';
 import { goTo, router } from '../navigation.js';
 import { awaitHold } from '../parts/hold.js';
 import { SEARCH } from '../route.js';
 import { t } from '../settings.js';
 import { backButton, emptyState, isEqual, setText } from './page.js';
 import { openSwitcher } from './pickers.js';
-import { filterButtons, filterFor, filterHelp } from './search-filters.js';
+import { filterButtons, filterHelp } from './search-filters.js';
 import { drawHit, rowOf } from './search-hit.js';
+import { begun } from './search-opening.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
-/** What the field holds when the page opens next, if that is not the query. @type {WeakMap<Client, string>} */
-const begun = new WeakMap();
-
-/** Goes to the search, and to the last results if there is no query. @param {Client} client @param {string} [query] */
+/** @param {Client} client @param {string} [query] */
 export function openSearch(client, query) {
   if (query) client.search.start(query);
   client.search.opened = undefined;
-  const page = document.querySelector('papo-search');
-  if (page instanceof SearchPage) page.selectField();
-  else goTo(SEARCH);
-}
-
-/** Goes to the search, where the user adds words to the filter for a conversation. @param {Client} client @param {import('../logic/store.js').Conversation} conversation */
-export function searchIn(client, conversation) {
-  client.search.forget();
-  // A deleted account has no name to filter by.
-  begun.set(client, isWithDeleted(conversation) ? '' : `${filterFor(conversation)} `);
   goTo(SEARCH);
 }
 
@@ -37,7 +24,7 @@ export function searchIn(client, conversation) {
 export class SearchPage extends View {
   /** Returns to where the user was. */
   leave = () => {};
-  /** Opens the sheet of a held result. Importing it here would form a cycle. @type {(client: Client, link: HTMLElement) => unknown} */
+  /** Opens the sheet of a held result. Importing it here would form a cycle. @type {(client: Client, link: HTMLElement) => void} */
   openSheet = () => {};
 
   #input = h('input', {
