@@ -40,5 +40,9 @@ import './stories/reaching.mjs';
 import './stories/details.mjs';
 import './stories/reading.mjs';
 import './stories/setup.mjs';
+import './stories/offline.mjs';
+import './stories/kept-files.mjs';
+import './stories/phone.mjs';
+import './stories/absence.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

@@ -118,7 +118,7 @@ export class DeviceCopy {
 
   /** @param {ChatEvent} event */
   #hear(event) {
-    const { store } = this.#client;
+    const { store, connection } = this.#client;
     const id = store.idOf(event);
     const conversation = id ? store.find(id) : undefined;
     switch (event.event) {
@@ -144,7 +144,7 @@ export class DeviceCopy {
         if (conversation && this.#isWritable && (!isRoom(conversation) || isMention(event, this.#client.user))) this.#recent.call(conversation);
         break;
     }
-    if (this.#isCaughtUp) this.time = Date.now();
+    if (this.#isCaughtUp && connection.state === 'online') this.time = Date.now();
   }
 
   /** The page is in contact again. */
