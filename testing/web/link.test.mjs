@@ -107,6 +107,16 @@ test('a connection that falls silent while an answer is awaited is replaced too'
   assert.deepEqual(network.stored, ['oi']);
 });
 
+test('a page that has just been opened does not wait for a socket that hangs, or that opens and says nothing', () => {
+  for (const readyState of [0, 1]) {
+    const early = [{ readyState, send: () => {}, close: () => {} }];
+    const opened = new Connection({ connect: () => early.pop() ?? network.connect(), drawer: new Drawer('ana', new Shelf()), listener: () => {} });
+    opened.start();
+    clock.tick(5000);
+    assert.equal(opened.state, 'online');
+  }
+});
+
 test('a page that nobody uses sends no probes', () => {
   clock.tick(600_000);
   assert.deepEqual([network.probes, network.sockets.length], [0, 1]);

@@ -1,6 +1,7 @@
 /** Connects the search for dead connections to the browser. */
 import { attendance, watchAttendance } from './attendance.js';
 import { dropLoadingPictures } from './elements/picture.js';
+import { scope } from './storage.js';
 
 /** What somebody does who expects the page to be connected. Coming back to the tab or the network starts the connection anyway. */
 const ACTIONS = ['keydown', 'input', 'pointerdown', 'wheel', 'hashchange', 'focus'];
@@ -22,7 +23,14 @@ function dropKeptConnections() {
 
 /** Has the connection checked after each action, until `signal` aborts. @param {import('./logic/client.js').Client} client @param {AbortSignal} signal @returns {void} */
 export function watchNetwork(client, signal) {
-  const check = () => client.connection.check();
+  // A browser opens one WebSocket at a time, so another tab's attempt that hangs would hold up this one's.
+  const tabs = new BroadcastChannel(`papo-network${scope}`);
+  tabs.onmessage = () => client.connection.check();
+  signal.addEventListener('abort', () => tabs.close());
+  const check = () => {
+    client.connection.check();
+    if (client.connection.state !== 'online') tabs.postMessage(null);
+  };
   // The page moves the focus among its elements by itself, so only the window's own `focus` counts.
   for (const name of ACTIONS) addEventListener(name, check, { signal, capture: name !== 'focus', passive: true });
   watchAttendance(() => attendance.isPresent && check(), signal);

@@ -94,14 +94,15 @@ export class Link {
   /** Connects without a pause, or checks the connection that there is. */
   start() {
     if (this.#isStopped) return;
-    if (this.#socket || this.#opening) this.check();
-    else this.#attempt();
+    if (!this.#socket && !this.#opening) this.#attempt();
+    this.check();
   }
 
   /** The user has done something, so there should be a working connection within seconds. */
   check() {
     if (this.#isStopped || !this.#attemptedAt) return;
     if (this.#socket && !this.#doubt) return this.#liveness.acted();
+    this.#liveness.actedEarly();
     const age = Math.abs(Date.now() - this.#attemptedAt);
     clearTimeout(this.#timers.hurry);
     this.#timers.hurry = setTimeout(() => this.#hurry(), Math.max(0, HURRIED_PAUSE - age));

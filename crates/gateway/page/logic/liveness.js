@@ -96,6 +96,11 @@ export class Liveness {
     if (this.#isLoggedIn && Date.now() - this.#heardAt >= QUIET) this.acted();
   }
 
+  /** The user has done something while there is no connection. The next one must answer in time. */
+  actedEarly() {
+    this.#isWatching = true;
+  }
+
   /** The user has done something. */
   acted() {
     if (this.#isUrgent) return;
