@@ -284,7 +284,8 @@ fn a_share_that_no_worker_has_caught_leads_to_the_page() {
     let gateway = Gateway::start(&cluster, "gateway-1", &[]);
     let answer = gateway.ask("POST", "/share", "", &json!({ "text": "a link" }));
     assert_eq!(answer.status, 303);
-    assert!(answer.head.lines().any(|line| line == "location: ./?share=missed"), "{}", answer.head);
+    let head = get(gateway.port(), "/share").expect("it answers").head;
+    assert!(head.lines().any(|line| line == "location: ./?share=missed"), "{head}");
 }
 
 #[test]
@@ -305,4 +306,43 @@ fn the_list_of_emoji_is_sent_once() {
         gateway.ask("GET", "/emoji.json", &format!("if-none-match: {tag}\r\n"), &Value::Null).status,
         304
     );
+}
+
+#[test]
+fn a_page_on_a_slow_network_gets_long_events_in_parts() {
+    let cluster = Cluster::start();
+    let gateway = Gateway::start(&cluster, "gateway-1", &[]);
+    let mut page = gateway.resume(&gateway.register("ana"), &json!({ "service": "resume", "parts": true }));
+    write(&mut page, &json!({ "service": "channel", "channel": "geral" }));
+    page.say(&json!({ "service": "join", "channel": "geral" }));
+    page.event("joined");
+    let text = "a\"é😀".repeat(800);
+    page.say(&json!({ "service": "publish", "channel": "geral", "message": text }));
+    let mut parts = vec![page.event("part")];
+    while parts.last().is_some_and(|part| part["more"] == true) {
+        parts.push(page.read().expect("the connection is open"));
+    }
+    let whole: String = parts.iter().map(|part| part["text"].as_str().expect("each part has one")).collect();
+    let event: Value = serde_json::from_str(&whole).expect("it is JSON");
+    assert!(parts.len() > 2);
+    assert_eq!(event["text"], text);
+}
+
+#[test]
+fn a_gateway_shows_that_it_lives_while_the_chat_does_not_answer() {
+    let mut cluster = Cluster::start();
+    let gateway = Gateway::start(&cluster, "gateway-1", &[]);
+    let cookie = gateway.register("ana");
+    let mut logged_in = open_new_page(&gateway, &cookie);
+    for servidor in cluster.servidores() {
+        cluster.process(&servidor).kill9();
+    }
+    logged_in.say(&json!({ "service": "ping", "request_id": "ping" }));
+    assert_eq!(logged_in.event("error")["request_id"], "ping");
+
+    // A page's requests wait for its login. The pings of idle connections, every 20 s, would not do.
+    let mut arriving = gateway.open(&cookie, &Value::Null);
+    for _ in 0..3 {
+        arriving.event("ping");
+    }
 }

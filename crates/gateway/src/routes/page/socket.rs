@@ -10,9 +10,14 @@
 //! * The gateway asks for `unread` itself, and the page gets the answer. After that, `counts` has the conversations whose counts
 //!   have changed, each with its `index`. If the page asks for `unread`, a new answer follows, but not under the page's request id.
 //! * An empty `counts` comes first. Without it, a page of release 2a59ace asks for `unread` after every record.
+//!
+//! A page replaces a connection that is silent for two seconds after it has sent something. So the gateway pings while it reads no requests.
+//! A browser shows a page nothing of a message until all of it has arrived, so a page may say `"parts": true` in `resume`. A long event then
+//! comes as `part` events, whose `text`s it joins up to the one without `more`.
 
 use std::convert::Infallible;
 use std::hash::{BuildHasher, RandomState};
+use std::io;
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
@@ -62,7 +67,11 @@ const TICK: Duration = Duration::from_secs(10);
 /// The number of ticks without a message after which a ping is sent. Reverse proxies close connections that are silent
 /// for a minute.
 const PING: u32 = 2;
+/// The longest silence while the page's requests are not read.
+const BUSY_PING: Duration = Duration::from_millis(1500);
 const PING_EVENT: &str = r#"{"event":"ping"}"#;
+/// The bytes of an event in one `part`. At 50 kbit/s they take less than half a second.
+const PART: usize = 2048;
 /// The bytes of one parsed value of a request, such as a name in a list, besides its text.
 const VALUE: usize = 72;
 
@@ -90,6 +99,8 @@ struct Resume {
     positions: Option<String>,
     #[serde(default)]
     understands: Understands,
+    #[serde(default)]
+    parts: bool,
 }
 
 impl Resume {
@@ -208,6 +219,9 @@ struct Page {
     next_tick: Instant,
     /// The number of ticks since the last message.
     silence: u32,
+    /// When the last message was sent.
+    sent_at: Instant,
+    wants_parts: bool,
 }
 
 impl Page {
@@ -241,6 +255,8 @@ impl Page {
             next_tick: Instant::now() + TICK,
             share: None,
             silence: 0,
+            sent_at: Instant::now(),
+            wants_parts: resume.parts,
         }))
     }
 
@@ -258,7 +274,7 @@ impl Page {
             let share = self.share.take();
             for text in std::mem::take(&mut self.unsent) {
                 let bytes = text.len();
-                let mut sending = pin!(socket.send(text));
+                let mut sending = pin!(send(socket, text, self.wants_parts));
                 if share.is_some()
                     && let Some(sent) = fan_out::send(&web.memory.copies, bytes, &mut sending).await
                 {
@@ -268,13 +284,16 @@ impl Page {
                     sending.await.map_err(|_| None)?;
                 }
                 self.silence = 0;
+                self.sent_at = Instant::now();
             }
             drop(share);
-            let due = self.relay.counts_due().map_or(self.next_tick, |due| due.min(self.next_tick));
+            let may_ask = self.login.is_none() && self.person.backlog.may_ask();
+            let ping_due = (!may_ask).then(|| self.sent_at + BUSY_PING);
+            let due =
+                [self.relay.counts_due(), ping_due].into_iter().flatten().fold(self.next_tick, Ord::min);
             if due != timer.deadline() {
                 timer.as_mut().reset(due);
             }
-            let may_ask = self.login.is_none() && self.person.backlog.may_ask();
             let request = tokio::select! {
                 next = self.events.next(&mut self.person) => {
                     self.hear(next.ok_or(Some((code::TOO_SLOW, "too much has happened")))?, admitted)?;
@@ -286,7 +305,13 @@ impl Page {
                     _ => return Err(Some((code::MALFORMED, "only text"))),
                 },
                 () = &mut timer => {
-                    if due == self.next_tick { self.tick(web, admitted)? } else { self.count() }
+                    if due == self.next_tick {
+                        self.tick(web, admitted)?;
+                    } else if Some(due) == ping_due {
+                        self.unsent.push(Utf8Bytes::from_static(PING_EVENT));
+                    } else {
+                        self.count();
+                    }
                     continue;
                 }
                 () = &mut stopping => return Err(Some((code::GOING_AWAY, "come back"))),
@@ -360,6 +385,26 @@ impl Page {
             self.relay.filter(event, &Found::default());
         }
     }
+}
+
+async fn send(socket: &mut Socket, event: Utf8Bytes, in_parts: bool) -> io::Result<()> {
+    if in_parts && event.len() > PART {
+        // Boxed, so that the tasks of other pages do not grow.
+        Box::pin(send_parts(socket, event)).await
+    } else {
+        socket.send(event).await
+    }
+}
+
+async fn send_parts(socket: &mut Socket, event: Utf8Bytes) -> io::Result<()> {
+    let mut rest = event.as_str();
+    while !rest.is_empty() {
+        let (text, later) = rest.split_at(rest.floor_char_boundary(PART));
+        let part = json!({ "event": "part", "text": text, "more": !later.is_empty() }).to_string();
+        socket.send(part.into()).await?;
+        rest = later;
+    }
+    Ok(())
 }
 
 /// Sends a page's request to the chat. Returns the gateway's own answer to `preview`, or an error event.
