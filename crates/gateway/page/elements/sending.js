@@ -15,7 +15,7 @@ import { choose, confirm } from '../parts/dialog.js';
 import { t } from '../settings.js';
 import { leavingText } from './closed.js';
 import { complaint } from './complaint.js';
-import { openSearch } from './search-page.js';
+import { openSearch } from './search-opening.js';
 import { openShortcuts } from './shortcuts.js';
 
 /**
