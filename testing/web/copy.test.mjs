@@ -31,6 +31,9 @@ class Device {
   people = ['ana', 'bia'];
   services = ['team', 'device_copies'];
   areCopiesOff = false;
+  /** The services that the chat is too busy for. */
+  busy = [];
+  retentionDays = 0;
   index = 100;
   /** The conversations that were read. */
   reads = [];
@@ -70,13 +73,15 @@ class Device {
 
   #answer({ service, channel, around, limit }) {
     const { index } = this;
+    if (service === 'messages' && limit > 1) this.reads.push(channel);
+    if (this.busy.includes(service)) return { event: 'answer', outcome: 'failed', reason: 'rate_limited' };
+    if (service === 'retention_policy') return { days: this.retentionDays };
     if (service === 'features') return { cluster_version: 4, supported_version: 4, services: this.services };
     if (service === 'team') return { name: 'Acme', device_copies_off: this.areCopiesOff };
     if (service === 'people') return { index, people: this.people.map((user) => ({ user })) };
     if (service === 'about') return { users: this.people, private: true };
     if (service !== 'messages') return { event: 'answer', outcome: 'failed' };
     if (!this.channels[channel]) return { event: 'answer', outcome: 'refused', reason: 'no_such_channel' };
-    if (limit > 1) this.reads.push(channel);
     const all = this.channels[channel];
     const messages = around ? all.filter((message) => message.index < around + 3) : all.slice(-limit);
     return { index, messages, older: messages[0] !== all[0], newer: messages.at(-1) !== all.at(-1), may: { here: ['post'] } };
@@ -147,6 +152,7 @@ test('a contact that ends before any answer still erases what was deleted, lost 
     [[missed('delete')], ['#obras']],
     [[missed('edit')], ['#obras']],
     [[{ event: 'expired', channel: 'geral', before: TIME }], ['#obras']],
+    [[{ ...missed('invite'), target: undefined, user: 'ana' }], ['#obras']],
     [[{ event: 'restored', index: 5 }], []],
   ];
   const left = ({ table }) => [...table.rows.keys()].filter((key) => key !== 'chat').sort();
@@ -233,12 +239,64 @@ test('a chat whose events lack their messages gets few reads for the copy', asyn
   assert.ok(device.reads.length <= 71, `${device.reads.length} reads`);
 });
 
+test('a busy chat is left alone, while the copy keeps its age and loses what has expired', async () => {
+  const device = new Device();
+  device.clock.now = Date.parse(TIME) + 48 * 3600_000;
+  await device.visit();
+  const { time } = device.table.rows.get('chat');
+  device.client.end();
+  device.clock.tick(3600_000);
+  device.busy = ['messages'];
+  device.reads = [];
+  const client = await device.visit();
+  assert.deepEqual(device.reads.sort(), ['geral', 'obras']);
+  assert.equal(client.copy.time, time);
+  assert.equal(device.table.rows.get('chat').time, time);
+  assert.deepEqual(device.table.texts('#obras'), ['três']);
+
+  device.retentionDays = 1;
+  client.retention.refresh();
+  await device.run();
+  assert.deepEqual([...device.table.rows.keys()], ['chat']);
+});
+
+test('the pages of a large team do not all read at once, and keep the people whom they show', async () => {
+  const device = new Device();
+  device.people.push(...Array.from({ length: 10_000 }, (_, n) => `p${n}`));
+  device.open();
+  Math.random = () => 0.5;
+  device.connect();
+  await device.run(25);
+  assert.deepEqual(device.reads, []);
+  await device.run(10);
+  assert.equal(device.reads.length, 2);
+  assert.deepEqual(device.open().people.all(), [{ user: 'ana' }, { user: 'bia' }]);
+});
+
+test('an erasure that has failed is repeated, and a lost channel leaves no name behind', async () => {
+  const device = new Device();
+  const client = await device.visit();
+  const { delete: erase } = device.table;
+  device.table.delete = async () => false;
+  delete device.channels.obras;
+  device.gateway.tell({ event: 'left', channel: 'obras' });
+  await device.run(1);
+  device.table.delete = erase;
+  device.table.rows.delete('#geral');
+  await device.run(65);
+  assert.deepEqual([...device.table.rows.keys()].sort(), ['#geral', 'chat']);
+  assert.doesNotMatch(JSON.stringify(client.drawer.keys().map((key) => client.drawer.get(key))), /obras/);
+});
+
 test('nothing is kept where an administrator forbids it, or could not yet', async () => {
   const device = new Device();
   await device.visit();
   device.areCopiesOff = true;
+  device.busy = ['team'];
   device.gateway.tell({ event: 'team_changed' });
   await device.run();
+  device.busy = [];
+  await device.run(10);
   assert.equal(device.table.rows.size, 0);
   device.areCopiesOff = false;
   await device.visit();

@@ -10,7 +10,7 @@ import { LoginForm } from './elements/login-form.js';
 import { offerShare, reportShareProblem } from './elements/incoming-share.js';
 import { raiseNotice, showNotice } from './parts/notice.js';
 import { reloadFailedMedia } from './elements/picture.js';
-import { confirmLogout, eraseDevice } from './elements/logout.js';
+import { confirmLogout, leaveDevice } from './elements/logout.js';
 import { opensSetupLink, SetupLink } from './elements/setup-link.js';
 import { isAtSetup, SetupSteps } from './elements/setup-steps.js';
 import { sharing } from './elements/sharing.js';
@@ -18,7 +18,7 @@ import { announceOutcome } from './elements/sso.js';
 import { watchUncalled } from './elements/uncalled.js';
 import { UnsentBar } from './elements/unsent.js';
 import { upgradeRequest } from './elements/upgrade.js';
-import { deviceOf, eraseCopy, eraseSidebar, loadCopy } from './device-copy.js';
+import { deviceOf, eraseCopy, eraseSidebar, isSameAccount, loadCopy } from './device-copy.js';
 import { h } from './dom.js';
 import { acceptFiles, acceptText, ignoreComposingKeys } from './input.js';
 import { fileToolsOf, sweepKeptFiles } from './kept-files.js';
@@ -29,7 +29,7 @@ import { Drawer } from './logic/drawer.js';
 import { watchNetwork } from './network.js';
 import { registerWorker } from './notifications.js';
 import { invitationOfAddress } from './route.js';
-import { askSession, finishLogout, logOutLater, probe, rememberedUser, session } from './session.js';
+import { askSession, finishLogout, probe, rememberedUser, session } from './session.js';
 import { apply, t } from './settings.js';
 import { closeEarlySocket, openSocket } from './sockets.js';
 import { hasOutcome, takeOutcome } from './sso.js';
@@ -74,25 +74,24 @@ async function openFromDevice(asking) {
   }
 }
 
-/** Shows the chat or the login form. */
-async function start() {
+/** Shows the chat or the login form. @param {boolean} [mayUseCopy] */
+async function start(mayUseCopy = true) {
   const slow = setTimeout(() => document.querySelector('.splash') && showWaiting(t.login.unreachableHint), PAUSE);
   const before = rememberedUser();
   const asking = askWho();
   let who;
   try {
-    if (await openFromDevice(asking)) return;
+    if (mayUseCopy && await openFromDevice(asking)) return;
     who = await asking;
   } catch (/** @type {any} */ error) {
     if (error.reason === 'invalid_session' && before) eraseSidebar(before);
     if (error.reason === 'invalid_session' && opensSetupLink()) return showSetupLink(error.registration);
     if (error.reason === 'invalid_session') return showLogin({ registration: error.registration, isEmpty: !!error.empty });
     showWaiting(['offline', 'unavailable'].includes(error.reason) ? t.login.unreachableHint : t.errorText(error));
-    return void setTimeout(start, PAUSE);
+    return void setTimeout(() => start(mayUseCopy), PAUSE);
   } finally {
     clearTimeout(slow);
   }
-  if (before !== who.user) eraseCopy();
   if (opensSetupLink()) return showSetupLink(who.registration, who);
   // An invitation may be opened by a member, or by a newcomer on a member's computer.
   if (invitationOfAddress()) return showLogin({ registration: who.registration, current: who });
@@ -111,7 +110,7 @@ function showWaiting(why) {
 /** @param {Partial<LoginForm>} options */
 function showLogin(options) {
   closeEarlySocket();
-  eraseCopy();
+  if (!options.current) eraseCopy();
   document.title = 'Papo';
   show(Object.assign(new LoginForm(), { ...options, done: showChat }));
 }
@@ -119,7 +118,7 @@ function showLogin(options) {
 /** @param {string} registration @param {Session} [current] */
 function showSetupLink(registration, current) {
   closeEarlySocket();
-  eraseCopy();
+  if (!current) eraseCopy();
   const done = (/** @type {Session | undefined} */ who) => (who ? showChat(who) : showLogin({ registration }));
   show(Object.assign(new SetupLink(), { registration, current, done }));
 }
@@ -130,9 +129,8 @@ async function showFactorSetup(who, isNewcomer) {
   const logOut = async () => {
     const drawer = new Drawer(who.user, browserShelf);
     if (!(await confirmLogout(drawer))) return;
-    await session('DELETE').catch(logOutLater);
     drawer.clear();
-    await eraseDevice(who.user);
+    await leaveDevice(who.user);
     showLogin({ registration: who.registration });
   };
   eraseCopy();
@@ -143,7 +141,7 @@ async function showFactorSetup(who, isNewcomer) {
     else done();
   } catch (/** @type {any} */ error) {
     showWaiting(t.errorText(error));
-    setTimeout(start, PAUSE);
+    setTimeout(() => start(false), PAUSE);
   }
 }
 
@@ -197,19 +195,19 @@ function showChat(who, isNewcomer = false, copy = undefined) {
   };
   /** Starts over unless the gateway agrees with the device's copy. @param {Promise<Session>} asking @returns {Promise<void>} */
   const confirm = async (asking) => {
-    const now = await asking.catch(({ reason }) => (reason === 'invalid_session' ? undefined : who));
+    const { now, reason } = await asking.then((session) => ({ now: session }), (error) => error);
     if (signal.aborted) return;
-    if (now === who) return client.addEventListener('login', () => confirm(session('GET')), { signal, once: true });
-    if (now?.user === user && !now.second_factor_required) {
+    if (!now && reason !== 'invalid_session') return client.addEventListener('login', () => confirm(session('GET')), { signal, once: true });
+    if (now && isSameAccount(now, who) && !now.second_factor_required) {
       who = now;
       adoptSettings(now);
       return void Object.assign(page, { registration: now.registration });
     }
     stop();
     show(h('main'));
-    if (now?.user !== user) eraseSidebar(user);
-    await eraseCopy();
-    start();
+    if (!now) eraseSidebar(user);
+    eraseCopy();
+    start(false);
   };
   if (copy) confirm(copy.asking);
   client.addEventListener('session_rejected', async () => {

@@ -31,6 +31,13 @@ function connect() {
  * @returns {Promise<boolean>} whether it was completed
  */
 async function transact(mode, work) {
+  const wasOpen = !!opening;
+  // Browsers close the connection when their data is cleared, and Safari also after a while in the background.
+  return (await attempt(mode, work)) || (wasOpen && attempt(mode, work));
+}
+
+/** @param {IDBTransactionMode} mode @param {(store: IDBObjectStore) => unknown} work @returns {Promise<boolean>} */
+async function attempt(mode, work) {
   try {
     opening ??= connect();
     const transaction = (await opening).transaction(STORE, mode);
@@ -44,7 +51,6 @@ async function transact(mode, work) {
     return true;
   } catch (error) {
     console.warn('the browser did not store or return data', error);
-    // Browsers close the connection when their data is cleared, and Safari also after a while in the background.
     opening = undefined;
     return false;
   }

@@ -1,15 +1,20 @@
-/** Connects the `DeviceCopy` to the browser. Only the account that is logged in has a copy. */
+/** Connects the `DeviceCopy` to the browser. Only the account that is logged in has a copy, and no account sees what another has left. */
 import { clearKind, Table } from './database.js';
+import { eraseKeptFiles } from './kept-files.js';
 import { Drawer } from './logic/drawer.js';
 import { readRows } from './logic/offline/rows.js';
 import { rememberedUser, rememberUser } from './session.js';
 import { browserShelf } from './storage.js';
 
 /** @typedef {import('./logic/offline/rows.js').Rows} Rows */
+/** @typedef {import('./session.js').Session} Session */
 
 const KIND = 'copy';
 /** How long the page waits for the copy after the gateway has answered, in milliseconds. */
 const PATIENCE = 1000;
+
+/** Who has last used the chat in this browser. */
+let lastUser = rememberedUser();
 
 /** @param {string} user @returns {Promise<Rows | undefined>} */
 async function readCopy(user) {
@@ -33,12 +38,38 @@ export async function loadCopy(asking) {
 }
 
 /**
- * @param {() => import('./session.js').Session} session the latest that the gateway has described
+ * Whether two sessions may be of one account. A name can pass to another person. Gateways of release 2a59ace tell no number, and a chat
+ * that was filled from a backup has other numbers.
+ * @param {Partial<Session>} one @param {Partial<Session>} other @returns {boolean}
+ */
+export function isSameAccount(one, other) {
+  const areComparable = one.account && other.account && one.chat === other.chat;
+  return one.user === other.user && (!areComparable || one.account === other.account);
+}
+
+/** Erases what other accounts have left where this one could find it. @param {Session} who */
+function handOver({ user, chat, account }) {
+  const drawer = new Drawer(user, browserShelf);
+  const isHeir = !isSameAccount({ user, chat, account }, { ...drawer.get('account'), user });
+  if (isHeir) {
+    drawer.clear();
+    eraseKeptFiles(user);
+  }
+  if (lastUser && lastUser !== user) eraseSidebar(lastUser);
+  if (isHeir || lastUser !== user) eraseCopy();
+  if (account) drawer.set('account', { chat, account });
+  lastUser = user;
+  rememberUser(user);
+}
+
+/**
+ * Gives the device to an account.
+ * @param {() => Session} session the latest that the gateway has described
  * @param {Rows} [rows] @returns {import('./logic/offline/copy.js').Device}
  */
 export function deviceOf(session, rows) {
   const { user } = session();
-  rememberUser(user);
+  handOver(session());
   return {
     table: new Table(KIND, user),
     session: () => (rememberedUser() === user ? session() : undefined),

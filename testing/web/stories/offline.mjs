@@ -70,13 +70,14 @@ for (const [n, screen] of SCREENS.entries()) {
     for (const text of ['abacaxi', '4711']) await lacks(page, text);
     for (const text of ['sala 12', 'Meu rascunho']) await holds(page, text);
 
-    net.cut();
+    net.silence();
     await chooseAtName(page, 'logout');
     await page.waitForSelector(`dialog:has-text("${t.settings.unsent(1)}")`);
     await conclude(page);
     await page.waitForSelector('papo-login');
     assert.deepEqual((await stored(page)).database, []);
     await lacks(page, channel);
+    net.cut();
     await page.reload();
     await page.waitForSelector('.unreachable');
   });
@@ -100,6 +101,25 @@ test('a session that has ended takes the copy along, but leaves the drafts to th
   await go(page, '#/c/plantão-noturno');
   await settled(page, 'Só para mim');
   assert.equal(await page.inputValue('textarea'), 'Um começo');
+});
+
+test('somebody who takes the name of a deleted account gets nothing that it has left in the browser', async (context) => {
+  const { net, page } = await travel(context, 'Orlando');
+  const admin = await arriveAsAdmin(context, 'Otília');
+  await meet('portaria', admin, page);
+  net.cut();
+  await say(page, 'Do primeiro Orlando');
+  await page.fill('textarea', 'Um segredo');
+  await page.goto('about:blank');
+  await request(admin, [{ service: 'forget', user: 'Orlando' }]);
+  await meet('garagem', await arrive(context, 'Orlando'));
+
+  net.restore();
+  await page.goto(net.address);
+  await logIn(page, 'Orlando');
+  await holds(page, 'garagem');
+  for (const text of ['Do primeiro', 'Um segredo']) await lacks(page, text);
+  assert.deepEqual(await texts(admin), []);
 });
 
 test('an administrator turns the copies off', async (context) => {

@@ -3,10 +3,10 @@ import { eraseKeptFiles } from '../kept-files.js';
 import { forgetHistory } from '../navigation.js';
 import { forgetDevice } from '../notifications.js';
 import { confirm } from '../parts/dialog.js';
-import { logOutLater, session } from '../session.js';
+import { finishLogout, logOutLater, session } from '../session.js';
 import { t } from '../settings.js';
 
-/** How long a logout waits for the browser to erase, in milliseconds. */
+/** How long a logout waits for the browser to erase, and for the gateway to answer, in milliseconds. */
 const PATIENCE = 5000;
 
 /**
@@ -20,11 +20,19 @@ export async function confirmLogout(drawer, uploads = []) {
   return !unsent || confirm(question);
 }
 
-/** Erases what this browser keeps outside the user's drawer. @param {string} user @returns {Promise<unknown>} */
-export function eraseDevice(user) {
-  const erasing = Promise.all([eraseCopy(), eraseKeptFiles(user), forgetDevice()]);
-  // The login form erases again, in case the browser's database does not answer now.
-  return Promise.race([erasing, new Promise((resolve) => setTimeout(resolve, PATIENCE))]);
+/** @template T @param {Promise<T>} promise @returns {Promise<T | undefined>} */
+const briefly = (promise) => Promise.race([promise, new Promise((resolve) => setTimeout(resolve, PATIENCE))]);
+
+/**
+ * Erases what this browser keeps outside the user's drawer, and ends the session. Erasing does not wait for the network, since the user may
+ * close the page and leave. The login form erases again, and the session is ended at a later visit, if need be.
+ * @param {string} user @returns {Promise<boolean>} whether the gateway has ended the session
+ */
+export async function leaveDevice(user) {
+  logOutLater();
+  const ending = finishLogout().then(() => true, () => false);
+  await briefly(Promise.all([eraseCopy(), eraseKeptFiles(user), forgetDevice()]));
+  return !!(await briefly(ending));
 }
 
 /**
@@ -33,15 +41,14 @@ export function eraseDevice(user) {
  */
 export async function logOut(client, { everywhere = false } = {}) {
   if (!(await confirmLogout(client.drawer, client.uploads.inDraft()))) return;
-  const failure = await session('DELETE', undefined, everywhere ? '?all' : '').then(() => undefined, (error) => error);
+  const failure = everywhere && await session('DELETE', undefined, '?all').then(() => undefined, (error) => error);
   // The user must know that the other devices are still logged in.
-  if (failure && everywhere) return client.notice((t) => `${t.settings.notLoggedOut} ${t.errorText(failure)}`);
-  if (failure) logOutLater();
+  if (failure) return client.notice((t) => `${t.settings.notLoggedOut} ${t.errorText(failure)}`);
   client.forget();
-  await eraseDevice(client.user);
+  const isEnded = await leaveDevice(client.user);
   await forgetHistory();
-  // Without a connection, the page could not be loaded again.
-  if (failure) return void client.dispatchEvent(new Event('logged_out'));
+  // Without a connection, the page might not load again.
+  if (!isEnded) return void client.dispatchEvent(new Event('logged_out'));
   history.replaceState(null, '', location.pathname + location.search);
   location.reload();
 }

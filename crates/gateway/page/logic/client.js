@@ -27,6 +27,7 @@ import { Retention } from './retention.js';
 import { RoleWatcher } from './roles.js';
 import { SavedMessages } from './saved.js';
 import { Search } from './search.js';
+import { draftKeys } from './sections.js';
 import { isWithDeleted, Store } from './store.js';
 import { Team } from './team.js';
 import { throttle } from './throttle.js';
@@ -100,6 +101,7 @@ export class Client extends EventTarget {
     /** @type {People} */
     this.people = new People(chat, (gone) => {
       this.store.dropMembers(gone);
+      this.copy.dropPeople(gone);
       this.endings.checkAccounts();
       this.#roles.check();
     }, people, () => this.features.offers('people_changes'));
@@ -351,8 +353,15 @@ export class Client extends EventTarget {
   save() {
     if (this.#isOver) return;
     this.#saving = false;
-    const [positions, conversations] = [this.connection.positions, this.store.save()];
+    const { positions } = this.connection;
+    const conversations = this.store.save((conversation) => this.#hasUnsent(conversation));
     this.drawer.set('state', { positions, conversations, people: this.people.save(), lastRecord: this.#replay.last });
+  }
+
+  /** @param {Conversation} conversation @returns {boolean} */
+  #hasUnsent(conversation) {
+    const hasDraft = draftKeys(this).some((key) => this.store.find(key.split('\n')[0]) === conversation);
+    return hasDraft || this.actions.in(conversation).length > 0;
   }
 
   /**

@@ -38,8 +38,6 @@ const withoutAddress = (person) => (person.email ? { ...person, email: undefined
 export class People {
   /** Whether the list has arrived since the page was loaded. */
   hasAnswer = false;
-  /** The names that the list has lost since then, in that order. @type {string[]} */
-  vanished = [];
   /** Counts the changes of the list. */
   version = 0;
   /** What to call deleted accounts, in the page's language. */
@@ -208,9 +206,7 @@ export class People {
       [this.#adopted, this.#index] = [number, index];
       const before = this.#people;
       this.#adopt(people);
-      const gone = [...before].flatMap(([key, { user }]) => (this.#people.has(key) ? [] : user));
-      this.vanished = [...this.vanished, ...gone];
-      this.#fetched(gone);
+      this.#fetched([...before].flatMap(([key, { user }]) => (this.#people.has(key) ? [] : user)));
     } catch {
       setTimeout(() => this.refresh(), RETRY);
       return;

@@ -1,5 +1,5 @@
 import { storedEdits } from './edits.js';
-import { isOlder } from './entry.js';
+import { hasContent, isOlder } from './entry.js';
 import { throttle } from './throttle.js';
 
 /** @typedef {import('./store.js').Conversation} Conversation */
@@ -107,10 +107,13 @@ export class Retention {
 
   /** Asks the chat about what is older than a time. So a wrong clock in the browser hides nothing. @param {Conversation} conversation @param {number} before */
   #compare(conversation, before) {
-    const { store, search, drawer } = this.#client;
+    const { store, search, drawer, copy } = this.#client;
     const isSuspect = (/** @type {import('./entry.js').Entry} */ entry) => isOlder(entry, before);
-    for (const feed of store.feedsOf(conversation)) feed.isStale ||= feed.entries.some(isSuspect);
-    if (conversation.id !== store.shown) conversation.feed.rest();
+    const isShown = conversation.id === store.shown;
+    // An expired message that keeps its place for its replies would have a resting feed fetched again for ever.
+    for (const feed of store.feedsOf(conversation)) feed.isStale ||= feed.entries.some((entry) => isSuspect(entry) && (isShown || hasContent(entry)));
+    if (!isShown) conversation.feed.rest();
+    copy.doubt(conversation, (entry) => isSuspect(entry) && hasContent(entry));
     if (search.hits.some((hit) => store.get(hit.id) === conversation && isSuspect(hit))) search.check();
     for (const edit of storedEdits(drawer, conversation.id)) this.#checkEdit(conversation, edit);
   }

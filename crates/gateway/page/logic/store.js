@@ -364,10 +364,14 @@ export class Store {
     return waiting;
   }
 
-  /** The state to save between visits. */
-  save() {
+  /**
+   * The state to save between visits. A conversation that has ended leaves no name behind, unless the page still has to explain that.
+   * @param {(conversation: Conversation) => boolean} [hasUnsent] whether a draft or a write is for a conversation
+   */
+  save(hasUnsent = () => false) {
+    const needsExplaining = (/** @type {Conversation} */ conversation) => conversation.id === this.shown || hasUnsent(conversation);
     const save = (/** @type {Conversation} */ conversation) => Object.fromEntries(KEPT.map((key) => [key, conversation[key]]));
-    const kept = [...this.conversations.values()].filter((conversation) => isListed(conversation) || conversation.ending);
+    const kept = [...this.conversations.values()].filter((conversation) => isListed(conversation) || (conversation.ending && needsExplaining(conversation)));
     return Object.fromEntries(kept.map((conversation) => [conversation.id, { ...save(conversation), progress: saveProgress(conversation) }]));
   }
 

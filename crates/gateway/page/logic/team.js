@@ -1,3 +1,6 @@
+/** The time until a failed fetch is repeated, in milliseconds. */
+const RETRY = 10_000;
+
 /** The team's name and picture, and whether its devices may keep copies. */
 export class Team {
   /** @type {string | undefined} */
@@ -8,6 +11,8 @@ export class Team {
   areCopiesOff = false;
   /** Whether the chat has answered. It does not while an upgrade is unfinished. */
   hasAnswer = false;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer;
 
   /** @param {import('./client.js').Client} client */
   constructor(client) {
@@ -19,9 +24,12 @@ export class Team {
     if (event === 'team_changed') this.refresh();
   }
 
-  /** Fetches the team. After a failure, what is known stays until the next login. */
+  /** Fetches the team. A failure must not keep the page from learning that copies are off. */
   refresh() {
-    this.#fetch().catch(() => {});
+    this.#fetch().catch(() => {
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => this.refresh(), RETRY);
+    });
   }
 
   /** An empty name removes it. @param {string} name @returns {Promise<void>} */

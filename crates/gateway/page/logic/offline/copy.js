@@ -1,4 +1,4 @@
-import { isMention } from '../progress.js';
+import { spreadFor } from '../long-lists.js';
 import { isRoom } from '../store.js';
 import { throttle } from '../throttle.js';
 import { RecentConversations } from './recent.js';
@@ -22,6 +22,8 @@ const PAUSE = 1000;
 const LONG_GAP = 60_000;
 /** How exactly the time of the last contact is stored, in milliseconds. */
 const TIME_STEP = 60_000;
+/** How often the table is compared with what it should hold, in milliseconds. */
+const SWEEP_PAUSE = 30_000;
 /** The records that change a message, but take none of its text or files away. */
 const HARMLESS = ['react', 'pin'];
 
@@ -32,7 +34,7 @@ const HARMLESS = ['react', 'pin'];
  * stored message, the row is erased. A row is shown only until the chat has answered, and nothing is ever marked as read in it.
  */
 export class DeviceCopy {
-  /** When the page was last in contact with the chat, if it knows. @type {number | undefined} */
+  /** When all rows were last known to be current. @type {number | undefined} */
   time;
 
   /** @type {Map<Conversation, ConversationRow>} */
@@ -43,11 +45,14 @@ export class DeviceCopy {
   #checked = new Set();
   /** The chat's row as it was last written, as JSON. */
   #written = '';
-  /** Whether the chat allows copies. Undefined until it has said so, at this visit or the last. @type {boolean | undefined} */
+  /** Whether the chat allows copies. Undefined until it has said so. @type {boolean | undefined} */
   #isOn;
   #isCaughtUp = false;
-  #hasSwept = false;
-  #vanished = 0;
+  /** Whether nothing has been fetched for the copy since the page caught up. */
+  #isReturning = false;
+  /** When the chat was last heard. @type {number | undefined} */
+  #heardAt;
+  #sweptAt = 0;
   #refetcher = new Refetcher(() => this.#update());
   #updateSoon = throttle(async () => this.#update(), PAUSE);
   #client;
@@ -71,7 +76,6 @@ export class DeviceCopy {
   /** @param {import('./rows.js').Rows} rows */
   #adopt({ chat, conversations }) {
     const { store, features, people, team, saved } = this.#client;
-    this.#isOn = true;
     this.time = chat.time;
     features.assume(chat.features);
     people.assume(chat.people);
@@ -106,6 +110,23 @@ export class DeviceCopy {
     conversation.feed.showOld(row);
   }
 
+  /**
+   * Erases a row with an entry that may be gone, unless its feed is current.
+   * @param {Conversation} conversation @param {(entry: import('../entry.js').Entry) => boolean} isDoubtful
+   */
+  doubt(conversation, isDoubtful) {
+    if (this.#rows.get(conversation)?.entries.some(isDoubtful)) this.#renew(conversation);
+  }
+
+  /** No record says that an account was deleted, and messages that were fetched earlier still carry its name. @param {string[]} users */
+  dropPeople(users) {
+    const names = users.map((user) => JSON.stringify(user));
+    for (const [conversation, { entries }] of names.length ? this.#rows : []) {
+      const stored = JSON.stringify(entries);
+      if (names.some((name) => stored.includes(name))) this.#refetch(conversation);
+    }
+  }
+
   /** Writes what has changed now, since the page may be closed next. */
   save() {
     this.#update();
@@ -118,7 +139,7 @@ export class DeviceCopy {
 
   /** @param {ChatEvent} event */
   #hear(event) {
-    const { store, connection } = this.#client;
+    const { store, connection, user } = this.#client;
     const id = store.idOf(event);
     const conversation = id ? store.find(id) : undefined;
     switch (event.event) {
@@ -138,22 +159,25 @@ export class DeviceCopy {
         if (conversation) this.#renew(conversation);
         break;
       case 'happened':
-        if (conversation && this.#mayErase(conversation, event)) this.#renew(conversation);
+        // The channel may be a new one with the name of a deleted one.
+        if (conversation && event.missed && event.service === 'invite' && event.user === user) this.#refetch(conversation);
+        else if (conversation && this.#mayErase(conversation, event)) this.#renew(conversation);
         break;
       case 'message':
-        if (conversation && this.#isWritable && (!isRoom(conversation) || isMention(event, this.#client.user))) this.#recent.call(conversation);
+        if (conversation && this.#isWritable && (!isRoom(conversation) || event.mentions?.includes(user))) this.#recent.call(conversation);
         break;
     }
-    if (this.#isCaughtUp && connection.state === 'online') this.time = Date.now();
+    if (this.#isCaughtUp && connection.state === 'online') this.#heardAt = Date.now();
   }
 
   /** The page is in contact again. */
   #resume() {
-    if (Date.now() - (this.time ?? Infinity) > LONG_GAP) {
+    if (Date.now() - (this.#heardAt ?? Infinity) > LONG_GAP) {
       for (const { feed } of this.#rows.keys()) feed.isStale = true;
     }
     this.#isCaughtUp = true;
-    this.time = Date.now();
+    this.#isReturning = true;
+    this.#heardAt = Date.now();
     this.#checked.clear();
     this.#update();
   }
@@ -174,6 +198,12 @@ export class DeviceCopy {
     else if (this.#rows.has(conversation) || this.#recent.list().includes(conversation)) this.#erase(conversation);
   }
 
+  /** Erases a row whose feed is outdated too. @param {Conversation} conversation */
+  #refetch(conversation) {
+    conversation.feed.isStale = true;
+    this.#erase(conversation);
+  }
+
   /** A chat that has not finished its upgrade has no switch, and may still return to a page that would never erase the copy. */
   #followPolicy() {
     const { features, team } = this.#client;
@@ -185,41 +215,36 @@ export class DeviceCopy {
   }
 
   #update() {
-    const { store, markers } = this.#client;
-    if (!this.#isWritable || !this.#isCaughtUp) return;
+    const { store, markers, people } = this.#client;
+    if (!this.#isCaughtUp) return;
     const recent = this.#recent.list();
     for (const conversation of this.#rows.keys()) {
       if (!recent.includes(conversation)) this.#erase(conversation);
     }
+    if (this.#isOn !== undefined && Math.abs(Date.now() - this.#sweptAt) > SWEEP_PAUSE) this.#sweep();
     // The counts say which conversations there are, and the shown one is fetched right after them.
-    if (!markers.hasAnswer) return;
-    if (!this.#hasSwept) this.#sweep();
+    if (!this.#isWritable || !markers.hasAnswer || !people.hasAnswer) return;
     if (store.shown && !recent.includes(store.get(store.shown))) this.#recent.visit(store.get(store.shown));
     this.#recent.fill();
-    this.#dropVanished();
+    // After an outage, all pages of a large team return together.
+    if (this.#isReturning) this.#refetcher.pause(spreadFor(people.size) * Math.random());
+    this.#isReturning = false;
     for (const conversation of this.#recent.list()) this.#mirror(conversation);
+    const isCurrent = [...this.#rows.keys()].every((conversation) => conversation.feed.tail() || this.#checked.has(conversation));
+    if (isCurrent) this.time = this.#heardAt;
     this.#writeChat();
   }
 
-  /** Erases the rows that this page did not get to read, and that no tab follows. @returns {Promise<void>} */
+  /** Erasing and writing can fail, and other tabs use the table too. @returns {Promise<void>} */
   async #sweep() {
-    this.#hasSwept = true;
-    for (const key of await this.#device?.table.keys() ?? []) {
-      const isKept = key === CHAT || [...this.#rows.keys()].some(({ id }) => id === key);
-      if (!isKept) this.#device?.table.delete(key);
+    this.#sweptAt = Date.now();
+    const stored = await this.#device?.table.keys() ?? [];
+    const kept = this.#isOn ? [CHAT, ...[...this.#rows.keys()].map(({ id }) => id)] : [];
+    for (const key of stored) {
+      if (!kept.includes(key)) this.#device?.table.delete(key);
     }
-  }
-
-  /** No record says that an account was deleted, and messages that were fetched earlier still carry its name. */
-  #dropVanished() {
-    const { vanished } = this.#client.people;
-    const names = vanished.slice(this.#vanished).map((name) => JSON.stringify(name));
-    this.#vanished = vanished.length;
-    for (const [conversation, row] of names.length ? this.#rows : []) {
-      const stored = JSON.stringify(row.entries);
-      if (!names.some((name) => stored.includes(name))) continue;
-      conversation.feed.isStale = true;
-      this.#erase(conversation);
+    for (const [{ id }, row] of this.#rows) {
+      if (!stored.includes(id)) this.#sources.delete(row);
     }
   }
 
@@ -232,19 +257,20 @@ export class DeviceCopy {
     if (tail) return this.#write(conversation, tail);
     if (isRefused(feed) && this.#rows.has(conversation)) this.#erase(conversation);
     if (isRefused(feed) || !this.#refetcher.hasRoomFor(conversation)) return;
-    if (!isShown && ['no', 'failed'].includes(feed.loaded)) this.#refetcher.run(conversation, () => feed.open());
-    if (isShown && feed.newer && !this.#checked.has(conversation)) this.#refetcher.run(conversation, () => this.#check(conversation));
+    if (!isShown && ['no', 'failed'].includes(feed.loaded)) this.#refetcher.open(conversation, feed);
+    if (isShown && feed.newer && !this.#checked.has(conversation)) this.#check(conversation);
   }
 
-  /** Fetches the newest messages of a conversation in which the user is reading earlier ones. @param {Conversation} conversation @returns {Promise<void>} */
-  async #check(conversation) {
+  /** Fetches the newest messages of a conversation in which the user is reading earlier ones. @param {Conversation} conversation */
+  #check(conversation) {
     const feed = this.#client.store.newFeed(conversation);
     this.#checked.add(conversation);
-    await feed.open();
-    const tail = feed.tail();
-    // An erasure meanwhile may concern this answer too.
-    if (tail && this.#checked.has(conversation) && this.#isWritable) this.#write(conversation, tail);
-    else this.#checked.delete(conversation);
+    this.#refetcher.open(conversation, feed, () => {
+      const tail = feed.tail();
+      // An erasure meanwhile may concern this answer too.
+      if (tail && this.#checked.has(conversation) && this.#isWritable) this.#write(conversation, tail);
+      else this.#checked.delete(conversation);
+    });
   }
 
   /** @param {Conversation} conversation @param {import('../feed.js').Tail} tail */
@@ -262,7 +288,8 @@ export class DeviceCopy {
   #writeChat() {
     const { features, team, people, saved } = this.#client;
     const named = [...this.#rows].flatMap(([{ name, group }, { entries }]) => [name, ...group ?? [], ...entries.map(({ from }) => from)]);
-    const { time = 0 } = this;
+    const { time } = this;
+    if (!time) return;
     const row = {
       format: FORMAT,
       time: time - (time % TIME_STEP),

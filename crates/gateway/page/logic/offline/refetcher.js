@@ -7,6 +7,8 @@ const AT_ONCE = 4;
 /** A page may make this many reads for its copy in a row, and earns another one after each `EARNING` milliseconds. */
 const MOST_IN_A_ROW = 60;
 const EARNING = 10_000;
+/** The pause after a read that has failed is between this and twice as much, in milliseconds. */
+const RETRY = 10_000;
 
 /**
  * Fetches the newest messages of conversations that the user is not looking at. Events then keep them current, without further reads.
@@ -18,11 +20,22 @@ export class Refetcher {
   #running = new Set();
   #allowance = MOST_IN_A_ROW;
   #earnedAt = Date.now();
+  #pauses = 0;
   #done;
 
-  /** @param {() => void} done is called after each read */
+  /** @param {() => void} done is called when a further read may begin */
   constructor(done) {
     this.#done = done;
+  }
+
+  /** Lets no read begin for a while. @param {number} milliseconds */
+  pause(milliseconds) {
+    if (milliseconds <= 0) return;
+    this.#pauses += 1;
+    setTimeout(() => {
+      this.#pauses -= 1;
+      this.#done();
+    }, milliseconds);
   }
 
   /** Whether a read of this conversation may begin now. @param {Conversation} conversation @returns {boolean} */
@@ -30,14 +43,19 @@ export class Refetcher {
     const earned = Math.max(0, Date.now() - this.#earnedAt) / EARNING;
     this.#allowance = Math.min(MOST_IN_A_ROW, this.#allowance + earned);
     this.#earnedAt = Date.now();
-    return this.#allowance >= 1 && this.#running.size < AT_ONCE && !this.#running.has(conversation);
+    return !this.#pauses && this.#allowance >= 1 && this.#running.size < AT_ONCE && !this.#running.has(conversation);
   }
 
-  /** @param {Conversation} conversation @param {() => Promise<void>} read @returns {Promise<void>} */
-  async run(conversation, read) {
+  /**
+   * Opens a feed of a conversation.
+   * @param {Conversation} conversation @param {import('../feed.js').Feed} feed @param {() => void} [then] @returns {Promise<void>}
+   */
+  async open(conversation, feed, then) {
     this.#allowance -= 1;
     this.#running.add(conversation);
-    await read();
+    await feed.open();
+    then?.();
+    if (feed.failure && !isRefused(feed)) this.pause(RETRY * (1 + Math.random()));
     this.#running.delete(conversation);
     this.#done();
   }
