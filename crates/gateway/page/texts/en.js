@@ -461,7 +461,7 @@ export default {
     newPassword: 'New password',
     passwordChanged: 'Password changed.',
     logout: 'Log out',
-    unsent: (n) => `${count(n, 'message or draft was not sent yet and will be lost', 'messages or drafts were not sent yet and will be lost')}.`,
+    unsent: (n) => `${count(n, 'message, draft or action was not sent yet and will be lost', 'messages, drafts or actions were not sent yet and will be lost')}.`,
     logoutTitle: 'Log out anyway?',
   },
 

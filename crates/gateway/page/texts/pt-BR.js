@@ -522,7 +522,7 @@ export default {
     passwordChanged: 'Senha trocada.',
     logout: 'Sair',
     /** @param {number} n */
-    unsent: (n) => `${count(n, 'mensagem ou rascunho ainda não foi enviado e será perdido', 'mensagens ou rascunhos ainda não foram enviados e serão perdidos')}.`,
+    unsent: (n) => `${count(n, 'mensagem, rascunho ou ação espera o envio e vai', 'mensagens, rascunhos ou ações esperam o envio e vão')} se perder.`,
     logoutTitle: 'Sair mesmo assim?',
   },
 
