@@ -29,6 +29,11 @@ impl SessionClaims {
         self.user
     }
 
+    /// The user's id that a session names. This checks no signature.
+    pub fn claimed_user(session: &str) -> Option<Index> {
+        session.strip_prefix("v1.")?.split('.').next()?.parse().ok()
+    }
+
     /// Distinguishes the sessions of one user.
     pub fn id(&self) -> u64 {
         self.id

@@ -11,7 +11,7 @@ use papo_client::query::{LoginRules, QueryReply};
 use papo_client::{
     Answer, Ask, Failure, Reason, Refusal, RequestId, RequestOutcome, Saved, Secret, Service, json,
 };
-use papo_core::chat::{PAGE_LOGIN, check_new_password};
+use papo_core::chat::{PAGE_LOGIN, SessionClaims, check_new_password};
 use papo_wire::limits::REQUEST_ID_BYTES;
 use papo_wire::request::{Body, Registration, Request};
 use serde::Deserialize;
@@ -296,6 +296,10 @@ fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &
         "user": proof.user, "admin": done.admin, "guest": done.guest, "second_factor_required": done.second_factor_required,
         "registration": registration, "chat": own.chat,
     });
+    // A name can pass to another person, who must not get the drafts that a browser has kept under it.
+    if let Some(account) = SessionClaims::claimed_user(&proof.token) {
+        body["account"] = account.into();
+    }
     if let Some(url) = &web.call_url {
         body["call_url"] = url.template().into();
     }
