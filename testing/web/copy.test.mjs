@@ -9,7 +9,7 @@ import { happened, posted } from './events.mjs';
 import { Clock, Gateway, lookAt, Shelf } from './stand-ins.mjs';
 
 const TIME = '2026-01-01T12:00:00Z';
-const said = (index, message, user = 'bia') => ({ index, user, message, timestamp: TIME, reactions: {}, replies: 0 });
+const said = (index, message, user = 'bia') => ({ index, user, message, link: `link-${index}`, timestamp: TIME, reactions: {}, replies: 0 });
 
 class Table {
   rows = new Map();
@@ -109,6 +109,7 @@ test('the page opens from the copy, says so, reads nothing in it, and then shows
   assert.equal(client.team.name, 'Acme');
   assert.ok(client.may(geral, 'post'));
   assert.ok(client.copy.isShown);
+  assert.equal(client.copy.findLink('link-12'), '#obras');
 
   device.connect(posted({ index: 102, channel: 'geral', from: 'bia', text: 'depois de uma lacuna', timestamp: TIME }));
   lookAt(client, geral.feed, geral.feed.entries);

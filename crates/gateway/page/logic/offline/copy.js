@@ -101,6 +101,13 @@ export class DeviceCopy {
     return this.#rows.get(conversation)?.entries.findLast(({ service }) => !service);
   }
 
+  /** @param {string} link of a message @returns {string | undefined} the id of its conversation, if the device has the message */
+  findLink(link) {
+    const hasIt = (/** @type {{entries: import('../entry.js').Entry[]} | undefined} */ list) => list?.entries.some((entry) => entry.link === link);
+    const all = [...this.#client.store.conversations.values()];
+    return all.find((conversation) => hasIt(conversation.feed) || hasIt(this.#rows.get(conversation)))?.id;
+  }
+
   /** The user has opened a conversation. Its row is shown until its feed has a page. @param {Conversation} conversation */
   show(conversation) {
     const row = this.#rows.get(conversation);
