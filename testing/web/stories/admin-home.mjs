@@ -39,7 +39,7 @@ for (const screen of SCREENS) {
 
     for (const [old, path] of [['#/auditoria', 'auditoria'], ['#/servidores', 'saude'], ['#/convites', 'convites']]) {
       await go(admin, old);
-      assert.equal(new URL(admin.url()).hash, `${ADMIN}/${path}`);
+      await admin.waitForURL(({ hash }) => hash === `${ADMIN}/${path}`);
     }
 
     for (const isOff of [true, false]) {

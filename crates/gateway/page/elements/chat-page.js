@@ -21,7 +21,6 @@ import { BottomBar } from './places.js';
 import { PrivatePage } from './private-page.js';
 import { NameOffer } from './profile.js';
 import { savedPage } from './saved-page.js';
-import { openHitSheet } from './search-hit-sheet.js';
 import { openSearch, searchIn } from './search-opening.js';
 import { SearchOrigin } from './search-origin.js';
 import { ResultsBar, SearchPage } from './search-page.js';
@@ -252,7 +251,7 @@ export class ChatPage extends View {
       case SAVED:
         return client.features.hasActivity ? savedPage(client) : undefined;
       case SEARCH:
-        return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch(), openSheet: openHitSheet });
+        return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch() });
       case CHANNELS:
         return client.guest ? undefined : channelsPage(client);
       case PEOPLE:

@@ -8,6 +8,7 @@ import { t } from '../settings.js';
 import { clockVersion, timeFormat } from '../time.js';
 import { drawSavedMark, savedStateOf } from './saved-mark.js';
 import { avatar, botTag, drawSymbol, guestTag, kindOf } from './symbol.js';
+import { drawWaitingText, waitingTextsOf } from './waiting.js';
 
 /** @typedef {import('../logic/highlights.js').Part} Part */
 /** @typedef {ReturnType<typeof rowOf>} Row */
@@ -27,6 +28,7 @@ export function rowOf(client, hit) {
   return {
     index, id, link, place, kind, author: people.author(hit), picture, bot, timestamp, isReply: !!reply_to, text: text ?? '', tree, highlights,
     files: files.map(({ name }) => name), guest: people.isByGuest(hit), clock: clockVersion(), saved: savedStateOf(client, index),
+    waiting: waitingTextsOf(client, hit),
   };
 }
 
@@ -52,5 +54,6 @@ export function drawHit(row, onclick) {
         h('time', { dateTime: timestamp }, moment.format(new Date(timestamp)))),
       drawSavedMark(row.saved),
       text && h('p', { class: 'words', dir: 'auto' }, drawParts(partsOf(row))),
-      files.map((name) => h('p', { class: 'attached' }, icon('clip'), h('span', { dir: 'auto' }, drawParts(splitAtMatches(name, highlights))))))));
+      files.map((name) => h('p', { class: 'attached' }, icon('clip'), h('span', { dir: 'auto' }, drawParts(splitAtMatches(name, highlights))))),
+      row.waiting.map(drawWaitingText))));
 }

@@ -1,31 +1,23 @@
 import { button, h, icon, iconButton, isTouch, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
-import { goTo, router } from '../navigation.js';
+import { router } from '../navigation.js';
 import { awaitHold } from '../parts/hold.js';
 import { SEARCH } from '../route.js';
 import { t } from '../settings.js';
 import { backButton, emptyState, isEqual, setText } from './page.js';
 import { openSwitcher } from './pickers.js';
 import { filterButtons, filterHelp } from './search-filters.js';
+import { openHitSheet } from './search-hit-sheet.js';
 import { drawHit, rowOf } from './search-hit.js';
 import { begun } from './search-opening.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 
-/** @param {Client} client @param {string} [query] */
-export function openSearch(client, query) {
-  if (query) client.search.start(query);
-  client.search.opened = undefined;
-  goTo(SEARCH);
-}
-
 /** The search field and its results. */
 export class SearchPage extends View {
   /** Returns to where the user was. */
   leave = () => {};
-  /** Opens the sheet of a held result. Importing it here would form a cycle. @type {(client: Client, link: HTMLElement) => void} */
-  openSheet = () => {};
 
   #input = h('input', {
     type: 'search', name: 'query', placeholder: t.search.placeholder, 'aria-label': t.search.title, dir: 'auto', maxLength: 1000,
@@ -168,7 +160,7 @@ export class SearchPage extends View {
   /** @param {PointerEvent} event */
   #touch(event) {
     const link = /** @type {Element} */ (event.target).closest('a');
-    if (link) awaitHold(event, () => this.openSheet(this.client, link));
+    if (link) awaitHold(event, () => openHitSheet(this.client, link));
   }
 
   #links() {
