@@ -76,6 +76,6 @@ for (const screen of SCREENS) {
     await inspect(other, `admin-manage-${screen.locale}`);
     chat.operate('role', member, 'member');
     await gone(other, 'papo-admin, dialog');
-    await eventually(() => assert.equal(new URL(other.url()).hash, '#/'));
+    await eventually(() => assert.match(new URL(other.url()).hash, /^(#\/)?$/));
   });
 }

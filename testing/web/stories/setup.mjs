@@ -59,7 +59,7 @@ test('the printed link leads, through interruptions, to a named team and a colle
   await stranger.waitForSelector('.setup-progress');
 
   // The connection is lost between the account and the role.
-  const first = await visit(context, link, { locale: 'en' });
+  const first = await visit(context, link, { locale: 'en', serviceWorkers: 'block' });
   await first.fill('[name=user]', 'Ana');
   await first.fill('[name=password]', 'uma senha comprida');
   await inspectInBothSizes(first, 'setup-account');
