@@ -1,6 +1,6 @@
 //! The channels of the chat.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use papo_core::chat::consequences::{Decision, Matter, Origin, Ruling};
 use papo_core::clock::WallTime;
@@ -26,6 +26,8 @@ pub(crate) struct Channel {
     pub(crate) retention_days: u32,
     /// By the keys of their names.
     pub(crate) members: BTreeMap<String, Membership>,
+    /// By their ids.
+    pub(super) banned: BTreeSet<Index>,
     /// Whether it stands for a conversation of an export.
     pub(crate) is_linked: bool,
     /// The record by which somebody has made it, and become its owner.
@@ -66,6 +68,12 @@ impl Channel {
                 Matter::Membership if !is_granted => self.seat(user, Membership::Ended),
                 Matter::Membership if is_seated => self.seat(user, Membership::Imported),
                 Matter::Membership => self.seat(user, Membership::Granted),
+                Matter::Admission if is_granted => {
+                    self.banned.remove(&user.id);
+                }
+                Matter::Admission => {
+                    self.banned.insert(user.id);
+                }
                 Matter::Owner => self.owner = user.id,
                 Matter::Visibility => {
                     self.is_public = true;

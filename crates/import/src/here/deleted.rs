@@ -2,18 +2,19 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use papo_core::chat::Operation;
 use papo_core::chat::consequences::{Matter, Ruling};
 use papo_core::log::Index;
 use papo_wire::names;
 
-use super::{Channel, Here, Logged, Membership, User, is_deleted};
+use super::{Channel, Here, Logged, Membership, is_deleted};
 use crate::id::Id;
 
 #[derive(Default)]
 pub(crate) struct DeletedChannels {
     /// The ids of the records that made them.
     pub(crate) creations: HashSet<Id>,
-    /// By the index of somebody's first login, the channels that it has joined.
+    /// By the index of somebody's first login, or of a guest's use of a further link, the channels that it has joined.
     pub(crate) joined_at: HashMap<Index, Vec<Index>>,
     /// The private channels that somebody has inherited, and then deleted.
     pub(crate) deleted_by_heir: HashSet<Index>,
@@ -42,19 +43,19 @@ impl DeletedChannels {
     }
 
     /// A member joins the default channels. A guest joins those of the link, except private ones that its author has left.
-    fn add_arrival(&mut self, user: &User, logged: &Logged) {
+    fn add_arrival(&mut self, is_guest: bool, logged: &Logged) {
         let link = logged
             .meaning
             .decision(Matter::GuestLinkUse)
             .and_then(|it| self.links.get(it.thing.key.as_ref()?));
         for (id, channel) in &self.open {
             let has_left = |host| !channel.is_public && channel.members.get(host) == Some(&Membership::Ended);
-            let joins = if user.is_guest == Some(true) {
+            let joins = if is_guest {
                 link.is_some_and(|(host, channels)| channels.contains(id) && !has_left(host))
             } else {
                 channel.is_default == Some(true) && channel.is_archived != Some(true)
             };
-            if joins {
+            if joins && !channel.banned.contains(&logged.meaning.author().id) {
                 self.joined_at.entry(logged.record.index).or_default().push(*id);
             }
         }
@@ -77,7 +78,10 @@ impl Here {
         if let Some(user) =
             author.filter(|it| it.arrived_at == Some(record.index) && !is_deleted(&record.from))
         {
-            deleted.add_arrival(user, logged);
+            deleted.add_arrival(user.is_guest == Some(true), logged);
+        }
+        if matches!(record.operation, Operation::AcceptInvitation(_)) && !is_deleted(&record.from) {
+            deleted.add_arrival(true, logged);
         }
         let link = meaning.decision(Matter::InvitationLink).filter(|it| it.ruling == Ruling::Create);
         if let Some(id) = link.and_then(|it| it.thing.key.clone()) {

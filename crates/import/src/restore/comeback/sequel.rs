@@ -299,7 +299,11 @@ impl Reader {
             let Some(Course { in_backup, reached }) = self.courses.get(channel).cloned() else { continue };
             let join = Join { channel: "".into() }.into();
             let id = Id::of(&("join", Id::of_saved(cause).to_string(), &in_backup.name));
-            self.add(implied(cause, id, user, join), &in_backup, reached)?;
+            // A guest who uses a further link may have left the channel since the backup, and must join after that.
+            let is_returning = matches!(cause.old.operation, Operation::AcceptInvitation(_))
+                && self.sequel.after.contains_key(&Index::MAX);
+            let after = if is_returning { Index::MAX } else { reached };
+            self.add(implied(cause, id, user, join), &in_backup, after)?;
         }
         if let Some(channel) = meaning.ended(Matter::Existence).and_then(|thing| thing.channel)
             && let Some(Course { in_backup, .. }) = self.courses.remove(&channel)

@@ -176,7 +176,11 @@ fn the_property_covers_every_operation() {
         ]
         .contains(service)
     });
-    for seed in 0..60 {
+    // Each new operation shifts what a seed draws, so the rare ones may need more seeds.
+    for seed in 0..400 {
+        if missing.is_empty() {
+            break;
+        }
         let (mut chat, mut random) = (team(), fastrand::Rng::with_seed(seed));
         (0..125).for_each(|_| act(&mut chat, &mut random));
         missing.retain(|service| chat.records().all(|record| record.operation.wire_name() != *service));

@@ -193,6 +193,33 @@ fn a_deleted_channel_returns_with_exactly_the_guests_that_it_had() {
 }
 
 #[test]
+fn a_deleted_channel_returns_with_the_guests_whom_a_further_link_had_let_in() {
+    let mut chat = company();
+    let first = link(&mut chat, &["obra"]);
+    for user in ["hugo", "ivo", "juca"] {
+        arrive(&mut chat, user, &first);
+    }
+    let further = link(&mut chat, &["cofre", "geral"]);
+    let id = chat.state.guest_link(&further).expect("it is for guests");
+    chat.must("hugo", "accept_invitation", json!({ "id": id }));
+    let backup = stream(exported(&mut chat));
+    chat.must("gil", "leave", json!({"channel": "cofre"}));
+    chat.must("ana", "invite", json!({"channel": "geral", "user": "juca"}));
+    chat.must("ana", "remove", json!({"channel": "geral", "user": "juca"}));
+    for user in ["gil", "ivo", "juca"] {
+        chat.must(user, "accept_invitation", json!({ "id": id }));
+    }
+    let memberships = |chat: &MemoryChat| ["gil", "hugo", "ivo", "juca"].map(|user| channels_of(chat, user));
+    let before = memberships(&chat);
+    assert_eq!(before[3], ["cofre", "obra"]);
+    for (owner, channel) in [("bia", "cofre"), ("ana", "geral"), ("bia", "cofre")] {
+        delete(&mut chat, owner, channel);
+        bring_back(&mut chat, &backup, channel).expect("it returns");
+        assert_eq!(memberships(&chat), before, "{channel}");
+    }
+}
+
+#[test]
 fn a_channel_brings_its_guests_to_another_chat_as_guests() {
     let (mut original, mut other) = (company(), MemoryChat::new());
     original.must("ana", "invite", json!({"channel": "geral", "user": "gil"}));

@@ -138,6 +138,7 @@ impl Side {
             ["guest", "use_code", "sso_login", "sso_email", "invite", "transfer", "remove", "role"];
         match random.usize(..services.len() + 3) {
             0 => self.chat.invite(user, random.bool()),
+            1 if keys["admin"] == true => self.mention_a_member(),
             1 => operator::operate(&mut self.chat, "require_second_factor", keys),
             2 => {
                 let links =
@@ -147,6 +148,20 @@ impl Side {
                 ended.into_iter().for_each(|it| operator::operate(&mut self.chat, "guest_ended", json!(it)));
             }
             number => self.attempt(&[user, "ana", "bia"], services[number - 3], &keys),
+        }
+    }
+
+    /// The author of the latest message in a channel calls the first person who is a member there.
+    fn mention_a_member(&mut self) {
+        let Some(message) = self.chat.records().rfind(|it| it.operation.wire_name() == "publish") else {
+            return;
+        };
+        for user in USERS {
+            let before = self.chat.state.last_applied();
+            self.attempt(&[&message.from], "mention", &json!({"target": message.index, "user": user}));
+            if self.chat.records().next_back().is_some_and(|it| it.index > before) {
+                return;
+            }
         }
     }
 
