@@ -1,7 +1,7 @@
 /** What the person does on the page. */
 import { photo, pick } from '../attaching.mjs';
 import { act, go } from '../people.mjs';
-import { conclude, gone, MAIN, message, PANEL, react, reply } from '../stage.mjs';
+import { conclude, gone, MAIN, PANEL, react, reply } from '../stage.mjs';
 import { NAME } from './story.mjs';
 
 /** @typedef {import('./story.mjs').Story} Story */
@@ -12,6 +12,9 @@ import { NAME } from './story.mjs';
 const FIELD = 'papo-composer textarea';
 /** The person acts on the latest messages, as the colleague does, so that the two meet. */
 const LATEST = 4;
+
+/** A message is also marked as pending while an edit of it waits. @param {string} name @returns {string} */
+const rowOf = (name) => `${MAIN} article:has(.text:has-text("${name}"))`;
 
 /** Chooses a stored message that has not had this action yet. @param {Scene} scene @param {string} action */
 async function choose({ story, device, page, place }, action) {
@@ -27,7 +30,7 @@ async function choose({ story, device, page, place }, action) {
 const onMessage = (action, press) => async (scene) => {
   const target = await choose(scene, action);
   if (!target) return undefined;
-  await press(scene, { ...target, row: message(target.name) });
+  await press(scene, { ...target, row: rowOf(target.name) });
   return { what: `${action} ${target.name}`, about: target.name };
 };
 
@@ -36,7 +39,7 @@ async function openThread(scene, action, control) {
   const { device, page } = scene;
   const root = await choose(scene, action);
   if (!root) return undefined;
-  await act(page, message(root.name), 'reply');
+  await act(page, rowOf(root.name), 'reply');
   return (await device.shows(page, `${PANEL} ${control}`)) ? root : undefined;
 }
 
@@ -44,7 +47,7 @@ async function openThread(scene, action, control) {
 async function send({ story, page }, name) {
   await page.fill(`${MAIN} ${FIELD}`, story.newText(name));
   await page.click(`${MAIN} .send`);
-  await page.waitForSelector(`${MAIN} article:has-text("${name}")`);
+  await page.waitForSelector(rowOf(name));
 }
 
 /** Each returns what was done, or nothing if the page had nothing to do it to. @type {Record<string, (scene: Scene) => Promise<Partial<Deed> | undefined>>} */
@@ -115,19 +118,20 @@ async function perform(story, device, kind) {
   story.tell(`  ${deed ? deed.what : 'there is nothing to do that to'}`);
   if (!deed) return undefined;
   story.done.add(deed.what);
-  return { page, deed: { ...deed, device, place } };
+  return { ...deed, device, page, place };
 }
 
 /** @param {Story} story @param {Device} device @param {string} kind a key of `PRESSES` */
 export async function press(story, device, kind) {
-  const { deed } = await perform(story, device, kind) ?? {};
+  const deed = await perform(story, device, kind);
   if (deed) story.deeds.push(deed);
 }
 
 /** Acts on a device that is down, and withdraws that again, perhaps after closing the page. @param {Story} story @param {Device} device @param {string} kind */
 export async function pressAndWithdraw(story, device, kind) {
-  let { page, deed } = await perform(story, device, kind) ?? {};
+  const deed = await perform(story, device, kind);
   if (!deed) return;
+  let { page } = deed;
   if (story.random(2)) {
     story.tell('  the page is closed and opened');
     await device.closeAll();

@@ -20,6 +20,7 @@ export const NAMES_AND_WORDS = /(note|word)-\d{4}/g;
  * @typedef {object} Deed
  * @property {string} what such as `pin note-0012`
  * @property {Device} device
+ * @property {object} page
  * @property {Place} place
  * @property {string} [about] the name of the message that it needs
  * @property {string} [sends] the name of the message that it makes
