@@ -312,7 +312,8 @@ fn the_list_of_emoji_is_sent_once() {
 fn a_page_on_a_slow_network_gets_long_events_in_parts() {
     let cluster = Cluster::start();
     let gateway = Gateway::start(&cluster, "gateway-1", &[]);
-    let mut page = gateway.resume(&gateway.register("ana"), &json!({ "service": "resume", "parts": true }));
+    let mut page =
+        gateway.resume(&gateway.register("ana"), &json!({ "service": "resume", "parts_above": 4000 }));
     write(&mut page, &json!({ "service": "channel", "channel": "geral" }));
     page.say(&json!({ "service": "join", "channel": "geral" }));
     page.event("joined");

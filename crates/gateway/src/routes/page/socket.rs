@@ -12,7 +12,7 @@
 //! * An empty `counts` comes first. Without it, a page of release 2a59ace asks for `unread` after every record.
 //!
 //! A page replaces a connection that is silent for two seconds after it has sent something. So the gateway pings while it reads no requests.
-//! A browser shows a page nothing of a message until all of it has arrived, so a page may say `"parts": true` in `resume`. A long event then
+//! A browser shows a page nothing of a message until all of it has arrived, so `resume` may have `parts_above`. An event of more bytes then
 //! comes as `part` events, whose `text`s it joins up to the one without `more`.
 
 use std::convert::Infallible;
@@ -99,8 +99,7 @@ struct Resume {
     positions: Option<String>,
     #[serde(default)]
     understands: Understands,
-    #[serde(default)]
-    parts: bool,
+    parts_above: Option<usize>,
 }
 
 impl Resume {
@@ -221,7 +220,8 @@ struct Page {
     silence: u32,
     /// When the last message was sent.
     sent_at: Instant,
-    wants_parts: bool,
+    /// Events of more bytes are sent in parts.
+    parts_above: usize,
 }
 
 impl Page {
@@ -256,7 +256,7 @@ impl Page {
             share: None,
             silence: 0,
             sent_at: Instant::now(),
-            wants_parts: resume.parts,
+            parts_above: resume.parts_above.map_or(usize::MAX, |bytes| bytes.max(PART)),
         }))
     }
 
@@ -274,7 +274,7 @@ impl Page {
             let share = self.share.take();
             for text in std::mem::take(&mut self.unsent) {
                 let bytes = text.len();
-                let mut sending = pin!(send(socket, text, self.wants_parts));
+                let mut sending = pin!(send(socket, text, self.parts_above));
                 if share.is_some()
                     && let Some(sent) = fan_out::send(&web.memory.copies, bytes, &mut sending).await
                 {
@@ -387,8 +387,8 @@ impl Page {
     }
 }
 
-async fn send(socket: &mut Socket, event: Utf8Bytes, in_parts: bool) -> io::Result<()> {
-    if in_parts && event.len() > PART {
+async fn send(socket: &mut Socket, event: Utf8Bytes, parts_above: usize) -> io::Result<()> {
+    if event.len() > parts_above {
         // Boxed, so that the tasks of other pages do not grow.
         Box::pin(send_parts(socket, event)).await
     } else {
