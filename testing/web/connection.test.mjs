@@ -23,13 +23,13 @@ beforeEach(() => {
 test('a new connection resumes where the last one ended', () => {
   open();
   gateway.accept();
-  assert.deepEqual(gateway.socket.sent, [{ service: 'resume', positions: null, understands: UNDERSTANDS }]);
+  assert.deepEqual(gateway.socket.sent, [{ service: 'resume', positions: null, understands: UNDERSTANDS, parts_above: 65_536 }]);
   gateway.tell({ event: 'progress', positions: 'p1' });
   gateway.break();
   clock.tick(300);
   gateway.socket.onopen();
   assert.equal(gateway.sockets.length, 2);
-  assert.deepEqual(gateway.socket.sent, [{ service: 'resume', positions: 'p1', understands: UNDERSTANDS }]);
+  assert.deepEqual(gateway.socket.sent, [{ service: 'resume', positions: 'p1', understands: UNDERSTANDS, parts_above: 65_536 }]);
 });
 
 test('messages written without a connection are sent in order, each after the answer to the one before', () => {

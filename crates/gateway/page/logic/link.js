@@ -18,6 +18,10 @@ const LONGEST_PAUSE = 10_000;
 const HURRIED_PAUSE = 2500;
 /** Actions end only so many attempts in a row. The next one gets its whole time, since the network may just be slow. */
 const MOST_HURRIED = 3;
+/** A socket is silent while an event arrives, so those of more bytes are requested in parts. Parts cost the gateway time. */
+const LONG_EVENT = 65_536;
+/** The same, once a socket was given up for its silence. */
+const SHORT_EVENT = 2048;
 
 /** @type {WeakSet<Socket>} */
 const withdrawn = new WeakSet();
@@ -54,8 +58,8 @@ export class Link {
   /** The socket that is being opened. Browsers open only one at a time to each server. @type {Socket | undefined} */
   #opening;
   #isStopped = false;
-  /** Whether a socket was given up for its silence. A long event may have caused that, so the page then asks for them in parts. */
-  #wantsParts = false;
+  /** Events of more bytes come in parts. */
+  #partsAbove = LONG_EVENT;
   /** What has arrived of a long event. */
   #parts = '';
   #attempts = 0;
@@ -183,7 +187,7 @@ export class Link {
     } else if (this.#state !== 'connecting') this.#state = 'offline';
     this.#socket = socket;
     this.#liveness.opened();
-    this.#owner.opened(this.#wantsParts ? { parts: true } : {});
+    this.#owner.opened({ parts_above: this.#partsAbove });
   }
 
   /** @param {ChatEvent} event */
@@ -242,7 +246,7 @@ export class Link {
     this.#socket = undefined;
     this.#doubt = undefined;
     this.#parts = '';
-    this.#wantsParts ||= wasSilent;
+    if (wasSilent) this.#partsAbove = SHORT_EVENT;
     this.#liveness.closed(wasSilent);
     this.#owner.closed();
   }
