@@ -1,17 +1,23 @@
 //! Joins the page's JavaScript modules into one, which a browser fetches with one request.
 //!
-//! Each module becomes a block, in the order in which a browser would run them. Its imports become constants. That keeps the meaning as
+//! Each module becomes a function, in the order in which a browser would run them. Its imports become constants. That keeps the meaning as
 //! long as no export is reassigned and no imports form a cycle, so both are errors. The code is not parsed: imports and exports must begin
 //! a line, and have one of the [`FORMS`].
+//!
+//! Blocks would do, but for a stack trace V8 parses the running functions again. For the script as a whole, that doubles the time of its start.
 
 use std::collections::BTreeMap;
 
 const FORMS: &str = "only these forms are supported, at the start of a line: `import { a, b } from './file.js';`, \
                      `import a from './file.js';`, `export const|class|function|async function NAME` and `export default {`";
 
-/// Returns one script that runs `entry` with all that it imports. `read` returns the source at a path.
+const PREAMBLE: &str =
+    "'use strict';\nconst $modules = [];\nconst $run = () => $modules.forEach((run) => run());\n";
+
+/// Returns one classic script, whose function `$run` runs `entry` with all that it imports. `read` returns the source at a path.
 pub(crate) fn bundle<'a>(entry: &str, read: &dyn Fn(&str) -> Option<&'a str>) -> Result<String, String> {
-    let mut bundle = Bundle { read, modules: BTreeMap::new(), importers: Vec::new(), script: String::new() };
+    let mut bundle =
+        Bundle { read, modules: BTreeMap::new(), importers: Vec::new(), script: PREAMBLE.to_owned() };
     bundle.add(entry)?;
     Ok(bundle.script)
 }
@@ -63,15 +69,13 @@ impl<'a> Bundle<'a, '_> {
             if has_module_syntax(code) {
                 return Err(locate(FORMS));
             }
-            if code.trim_start().starts_with("var ") {
-                return Err(locate("a `var` could be shared with other modules; use `let` or `const`"));
-            }
             body.extend([code, "\n"]);
         }
         self.importers.pop();
         let (variable, names) = (format!("$module{}", self.modules.len()), exports.join(", "));
-        self.script +=
-            &format!("// {path}\nlet {variable};\n{{\n{imports}{body}{variable} = {{ {names} }};\n}}\n");
+        // Browsers compile a function in parentheses while the script is still arriving.
+        let function = format!("(function () {{\n{imports}{body}{variable} = {{ {names} }};\n}})");
+        self.script += &format!("// {path}\nlet {variable};\n$modules.push({function});\n");
         Ok(self.modules.entry(path.to_owned()).or_insert(Module { variable, exports }))
     }
 
@@ -161,10 +165,12 @@ mod tests {
     fn each_module_runs_once_in_its_own_scope_after_its_imports() {
         let script = join("import b from './in/b.js';\nuse(a, b);\nimport { a } from './a.js';").unwrap();
         assert_eq!(
-            script.replace('\n', " "),
-            "// a.js let $module0; { const a = 1, hidden = 2; $module0 = { a }; } \
-             // in/b.js let $module1; { const { a } = $module0; const $default = { a }; $module1 = { $default }; } \
-             // app.js let $module2; { const { $default: b } = $module1; const { a } = $module0; use(a, b); $module2 = {  }; } "
+            script.replace(PREAMBLE, "").replace('\n', " "),
+            "// a.js let $module0; $modules.push((function () { const a = 1, hidden = 2; $module0 = { a }; })); \
+             // in/b.js let $module1; $modules.push((function () { \
+             const { a } = $module0; const $default = { a }; $module1 = { $default }; })); \
+             // app.js let $module2; $modules.push((function () { \
+             const { $default: b } = $module1; const { a } = $module0; use(a, b); $module2 = {  }; })); "
         );
     }
 
@@ -200,7 +206,6 @@ mod tests {
             ("import { x } from './none.js';", "none.js does not exist"),
             ("import { hidden } from './a.js';", "a.js has no line that exports `hidden`"),
             ("import a from './a.js';", "a.js has no line that exports `$default`"),
-            ("var a;", "`var`"),
         ] {
             assert!(join(line).unwrap_err().contains(error), "{line}");
         }

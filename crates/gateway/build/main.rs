@@ -61,18 +61,15 @@ fn build() -> Result<(), Box<dyn Error>> {
         str::from_utf8(bytes).map_err(|error| format!("{path}: {error}"))
     };
 
-    // Both run as classic scripts, which are not strict by themselves as modules are.
-    let join = |entry| {
-        let script = bundle::bundle(entry, &|path| text(path).ok());
-        script.map(|script| format!("'use strict';\n{}", minify(&script)))
-    };
-    let script = join("app.js")?;
+    let join = |entry| bundle::bundle(entry, &|path| text(path).ok()).map(|script| minify(&script));
+    // In a microtask, the script as a whole is in no stack trace.
+    let script = format!("{}queueMicrotask($run);\n", join("app.js")?);
     let style = minify(&STYLES.into_iter().map(text).collect::<Result<String, _>>()?);
     let script_path = format!("assets/app-{}.js", hash(&script));
     let style_path = format!("assets/style-{}.css", hash(&style));
     let version = hash(files.values().map(hash).collect::<String>() + &script_path + &style_path);
     // Browsers install a worker whose text has changed, and only then does Chromium compile the page's script in advance.
-    let worker = format!("{}// {version}\n", join(WORKER)?);
+    let worker = format!("{}$run();\n// {version}\n", join(WORKER)?);
     let index = text("index.html")?
         .replace("{version}", &version)
         .replace("{script}", &script_path)
