@@ -145,6 +145,33 @@ test('a channel that is gone and the finished setup are not opened again', () =>
   assert.equal(tab.shown, '#/c/a');
 });
 
+test('a tablet that is turned upright gets the way back of a phone', () => {
+  const tab = new Tab('', false);
+  tab.visit('#/c/a', '#/c/b', '#/c/a', '#/pessoas', '#/c/a');
+  tab.isPhone = true;
+  tab.router.begin('lia');
+  tab.wait();
+  assert.deepEqual(tab.trail, ['#/', '#/pessoas', '#/c/a']);
+});
+
+test('a popover keeps the way forward, a link to the shown screen closes dialogs, and a late answer does not', () => {
+  const tab = new Tab('#/c/a', false);
+  tab.visit('#/c/b');
+  tab.press(-1);
+  const popover = { open: true, isConnected: true, close: () => (popover.open = false) };
+  tab.router.notePopover(popover);
+  tab.press(1);
+  assert.deepEqual([tab.shown, popover.open], ['#/c/b', false]);
+  tab.openDialog();
+  tab.visit('#/c/b');
+  assert.deepEqual([tab.trail, tab.openDialogs], [['#/c/a', '#/c/b'], []]);
+  tab.visit('#/m/x');
+  tab.openDialog();
+  tab.router.resolveLink('#/c/c');
+  tab.wait();
+  assert.deepEqual([tab.shown, tab.openDialogs.length], ['#/c/c', 1]);
+});
+
 test('the screens of another account are out of reach', async () => {
   const tab = new Tab('', false);
   tab.visit('#/p/rui', '#/c/a');

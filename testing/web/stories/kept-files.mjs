@@ -140,6 +140,8 @@ test('kept files: what another app shares waits for a login and a choice, and jo
   await page.reload();
   await page.waitForSelector('[role=option]:has-text("finds")');
   await inspect(page, 'kept-share');
+  await page.mouse.click(2, 2);
+  await page.waitForSelector('dialog[open]:has(.incoming) .notice:not(:empty)');
   await page.tap('[role=option]:has-text("finds")');
   await page.waitForFunction(() => document.querySelectorAll('papo-composer .upload[data-state=complete]').length === 2);
   await share(page, { text: 'And this' });

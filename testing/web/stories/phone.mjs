@@ -62,6 +62,9 @@ test('on a phone, back leads up and then out', async (context) => {
   await act(page, message('Go on'), 'reply');
   await hasHistory(page, '#/', '#/c/first', '#/c/first/t');
   const thread = page.url();
+  await go(page, '#/m/nothing');
+  await page.waitForSelector('.notice:not(:empty)');
+  await hasHistory(page, '#/', '#/c/first', '#/c/first/t');
   await page.tap(`${PANEL} a.channel`);
   await hasHistory(page, '#/', '#/c/second');
   await openDetails(page, 'settings');

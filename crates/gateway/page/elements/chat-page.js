@@ -15,6 +15,7 @@ import { ConversationView } from './conversation-view.js';
 import { HealthMark } from './health-mark.js';
 import { Home } from './home.js';
 import { invitationsPage } from './invitations-page.js';
+import { leaveLink, LinkPage } from './link-page.js';
 import { peoplePage } from './people-list.js';
 import { openSwitcher } from './pickers.js';
 import { BottomBar } from './places.js';
@@ -30,6 +31,9 @@ import { StartPage } from './start-page.js';
 import { ThreadsPage } from './threads-page.js';
 import { tokensPage } from './tokens-page.js';
 import { View } from './view.js';
+
+/** How long the screen stays while a link to a message is looked up, in milliseconds. A later answer must not interrupt the user. */
+const LINK_PATIENCE = 1000;
 
 /** The page of a logged-in user: the list of conversations, and next to it what the address selects. Phones show one of the two. */
 export class ChatPage extends View {
@@ -84,7 +88,11 @@ export class ChatPage extends View {
       if (leavesSearch) this.#origin?.restore(() => this.#navigate());
       else this.#navigate();
     }, { signal });
-    narrowScreen.addEventListener('change', () => this.classList.contains('at-list') && this.#fill(), { signal });
+    narrowScreen.addEventListener('change', () => {
+      // A tablet that is turned upright gets a phone's way back.
+      router.begin(client.user);
+      if (this.classList.contains('at-list')) this.#fill();
+    }, { signal });
     addEventListener('keydown', (event) => this.#press(event), { signal });
     for (const type of ['pointerdown', 'keydown', 'wheel']) addEventListener(type, () => (this.#guess = undefined), { signal, capture: true, passive: true });
     addEventListener('online', wake, { signal });
@@ -121,6 +129,7 @@ export class ChatPage extends View {
     const shown = store.shown && store.get(store.shown);
     showCount(this.client.waiting(), shown ? labelOf(shown) : '');
     if (shown && shown.joined) this.#visited.add(shown.id);
+    this.#followOffline();
     if (this.#isLanding) this.#land();
     if (this.#guess && this.client.markers.hasAnswer) this.#checkGuess();
     if (this.#last) this.#resume(this.#last);
@@ -268,26 +277,46 @@ export class ChatPage extends View {
     goBack(this.#origin?.hash ?? router.previous ?? this.client.drawer.get('last'));
   }
 
-  /** Goes elsewhere without a step for the back button. @param {string | null} id @param {import('../route.js').Panel} [panel] @param {number} [found] */
-  #redirect(id, panel, found) {
-    const address = routeTo(id, panel, listOfAddress());
-    this.#found = found ? { address, index: found } : undefined;
-    redirect(address);
+  /** Goes elsewhere without a step for the back button. @param {string | null} id @param {import('../route.js').Panel} [panel] */
+  #redirect(id, panel) {
+    redirect(routeTo(id, panel, listOfAddress()));
   }
 
   /** Opens a message in its conversation. @param {string} link */
   async #follow(link) {
     const { client } = this;
-    if (!this.content?.firstElementChild) this.#showLoading();
+    const wait = () => linkOfAddress() === link && this.isConnected && this.#showLinkPage();
+    const timer = setTimeout(wait, LINK_PATIENCE);
+    if (!this.content?.firstElementChild) wait();
+    client.changed();
     try {
       const { id, thread, found } = await client.locate(link);
-      if (linkOfAddress() === link) this.#redirect(id, thread ? { thread } : undefined, found);
+      if (linkOfAddress() !== link) return;
+      const address = routeTo(id, thread ? { thread } : undefined, listOfAddress());
+      this.#found = { address, index: found };
+      router.resolveLink(address);
     } catch (/** @type {any} */ error) {
       if (linkOfAddress() !== link) return;
       client.notice((t) => (/^(no_such_|bad_request)/.test(error.reason) ? t.linkNotFound : t.errorText(error)));
-      if (this.content?.firstElementChild instanceof SearchPage) redirect(SEARCH);
-      else this.#redirect(client.store.shown);
+      leaveLink();
+    } finally {
+      clearTimeout(timer);
     }
+  }
+
+  #showLinkPage() {
+    const { client } = this;
+    client.show(null);
+    this.#setFrame(true);
+    this.content?.replaceChildren(Object.assign(new LinkPage(), { client }));
+  }
+
+  /** Without a connection, a link leads to the conversation in which the device has its message. */
+  #followOffline() {
+    const { connection, copy } = this.client;
+    const link = linkOfAddress();
+    const id = link && !['connecting', 'online'].includes(connection.state) && copy.findLink(link);
+    if (id) router.resolveLink(routeTo(id, undefined, listOfAddress()));
   }
 
   /** @param {KeyboardEvent} event */

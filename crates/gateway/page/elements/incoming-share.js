@@ -5,6 +5,7 @@ import { MOST_KEPT } from '../logic/files/kept.js';
 import { addToDraft, isFresh, SHARE } from '../logic/files/share.js';
 import { MOST_FILES } from '../logic/files/uploads.js';
 import { isolate } from '../logic/names.js';
+import { BY_BACK_KEY } from '../logic/router.js';
 import { labelOf } from '../logic/store.js';
 import { go } from '../navigation.js';
 import { showNotice } from '../parts/notice.js';
@@ -54,7 +55,17 @@ function ask(client, share) {
     place(client, share, id);
   });
   dialog.querySelector('.picker')?.before(drawShare(share));
-  dialog.addEventListener('close', () => isChosen || take(share));
+  let isCancelled = false;
+  const cancel = () => (isCancelled = true);
+  dialog.addEventListener('cancel', cancel);
+  dialog.querySelector('header button')?.addEventListener('click', cancel);
+  dialog.addEventListener('close', () => {
+    if (isChosen || !isShown(client)) return;
+    if (isCancelled || dialog.returnValue === BY_BACK_KEY) return void take(share);
+    // A tap beside the dialog, or a change of the screen, must not cost the share.
+    ask(client, share);
+    showNotice(t.files.incoming.undecided);
+  });
 }
 
 /** Erases a share. Another tab may have taken it, or a newer one may have replaced it. @param {Share} share @returns {Promise<boolean>} whether it was there */

@@ -2,7 +2,6 @@
 import { h, iconButton } from '../dom.js';
 import { summaryOf } from '../logic/files/display.js';
 import { gistOf } from '../logic/forwards.js';
-import { isolate } from '../logic/names.js';
 import { keyOf } from '../logic/rows.js';
 import { openDialog } from '../parts/dialog.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
@@ -17,6 +16,8 @@ import { copySource } from './source.js';
 const QUICK_REACTIONS = 5;
 /** The actions that a mouse finds in the toolbar, each with its icon. */
 const FIRST = /** @type {const} */ ([['show', 'eye'], ['reply', 'thread'], ['edit', 'pencil']]);
+/** The actions that stand side by side, as large buttons. */
+const LARGE = ['reply', 'forward', 'save', 'unsave', 'copy'];
 
 /**
  * Opens nothing if nothing can be done to the message.
@@ -33,20 +34,25 @@ export function openMessageSheet(timeline, entry, held, omitted = []) {
     if (now && allows(timeline, action, now)) perform(timeline, action, now, emoji, held);
   };
   const first = FIRST.filter(([action]) => offers(action)).map(([action, symbol]) => menuItem(action, symbol, LABELS[action], () => choose(action)));
-  const rest = menuItemsOf(timeline, entry, choose).flatMap((item) => {
-    return item !== SEPARATOR && item.dataset.action === 'copy' ? [item, ...copyingItems(timeline, entry, held)] : [item];
+  const all = [...first, ...menuItemsOf(timeline, entry, choose).filter((item) => item !== SEPARATOR)];
+  if (!all.length) return;
+  const large = LARGE.flatMap((action) => all.filter(({ dataset }) => dataset.action === action));
+  for (const item of large) item.classList.add('is-large');
+  const rows = all.flatMap((item) => {
+    const { action } = item.dataset;
+    if (action === 'copy') return copyingItems(timeline, entry, held);
+    if (action === 'link') return [menuItem(action, 'link', t.frame.sheet.copyLink, () => choose(action))];
+    return large.includes(item) ? [] : [item];
   });
-  /** @type {typeof rest} */
-  const items = [...first, SEPARATOR, ...rest];
-  if (items.every((item) => item === SEPARATOR)) return;
+  const items = [...large, ...rows];
 
   const gist = summaryOf(gistOf(entry, t.forwarding.mark), entry.files);
   const reactions = offers('react') && drawReactionRow(timeline, entry, (action, emoji) => {
     sheet.close();
     choose(action, emoji);
   });
-  const above = h('div', { class: 'subject-of-sheet' }, gist && h('blockquote', { class: 'excerpt' }, h('p', { dir: 'auto' }, gist)), reactions);
-  const sheet = openMenu(held, items, t.frame.sheet.title(isolate(client.people.markedAuthor(entry))), above);
+  const above = h('div', { class: 'subject-of-sheet' }, gist && h('blockquote', { class: 'excerpt', dir: 'auto' }, h('p', null, gist)), reactions);
+  const sheet = openMenu(held, items, client.people.markedAuthor(entry), above);
   sheet.classList.add('message-sheet');
 }
 

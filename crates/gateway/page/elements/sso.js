@@ -34,7 +34,8 @@ async function confirmIdentity() {
   // The page loads again, because no event tells it of the connection, or of a role that came with it.
   const address = new URL(location.href);
   address.searchParams.set('sso', 'connected');
-  location.replace(address);
+  history.replaceState(history.state, '', address);
+  location.reload();
 }
 
 /**

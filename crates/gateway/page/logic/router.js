@@ -1,8 +1,8 @@
-import { HOME } from '../route.js';
+import { HOME, linkOfAddress } from '../route.js';
 import { afterClosing, afterLeaving, afterOpening, afterReplacing, afterReturning } from './trail.js';
 
 /** @typedef {import('./trail.js').Trail} Trail */
-/** @typedef {{open: boolean, isConnected: boolean, close: () => void}} Dialog */
+/** @typedef {{open: boolean, isConnected: boolean, close: (why?: string) => void}} Dialog */
 /**
  * @typedef {object} Browser
  * @property {Pick<History, 'state' | 'go' | 'pushState' | 'replaceState'>} history
@@ -11,6 +11,8 @@ import { afterClosing, afterLeaving, afterOpening, afterReplacing, afterReturnin
  * @property {() => void} show  Lets the page show what the address selects.
  */
 
+/** The `returnValue` of a dialog that the back key has closed. */
+export const BY_BACK_KEY = 'back';
 /** Stands for the entry of an open dialog, which has the address of the screen beneath it. */
 const DIALOG = 'dialog';
 /** How many addresses an entry remembers. Browsers keep no more entries either. */
@@ -36,6 +38,8 @@ export class Router {
   #trail;
   /** @type {Dialog[]} */
   #dialogs = [];
+  /** The dialogs that have no entry. @type {Dialog[]} */
+  #popovers = [];
   /** Whose trail it is. @type {string | undefined} */
   #user;
   /** The address that the page shows. @type {string | undefined} */
@@ -66,7 +70,7 @@ export class Router {
     return this.#trail.at(-2);
   }
 
-  /** Call this when the chat appears. It drops another account's screens, and gives a link its way up. @param {string} user */
+  /** Call this when the chat appears, or the screen changes. It drops another account's screens, and gives a link its way up. @param {string} user */
   begin(user) {
     this.#adoptAddress();
     const trail = user === this.#user ? this.#trail : this.#trail.slice(-1);
@@ -89,6 +93,7 @@ export class Router {
   /** @param {string} address */
   open(address) {
     this.#adoptAddress();
+    this.#closeDialogs(0);
     this.#follow(afterOpening(this.#trail, address, this.#isPhone), false);
   }
 
@@ -97,6 +102,14 @@ export class Router {
     this.#adoptAddress();
     this.#shown = undefined;
     this.#follow(afterReplacing(this.#trail, address, this.#isPhone), false);
+  }
+
+  /** Puts a message's conversation in the place of its link. What the user has opened meanwhile stays open. @param {string} address */
+  resolveLink(address) {
+    if (!linkOfAddress(this.#trail.at(-1))) return;
+    this.#trail = afterReplacing(this.#trail, address, this.#isPhone);
+    this.isRevisit = false;
+    this.#settle();
   }
 
   /** @param {string} address where it leads on a wide screen */
@@ -121,6 +134,11 @@ export class Router {
     this.#settle();
   }
 
+  /** Call this instead for a popover beside a mouse. Its entry would discard those that the forward key leads to. @param {Dialog} opened */
+  notePopover(opened) {
+    this.#popovers = [...this.#popovers.filter(({ open }) => open), opened];
+  }
+
   /** Call this when the browser has moved to another entry, or has added one. */
   arrive() {
     const { state } = this.#browser.history;
@@ -140,7 +158,7 @@ export class Router {
       return this.#follow(this.#withoutGone(trail), true);
     }
     const trail = screensIn(this.#entries);
-    this.#closeDialogs(this.#entries.length - trail.length);
+    this.#closeDialogs(this.#entries.length - trail.length, BY_BACK_KEY);
     this.#follow(this.#withoutGone(trail), true);
   }
 
@@ -184,9 +202,10 @@ export class Router {
     return kept.length ? kept : [HOME];
   }
 
-  /** @param {number} kept how many stay open */
-  #closeDialogs(kept) {
-    for (const dialog of this.#dialogs.splice(kept).reverse()) dialog.close();
+  /** @param {number} kept how many stay open @param {string} [why] */
+  #closeDialogs(kept, why) {
+    for (const popover of this.#popovers.splice(0)) popover.close(why);
+    for (const dialog of this.#dialogs.splice(kept).reverse()) dialog.close(why);
   }
 
   /** @param {Trail} trail @param {boolean} isRevisit */

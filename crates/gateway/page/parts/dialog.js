@@ -1,5 +1,5 @@
-import { button, h, iconButton } from '../dom.js';
-import { router } from '../navigation.js';
+import { button, h, iconButton, isTouch } from '../dom.js';
+import { narrowScreen, router } from '../navigation.js';
 import { t } from '../settings.js';
 import { raiseNotice } from './notice.js';
 
@@ -25,7 +25,8 @@ export function openDialog({ title, kind }, ...content) {
   document.body.append(dialog);
   dialog.showModal();
   raiseNotice();
-  router.noteDialog(dialog);
+  if (kind === 'popup' && !isTouch() && !narrowScreen.matches) router.notePopover(dialog);
+  else router.noteDialog(dialog);
   return dialog;
 }
 

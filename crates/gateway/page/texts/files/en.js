@@ -71,6 +71,7 @@ export default {
     title: 'Share to…',
     hint: 'Nothing is sent until you press Send.',
     leftOut: (count, bytes) => `${count === 1 ? 'One file was' : `${count} files were`} left out. You can share ${size(bytes)} at a time.`,
+    undecided: 'Choose a conversation, or press Close to discard what you shared.',
     gone: 'What you shared is no longer here. Share it again.',
     problems: {
       empty: 'The other app shared nothing that Papo can take.',

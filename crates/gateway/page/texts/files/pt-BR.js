@@ -71,6 +71,7 @@ export default {
     hint: 'Nada é enviado até você apertar Enviar.',
     leftOut: (/** @type {number} */ count, /** @type {number} */ bytes) =>
       `${count === 1 ? 'Um arquivo ficou' : `${count} arquivos ficaram`} de fora. Dá para compartilhar ${size(bytes)} por vez.`,
+    undecided: 'Escolha uma conversa, ou aperte Fechar para descartar o que você compartilhou.',
     gone: 'O que você compartilhou não está mais aqui. Compartilhe de novo.',
     problems: {
       empty: 'O outro app não compartilhou nada que o Papo aceite.',

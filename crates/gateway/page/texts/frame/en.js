@@ -16,8 +16,9 @@ export default {
   searchText: 'Type some words, or narrow the search by person, place or date.',
   jump: 'Go to a channel or person',
   you: 'You',
+  link: { title: 'Message', waits: 'This message is not on this device. It opens when the connection is back.' },
   sheet: {
-    title: (author) => `Message from ${author}`,
+    copyLink: 'Copy link to the message',
     select: 'Select text',
     selectHint: 'Hold a word to select it.',
     copyAddress: 'Copy this web address',

@@ -15,9 +15,9 @@ export default {
   searchText: 'Digite algumas palavras, ou filtre por pessoa, lugar ou data.',
   jump: 'Ir para um canal ou uma pessoa',
   you: 'Você',
+  link: { title: 'Mensagem', waits: 'Esta mensagem não está neste aparelho. Ela abre quando a conexão voltar.' },
   sheet: {
-    /** @param {string} author @returns {string} */
-    title: (author) => `Mensagem de ${author}`,
+    copyLink: 'Copiar link da mensagem',
     select: 'Selecionar texto',
     selectHint: 'Toque e segure uma palavra para selecioná-la.',
     copyAddress: 'Copiar este endereço',
