@@ -33,7 +33,7 @@ import { tokensPage } from './tokens-page.js';
 import { View } from './view.js';
 
 /** How long the screen stays while a link to a message is looked up, in milliseconds. A later answer must not interrupt the user. */
-const LINK_PATIENCE = 1000;
+const LINK_PATIENCE = 3000;
 
 /** The page of a logged-in user: the list of conversations, and next to it what the address selects. Phones show one of the two. */
 export class ChatPage extends View {
@@ -287,7 +287,8 @@ export class ChatPage extends View {
     const { client } = this;
     const wait = () => linkOfAddress() === link && this.isConnected && this.#showLinkPage();
     const timer = setTimeout(wait, LINK_PATIENCE);
-    if (!this.content?.firstElementChild) wait();
+    const isOutOfReach = client.connection.state !== 'online' && !client.copy.findLink(link);
+    if (isOutOfReach || !this.content?.firstElementChild) wait();
     client.changed();
     try {
       const { id, thread, found } = await client.locate(link);
