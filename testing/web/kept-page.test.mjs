@@ -184,7 +184,7 @@ test('the login of a proxy is reached, and never kept', async () => {
 });
 
 test('a damaged entry is never served, and is mended', async () => {
-  const damages = [() => undefined, ({ body, headers }) => ({ body: `${body} `, headers }), ({ body }) => ({ body })];
+  const damages = [() => undefined, ({ body, headers }) => ({ body: `${body} `, headers }), () => ({ body: 'garbage' })];
   for (const path of ['', assetOf('one', 'js'), assetOf('one', 'css')]) {
     for (const damage of damages) {
       const browser = await Browser.afterVisit();

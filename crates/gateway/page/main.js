@@ -35,15 +35,28 @@ function retry(address) {
   setTimeout(refetch, 1000 * 2 ** Math.min(count(true), MOST_DOUBLINGS));
 }
 
+/**
+ * Runs a classic script. Chromium compiles such a script when the worker first keeps it, but no module.
+ * @param {string} address @param {(hasRun: boolean) => void} done
+ */
+function run(address, done) {
+  const { trustedTypes } = /** @type {any} */ (window);
+  const script = document.createElement('script');
+  let hasThrown = false;
+  addEventListener('error', ({ filename }) => filename === address && (hasThrown = true));
+  script.onload = () => done(!hasThrown);
+  script.onerror = () => done(false);
+  // The content security policy requires a trusted type for the address.
+  script.src = trustedTypes ? trustedTypes.createPolicy('loader', { createScriptURL: () => address }).createScriptURL('') : address;
+  document.head.append(script);
+}
+
 /** Runs the page's script, unless its styles are missing. */
 function load() {
-  const [script, style] = ['modulepreload', 'stylesheet'].map((rel) => /** @type {HTMLLinkElement} */ (document.querySelector(`link[rel=${rel}]`)));
+  const [script, style] = ['preload', 'stylesheet'].map((rel) => /** @type {HTMLLinkElement} */ (document.querySelector(`link[rel=${rel}]`)));
   // Browsers differ in what they tell about a sheet that has failed, so this looks for one of its colours.
   if (!getComputedStyle(document.documentElement).getPropertyValue('--muted')) return retry(style.href);
-  import(script.href).then(() => count(false), (error) => {
-    console.error(error);
-    retry(script.href);
-  });
+  run(script.href, (hasRun) => (hasRun ? count(false) : retry(script.href)));
 }
 
 if (!('HTMLDialogElement' in window && 'findLast' in Array.prototype && 'ariaLabel' in Element.prototype && 'WebSocket' in window)) {

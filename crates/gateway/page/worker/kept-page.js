@@ -3,10 +3,9 @@
  *
  * The index names its script and its styles, the assets. It is written last, so that a version takes over at once or not at all.
  */
-import { deleteAllFiles, deleteFiles, hashOf, readFile, writeFile } from './cache.js';
+import { deleteAllFiles, deleteFiles, isIntact, readFile, writeFile } from './cache.js';
 import { scope, within } from './scope.js';
 
-/** @typedef {import('./cache.js').Download} Download */
 /** @typedef {{version: string, assets: string[]}} Index */
 
 /** Stands for the version of something that is not Papo's page, such as the login of a proxy. */
@@ -40,65 +39,72 @@ export async function readPage() {
   return assets.every(Boolean) ? { ...index, response, isOutdated: !!outdated } : undefined;
 }
 
-/** Reads a response to its end. Throws unless it is a file of the expected kind. @param {string} url @param {Response} response @returns {Promise<Download>} */
-async function receive(url, response) {
-  const { status, redirected, headers } = response;
+/** Whether a response is a file of the kind that its address names. @param {string} url @param {Response} response @returns {boolean} */
+function isExpected(url, { status, redirected, headers }) {
   const type = TYPES[url.slice(url.lastIndexOf('.') + 1)];
-  if (status !== 200 || redirected || !headers.get('content-type')?.includes(type)) throw new Error(`${url} was answered with something else`);
-  const body = await response.arrayBuffer();
-  if (type === 'json') JSON.parse(new TextDecoder().decode(body));
-  return { url, headers, body };
+  return status === 200 && !redirected && !!headers.get('content-type')?.includes(type);
 }
 
-/** @param {string} url @param {RequestCache} cache @returns {Promise<Download>} */
+/** @param {string} url @param {RequestCache} cache @returns {Promise<Response>} */
 async function download(url, cache) {
-  return receive(url, await fetch(url, { cache, signal: AbortSignal.timeout(PATIENCE) }));
+  const response = await fetch(url, { cache, signal: AbortSignal.timeout(PATIENCE) });
+  if (!isExpected(url, response)) throw new Error(`${url} was answered with something else`);
+  return response;
 }
 
-/** Whether an asset has the content that its name promises. @param {Download} asset @returns {Promise<boolean>} */
-const isGenuine = async ({ url, body }) => url.includes(await hashOf(body));
-
-/** Takes an asset from the browser's cache, where the page has left it, or else from the gateway. @param {string} url @returns {Promise<Download>} */
+/**
+ * Takes an asset from the browser's cache, where the page has left it, or else from the gateway. Throws if that lacks it.
+ * @param {string} url @returns {Promise<Response | undefined>} undefined if something on the way has changed it
+ */
 async function downloadAsset(url) {
-  const asset = await download(url, 'default').catch(() => undefined);
+  const known = await download(url, 'default').catch(() => undefined);
+  if (known && (await isIntact(url, known))) return known;
   // A CDN may have given a failure a lifetime, and the next request may reach another gateway.
-  return asset && (await isGenuine(asset)) ? asset : download(url, 'reload');
+  const fresh = await download(url, 'reload');
+  return (await isIntact(url, fresh)) ? fresh : undefined;
 }
 
 /** Keeps a file that the page can do without, if the response is that file. @param {string} url @param {Response} response @returns {Promise<void>} */
-export const keepExtra = (url, response) => receive(url, response).then(writeFile).catch(() => {});
+export async function keepExtra(url, response) {
+  if (!isExpected(url, response)) return;
+  try {
+    if (response.headers.get('content-type')?.includes('json')) await response.clone().json();
+    await writeFile(url, response);
+  } catch (error) {
+    console.warn('a file could not be kept', error);
+  }
+}
 
 /** Adds the missing extras to a kept page. @returns {Promise<void>} */
 export async function keepExtras() {
   if (!(await readFile(scope))) return;
-  await Promise.allSettled(EXTRAS.map(async (url) => (await readFile(url)) ?? writeFile(await download(url, 'no-cache'))));
+  await Promise.allSettled(EXTRAS.map(async (url) => (await readFile(url)) ?? keepExtra(url, await download(url, 'no-cache'))));
 }
 
-/** Lets the network go first at later visits. The kept page stays for those without a network. @returns {Promise<unknown>} */
-function markOutdated() {
-  return writeFile({ url: OUTDATED, headers: new Headers(), body: new ArrayBuffer(0) }).catch(deleteAllFiles).catch(() => {});
+/** Lets the network go first at later visits. The kept page stays for those without a network. @returns {Promise<void>} */
+async function markOutdated() {
+  await writeFile(OUTDATED, new Response('outdated')).catch(deleteAllFiles).catch(() => {});
 }
 
 /**
  * Makes a version the kept one. Throws if the gateways lack one of its assets.
- * @param {Download} file the index @param {Index} index what it says @returns {Promise<void>}
+ * @param {Response} response the index @param {Index} index what it says @returns {Promise<void>}
  */
-async function keep(file, index) {
+async function keep(response, index) {
   const kept = await readPage();
   if (kept?.version === index.version) {
     // The headers may change without the version.
-    await writeFile(file).catch(() => {});
+    await writeFile(scope, response).catch(() => {});
     if (kept.isOutdated) await deleteFiles((url) => url === OUTDATED).catch(() => {});
     return;
   }
   const assets = await Promise.all(index.assets.map(downloadAsset));
-  // Something on the way changes the files, and may have damaged them.
-  if (!(await Promise.all(assets.map(isGenuine))).every(Boolean)) return void (await markOutdated());
+  if (!assets.every((asset) => !!asset)) return markOutdated();
   // A page of the last version may be loading right now.
   const needed = [scope, ...index.assets, ...kept?.assets ?? []];
   try {
-    await Promise.all(assets.map(writeFile));
-    await writeFile(file);
+    await Promise.all(assets.map((asset, n) => writeFile(index.assets[n], asset)));
+    await writeFile(scope, response);
     await deleteFiles((url) => !needed.includes(url));
   } catch (error) {
     console.warn('the page could not be kept', error);
@@ -112,10 +118,8 @@ async function keep(file, index) {
  */
 export async function keepAnswer(response) {
   if (isOutage(response)) return undefined;
-  const { status, headers } = response;
-  const body = await response.arrayBuffer();
-  const index = status === 200 ? parseIndex(new TextDecoder().decode(body)) : undefined;
-  if (index) await keep({ url: scope, headers, body }, index);
+  const index = response.status === 200 ? parseIndex(await response.clone().text()) : undefined;
+  if (index) await keep(response, index);
   else await markOutdated();
   return index?.version ?? FOREIGN;
 }
@@ -139,4 +143,20 @@ let refreshing;
 export function refresh() {
   refreshing ??= within(fetchIndex().then(keepAnswer).catch(() => undefined), PATIENCE).finally(() => (refreshing = undefined));
   return refreshing;
+}
+
+/**
+ * Keeps the page while the worker is installed. Chromium compiles a script in advance only if it is written then, so one that an earlier
+ * worker has kept is written again.
+ * @returns {Promise<void>}
+ */
+export async function keepAtInstall() {
+  const before = await readPage();
+  const version = await refresh();
+  const assets = before && before.version === version ? before.assets : [];
+  for (const url of assets) {
+    const asset = await readFile(url);
+    if (asset) await writeFile(url, asset);
+  }
+  await keepExtras();
 }

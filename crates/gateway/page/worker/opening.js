@@ -1,6 +1,6 @@
 /** Answers the requests for the page and its files, from the device or from the network. */
-import { readFile } from './cache.js';
-import { FOREIGN, isOutage, keepAnswer, keepExtra, keepExtras, readPage, refresh } from './kept-page.js';
+import { isAsset, readFile } from './cache.js';
+import { FOREIGN, isOutage, keepAnswer, keepAtInstall, keepExtra, keepExtras, readPage, refresh } from './kept-page.js';
 import { isPage, pause, scope, within } from './scope.js';
 
 /** How long the cache may take until the network is asked too, and until it is given up; in milliseconds. */
@@ -71,7 +71,7 @@ async function openFile(event) {
   if (file) return file;
   const response = await fetchOr(request, kept, 0);
   // Assets are kept only together with their index.
-  if (!request.url.startsWith(`${scope}assets/`)) event.waitUntil(keepExtra(request.url, response.clone()));
+  if (!isAsset(request.url)) event.waitUntil(keepExtra(request.url, response.clone()));
   return response;
 }
 
@@ -113,5 +113,5 @@ export function install(event) {
   const rules = DIRECT.map((urlPattern) => ({ condition: { urlPattern }, source: 'network' }));
   // Browsers that know such rules do not wake the worker for these requests.
   const addRules = async () => event.addRoutes?.(rules);
-  return Promise.allSettled([addRules(), within(refresh().then(keepExtras), CACHE_PATIENCE)]);
+  return Promise.allSettled([addRules(), within(keepAtInstall(), CACHE_PATIENCE)]);
 }
