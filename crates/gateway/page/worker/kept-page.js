@@ -7,6 +7,7 @@ import { deleteAllFiles, deleteFiles, isIntact, readFile, writeFile } from './ca
 import { scope, within } from './scope.js';
 
 /** @typedef {{version: string, assets: string[]}} Index */
+/** @typedef {Index & {response: Response, files: Map<string, Response | undefined>, isOutdated: boolean}} Page */
 
 /** Stands for the version of something that is not Papo's page, such as the login of a proxy. */
 export const FOREIGN = 'foreign';
@@ -30,13 +31,14 @@ function parseIndex(html) {
   return version && assets.length && html.includes('</html>') ? { version, assets } : undefined;
 }
 
-/** The kept index, if all its assets are there too. @returns {Promise<Index & {response: Response, isOutdated: boolean} | undefined>} */
+/** The kept index, if all its assets are there too. @returns {Promise<Page | undefined>} */
 export async function readPage() {
   const [response, outdated] = await Promise.all([readFile(scope), readFile(OUTDATED)]);
   const index = response && parseIndex(await response.clone().text());
   if (!index) return undefined;
   const assets = await Promise.all(index.assets.map(readFile));
-  return assets.every(Boolean) ? { ...index, response, isOutdated: !!outdated } : undefined;
+  const files = new Map(index.assets.map((url, n) => [url, assets[n]]));
+  return assets.every(Boolean) ? { ...index, response, files, isOutdated: !!outdated } : undefined;
 }
 
 /** Whether a response is a file of the kind that its address names. @param {string} url @param {Response} response @returns {boolean} */

@@ -16,6 +16,8 @@ const DIRECT = ['api/*', 'session', 'session/*', 'version'];
 
 /** The ids of the pages that were opened from the device, and have not yet asked for a refresh. @type {Set<string>} */
 const opened = new Set();
+/** The assets that were checked for the latest of these pages, by address. Each is used once. @type {Map<string, Response | undefined>} */
+let checked = new Map();
 let askedAt = 0;
 /** Whether a page has just been told that something else answers at its address. */
 let isLeaving = false;
@@ -59,13 +61,20 @@ async function choosePage(request, reading) {
 async function openPage({ request, resultingClientId }) {
   const reading = readPage();
   const response = await choosePage(request, reading);
-  reading.then((page) => page?.response === response && opened.add(resultingClientId));
+  reading.then((page) => {
+    if (page?.response !== response) return;
+    opened.add(resultingClientId);
+    checked = page.files;
+  });
   return response;
 }
 
 /** @param {any} event @returns {Promise<Response>} */
 async function openFile(event) {
   const { request } = event;
+  const ready = checked.get(request.url);
+  checked.delete(request.url);
+  if (ready) return ready;
   const kept = readFile(request.url);
   const file = await within(kept, CACHE_HEAD_START);
   if (file) return file;
