@@ -192,12 +192,13 @@ test('a damaged entry is never served, and is mended', async () => {
       if (damaged) browser.entries.set(SCOPE + path, damaged);
       else browser.entries.delete(SCOPE + path);
       browser.network = () => typed('from the network', 'text/html');
-      assert.equal(await browser.open(), 'from the network');
-      if (path) assert.equal(await browser.open(path, { mode: 'cors' }), 'from the network');
+      if (path) await browser.open();
+      const open = () => browser.open(path, { mode: path ? 'no-cors' : 'navigate' });
+      assert.equal(await open(), 'from the network');
       browser.network = gateway('one');
       await browser.refresh();
       browser.network = offline;
-      assert.equal(await browser.open(), indexOf('one'));
+      assert.equal(await open(), await gateway('one')(path).text());
     }
   }
 });

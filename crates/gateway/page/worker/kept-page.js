@@ -7,7 +7,7 @@ import { deleteAllFiles, deleteFiles, isIntact, readFile, writeFile } from './ca
 import { scope, within } from './scope.js';
 
 /** @typedef {{version: string, assets: string[]}} Index */
-/** @typedef {Index & {response: Response, files: Map<string, Response | undefined>, isOutdated: boolean}} Page */
+/** @typedef {Index & {response: Response, files: Map<string, Promise<Response | undefined>>, isOutdated: boolean}} Page */
 
 /** Stands for the version of something that is not Papo's page, such as the login of a proxy. */
 export const FOREIGN = 'foreign';
@@ -31,15 +31,22 @@ function parseIndex(html) {
   return version && assets.length && html.includes('</html>') ? { version, assets } : undefined;
 }
 
-/** The kept index, if all its assets are there too. @returns {Promise<Page | undefined>} */
-export async function readPage() {
+/** The kept index, whose assets are still being checked. @returns {Promise<Page | undefined>} */
+export async function readIndex() {
   const [response, outdated] = await Promise.all([readFile(scope), readFile(OUTDATED)]);
   const index = response && parseIndex(await response.clone().text());
   if (!index) return undefined;
-  const assets = await Promise.all(index.assets.map(readFile));
-  const files = new Map(index.assets.map((url, n) => [url, assets[n]]));
-  return assets.every(Boolean) ? { ...index, response, files, isOutdated: !!outdated } : undefined;
+  const files = new Map(index.assets.map((url) => [url, readFile(url)]));
+  return { ...index, response, files, isOutdated: !!outdated };
 }
+
+/** The page, if all its assets are there. @param {Page | undefined} page @returns {Promise<Page | undefined>} */
+export async function ifWhole(page) {
+  const assets = await Promise.all(page?.files.values() ?? []);
+  return assets.every(Boolean) ? page : undefined;
+}
+
+const readPage = () => readIndex().then(ifWhole);
 
 /** Whether a response is a file of the kind that its address names. @param {string} url @param {Response} response @returns {boolean} */
 function isExpected(url, { status, redirected, headers }) {

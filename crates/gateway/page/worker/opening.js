@@ -1,6 +1,6 @@
 /** Answers the requests for the page and its files, from the device or from the network. */
 import { isAsset, readFile } from './cache.js';
-import { FOREIGN, isOutage, keepAnswer, keepAtInstall, keepExtra, keepExtras, readPage, refresh } from './kept-page.js';
+import { FOREIGN, ifWhole, isOutage, keepAnswer, keepAtInstall, keepExtra, keepExtras, readIndex, refresh } from './kept-page.js';
 import { isPage, pause, scope, within } from './scope.js';
 
 /** How long the cache may take until the network is asked too, and until it is given up; in milliseconds. */
@@ -16,8 +16,8 @@ const DIRECT = ['api/*', 'session', 'session/*', 'version'];
 
 /** The ids of the pages that were opened from the device, and have not yet asked for a refresh. @type {Set<string>} */
 const opened = new Set();
-/** The assets that were checked for the latest of these pages, by address. Each is used once. @type {Map<string, Response | undefined>} */
-let checked = new Map();
+/** The assets of the latest of these pages, by address. Each is used once. @type {Map<string, Promise<Response | undefined>>} */
+let assets = new Map();
 let askedAt = 0;
 /** Whether a page has just been told that something else answers at its address. */
 let isLeaving = false;
@@ -48,23 +48,25 @@ async function isIncomplete(index) {
   return !!(await within(hasFailed, NETWORK_HEAD_START));
 }
 
-/** @param {Request} request @param {ReturnType<typeof readPage>} reading @returns {Promise<Response>} */
+/** @param {Request} request @param {ReturnType<typeof readIndex>} reading @returns {Promise<Response>} */
 async function choosePage(request, reading) {
   const page = await within(reading, CACHE_HEAD_START);
+  // A damaged asset comes from the network. If that lacks it too, the loader in the index reloads.
   if (page && !page.isOutdated && !isReload(request)) return page.response;
-  const response = await fetchOr(request, reading.then((kept) => kept?.response), NETWORK_HEAD_START);
-  if (!page || page.isOutdated || response === page.response) return response;
+  const whole = reading.then(ifWhole);
+  const response = await fetchOr(request, whole.then((kept) => kept?.response), NETWORK_HEAD_START);
+  if (!page || page.isOutdated || response === page.response || !(await within(whole, CACHE_HEAD_START))) return response;
   return (await isIncomplete(response)) ? page.response : response;
 }
 
 /** @param {any} event @returns {Promise<Response>} */
 async function openPage({ request, resultingClientId }) {
-  const reading = readPage();
+  const reading = readIndex();
   const response = await choosePage(request, reading);
   reading.then((page) => {
     if (page?.response !== response) return;
     opened.add(resultingClientId);
-    checked = page.files;
+    assets = page.files;
   });
   return response;
 }
@@ -72,10 +74,8 @@ async function openPage({ request, resultingClientId }) {
 /** @param {any} event @returns {Promise<Response>} */
 async function openFile(event) {
   const { request } = event;
-  const ready = checked.get(request.url);
-  checked.delete(request.url);
-  if (ready) return ready;
-  const kept = readFile(request.url);
+  const kept = assets.get(request.url) ?? readFile(request.url);
+  assets.delete(request.url);
   const file = await within(kept, CACHE_HEAD_START);
   if (file) return file;
   const response = await fetchOr(request, kept, 0);
