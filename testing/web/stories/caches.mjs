@@ -117,19 +117,20 @@ test('the socket opens while the session is checked, and does not outlive a refu
       number = window.sockets.push(this);
     };
   });
-  /** Reloads, and holds back the session until a socket is open. @param {(route: object) => Promise<void>} answer */
-  const reload = async (answer) => {
+  /** Reloads, and holds back the session until a socket is open. @param {(route: object) => Promise<void>} answer @param {string} shown */
+  const reload = async (answer, shown) => {
     await page.route('**/session', (route) => page.waitForFunction(() => window.sockets[0]?.readyState).then(() => answer(route)));
-    await page.reload();
-    await page.waitForSelector('papo-chat, papo-login');
+    // The chat may show from the device's copy before the answer.
+    await Promise.all([page.waitForResponse('**/session'), page.reload()]);
+    await page.waitForSelector(shown);
     await page.unroute('**/session');
   };
-  await reload((route) => route.continue());
+  await reload((route) => route.continue(), 'papo-chat');
   await say(page, 'sem espera');
   await settled(page, 'sem espera');
   assert.equal(await page.evaluate(() => window.sockets.length), 1);
 
-  await reload((route) => route.fulfill({ status: 401, json: { reason: 'invalid_session', registration: 'open' } }));
+  await reload((route) => route.fulfill({ status: 401, json: { reason: 'invalid_session', registration: 'open' } }), 'papo-login');
   await logIn(page, 'Cedo');
   await settled(page, 'sem espera');
   assert.equal(await page.evaluate(() => window.sockets.length), 2);
