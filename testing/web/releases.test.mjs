@@ -57,6 +57,7 @@ test('the writes that waited in 2a59ace are sent once, under their ids and with 
 
 test('a write that 2a59ace sent two days ago is kept, but not repeated', async () => {
   const page = await open(48 * HOUR);
+  await page.answer('receipt', { event: 'answer', outcome: 'refused', reason: 'upgrade_unfinished' });
   const { request, failure } = page.client.connection.outbox.writes.at(-1);
   assert.deepEqual([request.message, failure, page.open('publish')], ['na fila', { reason: 'expired' }, []]);
 });

@@ -88,10 +88,11 @@ test('a write that may have arrived is checked, whatever the clock says, and sen
   assert.deepEqual([asked.of, asked.after], [request.request_id, 100]);
   page.clock.now += 3 * DAY;
   assert.equal((await page.answer('receipt', {})).after, 5000);
+  await page.answer('lookup', { messages: [ENTRY] });
   assert.deepEqual(page.open('pin'), [request]);
   page.client.end();
   const later = await Session.open(shelf);
-  await later.answer('receipt', { found: 6000 });
+  assert.equal((await later.answer('receipt', { found: 6000 })).after, 5000);
   assert.deepEqual([later.open('pin'), outboxOf(later)], [[], []]);
 });
 
@@ -172,6 +173,97 @@ test('after a restore, a message whose text the chat has is not sent again by it
   page.gateway.break();
   reconnect(page);
   assert.equal((await page.answer('receipt', {})).after, 0);
-  await page.answer('messages', { messages: [{ index: 4, user: 'ana', message: 'oi', timestamp: new Date(page.clock.now).toISOString() }] });
+  await page.answer('messages', { messages: [{ index: 4, user: 'ana', message: 'oi', timestamp: new Date(page.clock.now - DAY).toISOString() }] });
   assert.deepEqual([page.open('publish'), outboxOf(page)], [[], ['lookalike']]);
+});
+
+test('nothing is sent while the chat is lost or the socket is suspected', async () => {
+  const page = await Session.open();
+  page.gateway.tell({ event: 'lost' });
+  page.client.delete(ID, ENTRY);
+  page.gateway.tell({ event: 'connected' });
+  assert.deepEqual(page.open('delete'), []);
+  page.gateway.tell({ event: 'caught_up', index: 100 });
+  await page.answer('delete', stored(101));
+  const { socket } = page.gateway;
+  socket.send = (text) => socket.sent.push(JSON.parse(text));
+  page.client.connection.check();
+  await page.wait(2100);
+  page.client.say(ID, 'oi');
+  assert.equal(page.client.connection.outbox.writes[0].sent, undefined);
+  socket.onmessage({ data: '{"event":"ping"}' });
+  assert.equal(socket.sent.at(-1).message, 'oi');
+});
+
+test('the action of a tab that has missed a restore hits no other message', async () => {
+  const shelf = new Shelf();
+  (await offline(shelf)).client.delete(ID, ENTRY);
+  const page = await Session.open(shelf);
+  await page.answer('lookup', { messages: [{ index: 7, link: '9-9' }] });
+  const [{ request, failure }] = page.client.connection.outbox.writes;
+  assert.deepEqual([page.open('delete'), request.target, failure.reason], [[], undefined, 'target_restored']);
+});
+
+test('full storage does not keep a withdrawn message for the next visit', async () => {
+  const shelf = new Shelf();
+  const { client } = await Session.open(shelf);
+  client.say(ID, 'oi');
+  shelf.setItem = () => assert.fail('full');
+  client.actions.withdraw(client.connection.outbox.writes[0]);
+  assert.deepEqual(Array.from({ length: shelf.length }, (_, n) => shelf.key(n)).filter((key) => key.includes('outbox')), []);
+});
+
+test('a corrected message that has not arrived is published only with its new text', async () => {
+  const { page, request } = await reopenAfter((client) => {
+    client.say(ID, 'senha');
+    client.actions.correct(client.connection.outbox.writes[0], 'oi');
+  });
+  await page.answer('receipt', {});
+  assert.equal((await page.answer('withdraw', stored(101))).request_id, request.request_id);
+  await page.wait(0);
+  await page.answer('receipt', { spent: true });
+  assert.deepEqual(page.open('publish').map(({ message, request_id }) => [message, request_id === request.request_id]), [['oi', false]]);
+});
+
+test('later actions do not bring back the effect of a withdrawn one', async () => {
+  const page = await Session.open();
+  const { client } = page;
+  const { outbox } = client.connection;
+  client.edit(ID, ENTRY, 'segredo');
+  client.edit(ID, { ...ENTRY, text: 'segredo' }, 'olá');
+  client.actions.withdraw(outbox.writes[0]);
+  assert.equal(outbox.writes[1].undo.message, 'oi');
+  const other = await Session.open();
+  other.client.pin(ID, ENTRY);
+  other.client.pin(ID, { ...ENTRY, pinned: true });
+  other.client.actions.withdraw(other.client.connection.outbox.writes[0]);
+  other.client.pin(ID, ENTRY);
+  assert.deepEqual(outboxOf(other), ['withdraw', 'pin']);
+});
+
+test('a message that was shown as too old is settled with its correction if it has arrived, and never sent unasked', async () => {
+  for (const [receipt, left] of [[{ found: 101 }, ['edit']], [{}, ['expired']]]) {
+    const { page } = await reopenAfter((client) => {
+      client.say(ID, 'oi');
+      client.actions.correct(client.connection.outbox.writes[0], 'olá');
+    });
+    page.clock.now += 2 * DAY;
+    await page.answer('receipt', refused('upgrade_unfinished'));
+    await page.answer('features', { cluster_version: 4, services: ['receipt'] });
+    await page.answer('receipt', receipt);
+    assert.deepEqual([page.open('publish'), outboxOf(page)], [[], left]);
+  }
+});
+
+test('a withdrawal that is always refused does not hold up the others', async () => {
+  const page = await Session.open();
+  page.client.say(ID, 'oi');
+  page.client.actions.withdraw(page.client.connection.outbox.writes[0]);
+  page.client.say(ID, 'depois');
+  for (let attempt = 0; attempt < 4; attempt++) {
+    await page.answer('receipt', {});
+    await page.answer('withdraw', refused('denied'));
+    await page.wait(1500);
+  }
+  assert.deepEqual([outboxOf(page), page.open('publish').at(-1).message], [['unchecked', 'publish'], 'depois']);
 });

@@ -1,5 +1,7 @@
+import { h, keep } from '../dom.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
+import { joinsConnectionLine, UnsentBar } from './unsent.js';
 import { View } from './view.js';
 
 const minute = timeFormat({ timeStyle: 'short' });
@@ -18,12 +20,16 @@ export class ConnectionStatus extends View {
     this.setAttribute('role', 'status');
   }
 
-  update() {
-    const { connection: { state }, copy } = this.client;
-    const problem = state === 'online' ? '' : t.status[state];
+  render() {
+    const { client } = this;
+    const { connection: { state }, copy } = client;
     const age = copy.isShown && copy.time ? t.offline.asOf(brief(copy.time)) : '';
-    const text = `${problem} ${age}`.trim();
-    if (this.textContent !== text) this.textContent = text;
+    if (joinsConnectionLine(client)) {
+      const problem = t.waiting.states[/** @type {keyof typeof t.waiting.states} */ (state)];
+      return [h('span', null, `${problem} ${age} `), keep('unsent', Object.assign(new UnsentBar(), { client, isInline: true }))];
+    }
+    const text = `${state === 'online' ? '' : t.status[state]} ${age}`.trim();
+    return text ? [text] : [];
   }
 }
 

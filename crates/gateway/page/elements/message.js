@@ -20,7 +20,7 @@ import { drawReactions } from './reactions.js';
 import { drawSavedMark } from './saved-mark.js';
 import { avatar, botTag, drawSymbol, guestTag } from './symbol.js';
 import { drawHeldFiles } from './upload-list.js';
-import { drawWaiting } from './waiting.js';
+import { drawWaiting, waitingOn } from './waiting.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/rows.js').Row} Row */
@@ -118,6 +118,8 @@ function drawMessage(row, client) {
   const isWaiting = !!write && client.held.isWaiting(write);
   const files = write?.isHeld ? client.uploads.inWrite(write).flatMap(({ info }) => info ?? []) : entry.files;
   const canRemove = client.features.hasActivity && client.may(client.store.get(entry.id), 'delete', entry);
+  // The line of the waiting action says the same.
+  const isSaving = !row.remindAt && waitingOn(entry, client).some(({ request }) => request.service === 'save');
   const { words, forwarded, linked } = referencesOf(entry);
   const face = first && (bot ? drawSymbol('bot', author, picture) : avatar(author, picture));
   if (face && hasCard) for (const [attribute, value] of Object.entries(opensCard)) face.setAttribute(attribute, value);
@@ -139,7 +141,7 @@ function drawMessage(row, client) {
       own && !text && hasContent(entry) && !failure && !isWaiting && mark,
       linked.map((link) => drawLinkedMessage(client, link)),
       pinned && drawPin(entry, client),
-      drawSavedMark(row),
+      !isSaving && drawSavedMark(row),
       isInThread && entry.also_to_channel
         && h('p', { class: 'also-sent' }, t.activity.threads[isRoom(client.store.get(entry.id)) ? 'alsoSent' : 'alsoSentToConversation']),
       drawReactions(entry, client),

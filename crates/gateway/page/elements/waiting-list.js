@@ -22,7 +22,13 @@ class WaitingList extends View {
 
   build() {
     this.tabIndex = -1;
+    this.client.actions.isListed = true;
     this.replaceChildren(this.#list, this.#empty);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.client.actions.isListed = false;
   }
 
   update() {
@@ -48,17 +54,18 @@ export function openWaitingList(client) {
 function drawItem(client, write) {
   const { failure, withdrawn, link, request } = write;
   const conversation = client.actions.conversationOf(write);
-  const thread = failure ? undefined : request.reply_to;
+  const thread = failure ? undefined : request.reply_to ?? write.thread;
   const place = thread ? t.waiting.inThread(labelOf(conversation)) : labelOf(conversation);
-  const href = link && !failure ? addressOfMessage(link) : routeTo(conversation.id, { thread });
+  // Only the chat can find a message by its link.
+  const href = link && !failure && client.connection.state === 'online' ? addressOfMessage(link) : routeTo(conversation.id, { thread });
   const excerpt = excerptOf(client, write);
   const id = `waiting-${request.request_id}`;
   return h('li', { class: failure ? 'has-failed' : null },
     icon(failure ? 'alert' : 'clock'),
     h('div', { id },
-      h('p', { class: 'what' }, h('strong', null, kindOfWrite(write)), ' ', h('a', { class: 'name', href }, place)),
+      h('p', { class: 'what' }, h('strong', null, kindOfWrite(write)), h('a', { class: 'name', href }, place)),
       excerpt && h('p', { class: 'text-of', dir: 'auto' }, excerpt),
-      failure && h('p', { class: 'failure' }, explain(t, write, failure)),
+      failure && h('p', { class: 'failure' }, !withdrawn && `${t.waiting.notSent} `, explain(t, write, failure)),
       !failure && withdrawn && h('p', { class: 'hint' }, t.waiting.withdrawing)),
     h('div', { class: 'waiting-choices' }, drawChoices(client, write, id)));
 }

@@ -1,3 +1,4 @@
+import { fetchReceipt } from './inquiry.js';
 import { isMessage } from './pending.js';
 import { isSameAction, matterOf, undoOf } from './undoing.js';
 
@@ -14,6 +15,9 @@ const REPLACING = ['edit', 'save', 'delete'];
 
 /** What the user does to messages, from the action until the chat shows its effect. All of it passes through the outbox. */
 export class Actions {
+  /** Whether the list of all waiting writes is open. It shows failures by itself. */
+  isListed = false;
+
   /** The writes that are stored, but have not arrived as events. @type {Write[]} */
   #stored = [];
   /** What is to be called when a write is stored at once. @type {WeakMap<Write, () => void>} */
@@ -133,15 +137,25 @@ export class Actions {
   /** Follows the time and the chat's features. */
   update() {
     const { connection, features } = this.#client;
-    for (const write of features.offers('receipt') ? this.#outbox.writes : []) {
-      if (write.failure?.reason !== 'expired' || this.#rechecked.has(write)) continue;
-      this.#rechecked.add(write);
-      this.#outbox.revive(write);
-      connection.sendNext();
+    for (const write of features.offers('receipt') && connection.state === 'online' ? this.#outbox.writes : []) {
+      if (write.failure?.reason === 'expired' && !this.#rechecked.has(write)) this.#recheck(write);
     }
     const young = this.unanswered.find((write) => !write.isHeld && !this.isWaiting(write));
     clearTimeout(this.#impatience);
     if (young) this.#impatience = setTimeout(() => this.#client.changed(), young.written + PATIENCE - Date.now());
+  }
+
+  /** Settles a write that was shown as failed, if it has arrived. Otherwise the user still decides. @param {Write} write @returns {Promise<void>} */
+  async #recheck(write) {
+    const { connection } = this.#client;
+    this.#rechecked.add(write);
+    const receipt = await fetchReceipt(this.#client, write).catch(({ reason }) => void (reason === 'offline' && this.#rechecked.delete(write)));
+    connection.syncOutbox();
+    if (!receipt?.found || !this.#outbox.holds(write)) return;
+    this.#outbox.confirm(write, receipt.found);
+    this.#hearStored(write, receipt.found);
+    connection.sendNext();
+    this.#client.changed();
   }
 
   /** @param {ChatEvent} event any event of the connection */
@@ -172,7 +186,9 @@ export class Actions {
     const { service, target } = write.request;
     const isShownOnMessage = isMessage(write) || (service === 'edit' && target && failure.reason !== 'no_such_message');
     if (isShownOnMessage) return;
-    if (!write.withdrawn && service !== 'edit' && !hasWaited(write)) this.#outbox.remove(write);
+    const isKept = !!write.withdrawn || service === 'edit' || hasWaited(write);
+    if (!isKept) this.#outbox.remove(write);
+    if (isKept && this.isListed) return;
     const isLate = hasWaited(write) && !write.withdrawn;
     this.#client.notice((t) => (isLate ? `${t.waiting.notDone} ` : '') + explain(t, write, failure));
   }

@@ -476,8 +476,11 @@ export class Client extends EventTarget {
    */
   say(id, message, thread, uploads = [], alsoToChannel = false) {
     const reply = thread && { reply_to: thread, ...(alsoToChannel && { also_to_channel: true }) };
-    const service = this.store.get(id).isChannel ? 'publish' : 'message';
-    this.actions.add(id, { service, message, ...reply }, { uploads: uploads.map(({ key }) => key) });
+    const conversation = this.store.get(id);
+    const service = conversation.isChannel ? 'publish' : 'message';
+    const link = thread ? this.store.feedsOf(conversation).flatMap(({ entries }) => entries).find(({ index }) => index === thread)?.link : undefined;
+    const follows = conversation.feed.entries.findLast((entry) => !entry.service)?.timestamp;
+    this.actions.add(id, { service, message, ...reply }, { uploads: uploads.map(({ key }) => key), link, follows });
   }
 
   /** @param {string} id @param {Entry} entry @param {string} message */

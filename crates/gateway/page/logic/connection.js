@@ -11,6 +11,8 @@ import { newId, Outbox } from './outbox.js';
 const ANSWER_DEADLINE = 20_000;
 /** The time until a write is tried again after a temporary failure, unless the chat names one. */
 const RETRY = 1500;
+/** A `withdraw` that is refused so often is given up. Fewer refusals may be those of the write, which has the same id. */
+const MOST_REFUSALS = 4;
 
 /** The reasons of temporary failures, after which the same request may succeed. */
 export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
@@ -44,6 +46,12 @@ export class Connection {
   #link;
   #listener;
   #caughtUp = false;
+  /** Whether the gateway has lost the chat since the page caught up. The chat may come back restored. */
+  #isChatLost = false;
+  /** Whether `sendNext` was called while nothing could be sent. */
+  #isPaused = false;
+  /** How often the `withdraw` for each write was refused. @type {WeakMap<Write, number>} */
+  #refusals = new WeakMap();
   /** @type {Map<string, {request: object, resolve: (event: ChatEvent) => void, reject: (error: Error) => void, isOnce?: boolean,
    *   isRepeated?: boolean}>} */
   #asked = new Map();
@@ -169,7 +177,8 @@ export class Connection {
       this.outbox.remove(this.#sending);
       this.#endTurn();
     }
-    if (!this.#caughtUp || this.#sending) return;
+    this.#isPaused = !this.#isReady;
+    if (this.#isPaused || this.#sending) return;
     const write = this.outbox.next();
     if (!write) return;
     const delay = this.outbox.delayOf(write);
@@ -183,10 +192,16 @@ export class Connection {
     else this.#transmit(write);
   }
 
+  /** A write that is given to a suspected socket could no longer simply be changed or removed. @returns {boolean} */
+  get #isReady() {
+    return this.#caughtUp && !this.#isChatLost && this.state === 'online';
+  }
+
   /** @param {Write} write */
   #transmit(write) {
+    const { request, isSuperseded } = write;
     this.outbox.markSent(write, this.#index);
-    this.#send(write.request);
+    this.#send(isSuperseded ? { service: 'withdraw', request_id: request.request_id } : request);
     this.#sendAgainIn(ANSWER_DEADLINE);
   }
 
@@ -196,7 +211,7 @@ export class Connection {
     const verdict = await inquiry.catch(() => null);
     if (inquiry !== this.#inquiry) return;
     this.syncOutbox();
-    const hasChanged = !this.outbox.holds(write) || write.failure || write.request.service !== service;
+    const hasChanged = !this.outbox.holds(write) || write.failure || write.request.service !== service || (!verdict && !this.#isReady);
     if (verdict === null) this.#sendAgainIn(RETRY);
     else if (hasChanged) this.#sendAgainIn(0);
     else if (verdict) this.#judge(write, verdict);
@@ -209,6 +224,8 @@ export class Connection {
     const { outcome, index = 0, reason } = verdict;
     if (outcome === 'failed') this.outbox.fail(write, { reason });
     else if (outcome === 'withdrawn') this.outbox.remove(write);
+    else if (outcome === 'superseded') this.outbox.supersede(write);
+    else if (outcome === 'misdirected') this.outbox.forgetIndexesOf(write);
     else if (!this.outbox.undoIfWithdrawn(request_id, index)) this.outbox.confirm(write, index);
     this.#endTurn();
     this.sendNext();
@@ -227,6 +244,9 @@ export class Connection {
       case 'restored':
         this.#index = 0;
         break;
+      case 'lost':
+        this.#isChatLost = true;
+        break;
       case 'caught_up':
         this.#index = event.index ?? 0;
         break;
@@ -236,14 +256,15 @@ export class Connection {
     }
     if (event.event === 'answer' && this.outbox.find(event.request_id)) this.syncOutbox();
     const write = event.event === 'answer' ? this.outbox.find(event.request_id) : undefined;
-    const isWithdrawn = !!write?.withdrawn;
+    const isShutOut = !!write?.withdrawn || write?.isSuperseded;
     if (write) this.#settleWrite(write, event);
     else if (event.request_id) this.#settleAsked(event);
     const catchesUp = event.event === 'caught_up';
-    this.#listener({ ...event, write: isWithdrawn ? undefined : write });
+    this.#listener({ ...event, write: isShutOut ? undefined : write });
     // Only now, because the listener may have noticed a restore, after which a write could hit another message.
     this.#caughtUp ||= catchesUp && this.#link.isOpen;
-    if (catchesUp) this.sendNext();
+    this.#isChatLost &&= !catchesUp;
+    if (catchesUp || (this.#isPaused && this.#isReady)) this.sendNext();
   }
 
   /** Passes an answer to the caller of `ask`. @param {ChatEvent} event */
@@ -261,12 +282,17 @@ export class Connection {
 
   /** @param {Write} write @param {ChatEvent} answer */
   #settleWrite(write, { outcome, index, reason, description, retry_after_ms = RETRY }) {
-    if (write.withdrawn) {
+    const isPassing = outcome === 'unknown' || (outcome !== 'stored' && PASSING.has(reason));
+    if (write.withdrawn || write.isSuperseded) {
+      if (write !== this.#sending) return;
+      const refusals = (this.#refusals.get(write) ?? 0) + (outcome === 'stored' || isPassing ? 0 : 1);
+      this.#refusals.set(write, refusals);
       // The answer may be to the write or to its withdrawal, which share their id. The next inquiry tells them apart.
-      if (write === this.#sending) this.#sendAgainIn(outcome === 'stored' ? 0 : retry_after_ms);
+      if (refusals < MOST_REFUSALS) this.#sendAgainIn(outcome === 'stored' ? 0 : retry_after_ms);
+      else this.#judge(write, { outcome: 'failed', reason: write.withdrawn ? 'unchecked' : reason });
       return;
     }
-    if (outcome === 'unknown' || (outcome !== 'stored' && PASSING.has(reason))) {
+    if (isPassing) {
       this.#sendAgainIn(retry_after_ms);
       return;
     }

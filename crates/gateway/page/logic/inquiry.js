@@ -6,8 +6,8 @@ import { isMessage } from './pending.js';
 /** @typedef {import('./outbox.js').Write} Write */
 /** What takes the place of the chat's answer to a write. @typedef {{outcome: string, index?: number, reason?: string}} Verdict */
 
-/** How much earlier than by the device's clock a message may have been stored, in milliseconds. */
-const CLOCK_ERROR = 3600_000;
+/** How far back a message is looked for by its text. */
+const MOST_PAGES = 25;
 const LARGEST_PAGE = 200;
 
 /**
@@ -15,10 +15,34 @@ const LARGEST_PAGE = 200;
  * @returns {Promise<Verdict | undefined> | undefined} Without a verdict, the write is sent. The promise fails if it is worth asking again.
  */
 export function inquire(client, write) {
-  if (!write.sent) return write.isUnlessSaved ? askWhetherSaved(client, write) : undefined;
-  // The device's clock may have been changed, so it does not decide whether the chat still remembers the id.
-  const mayAsk = write.after !== undefined || client.features.offers('receipt');
-  return mayAsk ? askWhetherArrived(client, write) : undefined;
+  const { connection, features } = client;
+  /** @type {(typeof askWhetherSaved)[]} */
+  const questions = [];
+  // The device's clock may have been changed, so it does not decide that the chat still remembers the id.
+  const mayAsk = write.after !== undefined || features.offers('receipt') || connection.outbox.isForgotten(write);
+  if (write.sent && mayAsk) questions.push(askWhetherArrived);
+  if (write.link && indexIn(write) && !connection.outbox.isOwn(write)) questions.push(askWhetherSameMessage);
+  if (!write.sent && write.isUnlessSaved) questions.push(askWhetherSaved);
+  return questions.length ? firstVerdict(client, write, questions) : undefined;
+}
+
+/** @param {Client} client @param {Write} write @param {(typeof askWhetherSaved)[]} questions @returns {Promise<Verdict | undefined>} */
+async function firstVerdict(client, write, questions) {
+  for (const ask of questions) {
+    const verdict = await ask(client, write);
+    if (verdict) return verdict;
+  }
+  return undefined;
+}
+
+/** @param {Write} write @returns {number | undefined} */
+const indexIn = ({ request }) => request.target ?? request.reply_to;
+
+/** The tab that made a write may have missed a restore. @param {Client} client @param {Write} write @returns {Promise<Verdict | undefined>} */
+async function askWhetherSameMessage({ connection }, write) {
+  const answer = await connection.askOnce('lookup', { targets: [indexIn(write)] }).catch(throwIfPassing);
+  const link = answer?.messages[0]?.link ?? write.link;
+  return link === write.link ? undefined : { outcome: 'misdirected' };
 }
 
 /** Saving again would remove a reminder that another device has set. @param {Client} client @param {Write} write @returns {Promise<Verdict | undefined>} */
@@ -38,30 +62,44 @@ async function askWhetherArrived(client, write) {
   }
   if (!receipt && client.connection.outbox.isForgotten(write)) return { outcome: 'failed', reason: 'expired' };
   const isInDoubt = write.isBeforeRestore && isMessage(write) && (await hasLookalike(client, write).catch(throwIfPassing));
-  return isInDoubt ? { outcome: 'failed', reason: 'lookalike' } : undefined;
+  if (isInDoubt) return { outcome: 'failed', reason: 'lookalike' };
+  // A text that the user has replaced is not published.
+  const isCorrected = write.isSuperseded || (write.correction ?? write.request.message) !== write.request.message;
+  if (!receipt || !isCorrected) return undefined;
+  if (receipt.spent) return { outcome: 'superseded' };
+  client.connection.syncOutbox();
+  client.connection.outbox.note(write, { isSuperseded: true });
+  return undefined;
 }
 
 /** @param {Client} client @param {Write} write @returns {Promise<import('./connection.js').ChatEvent>} */
-async function fetchReceipt({ connection }, { request, after = request.target ?? request.reply_to ?? 0 }) {
-  let receipt = await connection.askOnce('receipt', { of: request.request_id, after });
-  while (receipt.next) receipt = await connection.askOnce('receipt', { of: request.request_id, after: receipt.next });
-  return receipt;
+export async function fetchReceipt({ connection }, write) {
+  for (;;) {
+    const { after } = write;
+    const receipt = await connection.askOnce('receipt', { of: write.request.request_id, after: after ?? indexIn(write) ?? 0 });
+    if (!receipt.next) return receipt;
+    connection.syncOutbox();
+    if (!connection.outbox.holds(write)) return receipt;
+    // A long search goes on here after an interruption. A restore has it begin again.
+    if (write.after === after) connection.outbox.note(write, { after: receipt.next });
+  }
 }
 
 /**
  * A backup keeps a message, but not its request id. So after a restore, only the text shows that it may have arrived.
  * @param {Client} client @param {Write} write @returns {Promise<boolean>}
  */
-async function hasLookalike({ connection, user }, { request, sent = 0 }) {
+async function hasLookalike({ connection, user }, { request, follows }) {
   const keys = { channel: request.channel, with: request.dst, limit: LARGEST_PAGE };
   let before;
-  do {
+  for (let pages = 0; pages < MOST_PAGES; pages++) {
     /** @type {{messages: {index: number, user: string, message: string | null, timestamp: string}[], older: boolean}} */
     const page = /** @type {any} */ (await connection.askOnce('messages', { ...keys, before }));
-    const recent = page.messages.filter(({ timestamp }) => Date.parse(timestamp) >= sent - CLOCK_ERROR);
-    if (recent.some((one) => one.user === user && one.message === request.message)) return true;
-    before = page.older && recent.length === page.messages.length ? recent[0]?.index : undefined;
-  } while (before);
+    const later = page.messages.filter(({ timestamp }) => !follows || Date.parse(timestamp) > Date.parse(follows));
+    if (later.some((one) => one.user === user && one.message === request.message)) return true;
+    if (!page.older || !later.length || later.length < page.messages.length) break;
+    before = later[0].index;
+  }
   return false;
 }
 

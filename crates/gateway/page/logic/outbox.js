@@ -1,4 +1,4 @@
-import { undoOf } from './undoing.js';
+import { isSameAction, matterOf, undoOf } from './undoing.js';
 
 /** @typedef {import('./drawer.js').Drawer} Drawer */
 /** @typedef {{reason?: string, description?: string}} Failure */
@@ -6,7 +6,8 @@ import { undoOf } from './undoing.js';
  * What the page notes about an action when the user takes it.
  * @typedef {object} Details
  * @property {string[]} [uploads]  The keys of a message's files.
- * @property {string} [link]  Leads to the message that it is about.
+ * @property {string} [link]  Leads to the message that it is about, or to which it replies. Unlike an index, it outlasts a restore.
+ * @property {string} [follows]  The chat's time of the last message that the page had in the conversation.
  * @property {number} [thread]  The thread that it follows, or in which it marks something as read or unread.
  * @property {import('./undoing.js').Action} [undo]  Brings back the state before it, where that does not follow from the request.
  * @property {boolean} [hasWaited]  Whether there was no connection.
@@ -24,6 +25,8 @@ import { undoOf } from './undoing.js';
  * @property {Failure} [failure]
  * @property {number} [index]  Where it is stored.
  * @property {string} [correction]  The text that the user gave a message after it had left.
+ * @property {boolean} [isSuperseded]  Whether that message has not arrived, so that it is being shut out in favour of its correction.
+ * @property {string} [firstText]  The text with which a failed message had left.
  * @property {boolean} [isHeld]  Whether it waits for its uploads. Then it gets `files`.
  * @property {import('./files/display.js').FileInfo[]} [files]
  * @property {Write} [withdrawn]  What it was before the user withdrew it. Its request is then `withdraw`, under the same id. So a page of an
@@ -53,6 +56,8 @@ export class Outbox {
   mustWait = () => false;
   /** The writes that this tab has withdrawn before they left. Another tab may have sent one in that very moment. @type {Map<string, Write>} */
   #dropped = new Map();
+  /** The writes that this tab has made. @type {WeakSet<Write>} */
+  #own = new WeakSet();
   /** When this tab first saw each write of another tab. @type {WeakMap<Write, number>} */
   #seen = new WeakMap();
 
@@ -95,6 +100,7 @@ export class Outbox {
     const write = { request: { service, request_id: newId(), ...keys }, written: Math.max(Date.now(), last + 1), ...details };
     // A page of an earlier release would send the write at once. The keys are no ids, so the chat refuses it, and no file is left out.
     if (uploads.length) Object.assign(write, { uploads, isHeld: true, request: { ...write.request, files: uploads } });
+    this.#own.add(write);
     const others = this.writes.filter(({ request }) => request.request_id !== write.request.request_id);
     this.writes = [...others, write].sort((a, b) => a.written - b.written);
     this.#store(write);
@@ -109,6 +115,11 @@ export class Outbox {
   /** Whether the chat may have forgotten the id of a write, as far as the device's clock tells. @param {Write} write @returns {boolean} */
   isForgotten({ sent }) {
     return !!sent && Math.abs(Date.now() - sent) > REMEMBERED;
+  }
+
+  /** Whether this tab has made a write, and so would have heard of a restore since. @param {Write} write @returns {boolean} */
+  isOwn(write) {
+    return this.#own.has(write);
   }
 
   /** Whether no tab has settled or removed a write. @param {Write} write @returns {boolean} */
@@ -138,15 +149,17 @@ export class Outbox {
   correct(write, text) {
     if (write.sent && !write.failure) write.correction = text;
     else Object.assign(write, { correction: undefined, request: { ...write.request, message: text } });
-    this.#store(write);
+    this.#replace(write);
   }
 
   /** The chat has stored a write. @param {Write} write @param {number} index */
   confirm(write, index) {
-    const { correction, request: { request_id, channel, dst, message } } = write;
+    const { request: { request_id, channel, dst } } = write;
+    const message = write.firstText ?? write.request.message;
+    const correction = write.correction ?? write.request.message;
     // Two tabs may get the answer. They derive the same id, so the edit takes effect once.
     const edit = { request_id: `${request_id}-edit`, channel, dst, target: index, message: correction };
-    if ((correction ?? message) !== message) this.add('edit', edit, { undo: { service: 'edit', target: index, message } });
+    if (correction !== message) this.add('edit', edit, { undo: { service: 'edit', target: index, message } });
     this.remove(write);
   }
 
@@ -154,6 +167,8 @@ export class Outbox {
   fail(write, failure) {
     // Another tab has dealt with it.
     if (!this.holds(write)) return this.remove(write);
+    // It may still turn out to have arrived.
+    if (failure.reason === 'expired') write.firstText ??= write.request.message;
     if (write.correction !== undefined) write.request.message = write.correction;
     write.failure = failure;
     // It may hold the text of a message that is gone.
@@ -161,10 +176,15 @@ export class Outbox {
     this.#store(write);
   }
 
-  /** Lets a write that was too old to be repeated wait again, under its id. @param {Write} write */
-  revive(write) {
-    delete write.failure;
-    this.#store(write);
+  /** Stores what an inquiry has found out so far. @param {Write} write @param {Pick<Write, 'after' | 'isSuperseded'>} findings */
+  note(write, findings) {
+    if (this.holds(write)) this.#store(Object.assign(write, findings));
+  }
+
+  /** Sends the correction of a message that can no longer arrive. All tabs derive the same id. @param {Write} write */
+  supersede(write) {
+    write.request.message = write.correction ?? write.request.message;
+    this.retry(write, `${write.request.request_id}+`);
   }
 
   /**
@@ -172,9 +192,9 @@ export class Outbox {
    * @param {Write} write @param {string} [request_id] with it, the write keeps its place in the order
    */
   retry(write, request_id) {
-    const { request: { service, ...keys }, uploads, link, thread, undo, before, marked, written } = write;
+    const { request: { service, ...keys }, uploads, link, follows, thread, undo, before, marked, written } = write;
     this.remove(write);
-    const details = { uploads, link, thread, undo, before, marked, ...(request_id && { written }) };
+    const details = { uploads, link, follows, thread, undo, before, marked, ...(request_id && { written }) };
     this.add(service, { ...keys, request_id: request_id ?? newId() }, details);
   }
 
@@ -185,6 +205,7 @@ export class Outbox {
     if (write.withdrawn) return;
     const { request, written, sent, after, undo, thread, link, isBeforeRestore } = write;
     const withdrawn = { request: { ...request, message: undefined, files: undefined }, written, undo, thread };
+    this.#passOn(write);
     // A write that is gone may have been sent and confirmed by another tab.
     const isKnown = this.writes.includes(write);
     if (isKnown && (!sent || write.failure)) {
@@ -194,7 +215,18 @@ export class Outbox {
     const withdrawal = { request: { service: 'withdraw', request_id, channel, dst }, written, link, isBeforeRestore, withdrawn };
     overwrite(write, { ...withdrawal, sent: sent ?? Date.now(), after: after ?? 0 });
     if (!isKnown) this.writes = [...this.writes, write].sort((a, b) => a.written - b.written);
-    this.#store(write);
+    this.#replace(write);
+  }
+
+  /** The next write on the same matter was made on top of a withdrawn one, whose effect it must not bring back. @param {Write} write */
+  #passOn(write) {
+    const { channel, dst, target } = write.request;
+    const isNext = (/** @type {Write} */ other) => other.written > write.written && !other.failure && matterOf(other) === matterOf(write)
+      && other.request.channel === channel && other.request.dst === dst;
+    const next = target ? this.writes.find(isNext) : undefined;
+    if (!next) return;
+    if (!next.sent && isSameAction(undoOf(write), next.request)) this.remove(next);
+    else if (next.request.service === write.request.service) this.#store(Object.assign(next, { undo: write.undo }));
   }
 
   /** A write has taken effect at an index. @param {string} id @param {number} index @returns {boolean} whether the user had withdrawn it */
@@ -219,26 +251,37 @@ export class Outbox {
   /** The chat was restored from a backup, so an index may now be that of another message. */
   forgetIndexes() {
     for (const [id, { request }] of this.#dropped) if (request.target) this.#dropped.delete(id);
-    for (const write of this.writes) {
-      const { request, withdrawn } = write;
-      const { target, reply_to } = request;
-      for (const key of ['target', 'reply_to', 'also_to_channel']) delete request[key];
-      if (write.sent) Object.assign(write, { after: 0, isBeforeRestore: true });
-      this.#store(write);
-      // The user decides whether a reply is sent without its thread.
-      if (reply_to) this.fail(write, { reason: 'restored' });
-      if (target) this.fail(write, { reason: 'target_restored' });
-      if (!withdrawn?.request.target) continue;
-      withdrawn.request = { service: withdrawn.request.service, request_id: request.request_id, emoji: withdrawn.request.emoji };
-      withdrawn.undo = undefined;
-      this.fail(write, { reason: 'unchecked' });
-    }
+    for (const write of this.writes) this.forgetIndexesOf(write);
+  }
+
+  /** @param {Write} write */
+  forgetIndexesOf(write) {
+    const { request, withdrawn } = write;
+    const { target, reply_to } = request;
+    for (const key of ['target', 'reply_to', 'also_to_channel']) delete request[key];
+    if (write.sent) Object.assign(write, { after: 0, isBeforeRestore: true });
+    this.#replace(write);
+    // The user decides whether a reply is sent without its thread.
+    if (reply_to) this.fail(write, { reason: 'restored' });
+    if (target) this.fail(write, { reason: 'target_restored' });
+    if (!withdrawn?.request.target) return;
+    withdrawn.request = { service: withdrawn.request.service, request_id: request.request_id, emoji: withdrawn.request.emoji };
+    withdrawn.undo = undefined;
+    this.fail(write, { reason: 'unchecked' });
   }
 
   /** @param {Write} write */
   remove(write) {
     this.writes = this.writes.filter((other) => other !== write);
     this.#drawer.set(`outbox:${write.request.request_id}`, undefined);
+  }
+
+  /** Stores a write whose earlier state must not be sent. Full storage would keep that for the next visit. @param {Write} write */
+  #replace(write) {
+    this.#store(write);
+    if (this.#drawer.isComplete) return;
+    this.#drawer.set(`outbox:${write.request.request_id}`, undefined);
+    this.#store(write);
   }
 
   /** @param {Write} write */

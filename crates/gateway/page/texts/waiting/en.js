@@ -2,7 +2,9 @@
 export default {
   title: 'Not sent yet',
   show: 'Show all',
-  waiting: (n) => (n === 1 ? '1 action is waiting to be sent.' : `${n.toLocaleString('en')} actions are waiting to be sent.`),
+  states: { connecting: 'Connecting…', offline: 'No connection.', lost: 'The chat is recovering.' },
+  notSent: 'Not sent.',
+  waiting: (n) => (n === 1 ? '1 action is waiting.' : `${n.toLocaleString('en')} actions are waiting.`),
   failed: (n) => (n === 1 ? '1 action has failed.' : `${n.toLocaleString('en')} actions have failed.`),
   nothing: 'Nothing is waiting',
   notDone: 'An action that was waiting has failed.',

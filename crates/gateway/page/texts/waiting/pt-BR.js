@@ -1,6 +1,8 @@
 export default {
   title: 'Ainda não enviado',
   show: 'Ver tudo',
+  states: { connecting: 'Conectando…', offline: 'Sem conexão.', lost: 'O chat está se recuperando.' },
+  notSent: 'O envio falhou.',
   /** @param {number} n */
   waiting: (n) => (n === 1 ? '1 ação espera o envio.' : `${n.toLocaleString('pt-BR')} ações esperam o envio.`),
   /** @param {number} n */
