@@ -192,6 +192,27 @@ for (const condition of ['silent', 'refusing']) {
   });
 }
 
+test('an attempt that has been given its whole time ends once the network shows that it works', () => {
+  for (const showIt of [() => connection.start(), () => connection.reached(150)]) {
+    network.change();
+    network.condition = 'silent';
+    clock.tick(150_000);
+    type(12);
+    network.condition = 'working';
+    showIt();
+    clock.tick(5000);
+    assert.equal(connection.state, 'online');
+  }
+});
+
+test('the requests of an idle page open no socket while its gateway stalls', () => {
+  clock.tick(90_000);
+  network.roundTrip = 8000;
+  connection.ask('messages');
+  clock.tick(10_000);
+  assert.deepEqual([network.probes, network.sockets.length], [0, 1]);
+});
+
 test('typing does not hammer a gateway that refuses', () => {
   network.condition = 'refusing';
   network.sockets[0].onclose({ code: 1006 });

@@ -67,6 +67,8 @@ test('a silent connection is replaced after a message or a mere key, and the pag
   const [page, colleague] = [await arrive(context, 'Leonor', {}, net.address), await arrive(context, 'Martim')];
   await meet('túnel', colleague, page);
 
+  let parts = 0;
+  page.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => (parts += JSON.parse(payload).event === 'part')));
   net.change();
   await say(page, 'Estou na porta');
   await colleague.waitForSelector(message('Estou na porta'));
@@ -81,4 +83,9 @@ test('a silent connection is replaced after a message or a mere key, and the pag
   await page.keyboard.press('Shift');
   await page.waitForSelector(message('Já vou'));
   await page.waitForSelector('.connection:empty', { state: 'attached' });
+
+  // A long answer may have been the reason for the silence, so the page now gets those in parts.
+  await request(colleague, [{ service: 'publish', channel: 'túnel', message: `${'longe '.repeat(900)}daqui` }]);
+  await page.waitForSelector(message('longe daqui'), { state: 'attached' });
+  assert.ok(parts > 1);
 });

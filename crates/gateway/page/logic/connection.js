@@ -99,6 +99,11 @@ export class Connection {
     this.#link.check();
   }
 
+  /** The gateway has answered over HTTP. @param {number} roundTrip */
+  reached(roundTrip) {
+    this.#link.reached(roundTrip);
+  }
+
   /** Connects again after `session_rejected`, when there is a new session. */
   restart() {
     this.#link.restart();

@@ -18,6 +18,8 @@ const LONGEST_PAUSE = 10_000;
 const HURRIED_PAUSE = 2500;
 /** Actions end only so many attempts in a row. The next one gets its whole time, since the network may just be slow. */
 const MOST_HURRIED = 3;
+/** The most round trips that opening a socket takes, with DNS and TLS. */
+const OPENING_TRIPS = 5;
 /** A socket is silent while an event arrives, so those of more bytes are requested in parts. Parts cost the gateway time. */
 const LONG_EVENT = 65_536;
 /** The same, once a socket was given up for its silence. */
@@ -98,6 +100,8 @@ export class Link {
   /** Connects without a pause, or checks the connection that there is. */
   start() {
     if (this.#isStopped) return;
+    // The network may be another one by now.
+    this.#hurried = 0;
     if (!this.#socket && !this.#opening) this.#attempt();
     this.check();
   }
@@ -110,6 +114,13 @@ export class Link {
     const age = Math.abs(Date.now() - this.#attemptedAt);
     clearTimeout(this.#timers.hurry);
     this.#timers.hurry = setTimeout(() => this.#hurry(), Math.max(0, HURRIED_PAUSE - age));
+  }
+
+  /** The gateway has answered over HTTP, so an attempt that takes much longer hangs. @param {number} roundTrip */
+  reached(roundTrip) {
+    if (!this.#opening || Date.now() - this.#attemptedAt < OPENING_TRIPS * roundTrip) return;
+    this.#hurried = 0;
+    this.check();
   }
 
   /** Connects again after `session_rejected`. */

@@ -11,6 +11,8 @@ const PATIENCE = 1000;
 /** A gateway reads no probe before the login, but pings every two seconds. */
 const LOGIN_PATIENCE = 2000;
 const LONGEST_PATIENCE = 300_000;
+/** A request that comes later than this after the user's last action is one of the page's own. */
+const AFTERMATH = 60_000;
 /** How long a measured round trip says something about the network. */
 const ROUND_TRIP_LIFETIME = 60_000;
 
@@ -37,6 +39,7 @@ export class Liveness {
   #watched;
   #isLoggedIn = false;
   #heardAt = 0;
+  #actedAt = -Infinity;
   /** Whether the gateway has yet to be heard since the last action. */
   #isUrgent = false;
   /** Whether an action may still be waiting for its answer. */
@@ -91,18 +94,25 @@ export class Liveness {
     clearTimeout(this.#timers.probe);
   }
 
-  /** The page has sent a request. One that follows an event is no action: thousands of pages may send it at once. */
+  /** The page has sent a request. Those that follow an event, and those of an idle page, are not watched: all pages send them. */
   requested() {
-    if (this.#isLoggedIn && Date.now() - this.#heardAt >= QUIET) this.acted();
+    const now = Date.now();
+    if (this.#isLoggedIn && now - this.#heardAt >= QUIET && now - this.#actedAt < AFTERMATH) this.#expect();
   }
 
   /** The user has done something while there is no connection. The next one must answer in time. */
   actedEarly() {
+    this.#actedAt = Date.now();
     this.#isWatching = true;
   }
 
   /** The user has done something. */
   acted() {
+    this.#actedAt = Date.now();
+    this.#expect();
+  }
+
+  #expect() {
     if (this.#isUrgent) return;
     this.#isUrgent = true;
     this.#isWatching = true;
