@@ -45,9 +45,7 @@ customElements.define('papo-waiting', WaitingList);
 
 /** @param {Client} client */
 export function openWaitingList(client) {
-  const list = Object.assign(new WaitingList(), { client });
-  const dialog = openDialog({ title: t.waiting.title }, list);
-  list.addEventListener('click', ({ target }) => /** @type {Element} */ (target).closest('a') && dialog.close());
+  openDialog({ title: t.waiting.title }, Object.assign(new WaitingList(), { client }));
 }
 
 /** @param {Client} client @param {Write} write @returns {HTMLElement} */
