@@ -11,14 +11,19 @@ const UNVERSIONED = 'none';
 const PATIENCE = 30_000;
 /** The list of emoji is put on the device so many milliseconds after the start. */
 const EMOJI_DELAY = 10_000;
+/** The kinds of input that hold no text worth waiting for. */
+const WITHOUT_TEXT = ['checkbox', 'radio', 'range', 'color', 'file', 'search'];
 
 let activeAt = 0;
+/** The fields that the user has changed. @type {WeakSet<EventTarget>} */
+const edited = new WeakSet();
 /** @type {import('./logic/client.js').Client | undefined} */
 let current;
 
 for (const event of ['keydown', 'input', 'pointerdown', 'wheel']) {
   addEventListener(event, () => (activeAt = Date.now()), { capture: true, passive: true });
 }
+addEventListener('input', ({ target }) => target && edited.add(target), { capture: true });
 
 /** @returns {Promise<string | undefined>} */
 async function served() {
@@ -49,11 +54,14 @@ async function refresh() {
   });
 }
 
+/** Whether a field has text that a reload would lose. A read-only one may show a secret only once. @param {HTMLInputElement} input @returns {boolean} */
+const hasText = (input) => !!input.value && !WITHOUT_TEXT.includes(input.type) && (edited.has(input) || input.readOnly);
+
 /** Drafts and the outbox survive a reload if the browser has stored them. Forms, running uploads and what is playing do not. @returns {boolean} */
 function isBusy() {
   // The login may have failed because this version is no longer the gateways'.
   const hasFailedLogin = !!document.querySelector('papo-login [role=alert]:not(:empty)');
-  const hasInput = !hasFailedLogin && [...document.querySelectorAll('input')].some(({ value }) => value);
+  const hasInput = !hasFailedLogin && [...document.querySelectorAll('input')].some(hasText);
   const hasForm = hasInput || !!document.querySelector('dialog[open], .editor');
   const isPlaying = [...document.querySelectorAll('audio'), ...document.querySelectorAll('video')].some(({ paused }) => !paused);
   return hasForm || isPlaying || !!current?.uploads.isBusy || Date.now() - activeAt < IDLE || current?.drawer.isComplete === false;

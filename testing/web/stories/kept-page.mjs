@@ -15,18 +15,19 @@ const HTML = { 'content-type': 'text/html' };
  * Starts a proxy that serves the chat under a path. Playwright's routes cannot play it, because they miss the worker's requests.
  *
  * With a `release`, it serves a page with that version and a script of its own, which begins with `prelude`. `intercept` may answer a request
- * itself, and then returns something. `sent` lists the paths whose content it has passed on.
+ * itself, and then returns something. Requests for the index wait for `held`. `sent` lists the paths whose content it has passed on.
  */
 async function startProxy(context) {
   const index = await (await fetch(address)).text();
   const version = index.match(/papo-version" content="(\w+)/)[1];
   const scriptPath = index.match(/assets\/app-\w+\.js/)[0];
   const script = await (await fetch(`${address}/${scriptPath}`)).text();
-  const proxy = { release: undefined, prelude: '', intercept: () => false, sent: [] };
+  const proxy = { release: undefined, prelude: '', intercept: () => false, held: undefined, sent: [] };
 
-  const server = createServer((near, response) => {
+  const server = createServer(async (near, response) => {
     const path = near.url.replace('/team/', '');
     if (proxy.intercept(path, response, near)) return;
+    if (path === '') await proxy.held;
     const { release } = proxy;
     const ownScript = `// ${release}\n${proxy.prelude}\n${script}`;
     const ownPath = release && `assets/app-${createHash('sha256').update(ownScript).digest('hex').slice(0, 16)}.js`;
@@ -99,12 +100,14 @@ test('after one visit the page opens without a network, and an upgrade and a rol
   proxy.intercept = () => false;
   for (const release of ['next', undefined]) {
     await page.goto('about:blank');
-    proxy.release = release;
-    await revisit(page, `${proxy.address}#/p/Kátia`);
+    // Activity's filters are inputs with a value, which must not count as a form that is being filled in.
+    Object.assign(proxy, { release, held: page.waitForSelector('input[name=activity]', { state: 'attached' }) });
+    await revisit(page, `${proxy.address}#/novidades`);
     await runs(page, release ?? version);
-    await settled(page, 'de antes');
-    assert.equal(await page.inputValue('textarea'), 'um rascunho');
   }
+  await go(page, '#/p/Kátia');
+  await settled(page, 'de antes');
+  assert.equal(await page.inputValue('textarea'), 'um rascunho');
 });
 
 test('the login form keeps its version while gateways are mixed, and gets past one that does not run', async (context) => {
