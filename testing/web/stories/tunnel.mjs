@@ -12,7 +12,8 @@ import { awaitCopies, judge } from '../tunnel/judge.mjs';
 import { press, pressAndWithdraw, PRESSES } from '../tunnel/presses.mjs';
 import { Story } from '../tunnel/story.mjs';
 
-/** A step, which may use one of the devices. @typedef {(story: Story, device: import('../tunnel/device.mjs').Device) => unknown} Card */
+/** @typedef {import('../tunnel/device.mjs').Device} Device */
+/** A step, which may use one of the devices. @typedef {(story: Story, device: Device) => unknown} Card */
 
 const SEEDS = (process.env.SEEDS ?? '1').split(' ').map(Number);
 const KINDS = Object.keys(PRESSES);
@@ -23,12 +24,16 @@ const disconnect = (how) => (story, device) => {
   device.disconnect(how, story.step);
 };
 
+/** @param {Story} story @param {Device} device @param {boolean} revives */
+function reconnectWith(story, device, revives) {
+  story.tell(`${device.name}: the network is back, ${revives ? 'with' : 'without'} the silent connections`);
+  device.reconnect(revives);
+}
+
 /** @type {Card} */
 function reconnect(story, chosen) {
   const device = story.devices.find(({ isDown }) => isDown) ?? chosen;
-  const revives = !!story.random(2);
-  story.tell(`${device.name}: the network is back, ${revives ? 'with' : 'without'} the silent connections`);
-  device.reconnect(revives);
+  reconnectWith(story, device, !!story.random(2));
 }
 
 /** @type {Card} */
@@ -38,15 +43,32 @@ function changeNetwork(story, device) {
   device.reconnect(false);
 }
 
-/** The request arrives, and its answer finds nobody. @type {Card} */
-async function loseAnswer(story, device) {
-  story.tell(`${device.name}: the network is back`);
-  await device.settle();
-  disconnect('silence')(story, device);
-  await press(story, device, story.pick(KINDS));
-  story.tell(`${device.name}: all tabs are closed, and the silent connections go on`);
+/** The network falls silent under a page that is connected, so the page sends what the person does. @param {Story} story @param {Device} device @param {string} kind */
+async function pressIntoSilence(story, device, kind) {
+  reconnectWith(story, device, true);
+  await press(story, device, kind, async (page) => {
+    await page.evaluate(() => document.querySelector('papo-chat').client.connection.ask('features'));
+    disconnect('silence')(story, device);
+  });
+  if (story.random(2)) return;
+  story.tell(`${device.name}: all tabs are closed`);
   await device.closeAll();
-  device.reconnect(true);
+}
+
+/** The request arrives, and its answer does not. @type {Card} */
+async function loseAnswer(story, device) {
+  await pressIntoSilence(story, device, story.pick(KINDS));
+  story.tell(`${device.name}: only what it has sent gets through`);
+  device.relay.restore({ revives: true });
+  changeNetwork(story, device);
+}
+
+/** The request arrives after the device has repeated it. @type {Card} */
+async function delayRequest(story, device) {
+  await pressIntoSilence(story, device, story.pick(['send', 'reply', 'react']));
+  changeNetwork(story, device);
+  await device.drain();
+  reconnectWith(story, device, true);
 }
 
 /** @type {Card} */
@@ -121,8 +143,8 @@ async function removeOrInvite(story) {
 /** Each round shuffles all of these, so that every seed has each of them. @type {Card[]} */
 const DECK = [
   ...[...KINDS, 'send', 'send'].map((kind) => (story, device) => press(story, device, kind)),
-  disconnect('cut'), disconnect('silence'), reconnect, reconnect, reconnect, changeNetwork, loseAnswer, killGateways,
-  openOffline, openOrCloseTab, openOrCloseTab, withdraw, recall,
+  disconnect('cut'), disconnect('silence'), reconnect, reconnect, reconnect, changeNetwork, killGateways,
+  loseAnswer, delayRequest, openOffline, openOrCloseTab, openOrCloseTab, withdraw, recall,
   ...COLLEAGUE, removeOrInvite,
 ];
 const STEPS = Number(process.env.STEPS ?? DECK.length);

@@ -78,9 +78,8 @@ export class Device {
     return entries.map(([, write]) => JSON.parse(write));
   }
 
-  /** Brings the network back, and waits until nothing waits. @returns {Promise<object[]>} the writes that the chat has refused */
-  async settle() {
-    this.reconnect(true);
+  /** Waits until the device has sent everything. @returns {Promise<object[]>} the writes that the chat has refused */
+  async drain() {
     if (!this.tabs.length) await this.openTab();
     return eventually(async () => {
       for (const page of this.tabs) await page.keyboard.press('Shift');

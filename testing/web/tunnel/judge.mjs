@@ -147,7 +147,8 @@ export async function awaitCopies(story) {
 export async function judge(story) {
   story.tell('everything is back');
   await story.reachGateway();
-  const refused = await Promise.all(story.devices.map((device) => device.settle()));
+  for (const device of story.devices) device.reconnect(true);
+  const refused = await Promise.all(story.devices.map((device) => device.drain()));
   const records = await recordsOf(story);
   judgeEffects(story, records, refused.flat());
   Object.assign(story, { deeds: [], recalled: 0, judged: records.at(-1).index });

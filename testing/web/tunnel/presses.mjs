@@ -103,8 +103,11 @@ export const PRESSES = {
   }),
 };
 
-/** Opens a conversation in one of the device's tabs, and acts there. @param {Story} story @param {Device} device @param {string} kind */
-async function perform(story, device, kind) {
+/**
+ * Opens a conversation in one of the device's tabs, and acts there.
+ * @param {Story} story @param {Device} device @param {string} kind @param {(page: object) => Promise<void>} [before] happens between the two
+ */
+async function perform(story, device, kind, before) {
   const page = story.pick(device.tabs) ?? await device.openTab();
   const place = story.pick([story.main, ...story.places].filter(({ id }) => story.staysOn(device, id)));
   story.tell(`${device.name}, tab ${device.tabs.indexOf(page) + 1} of ${device.tabs.length}, in ${place.id}: ${kind}`);
@@ -113,6 +116,7 @@ async function perform(story, device, kind) {
   const messages = `${MAIN}:has(h1[title="${place.id.slice(1)}"]):has(${FIELD}) article:not(.pending)`;
   // A device that is down may not have heard of the invitation to the private channel.
   const isOpen = place === story.secret ? await device.shows(page, messages) : await page.waitForSelector(messages);
+  await before?.(page);
   const deed = isOpen ? await PRESSES[kind]({ story, device, page, place }) : undefined;
   await gone(page, 'dialog');
   story.tell(`  ${deed ? deed.what : 'there is nothing to do that to'}`);
@@ -121,9 +125,9 @@ async function perform(story, device, kind) {
   return { ...deed, device, page, place };
 }
 
-/** @param {Story} story @param {Device} device @param {string} kind a key of `PRESSES` */
-export async function press(story, device, kind) {
-  const deed = await perform(story, device, kind);
+/** @param {Story} story @param {Device} device @param {string} kind a key of `PRESSES` @param {(page: object) => Promise<void>} [before] */
+export async function press(story, device, kind, before) {
+  const deed = await perform(story, device, kind, before);
   if (deed) story.deeds.push(deed);
 }
 
