@@ -219,3 +219,16 @@ test('a full cache does not hold an upgrade back', async () => {
   assert.equal((await browser.refresh()).version, 'two');
   assert.equal(await browser.open(), indexOf('two'));
 });
+
+test('a cache that drops its entries without an error is made anew', async () => {
+  const browser = new Browser();
+  let isDropping = true;
+  browser.fault = (method) => {
+    if (method === 'delete') isDropping = false;
+    if (isDropping) browser.entries.clear();
+  };
+  await browser.install();
+  await browser.refresh();
+  browser.network = offline;
+  assert.equal(await browser.open(), indexOf('one'));
+});

@@ -114,6 +114,8 @@ async function keep(response, index) {
   try {
     await Promise.all(assets.map((asset, n) => writeFile(index.assets[n], asset)));
     await writeFile(scope, response);
+    // WebKit's cache can drop all entries without an error, until it is deleted.
+    if (!(await readFile(scope))) throw new Error('the cache has dropped the index');
     await deleteFiles((url) => !needed.includes(url));
   } catch (error) {
     console.warn('the page could not be kept', error);
