@@ -44,5 +44,8 @@ import './stories/offline.mjs';
 import './stories/kept-files.mjs';
 import './stories/phone.mjs';
 import './stories/absence.mjs';
+import './stories/waiting.mjs';
+import './stories/kept-page.mjs';
+import './stories/tunnel.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

@@ -1,4 +1,5 @@
 /** Single sign-on. The gateway talks to the provider: the page only leaves for it, and reads the outcome when it is back. */
+import { fetchFile } from './fetch-file.js';
 import { invitationOfAddress } from './route.js';
 import { wasLoggedIn } from './session.js';
 
@@ -26,7 +27,7 @@ export const hasOutcome = () => outcome !== null;
 let known = null;
 
 /** Asks the gateway. If it does not answer, its last answer stands. @returns {Promise<Provider | null>} */
-const ask = () => fetch('oidc/provider').then((response) => response.json()).then((provider) => (known = provider), () => known);
+const ask = () => fetchFile('oidc/provider').then((response) => response.json()).then((provider) => (known = provider), () => known);
 
 /** Shows the provider at once if it is known, and again if that has changed. @param {(provider: Provider | null) => void} show */
 export function withProvider(show) {

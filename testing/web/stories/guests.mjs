@@ -73,6 +73,9 @@ for (const [n, options] of SCREENS.entries()) {
     await guest.click('[name=leave]');
     await guest.waitForSelector(`dialog :text("${texts.leave}")`);
     await conclude(guest);
+    // On a phone, leaving leads up to the screen before.
+    await gone(guest, 'papo-conversation');
+    await go(guest, '#/');
     await guest.waitForSelector(`papo-home :text("${texts.noChannel}")`);
     await inspect(guest, `guest-alone-${locale}`);
     await guest.click(`[title="${t.sidebar.talk}"]`);

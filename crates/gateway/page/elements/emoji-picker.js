@@ -1,4 +1,5 @@
 import { button, h, icon } from '../dom.js';
+import { fetchFile } from '../fetch-file.js';
 import { catalogOf, COMMON, findEmoji, inTone, TONES } from '../logic/emoji.js';
 import { openPopover } from '../parts/popover.js';
 import { language, t } from '../settings.js';
@@ -32,7 +33,7 @@ let loading;
 
 /** Fetches all emoji. After a failure, the next call tries again. @returns {Promise<void>} */
 export function loadEmoji() {
-  loading ??= fetch('emoji.json').then((response) => response.json()).then(
+  loading ??= fetchFile('emoji.json').then((response) => response.json()).then(
     (rows) => void (catalog = catalogOf(rows)),
     () => (loading = undefined),
   );

@@ -1,4 +1,5 @@
 import { button, h, icon, isTouch } from '../dom.js';
+import { fetchFile } from '../fetch-file.js';
 import { addressOfFile } from '../files.js';
 import { copyTexts, limitOf, literalName } from '../logic/copies.js';
 import { summaryOf } from '../logic/files/display.js';
@@ -123,7 +124,7 @@ function copyOf(client, entry, comment) {
 /** A file belongs to one message, and only its readers can fetch it. @param {FileInfo} file @returns {Promise<File>} */
 async function download({ id, name, type }) {
   try {
-    const response = await fetch(addressOfFile(id));
+    const response = await fetchFile(addressOfFile(id));
     if (response.ok) return new File([await response.blob()], name, { type });
   } catch {
     // A broken connection gets the same words as a refusal.
