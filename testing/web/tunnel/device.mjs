@@ -20,7 +20,11 @@ export class Device {
     context.after(() => relay.close());
     const page = await comeBack(context, user, { ...screen, locale: 'en' }, relay.address);
     await page.waitForFunction(() => navigator.serviceWorker.controller);
-    await eventually(async () => assert.ok(await page.evaluate(async () => !!(await caches.match('./'))), 'the page is on the device'));
+    // The page would fetch the list of emoji only some seconds later.
+    await page.evaluate(async () => void (await (await fetch('emoji.json')).blob()));
+    for (const file of ['./', 'emoji.json']) {
+      await eventually(async () => assert.ok(await page.evaluate(async (file) => !!(await caches.match(file)), file), `${file} is on the device`));
+    }
     return Object.assign(new Device(), { name, user, relay, browser: page.context() });
   }
 
