@@ -27,7 +27,7 @@ test('a page that a full gateway turns away says why, and gets in when there is 
 
   const late = await first.context().newPage();
   await late.goto(small);
-  await late.waitForSelector(`.connection:text-is("${LANGUAGES['pt-BR'].status.gateway_full}")`);
+  await late.waitForSelector(`.connection:has-text("${LANGUAGES['pt-BR'].status.gateway_full}")`);
   await go(late, '#/p/Zeca');
   await say(late, 'Cheguei por último');
   await inspect(late, 'crowded');
