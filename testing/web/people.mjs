@@ -85,9 +85,14 @@ export async function point(page, selector) {
 export async function hold(page, selector, shown, timeout) {
   const held = page.locator(selector).first();
   await held.scrollIntoViewIfNeeded();
-  const { x, y, height } = await held.boundingBox();
+  // A message may be taller than its list.
+  const point = await held.evaluate((element) => {
+    const box = element.getBoundingClientRect();
+    const list = element.closest('.log')?.getBoundingClientRect() ?? box;
+    return { x: box.x + 12, y: (Math.max(box.top, list.top) + Math.min(box.bottom, list.bottom)) / 2 };
+  });
   const debug = await page.context().newCDPSession(page);
-  await debug.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + 12, y: y + height / 2 }] });
+  await debug.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] });
   try {
     await page.waitForSelector(shown, { timeout });
   } finally {
