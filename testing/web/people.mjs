@@ -54,9 +54,10 @@ export async function logIn(page, user) {
 /** Changes the address, and waits until the page has noticed. Before that, a selector would find what is about to go. */
 export const go = (page, route) => page.evaluate((hash) => new Promise((done) => {
   const before = location.href;
+  // WebKit tells the page during the assignment.
+  addEventListener('hashchange', () => done(), { once: true });
   location.hash = hash;
   if (location.href === before) done();
-  else addEventListener('hashchange', () => done(), { once: true });
 }), route);
 
 /** Goes to a channel, and joins it if need be. */
