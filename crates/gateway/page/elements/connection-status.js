@@ -10,7 +10,7 @@ const dayAndMinute = timeFormat({ day: 'numeric', month: 'short', hour: 'numeric
 /** @param {number} time @returns {string} */
 function brief(time) {
   const isToday = new Date(time).toDateString() === new Date().toDateString();
-  return (isToday ? minute : dayAndMinute).format(time);
+  return (isToday ? minute : dayAndMinute).format(time).replaceAll(' ', '\u00a0');
 }
 
 /** A line over every screen that says what is wrong with the connection, and how old the device's copy is while that is shown. */
