@@ -21,6 +21,7 @@ import { upgradeRequest } from './elements/upgrade.js';
 import { deviceOf, eraseCopy, eraseSidebar, isSameAccount, loadCopy } from './device-copy.js';
 import { h } from './dom.js';
 import { acceptFiles, acceptText, ignoreComposingKeys } from './input.js';
+import { afterFrame } from './frame.js';
 import { fileToolsOf, sweepKeptFiles } from './kept-files.js';
 import { meetingService } from './logic/call-room.js';
 import { Client } from './logic/client.js';
@@ -243,6 +244,8 @@ function showChat(who, isNewcomer = false, copy = undefined) {
   document.addEventListener('visibilitychange', () => client.copy.save(), { signal });
   client.addEventListener('login', reloadFailedMedia, { signal });
 
+  // The elements draw the copy as they appear. Updating them at once would only delay the first frame.
+  if (copy) client.holdUpdates(afterFrame());
   show(page);
   if (!isSettingUp) page.prepend(Object.assign(new UnsentBar(), { client }));
   if (!isSettingUp) offerShare(client);

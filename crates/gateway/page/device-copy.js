@@ -16,9 +16,16 @@ const PATIENCE = 1000;
 /** Who has last used the chat in this browser. */
 let lastUser = rememberedUser();
 
+/** @param {string} user @returns {Promise<Map<string, any> | undefined> | undefined} what early.js has read. It is used once */
+function takeEarlyRows(user) {
+  const { earlyCopy } = /** @type {any} */ (window);
+  Reflect.deleteProperty(window, 'earlyCopy');
+  return earlyCopy?.user === user ? earlyCopy.rows : undefined;
+}
+
 /** @param {string} user @returns {Promise<Rows | undefined>} */
 async function readCopy(user) {
-  const stored = await new Table(KIND, user).getAll();
+  const stored = (await takeEarlyRows(user)) ?? (await new Table(KIND, user).getAll());
   const rows = readRows(stored, user);
   if (!rows && stored.size) eraseCopy();
   return rows;

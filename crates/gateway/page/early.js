@@ -1,4 +1,4 @@
-// Opens the WebSocket and checks the session while app.js loads, which saves round trips. The build puts this script into index.html, so it
+// Opens the WebSocket, checks the session and reads the device's copy while app.js loads. The build puts this script into index.html, so it
 // can import nothing. session.js writes the keys that it reads.
 try {
   const { href, pathname } = new URL('.', location.href);
@@ -14,12 +14,24 @@ try {
     // Once app.js has defined its elements, it no longer looks for a socket.
     else earlySession.then((who) => who && !customElements.get('papo-chat') && connect());
   }
-  if (wasLoggedIn) {
-    // The browser then has the files of database.js open when the page asks for its copy.
-    const opening = indexedDB.open(name);
-    opening.onupgradeneeded = () => opening.transaction?.abort();
-    opening.onerror = (event) => event.preventDefault();
-    opening.onsuccess = () => opening.result.close();
+  const user = JSON.parse(localStorage.getItem(`${name}::logged_in`) ?? 'null');
+  if (typeof user === 'string') {
+    // The rows that device-copy.js would read through database.js. After any failure, it does so itself.
+    const rows = new Promise((resolve, reject) => {
+      const opening = indexedDB.open(name);
+      opening.onupgradeneeded = () => opening.transaction?.abort();
+      opening.onerror = (event) => reject(event.preventDefault());
+      opening.onsuccess = () => resolve(opening.result);
+    }).then((database) => new Promise((resolve, reject) => {
+      const store = database.transaction('values').objectStore('values');
+      const range = IDBKeyRange.bound(['copy', user], ['copy', user, []]);
+      const keys = store.getAllKeys(range);
+      const values = store.getAll(range);
+      values.onerror = reject;
+      values.onsuccess = () => resolve(new Map(keys.result.map((/** @type {string[]} */ key, /** @type {number} */ n) => [key[2], values.result[n]])));
+      database.close();
+    }));
+    Object.assign(window, { earlyCopy: { user, rows: rows.catch(() => undefined) } });
   }
   // The first format of a page loads the data of all locales, which is best done while the page waits for its files.
   new Intl.DateTimeFormat();

@@ -1,4 +1,5 @@
 import { button, h, icon, isTouch, reconcile } from '../dom.js';
+import { afterFrame } from '../frame.js';
 import { UnfinishedEdits } from '../logic/edits.js';
 import { hasContent } from '../logic/entry.js';
 import { awaitedIn, withChanges } from '../logic/pending.js';
@@ -34,6 +35,8 @@ import { View } from './view.js';
 
 /** The number of rows shown at first, and added at a time. */
 const STEP = 60;
+/** The height of the lowest row, in pixels. */
+const LOWEST_ROW = 26;
 /** The maximum number of rows shown at once. Those far from the visible part are removed again. */
 const MOST = 240;
 /** More entries are added when fewer pixels than this are left to scroll. */
@@ -73,6 +76,8 @@ export class Timeline extends View {
   /** The position of the last entry shown. Infinite while new entries are shown as they arrive. */
   #to = Infinity;
   #isAtEnd = true;
+  /** Whether only a screenful of rows is drawn, so that the device's copy shows sooner. The others follow after the next frame. */
+  #isSparse = false;
   #height = 0;
   /** How far the list was scrolled when it was last looked at. */
   #top = 0;
@@ -233,9 +238,19 @@ export class Timeline extends View {
     if (!this.conversation) return void ([this.#from, this.#to, this.#version] = [0, Infinity, version]);
     const entries = rowStarts(this.feed.entries);
     const first = start ? entries.findIndex(({ index }) => index >= start) : -1;
-    const at = Math.max(0, Math.min(entries.length - STEP, first < 0 ? Infinity : first - STEP / 2));
+    this.#isSparse = !!this.feed.isOld && first < 0;
+    if (this.#isSparse) this.#fillUp();
+    const count = this.#isSparse ? Math.ceil(innerHeight / LOWEST_ROW) : STEP;
+    const at = Math.max(0, Math.min(entries.length - count, first < 0 ? Infinity : first - STEP / 2));
     [this.#from, this.#to, this.#version, this.#isAtEnd] = [entries[at]?.index ?? 0, Infinity, version, first < 0];
     this.#beQuiet();
+  }
+
+  /** @returns {Promise<void>} */
+  async #fillUp() {
+    await afterFrame();
+    this.#isSparse = false;
+    if (this.isConnected) this.#scrolled();
   }
 
   /** Shows the first message from an index on. @param {number} index @param {number} [offset] of its bottom edge from the top of the list */
@@ -324,7 +339,7 @@ export class Timeline extends View {
     const below = scrollHeight - scrollTop - clientHeight;
     this.#isAtEnd = !!this.conversation && below < NEAR && this.#to === Infinity && !this.feed.newer;
     if (this.feed.loaded !== 'yes') return;
-    if (scrollTop < AHEAD) this.#extendUp();
+    if (scrollTop < AHEAD && !this.#isSparse) this.#extendUp();
     if (below < AHEAD && this.#to !== Infinity) this.#extendDown();
     else if (below < AHEAD && !this.feed.failure) this.feed.loadNewer?.();
     this.#attend();

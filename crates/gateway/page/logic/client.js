@@ -318,6 +318,14 @@ export class Client extends EventTarget {
     setTimeout(() => this.save(), SAVING);
   }
 
+  /** Updates no element before a promise is settled. @param {Promise<unknown>} moment @returns {Promise<void>} */
+  async holdUpdates(moment) {
+    this.#changing = true;
+    await moment;
+    this.#changing = false;
+    this.#draw();
+  }
+
   #draw() {
     if (this.#changing) return;
     this.#changing = true;
