@@ -3,6 +3,7 @@ import { clearKind, Table } from './database.js';
 import { eraseKeptFiles } from './kept-files.js';
 import { Drawer } from './logic/drawer.js';
 import { readRows } from './logic/offline/rows.js';
+import { pause } from './logic/waits.js';
 import { rememberedUser, rememberUser } from './session.js';
 import { browserShelf } from './storage.js';
 
@@ -39,7 +40,7 @@ async function readCopy(user) {
 export async function loadCopy(asking) {
   const user = rememberedUser();
   if (!user) return undefined;
-  const tooLate = Promise.allSettled([asking]).then(() => new Promise((resolve) => setTimeout(resolve, PATIENCE)));
+  const tooLate = Promise.allSettled([asking]).then(() => pause(PATIENCE));
   const rows = await Promise.race([readCopy(user), tooLate]);
   return rememberedUser() === user ? rows : undefined;
 }

@@ -3,6 +3,7 @@ import { attendance } from './attendance.js';
 import { Device } from './logic/device.js';
 import { Drawer } from './logic/drawer.js';
 import { Notifier } from './logic/notifier.js';
+import { within } from './logic/waits.js';
 import { goTo } from './navigation.js';
 import { language, t } from './settings.js';
 import { browserShelf } from './storage.js';
@@ -159,7 +160,7 @@ export function forgetDevice() {
   memory.set('subscription', undefined);
   const unsubscribe = async () => (await (await registering)?.pushManager?.getSubscription())?.unsubscribe();
   const done = Promise.allSettled([setSubscriber(), unsubscribe(), close(() => true), forgetRung(), navigator.clearAppBadge?.()]);
-  return Promise.race([done, new Promise((resolve) => setTimeout(resolve, LOGOUT_PATIENCE))]);
+  return within(done, LOGOUT_PATIENCE);
 }
 
 /**

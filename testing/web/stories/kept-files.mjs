@@ -10,19 +10,16 @@ import { network } from '../network.mjs';
 import { eventually, logIn, PHONE, say, settled } from '../people.mjs';
 import { bytes, exifSegment, png, SECONDS } from '../photos.mjs';
 import { address, arrive, chooseAtName, gone, logOut, meet } from '../stage.mjs';
+import { stored } from '../storage.mjs';
 
 const EN = { locale: 'en' };
 const FIELD = 'papo-composer textarea';
 
 /** The kinds of the values in the browser's database that hold files. @returns {Promise<string[]>} */
-const keptKinds = (page) => page.evaluate(() => new Promise((resolve) => {
-  indexedDB.open('papo').onsuccess = ({ target: { result: database } }) => {
-    database.transaction('values').objectStore('values').getAllKeys().onsuccess = ({ target: { result: keys } }) => {
-      database.close();
-      resolve(keys.map(([kind]) => kind).filter((kind) => ['files', 'share'].includes(kind)));
-    };
-  };
-}));
+async function keptKinds(page) {
+  const { database } = await stored(page);
+  return database.map(([[kind]]) => kind).filter((kind) => ['files', 'share'].includes(kind));
+}
 
 const keeps = (page, kinds) => eventually(async () => assert.deepEqual(await keptKinds(page), kinds));
 

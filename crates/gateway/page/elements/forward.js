@@ -10,6 +10,7 @@ import { isolate } from '../logic/names.js';
 import { flawOf } from '../logic/outgoing.js';
 import { labelOf } from '../logic/store.js';
 import { holdsToken } from '../logic/tokens.js';
+import { within } from '../logic/waits.js';
 import { openDialog } from '../parts/dialog.js';
 import { checkbox } from '../parts/inputs.js';
 import { addressOfMessage } from '../route.js';
@@ -94,7 +95,7 @@ async function refreshRights(client, source, target) {
   const details = [source, target].map((one) => one.isChannel && client.loadAbout(one.id));
   const refreshing = Promise.all([client.store.fetch(target.id, { limit: 1 }), ...details]);
   const patience = client.connection.state === 'online' ? PATIENCE : 0;
-  await Promise.race([refreshing, new Promise((resolve) => setTimeout(resolve, patience))]);
+  await within(refreshing, patience);
 }
 
 /** Other chats send a copy, so people expect the recipient to see it. @param {Client} client @param {Conversation} from @param {Conversation} to */

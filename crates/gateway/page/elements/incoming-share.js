@@ -7,6 +7,7 @@ import { MOST_FILES } from '../logic/files/uploads.js';
 import { isolate } from '../logic/names.js';
 import { BY_BACK_KEY } from '../logic/router.js';
 import { labelOf } from '../logic/store.js';
+import { within } from '../logic/waits.js';
 import { go } from '../navigation.js';
 import { showNotice } from '../parts/notice.js';
 import { t } from '../settings.js';
@@ -79,10 +80,7 @@ async function take(share) {
 /** @param {Client} client @param {Share} share @param {string} id of the chosen conversation @returns {Promise<void>} */
 async function place(client, share, id) {
   const conversation = client.store.get(id);
-  if (client.connection.state === 'online') {
-    const rights = client.store.fetch(id, { limit: 1 }).catch(() => {});
-    await Promise.race([rights, new Promise((resolve) => setTimeout(resolve, PATIENCE))]);
-  }
+  if (client.connection.state === 'online') await within(client.loadRights(id), PATIENCE);
   if (!isShown(client)) return;
   // A channel that the user has not joined offers to join, and keeps the draft.
   if (conversation.may && !client.may(conversation, 'post') && (conversation.joined || !conversation.isChannel)) {

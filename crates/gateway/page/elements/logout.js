@@ -1,3 +1,4 @@
+import { within } from '../logic/waits.js';
 import { eraseCopy } from '../device-copy.js';
 import { eraseKeptFiles } from '../kept-files.js';
 import { forgetHistory } from '../navigation.js';
@@ -20,9 +21,6 @@ export async function confirmLogout(drawer, uploads = []) {
   return !unsent || confirm(question);
 }
 
-/** @template T @param {Promise<T>} promise @returns {Promise<T | undefined>} */
-const briefly = (promise) => Promise.race([promise, new Promise((resolve) => setTimeout(resolve, PATIENCE))]);
-
 /**
  * Erases what this browser keeps outside the user's drawer, and ends the session. Erasing does not wait for the network, since the user may
  * close the page and leave. The login form erases again, and the session is ended at a later visit, if need be.
@@ -31,8 +29,8 @@ const briefly = (promise) => Promise.race([promise, new Promise((resolve) => set
 export async function leaveDevice(user) {
   logOutLater();
   const ending = finishLogout().then(() => true, () => false);
-  await briefly(Promise.all([eraseCopy(), eraseKeptFiles(user), forgetDevice()]));
-  return !!(await briefly(ending));
+  await within(Promise.all([eraseCopy(), eraseKeptFiles(user), forgetDevice()]), PATIENCE);
+  return !!(await within(ending, PATIENCE));
 }
 
 /**

@@ -1,4 +1,5 @@
 import { withChanges } from '../logic/pending.js';
+import { within } from '../logic/waits.js';
 import { openMessageSheet } from './message-sheet.js';
 
 /** How long the sheet waits to learn what the user may do in the hit's conversation, in milliseconds. */
@@ -15,10 +16,7 @@ export async function openHitSheet(client, link) {
     return hit && withChanges([hit], client.writes(store.get(hit.id)), client.user)[0];
   };
   const id = currentHit()?.id;
-  if (id && !store.get(id).may) {
-    const rights = store.fetch(id, { limit: 1 }).catch(() => {});
-    await Promise.race([rights, new Promise((resolve) => setTimeout(resolve, PATIENCE))]);
-  }
+  if (id && !store.get(id).may) await within(client.loadRights(id), PATIENCE);
   const hit = currentHit();
   if (!hit || !link.isConnected || document.querySelector('dialog[open]')) return;
   link.focus({ preventScroll: true });

@@ -10,6 +10,7 @@ import { channelIn, isolate } from '../logic/names.js';
 import { callToAll, flawOf } from '../logic/outgoing.js';
 import { isRoom, labelOf } from '../logic/store.js';
 import { holdsToken } from '../logic/tokens.js';
+import { within } from '../logic/waits.js';
 import { go, leaveConversation } from '../navigation.js';
 import { choose, confirm } from '../parts/dialog.js';
 import { t } from '../settings.js';
@@ -101,9 +102,9 @@ const asText = async (destination, command, text) => (await confirmAsText(destin
 async function addressee({ client }, { kind, word, rest }) {
   if (!rest) throw complaint(t.commands.needsName(word));
   // The list may lack somebody who has just registered.
-  const asking = client.connection.state === 'online' && client.connection.ask('users');
+  const asking = client.connection.state === 'online' ? client.connection.ask('users') : undefined;
   /** @type {string[]} */
-  const users = (await Promise.race([asking, new Promise((resolve) => setTimeout(resolve, PATIENCE))]))?.users ?? [];
+  const users = (await within(asking, PATIENCE))?.users ?? [];
   const found = addressees(rest, [...client.people.active(), ...users.filter((user) => !client.people.get(user)).map((user) => ({ user }))]);
   // Nothing follows the name of whom one adds, so `/invite Jo Lima` cannot mean Jo.
   const whole = kind === 'invite' ? found.filter((one) => !one.rest) : [];

@@ -105,7 +105,7 @@ export class Client extends EventTarget {
       this.endings.checkAccounts();
       this.#roles.check();
     }, people, () => this.features.offers('people_changes'));
-    this.#roles = new RoleWatcher(this, (id) => this.#loadRights(id));
+    this.#roles = new RoleWatcher(this, (id) => this.loadRights(id));
     this.directory = new Directory(chat);
     /** @type {CustomEmoji} */
     this.emoji = new CustomEmoji(chat, () => this.features.offers('custom_emoji'));
@@ -223,7 +223,7 @@ export class Client extends EventTarget {
         if (id) this.presence.stopTyping(store.get(id), event.from);
         break;
       case 'happened':
-        if (isShown && HAPPENINGS.includes(event.service)) this.#loadRights(id);
+        if (isShown && HAPPENINGS.includes(event.service)) this.loadRights(id);
         if (id && event.service === 'announcements') this.#describedAt.delete(store.get(id));
         if (isShown && event.service === 'announcements') this.loadAbout(id);
         if (event.service === 'make_public') this.directory.refresh();
@@ -284,7 +284,7 @@ export class Client extends EventTarget {
     this.refreshExtras();
     this.directory.refresh();
     this.#checkOwner();
-    if (store.shown) this.#loadRights(store.shown);
+    if (store.shown) this.loadRights(store.shown);
   }
 
   /** The chat was restored from a backup, so an index may now be that of another message. */
@@ -414,7 +414,7 @@ export class Client extends EventTarget {
       this.retention.refresh();
       if (conversation.isChannel) this.checkAbout(id);
       else if (this.people.hasAnswer) this.people.refresh();
-      if (conversation.feed.loaded === 'yes') this.#loadRights(id);
+      if (conversation.feed.loaded === 'yes') this.loadRights(id);
     }
     this.changed();
   }
@@ -426,7 +426,7 @@ export class Client extends EventTarget {
   }
 
   /** Fetches what the user may do in a conversation. If that fails, the next page brings it. @param {string} id */
-  #loadRights(id) {
+  loadRights(id) {
     return this.store.fetch(id, { limit: 1 }).catch(() => {});
   }
 
@@ -451,7 +451,7 @@ export class Client extends EventTarget {
       this.#describedAt.set(conversation, Date.now());
       for (const user of answer.users) this.people.expect(user);
       const channel = store.get(`#${answer.channel ?? conversation.name}`);
-      if (conversation.about && conversation.about.owner !== answer.owner) this.#loadRights(id);
+      if (conversation.about && conversation.about.owner !== answer.owner) this.loadRights(id);
       if (channel === conversation) store.adoptDetails(conversation, answer);
       else if (conversation.id === store.shown) this.dispatchEvent(new CustomEvent('alias', { detail: channel.id }));
     } catch {
@@ -549,7 +549,7 @@ export class Client extends EventTarget {
     this.requireConnection();
     await this.connection.ask(service, { channel, ...keys });
     this.directory.refresh();
-    await Promise.all([this.loadAbout(`#${channel}`), this.#loadRights(`#${channel}`)]);
+    await Promise.all([this.loadAbout(`#${channel}`), this.loadRights(`#${channel}`)]);
   }
 
   /** Creates a channel and joins it. @param {string} channel @param {boolean} isPrivate */

@@ -3,8 +3,9 @@
  *
  * The index names its script and its styles, the assets. It is written last, so that a version takes over at once or not at all.
  */
+import { within } from '../logic/waits.js';
 import { deleteAllFiles, deleteFiles, isIntact, readFile, writeFile } from './cache.js';
-import { scope, within } from './scope.js';
+import { scope } from './scope.js';
 
 /** @typedef {{version: string, assets: string[]}} Index */
 /** @typedef {Index & {response: Response, files: Map<string, Promise<Response | undefined>>, isOutdated: boolean}} Page */

@@ -1,7 +1,8 @@
 /** Answers the requests for the page and its files, from the device or from the network. */
+import { pause, within } from '../logic/waits.js';
 import { isAsset, readFile } from './cache.js';
 import { FOREIGN, ifWhole, isOutage, keepAnswer, keepAtInstall, keepExtra, keepExtras, readIndex, refresh } from './kept-page.js';
-import { isPage, pause, scope, within } from './scope.js';
+import { isPage, scope } from './scope.js';
 
 /** How long the cache may take until the network is asked too, and until it is given up; in milliseconds. */
 const CACHE_HEAD_START = 500;

@@ -9,9 +9,3 @@ export const scope = registration.scope;
 
 /** Whether an address is that of this chat's page, with any query and fragment. @param {string} url @returns {boolean} */
 export const isPage = (url) => [scope, `${scope}index.html`].includes(url.replace(/[?#].*/, ''));
-
-/** @param {number} milliseconds @returns {Promise<undefined>} */
-export const pause = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
-
-/** Waits for a promise, but not for long. @template T @param {Promise<T>} promise @param {number} milliseconds @returns {Promise<T | undefined>} */
-export const within = (promise, milliseconds) => Promise.race([promise, pause(milliseconds)]);

@@ -1,5 +1,6 @@
 /** Renews the push subscription. */
-import { pause, registration, scope } from './scope.js';
+import { pause } from '../logic/waits.js';
+import { registration, scope } from './scope.js';
 
 /** The cache in which the page notes who has subscribed, and in which language. */
 const SUBSCRIBER = `papo-subscriber:${scope}`;
