@@ -31,12 +31,12 @@ for (const [n, screen] of SCREENS.entries()) {
     await request(other, [{ service: 'channel', channel: secret, private: true }]);
     await request(other, [{ service: 'invite', channel: secret, user }]);
     await request(other, [
-      { service: 'publish', channel: secret, message: 'O preço é 4711' },
+      { service: 'publish', channel: secret, message: 'O preço é salgado' },
       { service: 'message', dst: user, message: 'Almoço ao meio-dia?' },
       { service: 'publish', channel, message: 'A senha é abacaxi' },
       { service: 'publish', channel, message: 'A reunião é na **sala 12**' },
     ], 1);
-    for (const text of ['abacaxi', '4711', 'Almoço']) await holds(page, text);
+    for (const text of ['abacaxi', 'salgado', 'Almoço']) await holds(page, text);
     await page.fill('textarea', 'Meu rascunho');
 
     net.cut();
@@ -67,7 +67,7 @@ for (const [n, screen] of SCREENS.entries()) {
     await settled(page, 'Pode ser');
     await page.waitForSelector('.connection:empty', { state: 'attached' });
     await eventually(async () => assert.deepEqual(await texts(page), ['Almoço ao meio-dia?', 'Ou à uma?', 'Pode ser']));
-    for (const text of ['abacaxi', '4711']) await lacks(page, text);
+    for (const text of ['abacaxi', 'salgado']) await lacks(page, text);
     for (const text of ['sala 12', 'Meu rascunho']) await holds(page, text);
 
     net.silence();
