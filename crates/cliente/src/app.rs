@@ -384,11 +384,10 @@ impl Assistant for Shared {
     }
 }
 
-/// The results of a command are printed at once, and so are the reasons for delays.
+/// The results of a command are printed at once, and so are the reasons for delays and for asking for a password.
 fn urgency(notice: &Notice) -> Urgency {
     match notice {
-        Notice::SessionRejected(_)
-        | Notice::Restored(_)
+        Notice::Restored(_)
         | Notice::Unfollowed { .. }
         | Notice::CaughtUp { .. }
         | Notice::Unread(_)

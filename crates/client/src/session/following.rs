@@ -47,6 +47,8 @@ pub(super) struct Account {
     pub(super) overdue: Option<Index>,
     /// See [`Saved::written`].
     pub(super) written: BTreeMap<Index, String>,
+    /// Why the chat has rejected the session, until the application is told.
+    rejection: Option<Box<Failure>>,
 }
 
 impl Account {
@@ -116,6 +118,7 @@ impl Session {
             catching_up: true,
             overdue: None,
             written: saved.written,
+            rejection: None,
         });
         self.progressed = true;
         self.sync(now);
@@ -220,18 +223,31 @@ impl Session {
 
     pub(super) fn synced(&mut self, now: Now, seen: Index, index: Index, outcome: RequestOutcome) {
         let Some(account) = &mut self.account else { return };
-        account.sync = None;
         match outcome {
             RequestOutcome::Stored(Answer::Sync(page)) => {
+                account.sync = None;
                 self.take_page(now, seen, index, page);
                 self.renew(now);
             }
             outcome => {
                 let other = || Failure::new(Service::SYNC, Reason::Other);
                 let failure = outcome.failure().cloned().unwrap_or_else(other);
-                self.leave_all();
-                self.tell(Event::SessionRejected(failure));
+                // `sync` stays set, so no further page is requested.
+                account.rejection = Some(Box::new(failure));
+                account.stream.hold();
+                self.report_rejection();
             }
+        }
+    }
+
+    /// Ends a rejected session, unless a write is in flight. That write may be the cause, such as a logout, and applications
+    /// stop listening for its answer once they hear of the rejection.
+    pub(super) fn report_rejection(&mut self) {
+        if self.writing.is_none()
+            && let Some(failure) = self.account.as_mut().and_then(|account| account.rejection.take())
+        {
+            self.leave_all();
+            self.tell(Event::SessionRejected(*failure));
         }
     }
 

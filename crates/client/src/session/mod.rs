@@ -524,6 +524,7 @@ impl Session {
                 self.tell(Event::Answered(Answered { request, service, seen, index, outcome }));
                 if self.writing == Some(id) {
                     self.writing = None;
+                    self.report_rejection();
                     self.write_next(now);
                 }
             }

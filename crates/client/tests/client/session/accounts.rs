@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use papo_client::operation::DeleteAccount;
-use papo_client::{Ask, Event, RequestOutcome};
+use papo_client::operation::{DeleteAccount, Logout};
+use papo_client::{Ask, Event, RequestOutcome, Timing};
 use papo_core::chat::ConversationName;
-use papo_wire::reply::Reason;
+use papo_wire::reply::{Failure, Reason};
 use papo_wire::request::Body;
 
-use crate::session::harness::{Harness, Sent, page, welcome};
+use crate::session::harness::{Harness, Sent, done, in_channel, join, page, welcome};
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 /// Longer than the pause before a retry.
@@ -47,7 +47,7 @@ fn requests_of_the_old_session_are_retried_with_the_new_one() {
         if is_answered_first {
             harness.answer(changing, 11, Ok(welcome("new")));
         }
-        let refused = papo_wire::reply::Failure::new(None, Reason::InvalidSession);
+        let refused = Failure::new(None, Reason::InvalidSession);
         harness.answer(reading, 11, Err(refused));
         if !is_answered_first {
             harness.answer(changing, 11, Ok(welcome("new")));
@@ -58,7 +58,7 @@ fn requests_of_the_old_session_are_retried_with_the_new_one() {
             harness.fail_last(Reason::InvalidSession);
         }
         assert_eq!(session(harness.last()), Some("new"));
-        let earlier_attempt = papo_wire::reply::Failure::new(None, Reason::InvalidSession);
+        let earlier_attempt = Failure::new(None, Reason::InvalidSession);
         harness.answer(reading, 11, Err(earlier_attempt));
         harness.fail_last(Reason::InvalidSession);
         assert!(
@@ -76,11 +76,47 @@ fn deleting_the_account_does_not_report_the_end_of_the_session_first() {
     let syncing = harness.last().call;
     harness.ask("forget", Ask::Do(DeleteAccount::default().into()));
     let deleting = harness.last().call;
-    let refused = papo_wire::reply::Failure::new(None, Reason::InvalidSession);
+    let refused = Failure::new(None, Reason::InvalidSession);
     harness.answer(syncing, 11, Err(refused));
     assert!(!is_estranged(&harness));
-    harness.answer(deleting, 11, Err(papo_wire::reply::Failure::new(None, Reason::InvalidSession)));
+    harness.answer(deleting, 11, Err(Failure::new(None, Reason::InvalidSession)));
     assert!(matches!(harness.outcome("forget"), RequestOutcome::Refused(_)), "it ended before");
+}
+
+/// A session whose sync was refused before its logout has an answer.
+fn rejected_during_logout() -> (Harness, Sent) {
+    let mut harness = Harness::joined();
+    sleep(&mut harness);
+    let syncing = harness.last().call;
+    harness.ask("logout", Ask::Do(Logout { all: true, session_id: 0 }.into()));
+    let logout = harness.last().clone();
+    harness.answer(syncing, 21, Err(Failure::new(None, Reason::InvalidSession)));
+    (harness, logout)
+}
+
+#[test]
+fn a_write_that_ends_the_session_is_answered_before_the_end_is_reported() {
+    let (mut harness, logout) = rejected_during_logout();
+    harness.ask("later", join("outro"));
+    harness.answer(logout.call, 21, Ok(done()));
+    assert!(
+        matches!(harness.events[..], [Event::Answered(_), Event::SessionRejected(_)]),
+        "{:?}",
+        harness.events
+    );
+    assert!(matches!(harness.outcome("logout"), RequestOutcome::Stored(_)));
+    assert!(harness.topics.is_empty());
+}
+
+#[test]
+fn a_rejected_session_shows_nothing_more_and_ends_even_if_its_write_gets_no_answer() {
+    let (mut harness, logout) = rejected_during_logout();
+    harness.clear();
+    harness.deliver(in_channel(22, "geral"), 0);
+    harness.pass(Timing::default().deadline);
+    assert!(!harness.events.iter().any(|event| matches!(event, Event::Message(_))));
+    assert!(harness.sent.iter().all(|sent| sent.call == logout.call));
+    assert!(is_estranged(&harness));
 }
 
 #[test]
