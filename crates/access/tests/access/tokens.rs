@@ -66,6 +66,22 @@ impl Chat {
 }
 
 #[test]
+fn a_repeated_logout_succeeds_again_and_ends_no_later_session() {
+    for all in [false, true] {
+        let mut chat = Chat::new();
+        let ended = chat.session("bia");
+        let logout = json!({"all": all, "request_id": "first"});
+        let answer = chat.ask(&ended, "logout", logout.clone()).expect("the session is valid");
+        let later = json!(chat.0.state.sign_session(&name("bia"), TIME, 2));
+
+        assert_eq!(chat.ask(&ended, "logout", logout), Ok(answer));
+        assert_eq!(chat.ask(&ended, "logout", json!({"all": all, "request_id": "second"})), INVALID);
+        assert_eq!(chat.say(&ended), INVALID);
+        assert_eq!(chat.say(&later), Ok(Value::Null));
+    }
+}
+
+#[test]
 fn a_token_is_shown_once_stored_hashed_and_revoked_singly() {
     let mut chat = Chat::new();
     let keys = json!({"name": "laptop", "request_id": "1"});
