@@ -1,14 +1,12 @@
 /** The page opens from the device's copy, and the copy is erased when it must be. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { importMessages } from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { network } from '../network.mjs';
 import { eventually, go, LANGUAGES, logIn, request, say, settled, texts } from '../people.mjs';
 import { act, address, arrive, arriveAsAdmin, chooseAtName, comeBack, conclude, gone, informed, meet, message, PANEL, SCREENS } from '../stage.mjs';
-import { stored, storedText } from '../storage.mjs';
-
-const holds = (page, text) => eventually(async () => assert.ok((await storedText(page)).includes(text), `"${text}" is not stored`));
-const lacks = (page, text) => eventually(async () => assert.ok(!(await storedText(page)).includes(text), `"${text}" is still stored`));
+import { holds, lacks, stored, storedText } from '../storage.mjs';
 
 /** Registers somebody behind a network of their own, and waits until the page's files are on the device. */
 async function travel(context, user, options) {
@@ -120,6 +118,57 @@ test('somebody who takes the name of a deleted account gets nothing that it has 
   await holds(page, 'garagem');
   for (const text of ['Do primeiro', 'Um segredo']) await lacks(page, text);
   assert.deepEqual(await texts(admin), []);
+});
+
+test('a device forgets what its user may no longer see as a guest, and the whole copy after a deactivation', async (context) => {
+  const { net, page } = await travel(context, 'Olívia');
+  const admin = await arriveAsAdmin(context, 'Onofre');
+  await arrive(context, 'Osvaldo');
+  await meet('diretoria-geral', admin, page);
+  await say(admin, 'Vamos vender a fábrica');
+  await meet('canteiro', admin, page);
+  await say(admin, 'O cimento chegou');
+  for (const text of ['fábrica', 'cimento', 'Osvaldo']) await holds(page, text);
+  net.cut();
+  await say(page, 'Vou buscar');
+  await page.goto('about:blank');
+  await request(admin, [{ service: 'guest', user: 'Olívia' }, { service: 'remove', channel: 'diretoria-geral', user: 'Olívia' }], 1);
+
+  net.restore();
+  await page.goto(`${net.address}/#/c/canteiro`);
+  await settled(page, 'Vou buscar');
+  for (const text of ['fábrica', 'diretoria-geral', 'Osvaldo']) await lacks(page, text);
+  await holds(page, '"text":"Vou buscar"');
+  net.cut();
+  await page.reload();
+  await settled(page, 'O cimento chegou');
+  await say(page, 'Falta areia');
+  await request(admin, [{ service: 'deactivate', user: 'Olívia' }]);
+
+  net.restore();
+  await page.waitForSelector('papo-login');
+  await lacks(page, 'cimento');
+  await holds(page, 'Falta areia');
+  assert.deepEqual(await texts(admin), ['O cimento chegou', 'Vou buscar']);
+});
+
+test('messages that expire while the page is closed leave the copy, without a visit to their channel', async (context) => {
+  const [user, channel] = ['Ondina', 'arquivo-morto'];
+  const { net, page } = await travel(context, user);
+  const owner = await arrive(context, 'Otávio');
+  await meet(channel, owner, page);
+  await importMessages([{ user, channel, message: 'Balanço antigo', timestamp: '2020-01-01T12:00:00Z' }]);
+  await say(owner, 'Balanço novo');
+  await meet('antessala', page);
+  for (const text of ['Balanço antigo', 'Balanço novo']) await holds(page, text);
+  await owner.waitForSelector(message('Balanço antigo'));
+  await page.goto('about:blank');
+  await request(owner, [{ service: 'retention', channel, days: 30 }]);
+  await gone(owner, message('Balanço antigo'));
+
+  await page.goto(`${net.address}/#/c/antessala`);
+  await lacks(page, 'Balanço antigo');
+  await holds(page, 'Balanço novo');
 });
 
 test('an administrator turns the copies off', async (context) => {

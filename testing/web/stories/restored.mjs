@@ -6,9 +6,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { program } from '../chat.mjs';
-import { enter, LANGUAGES, say, settled, texts } from '../people.mjs';
+import { enter, LANGUAGES, request, say, settled, texts } from '../people.mjs';
 import { until } from '../pushes.mjs';
 import { browser, gone, meet, message } from '../stage.mjs';
+import { holds, lacks } from '../storage.mjs';
 
 test('an open page goes on by itself in a chat that was restored from its archive', async (context) => {
   const [home, ports] = [mkdtempSync(`${tmpdir()}/papo-restored-`), Number(process.env.WITH_LOCAL_PORTS) + 50];
@@ -33,6 +34,7 @@ test('an open page goes on by itself in a chat that was restored from its archiv
   const stopArchiver = start('archive', ...archive, first);
   const page = await enter(browser, address, 'Ana');
   context.after(() => page.context().close());
+  await meet('Brigada', page);
   await meet('Plantão', page);
   await say(page, 'Antes do fogo');
   await settled(page, 'Antes do fogo');
@@ -41,6 +43,9 @@ test('an open page goes on by itself in a chat that was restored from its archiv
   await stopArchiver();
   await say(page, 'Nos últimos segundos');
   await settled(page, 'Nos últimos segundos');
+  await request(page, [{ service: 'publish', channel: 'Brigada', message: 'Cheiro de fumaça' }]);
+  const lost = ['Nos últimos segundos', 'Cheiro de fumaça'];
+  for (const text of lost) await holds(page, `"text":"${text}"`);
   await stopChat();
 
   await say(page, 'Escrita durante o fogo');
@@ -50,4 +55,6 @@ test('an open page goes on by itself in a chat that was restored from its archiv
   await gone(page, message('Nos últimos segundos'));
   for (const text of ['Antes do fogo', 'Escrita durante o fogo']) await settled(page, text);
   assert.deepEqual(await texts(page), ['Antes do fogo', 'Escrita durante o fogo']);
+  for (const text of lost) await lacks(page, text);
+  await holds(page, 'Antes do fogo');
 });
