@@ -215,8 +215,13 @@ impl Received {
                     Err(Reason::InvalidSession)
                 };
             }
-            Body::Write(Operation::Logout(_)) if self.repeats_logout(chat, at.now) => {
-                return Ok(Step::Answer(self.done(chat, at)));
+            Body::Write(Operation::Logout(logout)) => {
+                if let (Some(session), Some(id)) = (&self.session, &self.request_id)
+                    && logout.is_repeated(chat, session, &RequestId::Client(id.clone()))
+                {
+                    return Ok(Step::Answer(self.done(chat, at)));
+                }
+                self.prove(chat, at.now)?;
             }
             _ => self.prove(chat, at.now)?,
         }
@@ -268,12 +273,6 @@ impl Received {
     pub(crate) fn is_retry(&self, chat: &ChatState, author: Option<Index>) -> bool {
         let id = self.request_id.clone().map(RequestId::Client);
         id.zip(author).is_some_and(|(id, author)| self.earlier_verdict_of(chat, author, &id).is_some())
-    }
-
-    /// Whether an earlier attempt of this logout has ended the session that it comes with.
-    fn repeats_logout(&self, chat: &ChatState, now: WallTime) -> bool {
-        let ended = self.session.as_deref().filter(|session| chat.verify_session(session, now).is_none());
-        self.is_retry(chat, ended.and_then(|session| chat.signed_owner(session)))
     }
 
     /// Checks whether the write may be ordered, given the entry that it refers to.

@@ -82,6 +82,14 @@ fn a_repeated_logout_succeeds_again_and_ends_no_later_session() {
 }
 
 #[test]
+fn the_id_of_one_logout_does_not_confirm_the_end_of_all_sessions() {
+    let mut chat = Chat::new();
+    let session = chat.session("bia");
+    chat.ask(&session, "logout", json!({"request_id": "same"})).expect("the session is valid");
+    assert_eq!(chat.ask(&session, "logout", json!({"all": true, "request_id": "same"})), INVALID);
+}
+
+#[test]
 fn a_token_is_shown_once_stored_hashed_and_revoked_singly() {
     let mut chat = Chat::new();
     let keys = json!({"name": "laptop", "request_id": "1"});

@@ -241,6 +241,11 @@ impl Accounts {
         }
     }
 
+    /// Whether the entry `index` or a later one has ended all sessions of the user.
+    pub(in crate::chat) fn have_all_ended_since(&self, user: Index, index: Index) -> bool {
+        self.get(user).is_some_and(|account| account.valid_from >= index && account.spared.is_none())
+    }
+
     /// Ends all sessions of the user but one.
     pub(in crate::chat) fn end_others(&mut self, context: ApplyContext, session: u64) {
         if let Some(account) = self.by_user.get_mut(&context.author) {

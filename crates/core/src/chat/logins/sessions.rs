@@ -44,12 +44,7 @@ impl ChatState {
 
     /// The deleted account to which that session belongs.
     pub fn deleted_owner(&self, session: &str) -> Option<Index> {
-        self.signed_owner(session).filter(|user| self.user_names().is_deleted(*user))
-    }
-
-    /// The account for which that session was signed. The session may have ended, so this authenticates nobody.
-    pub fn signed_owner(&self, session: &str) -> Option<Index> {
-        Some(self.session_key()?.read(session)?.user)
+        Some(self.session_key()?.read(session)?.user).filter(|user| self.user_names().is_deleted(*user))
     }
 
     /// Returns the content of a session or of an account's token, if it is valid. Takes the same time for any forged signature.

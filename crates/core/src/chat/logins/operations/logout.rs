@@ -3,8 +3,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
-use crate::chat::{ChatState, Refusal, SessionClaims};
-use crate::log::{Index, NameRef};
+use crate::chat::{ChatState, Refusal, RequestKey, SessionClaims};
+use crate::log::{Index, NameRef, RequestId};
 
 /// Ends the session or the token of the request, or all sessions of its author.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -18,6 +18,16 @@ pub struct Logout {
 }
 
 impl Logout {
+    /// Whether an earlier attempt has done this logout. Its session has ended then, so the request cannot prove its author again.
+    pub fn is_repeated(&self, chat: &ChatState, session: &str, id: &RequestId) -> bool {
+        let Some(session) = chat.session_key().and_then(|key| key.read(session)) else { return false };
+        let Some(earlier) = chat.recall(&RequestKey::of_user(session.user, id)) else { return false };
+        // The id may be that of another request, so the sessions must really have ended.
+        let has_ended = !chat.accounts.is_valid(&session, chat.time());
+        let have_all_ended = chat.accounts.have_all_ended_since(session.user, earlier.index);
+        has_ended && (!self.all || have_all_ended)
+    }
+
     fn end_what_belongs_to_sessions(&self, chat: &mut ChatState, user: Index) {
         let ended = (!self.all).then_some(self.session_id);
         chat.end_subscriptions(user, ended);
