@@ -62,7 +62,7 @@ pub enum Event {
         user: String,
     },
     /// The chat no longer accepts this session, because the cluster is another one or the token is invalid. Nothing
-    /// more is delivered. Log in with a new session. A write that was in flight is answered before this event.
+    /// more is delivered. Log in with a new session. The session's open writes are answered before this event.
     SessionRejected(Failure),
     /// The session now shows everything that happens in the channel after index `after`.
     Following {

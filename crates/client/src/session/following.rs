@@ -48,7 +48,7 @@ pub(super) struct Account {
     /// See [`Saved::written`].
     pub(super) written: BTreeMap<Index, String>,
     /// Why the chat has rejected the session, until the application is told.
-    rejection: Option<Box<Failure>>,
+    pub(super) rejection: Option<Box<Failure>>,
 }
 
 impl Account {
@@ -246,6 +246,7 @@ impl Session {
         if self.writing.is_none()
             && let Some(failure) = self.account.as_mut().and_then(|account| account.rejection.take())
         {
+            self.refuse_waiting_writes(&failure);
             self.leave_all();
             self.tell(Event::SessionRejected(*failure));
         }

@@ -332,7 +332,7 @@ impl Session {
 
     /// Handles a signal on a subscribed topic.
     pub fn signalled(&mut self, signal: &Signal) {
-        let Some(account) = &self.account else { return };
+        let Some(account) = self.account.as_ref().filter(|it| it.rejection.is_none()) else { return };
         if !matches!(signal, Signal::Typing { user, .. } if *user == account.user.display) {
             self.tell(Event::Signal(signal.clone()));
         }
@@ -452,6 +452,15 @@ impl Session {
             let english = "No answer to earlier requests: this one was not sent.";
             let failure = Failure::explained(service, Reason::Unavailable, text).in_english(english);
             let outcome = RequestOutcome::Failed(failure);
+            self.tell(Event::Answered(Answered { request, service, seen: self.seen, index: 0, outcome }));
+        }
+    }
+
+    /// Refuses the queued writes of a rejected session. They would otherwise be sent without an author.
+    fn refuse_waiting_writes(&mut self, rejection: &Failure) {
+        for Waiting { request, body, .. } in std::mem::take(&mut self.waiting) {
+            let service = body.service();
+            let outcome = RequestOutcome::Refused(Failure { service: Some(service), ..rejection.clone() });
             self.tell(Event::Answered(Answered { request, service, seen: self.seen, index: 0, outcome }));
         }
     }

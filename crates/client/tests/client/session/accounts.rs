@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_client::operation::{DeleteAccount, Logout};
 use papo_client::{Ask, Event, RequestOutcome, Timing};
-use papo_core::chat::ConversationName;
+use papo_core::chat::{ConversationName, Signal};
 use papo_wire::reply::{Failure, Reason};
 use papo_wire::request::Body;
 
@@ -97,7 +97,6 @@ fn rejected_during_logout() -> (Harness, Sent) {
 #[test]
 fn a_write_that_ends_the_session_is_answered_before_the_end_is_reported() {
     let (mut harness, logout) = rejected_during_logout();
-    harness.ask("later", join("outro"));
     harness.answer(logout.call, 21, Ok(done()));
     assert!(
         matches!(harness.events[..], [Event::Answered(_), Event::SessionRejected(_)]),
@@ -109,12 +108,23 @@ fn a_write_that_ends_the_session_is_answered_before_the_end_is_reported() {
 }
 
 #[test]
+fn the_queued_writes_of_a_rejected_session_are_refused_without_being_sent() {
+    let (mut harness, logout) = rejected_during_logout();
+    harness.ask("join", join("outro"));
+    harness.answer(logout.call, 21, Ok(done()));
+    assert!(is_estranged(&harness));
+    assert_eq!(harness.outcome("join").failure().map(|it| it.reason), Some(Reason::InvalidSession));
+    assert_eq!(harness.last().call, logout.call);
+}
+
+#[test]
 fn a_rejected_session_shows_nothing_more_and_ends_even_if_its_write_gets_no_answer() {
     let (mut harness, logout) = rejected_during_logout();
     harness.clear();
+    harness.session.signalled(&Signal::TeamChanged);
     harness.deliver(in_channel(22, "geral"), 0);
     harness.pass(Timing::default().deadline);
-    assert!(!harness.events.iter().any(|event| matches!(event, Event::Message(_))));
+    assert!(!harness.events.iter().any(|event| matches!(event, Event::Message(_) | Event::Signal(_))));
     assert!(harness.sent.iter().all(|sent| sent.call == logout.call));
     assert!(is_estranged(&harness));
 }
