@@ -79,6 +79,20 @@ test('what may pass is tried again, what was refused is not', () => {
   assert.notEqual(connection.outbox.next().request.request_id, request_id, 'the chat would refuse the old id again');
 });
 
+for (const reason of ['invalid_session', 'second_factor_required']) {
+  test(`a write that is refused with ${reason} keeps its id for the next login`, () => {
+    const connection = open();
+    gateway.accept();
+    connection.write('publish', { channel: 'geral', message: 'oi' });
+    const [first] = gateway.requests;
+    gateway.tell({ event: 'answer', request_id: first.request_id, outcome: 'refused', reason });
+
+    open();
+    gateway.accept();
+    assert.deepEqual(gateway.requests, [first]);
+  });
+}
+
 test('a write that was sent more than a day ago waits for the user, since the chat has forgotten its id', () => {
   open().write('publish', { channel: 'geral', message: 'oi' });
   gateway.accept();

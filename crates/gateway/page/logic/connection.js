@@ -17,6 +17,9 @@ const MOST_REFUSALS = 4;
 /** The reasons of temporary failures, after which the same request may succeed. */
 export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
 
+/** The reasons that leave a write in the outbox. The refusal of a session says nothing about the write, or about an earlier attempt of it. */
+export const UNDECIDED = new Set([...PASSING, 'invalid_session', 'second_factor_required']);
+
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
   operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', ...HAPPENINGS],
@@ -287,7 +290,7 @@ export class Connection {
 
   /** @param {Write} write @param {ChatEvent} answer */
   #settleWrite(write, { outcome, index, reason, description, retry_after_ms = RETRY }) {
-    const isPassing = outcome === 'unknown' || (outcome !== 'stored' && PASSING.has(reason));
+    const isPassing = outcome === 'unknown' || (outcome !== 'stored' && UNDECIDED.has(reason));
     if (write.withdrawn || write.isSuperseded) {
       if (write !== this.#sending) return;
       const refusals = (this.#refusals.get(write) ?? 0) + (outcome === 'stored' || isPassing ? 0 : 1);

@@ -1,5 +1,5 @@
 /** What the chat is asked before a write is sent, if the write may have arrived already or may have become needless. */
-import { PASSING } from './connection.js';
+import { UNDECIDED } from './connection.js';
 import { isMessage } from './pending.js';
 
 /** @typedef {import('./client.js').Client} Client */
@@ -105,6 +105,6 @@ async function hasLookalike({ connection, user }, { request, follows }) {
 
 /** After any other failure, as during an upgrade, the page does without the answer. @param {{reason: string}} error @returns {undefined} */
 function throwIfPassing(error) {
-  if (error.reason === 'offline' || PASSING.has(error.reason)) throw error;
+  if (error.reason === 'offline' || UNDECIDED.has(error.reason)) throw error;
   return undefined;
 }
