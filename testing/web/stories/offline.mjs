@@ -136,7 +136,7 @@ test('a device forgets what its user may no longer see as a guest, and the whole
 
   net.restore();
   await page.goto(`${net.address}/#/c/canteiro`);
-  await settled(page, 'Vou buscar');
+  for (const reader of [page, admin]) await settled(reader, 'Vou buscar');
   for (const text of ['fábrica', 'diretoria-geral', 'Osvaldo']) await lacks(page, text);
   await holds(page, '"text":"Vou buscar"');
   net.cut();

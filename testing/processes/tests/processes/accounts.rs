@@ -148,6 +148,7 @@ fn a_password_is_hidden_while_typed_and_allows_a_new_login() {
     type_secret(&mut phone, "outra vez: ", "sua senha mudou");
     let mut laptop = device("laptop");
     type_secret(&mut laptop, "Senha de ana", "você entrou como ana");
+    laptop.see("ana> ");
 
     phone.type_in("/encerrar\r");
     phone.see("ana saiu");
