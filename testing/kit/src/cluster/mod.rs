@@ -13,11 +13,11 @@ mod gateway;
 mod layout;
 mod ports;
 mod process;
+mod turns;
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, TryLockError};
 use std::time::Duration;
 
 use papo_transport::HostPort;
@@ -36,20 +36,18 @@ pub use gateway::{Browser, Gateway, HttpAnswer};
 pub use layout::{CLIENTS, REFERENCIA, Route, Shape, local};
 pub use ports::{free_port, free_ports};
 pub use process::{Process, ProcessExit, beside, mortal};
+pub use turns::{Turn, take_turn};
 
 /// How long anything may take on this machine under load. It is generous, because it only ends what has failed.
 pub const PATIENCE: Duration = Duration::from_secs(60);
 /// How long a servidor may take to answer a status request.
 const ANSWER: Duration = Duration::from_millis(500);
-/// How often [`take_turn`] checks whether another cluster may start.
-const BETWEEN_LOOKS: Duration = Duration::from_millis(50);
 /// The number of lines of each log that a failure prints.
 const TAIL: usize = 25;
 /// If this variable is in the environment, a failed test leaves its directory behind.
 const KEEP: &str = "PAPO_KEEP";
 
-/// A running Papo in a directory of its own, which is deleted with it. A process runs at most three at a time, so that they do
-/// not starve each other.
+/// A running Papo in a directory of its own, which is deleted with it. It starts only once its test has [a turn](take_turn).
 #[derive(Debug)]
 pub struct Cluster {
     members: Vec<String>,
@@ -58,22 +56,7 @@ pub struct Cluster {
     /// Declared before the directory, so that the processes have ended when it is deleted.
     processes: BTreeMap<String, Process>,
     folder: TempDir,
-    _turn: MutexGuard<'static, ()>,
-}
-
-static TURNS: [Mutex<()>; 3] = [const { Mutex::new(()) }; 3];
-
-/// Waits until fewer than three clusters run. A poisoned lock is fine: a failed test leaves nothing that the next one uses.
-pub fn take_turn() -> MutexGuard<'static, ()> {
-    loop {
-        for turn in &TURNS {
-            match turn.try_lock() {
-                Ok(turn) => return turn,
-                Err(TryLockError::Poisoned(turn)) => return turn.into_inner(),
-                Err(TryLockError::WouldBlock) => std::thread::sleep(BETWEEN_LOOKS),
-            }
-        }
-    }
+    _turn: Turn,
 }
 
 impl Cluster {

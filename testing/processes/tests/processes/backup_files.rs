@@ -25,7 +25,7 @@ fn start(variables: &[(&str, &str)]) -> Cluster {
     cluster
 }
 
-/// Both chats of a test take a turn. If two tests held one each, and waited for the second, neither might get it.
+/// Stops a chat, and starts an empty one.
 fn replace(cluster: Cluster, variables: &[(&str, &str)]) -> Cluster {
     drop(cluster);
     start(variables)
