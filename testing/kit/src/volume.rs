@@ -10,9 +10,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use rustix::fs::statvfs;
+use rustix::mount::{MountFlags, mount_remount};
 
 /// How often shrinking a volume in use is tried.
-const TRIES: usize = 20;
+const TRIES: usize = 10_000;
 
 /// A mounted volume. It is unmounted when this is dropped.
 #[derive(Debug)]
@@ -69,7 +70,7 @@ impl Volume {
         let shrink = || {
             let disk = statvfs(&self.path)?;
             let used = (disk.f_blocks - disk.f_bfree) * disk.f_frsize;
-            self.remount(&format!("size={}", used + left))
+            self.remount(MountFlags::empty(), &format!("size={}", used + left))
         };
         // The volume cannot be smaller than its content, and a process may write to it in the meantime.
         (0..TRIES).find_map(|_| shrink().ok()).map_or_else(shrink, Ok)
@@ -80,7 +81,7 @@ impl Volume {
     /// # Errors
     /// If the system refuses.
     pub fn relieve(&self) -> io::Result<()> {
-        self.remount(&format!("rw,size={}", self.size))
+        self.remount(MountFlags::empty(), &format!("size={}", self.size))
     }
 
     /// Makes the volume read-only. No process may have a file open for writing.
@@ -88,13 +89,12 @@ impl Volume {
     /// # Errors
     /// If the system refuses.
     pub fn forbid_writing(&self) -> io::Result<()> {
-        self.remount("ro")
+        self.remount(MountFlags::RDONLY, "")
     }
 
-    fn remount(&self, options: &str) -> io::Result<()> {
-        // Its current options name a user that may not exist in this namespace.
-        let arguments = ["--options-mode=ignore", "-o", &format!("remount,{options}")];
-        run("mount", arguments.map(OsStr::new), &self.path)
+    /// Calls the system itself, because a busy volume grows in the time that the program `mount` takes to start.
+    fn remount(&self, flags: MountFlags, options: &str) -> io::Result<()> {
+        Ok(mount_remount(&self.path, flags, options)?)
     }
 }
 
@@ -167,5 +167,21 @@ mod tests {
             ("kept".into(), "kept, too".into())
         );
         assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 1, "nothing else is left");
+    }
+
+    #[test]
+    fn a_volume_shrinks_while_it_grows() {
+        const SIZE: u64 = 256 << 20;
+        let folder = tempfile::tempdir().expect("a folder");
+        let path = folder.path().join("disk");
+        fs::create_dir(&path).expect("a folder");
+        let volume = Volume::over(&path, SIZE).expect("it was tried");
+        let mut file = fs::File::create(path.join("log")).expect("there is room");
+        let writer = std::thread::spawn(move || {
+            while io::Write::write_all(&mut file, &[0; 16]).is_ok() {}
+            file.metadata().expect("it is open").len()
+        });
+        volume.leave(0).expect("it is ours");
+        assert!(writer.join().expect("it ends") < SIZE);
     }
 }
