@@ -107,6 +107,7 @@ impl Received {
 
     fn is_open(&mut self, chat: &ChatState, now: Option<WallTime>) -> bool {
         match self.body {
+            _ if self.limit_read_token(chat).is_err() => false,
             // The servidor has limits of its own for these.
             _ if self.body.operation().is_some_and(Operation::is_upload) => false,
             // Only the log decides whether the name is free.
@@ -124,7 +125,7 @@ impl Received {
                 | Operation::DisableSecondFactor(_)
                 | Operation::DropPassword(_),
             ) => false,
-            Body::Write(Operation::CreateToken(_)) => {
+            Body::Write(Operation::CreateToken(_) | Operation::CreateReadToken(_)) => {
                 now.is_some_and(|now| self.prove(chat, now).is_ok())
                     && self.user_with_second_factor(chat).is_none()
             }
@@ -188,6 +189,7 @@ impl Received {
     /// # Errors
     /// Returns why the request is refused.
     pub fn step(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+        self.limit_read_token(chat)?;
         match &self.body {
             Body::Write(Operation::Login(_)) => {
                 let next = self.enter(chat, at)?;
@@ -227,7 +229,9 @@ impl Received {
         }
         Ok(match &self.body {
             Body::Write(Operation::EnableSecondFactor(_)) => self.enable_second_factor(chat, at)?,
-            Body::Write(Operation::CreateToken(_)) => self.after_code(chat, at, Step::Order)?,
+            Body::Write(Operation::CreateToken(_) | Operation::CreateReadToken(_)) => {
+                self.after_code(chat, at, Step::Order)?
+            }
             Body::Write(Operation::DisableSecondFactor(it)) => {
                 self.disable_second_factor(chat, at, it.user.as_ref())?
             }
@@ -235,7 +239,9 @@ impl Received {
             Body::Write(Operation::AcceptInvitation(_)) => self.accept_invitation(chat, at)?,
             Body::Write(Operation::SetUp(_)) => self.set_up(chat, at)?,
             Body::Write(_) if self.concerns_identity() => self.identity_step(chat, at)?,
-            Body::Write(operation) => operation.handler().target_entry().map_or(Step::Order, Step::LookUp),
+            Body::Write(operation) => {
+                operation.handler().entry_to_authorize(chat).map_or(Step::Order, Step::LookUp)
+            }
             Body::Import { .. } | Body::Restore(_) => self.import_step(chat)?,
             Body::Read(query) => {
                 let query = query.clone();
@@ -282,7 +288,7 @@ impl Received {
     pub fn authorize(&mut self, chat: &ChatState, entry: Option<&Entry>) -> Result<(), Refusal> {
         let author = self.author();
         let Body::Write(operation) = &mut self.body else { return Ok(()) };
-        let target = operation.handler().target_entry();
+        let target = operation.handler().entry_to_authorize(chat);
         let record = entry.filter(|entry| Some(entry.index) == target).and_then(|entry| chat.target(entry));
         let record = record.ok_or(Refusal::NoSuchMessage)?;
         operation.handler_mut().authorize(chat, &author, &record)?;

@@ -26,6 +26,7 @@ impl Received {
                     Operation::SetPassword(_)
                         | Operation::DropPassword(_)
                         | Operation::CreateToken(_)
+                        | Operation::CreateReadToken(_)
                         | Operation::SetUp(_)
                         | Operation::Subscribe(_)
                         | Operation::EnableSecondFactor(_)
@@ -36,6 +37,25 @@ impl Received {
             _ => false,
         };
         if outlasts && self.has_token() { Err(Refusal::Denied.into()) } else { Ok(()) }
+    }
+
+    /// Refuses all but reading to a token that only reads.
+    pub(crate) fn limit_read_token(&self, chat: &ChatState) -> Result<(), Reason> {
+        let only_reads = match &self.body {
+            Body::Read(query) => query.only_reads(),
+            Body::Features | Body::Status => true,
+            // Such a login writes nothing, and returns the same token.
+            Body::Write(Operation::Login(_)) => self.password.is_none() && self.invitation.is_none(),
+            Body::Write(_)
+            | Body::Invitation { .. }
+            | Body::Import { .. }
+            | Body::Restore(_)
+            | Body::Export { .. } => false,
+        };
+        if !only_reads && self.session.as_deref().is_some_and(|token| chat.is_read_token(token)) {
+            return Err(Refusal::ReadOnlyToken.into());
+        }
+        Ok(())
     }
 
     /// Makes the request a message of its hook, in the hook's channel. Otherwise a hook can only ask for `features`, which

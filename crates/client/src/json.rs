@@ -117,6 +117,8 @@ pub const fn signal_name(signal: &Signal) -> &'static str {
         Signal::Expired { .. } => "expired",
         Signal::EmojiChanged { .. } => "emoji_changed",
         Signal::TeamChanged => "team_changed",
+        Signal::Interaction { .. } => "interaction",
+        Signal::Ephemeral { .. } => "ephemeral",
     }
 }
 

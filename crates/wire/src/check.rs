@@ -1,8 +1,8 @@
 //! Checks the names and texts in every incoming message, from any sender.
 
 use papo_core::chat::operation::{
-    CreateInvitationLink, Field, InvalidKey, Login, React, SetNotifyLevel, SetProfile, SetRetention,
-    SingleSignOn, SsoClaimsFields, StartUpload, SubscribeFields, UploadChunk,
+    CreateInvitationLink, CreateReadToken, Field, InvalidKey, Login, React, SetControls, SetNotifyLevel,
+    SetProfile, SetRetention, SingleSignOn, SsoClaimsFields, StartUpload, SubscribeFields, UploadChunk,
 };
 use papo_core::chat::query::Query;
 use papo_core::chat::{Attachment, CHUNK_BYTES, MAX_FILES, Operation, PasswordHash, Subscription};
@@ -125,6 +125,8 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     // Only the message that it edits shows whether there are files.
     let may_be_empty =
         has_files || matches!(operation, Operation::EditMessage(edit) if edit.message.as_str().is_some());
+    // A message may consist of buttons alone.
+    let may_be_empty = may_be_empty || matches!(operation, Operation::SetControls(_));
     match operation {
         Operation::StartUpload(start) => return upload(start, origin),
         Operation::UploadChunk(chunk) => {
@@ -141,7 +143,9 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
             let name = takes(NameKind::Channel, rename.title.as_str().unwrap_or_default())?;
             (rename.title, rename.name) = (name.display.as_str().into(), Some(name.into()));
         }
-        Operation::CreateToken(token) if origin != Origin::Backup => {
+        Operation::CreateToken(token) | Operation::CreateReadToken(CreateReadToken { keys: token, .. })
+            if origin != Origin::Backup =>
+        {
             let label = token.name.as_str().unwrap_or_default().trim();
             let is_valid =
                 (1..=NAME_LETTERS).contains(&label.chars().count()) && !label.contains(char::is_control);
@@ -197,6 +201,7 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
             }
             Field::NewName(kind, _, name) => *name = NameRef::ByName(takes(kind, name.display())?),
             Field::Text(_, Text::Erased(_)) | Field::InvitationGrant(_) if origin == Origin::Backup => {}
+            Field::Text(key, _) if SetControls::JSON_KEYS.contains(&key) => {}
             Field::Text(_, text) => {
                 let said = text.as_str().unwrap_or_default();
                 *text = match origin {

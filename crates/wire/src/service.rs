@@ -81,7 +81,7 @@ impl Service {
 
     /// Whether it may need a code of the second factor.
     pub fn takes_a_code(self) -> bool {
-        self.may_hash() || matches!(self.0, "sso_login" | "token")
+        self.may_hash() || matches!(self.0, "sso_login" | "token" | "read_token")
     }
 
     /// Whether the service may change the replicated state. If such a request is not answered, it may or may not have taken effect.

@@ -112,7 +112,7 @@ impl MemoryChat {
             *named = name(named.display()).into();
         }
         let handler = operation.handler_mut();
-        if let Some(target) = handler.target_entry() {
+        if let Some(target) = handler.entry_to_authorize(&self.state) {
             let entry = self.tables.entry(target).filter(|entry| was_accepted(&self.tables, entry));
             let record = entry.and_then(|entry| self.state.target(&entry)).ok_or(Refusal::NoSuchMessage)?;
             handler.authorize(&self.state, &name(author), &record)?;

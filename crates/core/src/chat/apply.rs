@@ -98,6 +98,7 @@ impl ChatState {
                     self.add_to_directory(user, entry);
                 }
                 self.note_history(context.author);
+                self.note_in_apps(entry, context);
                 // The steps of a restore must leave the chat as it was.
                 if operation.is_some() {
                     self.expire_in_logins();
@@ -113,7 +114,10 @@ impl ChatState {
                 let is_discarded = is_erased
                     || matches!(
                         refusal,
-                        Refusal::Archived | Refusal::AnnouncementsOnly | Refusal::GuestOutOfReach
+                        Refusal::Archived
+                            | Refusal::AnnouncementsOnly
+                            | Refusal::GuestOutOfReach
+                            | Refusal::BotLoop
                     )
                     || self.is_guest(context.author) && refusal == Refusal::Denied;
                 ApplyResult { outcome: Outcome::Refused(refusal), is_discarded, ..result }
@@ -195,6 +199,7 @@ impl ChatState {
                 {
                     return Err(Refusal::Denied);
                 }
+                self.require_allowance(operation, context)?;
                 operation.handler().apply(self, context)?;
             }
             Payload::Restore(step) => self.restore(step, context)?,

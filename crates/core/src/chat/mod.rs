@@ -26,6 +26,7 @@
 //! | `files` | uploads, profile pictures, custom emoji |
 //! | `messages` | sending, editing, deleting, reactions, pins, history |
 //! | `attention` | what is unread or saved, the sidebar, presence, notifications |
+//! | `apps` | bots that listen: their events, commands and presses |
 //! | `search` | finding messages |
 //! | `retention` | erasing old messages |
 //! | `logins` | passwords, single sign-on, second factors, invitations |
@@ -39,6 +40,7 @@
 mod accounts;
 mod administration;
 mod apply;
+mod apps;
 mod attention;
 mod channels;
 mod cluster;
@@ -73,6 +75,8 @@ pub use accounts::sessions::{INVITATION_PREFIX, Invitation, SessionClaims};
 pub use accounts::traces::Trace;
 pub use administration::archives::{MAX_PLACES, PLACE_BYTES};
 pub use apply::ApplyResult;
+pub use apps::interactions::{ANSWER_TIME, InteractionState};
+pub use apps::sockets::SOCKET_LEASE;
 pub use attention::live::{Live, Signal};
 pub use attention::notification::{
     DueReminder, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep, Route,
@@ -96,6 +100,7 @@ pub use logins::setup_links::{SETUP_LINK_LIFETIME, is_setup_link};
 pub use logins::sign_on::SignOnStep;
 pub use logins::totp::Totp;
 pub use messages::authored::BulkDeletion;
+pub use messages::control::{Confirmation, Control, MenuOption};
 pub use messages::reactions::ReactionGroup;
 pub use name_resolver::NameResolver;
 pub use operation::Operation;

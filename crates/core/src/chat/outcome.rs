@@ -243,6 +243,42 @@ refusals! {
     /// A setup link works only while the chat has no administrator.
     SetupEnded = 68, "setup_ended", "Este chat já tem um administrador, e por isso o link de configuração não vale mais.",
         "This chat has an administrator already, so the setup link no longer works.";
+    /// The request came with a token that only reads. Only a servidor says so, never the log.
+    ReadOnlyToken = 69, "read_only_token", "Este token só serve para ler.",
+        "This token only reads.";
+    /// The account is a person's or a hook's.
+    NotABot = 70, "not_a_bot", "Isto pede a conta de um bot.",
+        "This needs the account of a bot.";
+    /// Clients handle a command of that name themselves.
+    BuiltInCommand = 71, "built_in_command", "O Papo já usa um comando com este nome. Escolha outro.",
+        "Papo itself uses a command with this name. Choose another one.";
+    /// Another bot has that command.
+    CommandTaken = 72, "command_taken", "Outro bot já tem um comando com este nome.",
+        "Another bot has a command with this name already.";
+    /// The chat has as many commands as allowed.
+    TooManyCommands = 73, "too_many_commands", "O chat já tem 1000 comandos. Remova algum antes.",
+        "The chat has 1000 commands already. Remove one first.";
+    /// No bot that the author can reach has that command.
+    NoSuchCommand = 74, "no_such_command", "Comando não existe.",
+        "There is no such command.";
+    /// The message has no such button, menu or option.
+    NoSuchControl = 75, "no_such_control", "A mensagem não tem este botão ou esta opção, ou não tem mais.",
+        "The message does not have this button or option, or no longer has it.";
+    /// Several controls of the message fit the request.
+    AmbiguousControl = 76, "ambiguous_control", "Vários botões têm este `action_id`. Informe também o `block_id`.",
+        "Several buttons have this `action_id`. Give the `block_id` too.";
+    /// The bot can no longer get a press of that message.
+    BotGone = 77, "bot_gone", "O bot desta mensagem foi desativado, ou não está nesta conversa.",
+        "The bot of this message is deactivated, or is not in this conversation.";
+    /// As many commands and presses wait as allowed.
+    TooManyInteractions = 78, "too_many_interactions", "Há comandos e cliques demais esperando por bots. Tente de novo em dois minutos.",
+        "Too many commands and presses are waiting for bots. Try again in two minutes.";
+    /// The command or the press is unknown, too old, or somebody else's.
+    NoSuchInteraction = 79, "no_such_interaction", "Este comando ou clique não existe, ou tem mais de meia hora.",
+        "There is no such command or press, or it is older than half an hour.";
+    /// The bot has answered other bots too often.
+    BotLoop = 80, "bot_loop", "Este bot já respondeu a outros bots 30 vezes neste minuto. Talvez estejam respondendo um ao outro.",
+        "This bot has answered other bots 30 times in this minute. They may be answering each other.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

@@ -72,6 +72,12 @@ const fn stays_out_of_backups(operation: &Operation) -> bool {
                 | Operation::NoteInvitation(_)
                 | Operation::RecordArchive(_)
                 | Operation::RetireArchive(_)
+                | Operation::RunCommand(_)
+                | Operation::Press(_)
+                | Operation::Acknowledge(_)
+                | Operation::ExpireInteractions(_)
+                | Operation::Heard(_)
+                | Operation::SkipBacklog(_)
         )
 }
 

@@ -85,6 +85,7 @@ impl ChatState {
         self.programs.load(texts)?;
         self.files.load(texts)?;
         self.attention.load(texts)?;
+        self.apps.load(texts)?;
         self.logins.load(texts)?;
         self.administration.load(texts)
     }

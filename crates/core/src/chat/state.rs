@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::accounts::Accounts;
 use super::administration::Administration;
+use super::apps::Apps;
 use super::attention::Attention;
 use super::channels::Channels;
 use super::cluster::Cluster;
@@ -39,6 +40,7 @@ pub struct ChatState {
     pub(super) files: Files,
     pub(super) messages: Messages,
     pub(super) attention: Attention,
+    pub(super) apps: Apps,
     pub(super) retention: Retention,
     pub(super) logins: Logins,
     pub(super) administration: Administration,
@@ -96,6 +98,7 @@ impl ChatState {
             files: Files::default(),
             messages: Messages::default(),
             attention: Attention::default(),
+            apps: Apps::default(),
             retention: Retention::default(),
             logins: Logins::default(),
             administration: Administration::default(),

@@ -1,4 +1,5 @@
-//! The writes that a servidor makes by itself: batches of read markers, due reminders, the end of guests, and the erasure of deleted channels.
+//! The writes that a servidor makes by itself: batches of read markers, due reminders, the end of guests and of unanswered commands, and
+//! the erasure of deleted channels.
 //!
 //! They go through the core like any write, so they reach whoever coordinates.
 
@@ -83,7 +84,10 @@ impl<B> ClientRequests<B> {
                 .due_reminders(replica.agreed_time(now))
                 .map(|(user, it)| (Some((user, it.target)), it.into()));
             let guests = replica.chat().due_deactivations(replica.confirmed_time(now)).map(|it| (None, it));
-            let due: Vec<(_, Operation)> = guests.chain(reminders).take(REMINDERS_AT_ONCE).collect();
+            let overdue =
+                replica.chat().overdue_interactions(replica.agreed_time(now)).map(|it| (None, it.into()));
+            let due: Vec<(_, Operation)> =
+                guests.chain(overdue).chain(reminders).take(REMINDERS_AT_ONCE).collect();
             for (reminder, operation) in due {
                 let user = reminder.map(|(user, _)| user);
                 let token = self.submit(now, replica, user, operation.into());

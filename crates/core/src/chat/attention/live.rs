@@ -1,4 +1,4 @@
-//! What a servidor knows outside the log: who is online, and read markers that are not logged yet.
+//! What a servidor knows outside the log: who is online, which bots are connected, and read markers that are not logged yet.
 //!
 //! Brokers send the requests that use this to the coordinator, so it is in one place. A crash loses it. Presence returns
 //! with the next heartbeats, and markers fall back to the last ones in the log.
@@ -9,9 +9,12 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::apps::sockets::Sockets;
 use crate::chat::operation::{Marker, SaveMarkers};
 use crate::chat::views::Change;
-use crate::chat::{ChatState, ConversationId, ConversationTopic, Timeline, ViewUpdate};
+use crate::chat::{
+    ChatState, Control, ConversationId, ConversationTopic, InteractionState, Timeline, ViewUpdate,
+};
 use crate::clock::{Instant, WallTime, timestamp};
 use crate::log::{Index, NameRef};
 
@@ -97,11 +100,59 @@ pub enum Signal {
     },
     /// The team has another name, picture or rule for copies on devices. Only users who have sent `presence` get it.
     TeamChanged,
+    /// A bot has answered a command or a press of the receiver, or has let it expire. A bot gets this while one waits for it.
+    #[non_exhaustive]
+    Interaction {
+        /// The index of the command or the press.
+        interaction: Index,
+        /// What has become of it.
+        state: InteractionState,
+        /// The bot.
+        bot: String,
+        /// The name of the command, if it is one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        command: Option<String>,
+        /// The channel, if it was in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The other person of a private conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// The root of the thread, if it was in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        thread: Option<Index>,
+    },
+    /// A bot shows a message to the receiver alone. It replaces an earlier one with the same `user` and `id`.
+    #[non_exhaustive]
+    Ephemeral {
+        /// Tells it from the bot's other ephemeral messages.
+        id: u64,
+        /// The bot.
+        user: String,
+        /// The channel, if it is in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The other person of a private conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// The root of the thread, if it is in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        thread: Option<Index>,
+        /// Its text. Without text and controls, the earlier message is only removed.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        message: Option<String>,
+        /// Its buttons and menus.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        controls: Vec<Control>,
+        /// What `press` needs instead of a `target`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        proof: Option<String>,
+    },
 }
 
 impl Signal {
     /// The values of `service` that signals have.
-    pub const WIRE_NAMES: [&str; 10] = [
+    pub const WIRE_NAMES: [&str; 12] = [
         "read",
         "typing",
         "member_joined",
@@ -112,6 +163,8 @@ impl Signal {
         "marks_changed",
         "emoji_changed",
         "team_changed",
+        "interaction",
+        "ephemeral",
     ];
 }
 
@@ -127,6 +180,7 @@ pub struct Live {
     saving: Vec<(Index, Place, Index)>,
     count: usize,
     online_until: BTreeMap<Index, Instant>,
+    pub(in crate::chat) sockets: Sockets,
     signals: Vec<(ConversationTopic, Signal)>,
     notices: Vec<(ConversationTopic, Index)>,
 }
@@ -209,7 +263,7 @@ impl Live {
     }
 
     /// Publishes a signal in a channel, or to the devices of a user. An inbox whose topic everybody can guess gets none.
-    pub(super) fn signal(&mut self, chat: &ChatState, to: ConversationId, signal: Signal) {
+    pub(in crate::chat) fn signal(&mut self, chat: &ChatState, to: ConversationId, signal: Signal) {
         if matches!(to, ConversationId::Channel(_)) || chat.has_private_topic(to) {
             self.signals.push((chat.topic(to), signal));
         }
@@ -293,6 +347,11 @@ impl Live {
                     self.signal_everybody(chat, &signal);
                 }
                 Change::Team => self.signal_everybody(chat, &Signal::TeamChanged),
+                Change::Interaction { entry } => {
+                    if let Some((user, signal)) = chat.interaction_signal(entry) {
+                        self.signal(chat, ConversationId::User(user), signal);
+                    }
+                }
                 _ => {}
             }
         }

@@ -75,6 +75,7 @@ impl ChatState {
                 self.cluster.forks.push(Fork { index, digest, until, history, is_rehearsal: true });
                 self.fork_session_key(index, history);
                 self.files.forget_storage();
+                self.skip_all_backlogs(index);
             }
             ForkStep::MoveToDisks(operation) => {
                 let Operation::UploadChunk(chunk) = &**operation else { return Err(Refusal::Denied) };

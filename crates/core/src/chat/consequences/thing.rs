@@ -184,6 +184,12 @@ pub enum Matter {
     /// Whether devices keep a copy of recent messages.
     #[strum(to_string = "keeping of copies on devices")]
     DeviceCopies,
+    /// A command of a bot, by its name.
+    #[strum(to_string = "command")]
+    Command,
+    /// The buttons and menus of a message.
+    #[strum(to_string = "buttons")]
+    Controls,
 }
 
 impl Matter {
@@ -248,6 +254,8 @@ impl Matter {
             | Self::TeamName
             | Self::TeamPicture
             | Self::DeviceCopies
+            | Self::Command
+            | Self::Controls
             | Self::Subscription => false,
         }
     }

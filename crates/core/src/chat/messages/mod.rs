@@ -1,11 +1,12 @@
 //! Messages: sending, editing, deleting, reacting, pinning, and reading them.
 //!
-//! **Keeps** which messages are edited, deleted or have just expired. Texts are in the log, and all else is in the [views](super::views).
+//! **Keeps** which messages are edited, deleted, have controls or have just expired. Texts are in the log, and all else is in the [views](super::views).
 //!
 //! **Uses** `accounts`, `channels` and `files`. Against the order, it asks `attention` who follows all threads of a conversation, and for
 //! the status of a recipient.
 
 pub(super) mod authored;
+pub(super) mod control;
 pub(super) mod operations;
 pub(super) mod reactions;
 pub(super) mod reads;
@@ -32,6 +33,8 @@ pub(super) struct Messages {
     revisions: Revisions,
     /// The messages that a restore brought without their text.
     textless: Revisions,
+    /// For each message with buttons or menus, the entry that holds them.
+    controls: Revisions,
     /// The conversations whose last message cannot be unread.
     backfilling: BTreeSet<Timeline>,
     /// The conversations whose last message is imported, each with the time of that message.
@@ -45,7 +48,7 @@ pub(super) struct Messages {
 impl Messages {
     /// About how many bytes of memory edits and deletions take.
     pub(super) fn memory(&self) -> u64 {
-        self.revisions.memory() + self.textless.memory()
+        self.revisions.memory() + self.textless.memory() + self.controls.memory()
     }
 }
 
@@ -53,6 +56,17 @@ impl ChatState {
     /// The edit that holds the text of a message, if it was edited and is not deleted.
     pub(super) fn revision(&self, message: Index) -> Option<Index> {
         self.messages.revisions.get(message).flatten()
+    }
+
+    /// The entry that holds the buttons and menus of a message.
+    pub(super) fn controls_of(&self, message: Index) -> Option<Index> {
+        self.messages.controls.get(message).flatten()
+    }
+
+    /// Call it whenever the text of a message is erased, because the entry of its controls repeats that text.
+    fn remove_controls(&mut self, message: Index) {
+        self.erasures.extend(self.controls_of(message).map(ErasableData::Text));
+        self.messages.controls.remove(message);
     }
 
     pub(super) fn is_deleted_message(&self, message: Index) -> bool {
@@ -73,6 +87,7 @@ impl ChatState {
         let edit = self.revision(entry);
         self.erasures.extend([entry].into_iter().chain(edit).map(ErasableData::Text));
         self.end_files_of(entry);
+        self.remove_controls(entry);
         self.messages.revisions.remove(entry);
         self.messages.textless.remove(entry);
         if self.messages.just_expired.len() == JUST_EXPIRED {

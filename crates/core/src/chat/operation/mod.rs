@@ -126,6 +126,16 @@ operations! {
     "time_zone" attention::time_zone::SetTimeZone,
     "device_copies" administration::device_copies::SetDeviceCopies,
     "withdraw" messages::withdraw::Withdraw,
+    "read_token" programs::read_token::CreateReadToken,
+    "controls" messages::controls::SetControls,
+    "command" apps::command::SetCommand,
+    "run_command" apps::run_command::RunCommand,
+    "press" apps::press::Press,
+    "acknowledge" apps::acknowledge::Acknowledge,
+    "expire_interactions" apps::expire_interactions::ExpireInteractions,
+    "listen" apps::listen::Listen,
+    "heard" apps::heard::Heard,
+    "skip_backlog" apps::skip_backlog::SkipBacklog,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
@@ -281,6 +291,11 @@ pub trait OperationHandler {
     /// The earlier entry that it refers to. That entry is looked up before this one is appended.
     fn target_entry(&self) -> Option<Index> {
         None
+    }
+
+    /// The entry that [`authorize`](OperationHandler::authorize) gets: the target, or a later one that holds a part of it.
+    fn entry_to_authorize(&self, _chat: &ChatState) -> Option<Index> {
+        self.target_entry()
     }
 
     /// Its fields that hold indices of earlier messages. A restore replaces them by those of the new log.
@@ -443,6 +458,7 @@ impl Operation {
             | KeepTraces::WIRE_NAME
             | NoteInvitation::WIRE_NAME
             | RecordArchive::WIRE_NAME
+            | ExpireInteractions::WIRE_NAME
             | AuditNote::WIRE_NAME => Some(Requester::Servidor),
             SingleSignOn::WIRE_NAME | SsoEmail::WIRE_NAME | SsoClaims::WIRE_NAME => Some(Requester::Gateway),
             _ => None,

@@ -62,6 +62,7 @@ pub(in crate::chat) struct Token {
     pub(super) purpose: Purpose,
     pub(super) digest: TokenDigest,
     pub(super) created: WallTime,
+    pub(super) only_reads: bool,
 }
 
 impl Token {
@@ -144,6 +145,12 @@ impl ChatState {
     /// The id of a valid token of either kind.
     pub fn token_id(&self, token: &str) -> Option<u64> {
         self.programs.tokens.find(token).map(|(id, _)| id)
+    }
+
+    /// Whether this is a valid token that only reads.
+    pub fn is_read_token(&self, token: &str) -> bool {
+        token.starts_with(TOKEN_PREFIX)
+            && self.programs.tokens.find(token).is_some_and(|(_, token)| token.only_reads)
     }
 
     /// The session that a token of an account stands for.

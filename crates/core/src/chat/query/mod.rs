@@ -28,6 +28,12 @@ pub use super::administration::reads::cluster::{
 pub use super::administration::reads::departure::{Handover, PassedChannel, PassedHook};
 pub use super::administration::reads::greeting::Greeting;
 pub use super::administration::reads::team::TeamInfo;
+pub use super::apps::reads::bot_events::{BotEvent, BotEventKind, BotEventPage, ThreadRoot};
+pub use super::apps::reads::bot_socket::SocketLease;
+pub use super::apps::reads::bot_status::BotStatus;
+pub use super::apps::reads::commands::{CommandInfo, CommandList};
+pub use super::apps::reads::ids::{ChannelId, FoundIds, LastingIds, UserId};
+pub use super::apps::reads::interaction_state::InteractionInfo;
 pub use super::attention::personal::PersonStatus;
 pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
 pub use super::attention::reads::local_time::PersonZone;
@@ -54,10 +60,12 @@ pub use super::logins::reads::second_factor::SecondFactorState;
 pub use super::logins::reads::setup_link::SetupLink;
 pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
 pub use super::messages::reads::message_at::FoundMessage;
+pub use super::messages::reads::message_controls::{ControlList, ControlledMessage};
 pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
 pub use super::messages::reads::own_messages::{OwnMessage, OwnMessagePage};
 pub use super::messages::reads::receipt::WriteReceipt;
 pub use super::messages::reads::repliers::{ReplierList, ThreadRepliers};
+pub use super::programs::reads::read_tokens::ReadTokenList;
 pub use super::programs::reads::tokens::{TokenInfo, TokenList};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
 pub use super::search::reads::search::{SearchHit, SearchPage};
@@ -115,6 +123,15 @@ queries! {
     "message_at" 4 messages::message_at::MessageAt => FoundMessage,
     "local_time" 4 attention::local_time::LocalTime => PersonZone,
     "receipt" 4 messages::receipt::Receipt => WriteReceipt,
+    "read_tokens" 4 programs::read_tokens::ReadTokens => ReadTokenList,
+    "message_controls" 4 messages::message_controls::MessageControls => ControlList,
+    "commands" 4 apps::commands::Commands => CommandList,
+    "interaction_state" 4 apps::interaction_state::DescribeInteraction => InteractionInfo,
+    "show_ephemeral" 4 apps::ephemeral::ShowEphemeral => Done,
+    "ids" 4 apps::ids::FindIds => FoundIds,
+    "bot_events" 4 apps::bot_events::BotEvents => BotEventPage,
+    "bot_socket" 4 apps::bot_socket::LeaseSocket => SocketLease,
+    "bot_status" 4 apps::bot_status::DescribeBot => BotStatus,
 }
 
 /// Handles one kind of query.
@@ -191,7 +208,74 @@ impl Query {
                 | "save_markers"
                 | "accounts"
                 | "directory_match"
+                | "show_ephemeral"
+                | "bot_socket"
+                | "bot_status"
         )
+    }
+
+    /// Whether a token that only reads may ask it. The others change something, or return a secret that would.
+    pub const fn only_reads(&self) -> bool {
+        match self {
+            Self::MarkRead(_)
+            | Self::Typing(_)
+            | Self::Presence(_)
+            | Self::SaveMarkersNow(_)
+            | Self::ShowEphemeral(_)
+            | Self::LeaseSocket(_)
+            | Self::Invitations(_)
+            | Self::SecondFactor(_)
+            | Self::MakeSetupLink(_) => false,
+            Self::Users(_)
+            | Self::Channels(_)
+            | Self::About(_)
+            | Self::History(_)
+            | Self::Sync(_)
+            | Self::Messages(_)
+            | Self::Search(_)
+            | Self::Directory(_)
+            | Self::Unread(_)
+            | Self::People(_)
+            | Self::Preferences(_)
+            | Self::PushStatus(_)
+            | Self::Tokens(_)
+            | Self::DescribeFile(_)
+            | Self::Download(_)
+            | Self::Storage(_)
+            | Self::RetentionPolicy(_)
+            | Self::Lookup(_)
+            | Self::Activity(_)
+            | Self::Threads(_)
+            | Self::Sidebar(_)
+            | Self::SavedMessages(_)
+            | Self::Departure(_)
+            | Self::OwnMessages(_)
+            | Self::Accounts(_)
+            | Self::Audit(_)
+            | Self::CustomEmoji(_)
+            | Self::PeopleChanges(_)
+            | Self::LoginRules(_)
+            | Self::RefusedLogins(_)
+            | Self::NamedInvitations(_)
+            | Self::Notices(_)
+            | Self::Doubles(_)
+            | Self::MatchDirectory(_)
+            | Self::AuditTrail(_)
+            | Self::Team(_)
+            | Self::Greet(_)
+            | Self::ClusterHealth(_)
+            | Self::Repliers(_)
+            | Self::MessageAt(_)
+            | Self::LocalTime(_)
+            | Self::Receipt(_)
+            | Self::ReadTokens(_)
+            | Self::MessageControls(_)
+            | Self::Commands(_)
+            | Self::DescribeInteraction(_)
+            | Self::FindIds(_)
+            | Self::BotEvents(_)
+            | Self::DescribeBot(_) => true,
+        }
     }
 }
 

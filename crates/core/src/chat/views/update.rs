@@ -46,6 +46,10 @@ pub enum Change {
     Reacted { message: Index, user: Index, emoji: String, remove: bool },
     /// A message was pinned or unpinned.
     Pinned { message: Index, remove: bool },
+    /// A message has other buttons and menus. The state knows which entry holds them.
+    Controls,
+    /// The command or the press in this entry has begun to wait, or has ceased to. No list has it.
+    Interaction { entry: Index },
     /// A user became a member of a channel.
     Joined { user: Index, channel: Index },
     /// A user joined a channel without an invitation.
@@ -99,6 +103,7 @@ impl Change {
             | Self::Deleted { .. }
             | Self::Detached { .. }
             | Self::Reacted { .. }
+            | Self::Controls
             | Self::Pinned { .. } => Some(RowKind::Hidden),
             _ => None,
         }

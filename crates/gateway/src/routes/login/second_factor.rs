@@ -23,12 +23,13 @@ use crate::routes::language::Language;
 use crate::routes::refused::Refused;
 
 /// None of these returns a session, which scripts must never see.
-const SERVICES: [&str; 8] = [
+const SERVICES: [&str; 9] = [
     "second_factor",
     "enable_second_factor",
     "disable_second_factor",
     "require_second_factor",
     "token",
+    "read_token",
     "drop_password",
     "accept_invitation",
     "setup",

@@ -81,7 +81,7 @@ pub struct Person {
 }
 
 impl Person {
-    pub(super) fn seen_by(asker: &Asker<'_>, user: Index) -> Self {
+    pub(in crate::chat) fn seen_by(asker: &Asker<'_>, user: Index) -> Self {
         let (chat, knows_all) = (asker.chat, asker.user == Some(user) || asker.administrator().is_ok());
         Self {
             user: chat.accounts.names.display(user).to_owned(),

@@ -46,6 +46,7 @@ impl OperationHandler for DeleteChannel {
         chat.forget_channel_in_channels(channel, context.index);
         chat.forget_channel_in_programs(channel);
         chat.forget_channel_in_messages(channel);
+        chat.forget_channel_in_apps(channel);
         chat.forget_channel_in_attention(channel);
         chat.forget_channel_in_retention(channel);
         Ok(())

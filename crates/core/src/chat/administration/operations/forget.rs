@@ -82,6 +82,7 @@ impl OperationHandler for DeleteAccount {
         chat.forget_user_in_programs(user);
         chat.forget_user_in_files(user);
         chat.forget_user_in_attention(user);
+        chat.forget_user_in_apps(user);
         chat.forget_user_in_retention(user);
         chat.forget_user_in_logins(user);
         // The account goes last, because the other subjects still ask what kind it is.

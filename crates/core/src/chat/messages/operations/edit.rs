@@ -134,6 +134,7 @@ impl OperationHandler for EditMessage {
         if !context.is_restored && chat.has_just_expired(self.target) {
             return Err(Refusal::NoSuchMessage);
         }
+        chat.remove_controls(self.target);
         chat.messages.revisions.insert(self.target, Some(context.index));
         let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
         // An upgrade must not make old edits unread.

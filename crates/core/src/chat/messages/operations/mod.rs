@@ -2,6 +2,7 @@
 
 pub(in crate::chat) mod attach;
 pub(in crate::chat) mod color;
+pub(in crate::chat) mod controls;
 pub(in crate::chat) mod delete;
 pub(in crate::chat) mod delete_messages;
 pub(in crate::chat) mod detach;

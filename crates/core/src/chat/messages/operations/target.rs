@@ -12,7 +12,17 @@ pub(in crate::chat) fn locate(
     user: &Name,
     message: &Record,
 ) -> Result<(Option<NameRef>, Option<NameRef>), Refusal> {
-    let conversation = message.operation.text().and(message.operation.handler().conversation());
+    message.operation.text().ok_or(Refusal::NoSuchMessage)?;
+    locate_record(chat, user, message)
+}
+
+/// The same for any record of a conversation.
+pub(in crate::chat) fn locate_record(
+    chat: &ChatState,
+    user: &Name,
+    message: &Record,
+) -> Result<(Option<NameRef>, Option<NameRef>), Refusal> {
+    let conversation = message.operation.handler().conversation();
     let me = chat.user(user);
     let found = match conversation {
         Some(ConversationRef::Channel(channel)) => {

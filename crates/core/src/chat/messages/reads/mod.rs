@@ -3,6 +3,7 @@
 pub(in crate::chat) mod history;
 pub(in crate::chat) mod lookup;
 pub(in crate::chat) mod message_at;
+pub(in crate::chat) mod message_controls;
 pub(in crate::chat) mod messages;
 pub(in crate::chat) mod own_messages;
 pub(in crate::chat) mod receipt;

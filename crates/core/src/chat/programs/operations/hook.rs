@@ -70,6 +70,7 @@ impl OperationHandler for CreateHook {
             purpose,
             digest: self.digest.clone(),
             created,
+            only_reads: false,
         });
         chat.note_person(context.author);
         Ok(())

@@ -2,5 +2,6 @@
 
 pub(in crate::chat) mod bot;
 pub(in crate::chat) mod hook;
+pub(in crate::chat) mod read_token;
 pub(in crate::chat) mod revoke_token;
 pub(in crate::chat) mod token;

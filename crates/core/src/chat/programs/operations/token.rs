@@ -78,6 +78,7 @@ impl OperationHandler for CreateToken {
             purpose,
             digest: self.digest.clone(),
             created: context.time,
+            only_reads: false,
         });
         chat.note_person(context.author);
         Ok(())

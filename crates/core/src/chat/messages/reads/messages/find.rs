@@ -29,6 +29,22 @@ impl Stored {
         Finder { tables, timeline }.stored(index)
     }
 
+    /// Like [`Stored::load`], but a message that was never edited costs no read, and comes without reactions, replies and pin.
+    pub(in crate::chat) fn brief(tables: &dyn Tables, timeline: Timeline, entry: Entry) -> Option<Self> {
+        if entry.payload.operation()?.text()?.as_str().is_none() {
+            return Self::load(tables, timeline, entry.index);
+        }
+        Some(Self {
+            entry,
+            last_edit: None,
+            reactions: Vec::new(),
+            replies: 0,
+            last_reply: None,
+            pin: None,
+            newcomers: Vec::new(),
+        })
+    }
+
     /// The last entry of which it shows something: itself, an edit, a reaction, a reply, a pin or a `mention`.
     pub(in crate::chat::messages) fn revision(&self) -> Index {
         let entries = [&self.last_edit, &self.last_reply, &self.pin].into_iter().flatten().map(|it| it.index);

@@ -1,0 +1,193 @@
+//! Commands that people have run, and buttons that they have pressed. Each is an entry of the log for one bot alone.
+//!
+//! Its texts are erased as soon as the bot acknowledges it, or it expires.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::{ApplyContext, ConversationRef, ExpireInteractions};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, ConversationId, Refusal, Signal};
+use crate::clock::WallTime;
+use crate::log::{ErasableData, Index};
+
+/// After this time, the person is told that the bot has not answered.
+const LIFETIME: Duration = Duration::from_mins(2);
+/// Delivery ends a little earlier, so that the bot has time to acknowledge the last one.
+const DELIVERY: Duration = Duration::from_secs(115);
+/// For how long a bot can answer an interaction.
+pub const ANSWER_TIME: Duration = Duration::from_mins(30);
+
+/// The most interactions that wait: of one person, and of all together.
+const MAX_OF_USER: usize = 200;
+const MAX_WAITING: usize = 10_000;
+/// The most ended ones that are remembered.
+const MAX_ENDED: usize = 10_000;
+
+/// What has become of a command or a press.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum InteractionState {
+    /// The bot has not acknowledged it yet.
+    Waiting,
+    /// The bot has acknowledged it.
+    Answered,
+    /// The bot has not acknowledged it in time, and no longer gets it.
+    Expired,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Interaction {
+    pub(super) bot: Index,
+    pub(super) user: Index,
+    /// As the user sees it.
+    pub(super) conversation: ConversationId,
+    pub(super) thread: Option<Index>,
+    /// The message whose control was pressed.
+    pub(super) message: Option<Index>,
+    pub(super) command: Option<String>,
+    pub(super) time: WallTime,
+    pub(super) state: InteractionState,
+}
+
+impl Interaction {
+    pub(super) fn delivered_until(&self) -> WallTime {
+        self.time.plus(DELIVERY)
+    }
+
+    pub(super) fn is_overdue(&self, now: WallTime) -> bool {
+        self.time.plus(LIFETIME) <= now
+    }
+}
+
+/// By their entries.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Interactions {
+    waiting: BTreeMap<Index, Interaction>,
+    ended: BTreeMap<Index, Interaction>,
+}
+
+impl ChatState {
+    /// Returns an interaction of the author, if they may write in that conversation.
+    pub(super) fn new_interaction(
+        &self,
+        context: ApplyContext,
+        bot: Index,
+        conversation: ConversationRef<'_>,
+    ) -> Result<Interaction, Refusal> {
+        if context.is_imported || self.is_bot(context.author) {
+            return Err(Refusal::Denied);
+        }
+        match conversation {
+            ConversationRef::Channel(channel) => _ = self.require_writer(context, channel)?,
+            ConversationRef::User(other) => {
+                self.user_names().require(other, Refusal::NoSuchRecipient)?;
+                self.require_reach(context.author, other.id(context.index))?;
+            }
+        }
+        let waiting = &self.apps.interactions.waiting;
+        let of_user = waiting.values().filter(|interaction| interaction.user == context.author);
+        if waiting.len() >= MAX_WAITING || of_user.count() >= MAX_OF_USER {
+            return Err(Refusal::TooManyInteractions);
+        }
+        Ok(Interaction {
+            bot,
+            user: context.author,
+            conversation: conversation.id(context.index),
+            thread: None,
+            message: None,
+            command: None,
+            time: context.time,
+            state: InteractionState::Waiting,
+        })
+    }
+
+    pub(super) fn add_interaction(&mut self, context: ApplyContext, interaction: Interaction) {
+        let ended = &mut self.apps.interactions.ended;
+        while let Some((_, oldest)) = ended.first_key_value()
+            && (ended.len() > MAX_ENDED || oldest.time.plus(ANSWER_TIME) < context.time)
+        {
+            ended.pop_first();
+        }
+        self.prompt(interaction.bot, context);
+        self.apps.interactions.waiting.insert(context.index, interaction);
+        self.note(Change::Interaction { entry: context.index });
+    }
+
+    pub(super) fn interaction(&self, entry: Index) -> Option<&Interaction> {
+        let Interactions { waiting, ended } = &self.apps.interactions;
+        waiting.get(&entry).or_else(|| ended.get(&entry))
+    }
+
+    /// What the bot has not acknowledged, the oldest first.
+    pub(super) fn waiting_for(&self, bot: Index) -> impl Iterator<Item = (Index, &Interaction)> {
+        let waiting = self.apps.interactions.waiting.iter().map(|(entry, interaction)| (*entry, interaction));
+        waiting.filter(move |(_, interaction)| interaction.bot == bot)
+    }
+
+    pub(super) fn end_interaction(&mut self, entry: Index, state: InteractionState) {
+        let Some(mut interaction) = self.apps.interactions.waiting.remove(&entry) else { return };
+        if interaction.state == InteractionState::Waiting {
+            interaction.state = state;
+            self.note(Change::Interaction { entry });
+        }
+        self.erasures.push(ErasableData::Text(entry));
+        self.apps.interactions.ended.insert(entry, interaction);
+    }
+
+    pub(super) fn expire_interactions(&mut self, is_meant: impl Fn(&Interaction) -> bool) {
+        let meant = self.apps.interactions.waiting.iter().filter(|(_, interaction)| is_meant(interaction));
+        for entry in meant.map(|(entry, _)| *entry).collect::<Vec<_>>() {
+            self.end_interaction(entry, InteractionState::Expired);
+        }
+    }
+
+    /// Takes what a bot writes in a conversation for its answer. The bot may not have meant it so, and therefore delivery goes on.
+    pub(super) fn assume_answer(&mut self, bot: Index, written_in: ConversationId) {
+        for (entry, interaction) in &mut self.apps.interactions.waiting {
+            let is_there = match written_in {
+                ConversationId::Channel(_) => interaction.conversation == written_in,
+                ConversationId::User(user) => interaction.user == user,
+            };
+            if is_there && interaction.bot == bot && interaction.state == InteractionState::Waiting {
+                interaction.state = InteractionState::Answered;
+                self.changes.push(Change::Interaction { entry: *entry });
+            }
+        }
+    }
+
+    /// The write that ends the commands and presses whose time is over, if there are any.
+    pub fn overdue_interactions(&self, now: WallTime) -> Option<ExpireInteractions> {
+        let overdue = self.apps.interactions.waiting.iter().take_while(|(_, it)| it.is_overdue(now));
+        overdue.last().map(|(entry, _)| ExpireInteractions { upto: *entry })
+    }
+
+    pub(super) fn expire_interactions_upto(&mut self, upto: Index) {
+        while let Some((entry, _)) = self.apps.interactions.waiting.range(..=upto).next() {
+            self.end_interaction(*entry, InteractionState::Expired);
+        }
+    }
+
+    /// Wakes the bot for a new interaction, or tells the person what has become of it. Returns the receiver too.
+    pub(in crate::chat) fn interaction_signal(&self, entry: Index) -> Option<(Index, Signal)> {
+        let &Interaction { bot, user, conversation, thread, state, ref command, .. } =
+            self.interaction(entry)?;
+        let receiver = if state == InteractionState::Waiting { bot } else { user };
+        let shows_place = receiver == user && self.may_open(user, conversation);
+        let (channel, with) = if shows_place { self.conversation_keys(conversation) } else { (None, None) };
+        let signal = Signal::Interaction {
+            interaction: entry,
+            state,
+            bot: self.user_names().display(bot).to_owned(),
+            command: command.clone(),
+            channel,
+            with,
+            thread: thread.filter(|_| shows_place),
+        };
+        self.user_names().is_listed(receiver).then_some((receiver, signal))
+    }
+}

@@ -1,0 +1,63 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::{ChatState, InteractionState, Refusal};
+use crate::log::{Index, NameRef};
+
+/// Confirms that the author, a bot, has received a command or a press. That is then erased, and not delivered again.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Acknowledge {
+    /// The index of the command or the press.
+    pub interaction: Index,
+}
+
+impl Acknowledge {
+    /// The request.
+    pub const fn new(interaction: Index) -> Self {
+        Self { interaction }
+    }
+}
+
+impl OperationHandler for Acknowledge {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let is_own = chat.interaction(self.interaction).is_some_and(|it| it.bot == context.author);
+        if !is_own || context.is_imported {
+            return Err(Refusal::NoSuchInteraction);
+        }
+        chat.end_interaction(self.interaction, InteractionState::Answered);
+        Ok(())
+    }
+}
+
+impl Consequences for Acknowledge {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,64 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Index, NameRef};
+
+/// Advances the position of the author, a bot. A gateway sends this after it has delivered events in Socket Mode.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Heard {
+    /// The index of the last event that needs no further delivery.
+    pub upto: Index,
+}
+
+impl Heard {
+    /// The request.
+    pub const fn new(upto: Index) -> Self {
+        Self { upto }
+    }
+}
+
+impl OperationHandler for Heard {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let bot = chat.require_bot(context.author)?;
+        // An index beyond the log is from before a restore, and would skip the events to come.
+        if context.is_imported || self.upto >= context.index {
+            return Err(Refusal::Denied);
+        }
+        chat.advance_position(bot, self.upto);
+        Ok(())
+    }
+}
+
+impl Consequences for Heard {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,217 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::apps::interactions::Interaction;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::messages::operations::target;
+use crate::chat::operation::invalid::require;
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::{ChatState, Control, ConversationId, Operation, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef, Text};
+
+/// Presses a button of a bot's message, or chooses in its menu. Only that bot learns of it, and only within two minutes.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Press {
+    /// The index of the message, unless that is ephemeral.
+    pub target: Option<Index>,
+    /// The `action_id` of the control.
+    pub action_id: Text,
+    /// The `block_id` of the control, if several have that `action_id`.
+    pub block_id: Option<Text>,
+    /// The `value` of an option, if the control is a menu.
+    pub option: Option<Text>,
+    /// The `proof` of an ephemeral message, instead of `target`. It is not logged.
+    pub proof: Option<String>,
+    /// The control as the bot made it, in JSON, with the chosen option alone. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub control: Option<Text>,
+    /// The author of the message. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub bot: Option<NameRef>,
+    /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub dst: Option<NameRef>,
+    /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub thread: Option<Index>,
+    /// The id of the message, if it is ephemeral. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub ephemeral: Option<u64>,
+}
+
+impl Press {
+    /// The request for a button of a stored message.
+    pub const fn new(target: Index, action_id: Text) -> Self {
+        Self {
+            target: Some(target),
+            action_id,
+            block_id: None,
+            option: None,
+            proof: None,
+            control: None,
+            bot: None,
+            channel: None,
+            dst: None,
+            thread: None,
+            ephemeral: None,
+        }
+    }
+
+    /// Returns the one control that the request names.
+    fn choose(&self, controls: Vec<Control>) -> Result<Text, Refusal> {
+        let mut named = controls.into_iter().filter(|control| {
+            self.action_id.as_str() == Some(&control.action_id)
+                && self.block_id.as_ref().is_none_or(|id| id.as_str() == Some(&control.block_id))
+        });
+        let mut control = named.next().ok_or(Refusal::NoSuchControl)?;
+        if named.next().is_some() {
+            return Err(Refusal::AmbiguousControl);
+        }
+        if !control.options.is_empty() {
+            let value = self.option.as_ref().and_then(Text::as_str).unwrap_or_default();
+            let chosen = control.options.into_iter().find(|option| option.value == value);
+            control.options = vec![chosen.ok_or(Refusal::NoSuchControl)?];
+        }
+        serde_json::to_string(&control).map(Text::from).map_err(|_| Refusal::NoSuchControl)
+    }
+}
+
+impl OperationHandler for Press {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let mut fields = target::fields(&mut self.channel, &mut self.dst);
+        fields.extend(self.bot.as_mut().map(|bot| Field::ExistingName(NameKind::User, "bot", bot)));
+        fields.push(Field::Text("action_id", &mut self.action_id));
+        for (key, text) in
+            [("block_id", &mut self.block_id), ("option", &mut self.option), ("control", &mut self.control)]
+        {
+            fields.extend(text.as_mut().map(|text| Field::Text(key, text)));
+        }
+        fields
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        *self = Self {
+            target: self.target,
+            block_id: self.block_id.take().filter(|text| !text.is_empty()),
+            option: self.option.take().filter(|text| !text.is_empty()),
+            proof: self.proof.take(),
+            ..Self::new(0, self.action_id.clone())
+        };
+        require(!self.action_id.is_empty(), "action_id", "informado", "given")?;
+        require(
+            self.target.is_some() != self.proof.is_some(),
+            "target",
+            "informado, ou então `proof`",
+            "given, or else `proof`",
+        )
+    }
+
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        let Some(proof) = &self.proof else { return Ok(()) };
+        let offer = chat.verify_offer(proof).filter(|offer| offer.user == author);
+        self.choose(offer.ok_or(Refusal::NoSuchControl)?.controls).map(drop)
+    }
+
+    fn use_state(&mut self, chat: &ChatState) {
+        let offer = self.proof.take().and_then(|proof| chat.verify_offer(&proof));
+        // What was deleted since has no name that the request could hold.
+        let offer =
+            offer.filter(|offer| chat.is_bot(offer.bot) && chat.may_open(offer.user, offer.conversation));
+        let Some(offer) = offer else { return };
+        match offer.conversation {
+            ConversationId::Channel(channel) => {
+                self.channel = Some(chat.channel_names().name(channel).into())
+            }
+            ConversationId::User(other) => self.dst = Some(chat.partner_ref(other)),
+        }
+        self.bot = Some(chat.user_names().name(offer.bot).into());
+        self.thread = offer.thread;
+        self.ephemeral = Some(offer.id);
+        self.control = self.choose(offer.controls).ok();
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        self.target
+    }
+
+    fn entry_to_authorize(&self, chat: &ChatState) -> Option<Index> {
+        self.target.map(|message| chat.controls_of(message).unwrap_or(message))
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        self.target.iter_mut().chain(&mut self.thread).collect()
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        (self.channel, self.dst) = target::locate_record(chat, author, entry)?;
+        match &entry.operation {
+            Operation::SetControls(set) if Some(set.target) == self.target => {
+                self.control = Some(self.choose(set.parsed())?);
+                self.bot = Some(entry.from.as_str().into());
+                self.thread = set.thread;
+                Ok(())
+            }
+            _ => Err(Refusal::NoSuchControl),
+        }
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let conversation = target::conversation(self.channel.as_ref(), self.dst.as_ref());
+        let (Some(bot), Some(conversation), Some(_)) = (&self.bot, conversation, &self.control) else {
+            return Err(Refusal::NoSuchControl);
+        };
+        let bot = bot.id(context.index);
+        let interaction = Interaction {
+            thread: self.thread,
+            message: self.target,
+            ..chat.new_interaction(context, bot, conversation)?
+        };
+        if self.target.is_some_and(|message| chat.controls_of(message).is_none()) {
+            return Err(Refusal::NoSuchControl);
+        }
+        let has_lost_message = self.target.is_some() && !chat.may_open(bot, interaction.conversation);
+        if has_lost_message || !chat.may_use_bot(context.author, bot) {
+            return Err(Refusal::BotGone);
+        }
+        chat.add_interaction(context, interaction);
+        Ok(())
+    }
+}
+
+impl Consequences for Press {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,75 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::operation::{ApplyContext, CreateToken, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal, TokenDigest};
+use crate::log::NameRef;
+
+/// Creates a token that only reads. It can write nothing, and marks nothing as read. Only the reply has it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(transparent)]
+#[non_exhaustive]
+pub struct CreateReadToken {
+    /// The keys, which are those of `token`.
+    pub keys: CreateToken,
+}
+
+impl From<CreateToken> for CreateReadToken {
+    fn from(keys: CreateToken) -> Self {
+        Self { keys }
+    }
+}
+
+impl OperationHandler for CreateReadToken {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        self.keys.requester()
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.keys.fields_mut()
+    }
+
+    fn token_mut(&mut self) -> Option<(&'static str, &mut TokenDigest)> {
+        self.keys.token_mut()
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        self.keys.is_erased_if_refused()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        self.keys.apply(chat, context)?;
+        // A backup also has the tokens that had ended.
+        if let Some(token) = chat.programs.tokens.by_id.get_mut(&self.keys.digest.id()) {
+            token.only_reads = true;
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for CreateReadToken {
+    fn effects(&self, author: &NameRef) -> Effects {
+        self.keys.effects(author)
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        self.keys.withdrawal(scene)
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        self.keys.audited_act(scene)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        self.keys.audit_details()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        self.keys.is_for_guests()
+    }
+}
