@@ -9,6 +9,7 @@ use axum_server::Handle;
 use papo_client::{Failure, Reason};
 use papo_service::{Bucket, Buckets, Clock, RateLimit};
 use papo_transport::{Home, Share, Shares};
+use tokio::sync::watch;
 use tokio::time::sleep;
 
 use crate::GatewaySettings;
@@ -43,6 +44,8 @@ pub(crate) struct Limits {
     calls: Rates,
     transfers: Rates,
     hasher: RandomState,
+    /// Its receivers delay the end of the process.
+    exit: watch::Sender<()>,
 }
 
 /// The limits of one kind of request. Tokens are kept only as hashes.
@@ -78,7 +81,18 @@ impl Limits {
             calls: rates(1),
             transfers: rates(FILES),
             hasher: RandomState::new(),
+            exit: watch::Sender::new(()),
         }
+    }
+
+    /// Lets a task finish when the process stops, until the result is dropped. The server itself waits only for requests.
+    pub(crate) fn delay_exit(&self) -> watch::Receiver<()> {
+        self.exit.subscribe()
+    }
+
+    /// Waits until nothing delays the exit.
+    pub(super) async fn may_exit(&self) {
+        self.exit.closed().await;
     }
 
     /// Whether there are more connections than allowed.

@@ -51,7 +51,8 @@ impl WebServer {
         router: Router,
         listening: impl FnOnce(),
     ) -> Result<(), Failure> {
-        let acceptor = LimitedAcceptor { limits: self.limits, behind_proxy: settings.behind_proxy };
+        let acceptor =
+            LimitedAcceptor { limits: Arc::clone(&self.limits), behind_proxy: settings.behind_proxy };
         let service = turns::accept_in_turns(router.into_make_service_with_connect_info::<SocketAddr>());
         let server =
             Timeouts::new(settings.behind_proxy).apply(axum_server::from_tcp(listener)?.handle(self.handle));
@@ -62,6 +63,7 @@ impl WebServer {
             Some(certificate) => server.acceptor(certificate.acceptor(acceptor)).serve(service).await?,
             None => server.acceptor(acceptor).serve(service).await?,
         }
+        let _late = tokio::time::timeout(GRACE, self.limits.may_exit()).await;
         Ok(())
     }
 }

@@ -10,8 +10,9 @@ use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
 use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt, ReadBuf};
+use tungstenite::error::CapacityError;
 use tungstenite::protocol::frame::FrameHeader;
-use tungstenite::protocol::frame::coding::{Data, OpCode};
+use tungstenite::protocol::frame::coding::{CloseCode, Control, Data, OpCode};
 use tungstenite::protocol::{CloseFrame, Role, WebSocketConfig, WebSocketContext};
 use tungstenite::{Error, Message, Utf8Bytes};
 
@@ -36,6 +37,8 @@ pub(crate) struct WebSocket<S> {
     fragments: usize,
     /// Counts a message from its first byte until the next one is awaited.
     held: Held,
+    /// What was wrong with the message that has ended the connection.
+    fault: Option<CloseCode>,
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
@@ -47,12 +50,42 @@ impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
             protocol: None,
             fragments: 0,
             held: lease.hold(0),
+            fault: None,
         }
     }
 
     /// Waits for a text or a binary message. Returns `None` if the connection is closed or broken. Cancelling it loses nothing.
     pub(crate) fn receive(&mut self) -> impl Future<Output = Option<Message>> {
-        poll_fn(|context| self.poll_receive(context).map(Result::ok))
+        poll_fn(|context| self.poll_message(context, false))
+    }
+
+    /// The same, but it also returns the answers to [`WebSocket::ping`].
+    pub(crate) fn receive_with_pongs(&mut self) -> impl Future<Output = Option<Message>> {
+        poll_fn(|context| self.poll_message(context, true))
+    }
+
+    pub(crate) async fn ping(&mut self, payload: &str) -> io::Result<()> {
+        self.queue(OpCode::Control(Control::Ping), payload.as_bytes())?;
+        self.flush().await
+    }
+
+    /// Sends several texts in one write.
+    pub(crate) async fn send_all(&mut self, texts: &[String]) -> io::Result<()> {
+        texts.iter().try_for_each(|text| self.queue(OpCode::Data(Data::Text), text.as_bytes()))?;
+        self.flush().await
+    }
+
+    fn queue(&mut self, opcode: OpCode, payload: &[u8]) -> io::Result<()> {
+        let header = FrameHeader { opcode, ..FrameHeader::default() };
+        header.format(payload.len() as u64, &mut self.output).map_err(io::Error::other)?;
+        self.output.extend_from_slice(payload);
+        Ok(())
+    }
+
+    async fn flush(&mut self) -> io::Result<()> {
+        poll_fn(|context| self.poll_output(context)).await?;
+        self.output = Vec::new();
+        self.stream.flush().await
     }
 
     /// Sends a text, and waits until the stream is flushed.
@@ -72,15 +105,40 @@ impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
 
     /// Begins the closing handshake if there is a reason, or else answers the other side's. Browsers report a failure without one.
     pub(crate) async fn close(&mut self, reason: Option<CloseFrame>) -> io::Result<()> {
+        if let Some(code) = self.fault.take() {
+            // Boxed, so that the tasks of other pages do not grow.
+            return Box::pin(self.fail(code)).await;
+        }
         let begins = reason.is_some();
         if begins {
             let mut pipe = Pipe { input: &[], output: &mut self.output };
             self.protocol.get_or_insert_with(protocol).close(&mut pipe, reason).map_err(io::Error::other)?;
         }
-        poll_fn(|context| self.poll_output(context)).await?;
-        self.stream.flush().await?;
+        self.flush().await?;
         while begins && self.receive().await.is_some() {}
         Ok(())
+    }
+
+    /// Names the fault, and discards the rest of the input. Closing with unread bytes would reset the connection, and lose the code.
+    async fn fail(&mut self, code: CloseCode) -> io::Result<()> {
+        self.queue(OpCode::Control(Control::Close), &u16::from(code).to_be_bytes())?;
+        self.flush().await?;
+        self.stream.shutdown().await?;
+        tokio::io::copy(&mut self.stream, &mut tokio::io::sink()).await.map(drop)
+    }
+
+    fn poll_message(&mut self, context: &mut Context<'_>, wants_pongs: bool) -> Poll<Option<Message>> {
+        loop {
+            self.fault = match ready!(self.poll_receive(context)) {
+                Ok(Message::Pong(_)) if !wants_pongs => continue,
+                Ok(message) => return Poll::Ready(Some(message)),
+                Err(Error::Capacity(_)) => Some(CloseCode::Size),
+                Err(Error::Utf8(_)) => Some(CloseCode::Invalid),
+                Err(Error::Protocol(_)) => Some(CloseCode::Protocol),
+                Err(_) => None,
+            };
+            return Poll::Ready(None);
+        }
     }
 
     fn poll_receive(&mut self, context: &mut Context<'_>) -> Poll<Result<Message, Error>> {
@@ -113,7 +171,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
         self.input = self.input[length..].to_vec();
         let message = match read {
             Ok(Message::Close(_)) => return Err(Error::ConnectionClosed),
-            Ok(Message::Ping(_) | Message::Pong(_)) => None,
+            Ok(Message::Ping(_)) => None,
+            Ok(pong @ Message::Pong(_)) => Some(pong),
             Ok(message) => {
                 self.fragments = 0;
                 Some(message)
@@ -155,7 +214,7 @@ fn whole_frame(input: &[u8]) -> Result<Option<usize>, Error> {
     let mut cursor = Cursor::new(input);
     let Some((_, payload)) = FrameHeader::parse(&mut cursor)? else { return Ok(None) };
     if payload > REQUEST as u64 {
-        return Err(Error::Io(ErrorKind::InvalidData.into()));
+        return Err(CapacityError::MessageTooLong { size: payload as usize, max_size: REQUEST }.into());
     }
     Ok(Some((cursor.position() + payload) as usize).filter(|length| *length <= input.len()))
 }
@@ -227,12 +286,23 @@ mod tests {
     }
 
     #[test]
-    fn a_longer_message_ends_the_connection() {
+    fn a_bad_message_ends_the_connection_with_its_code() {
         let long = vec![b'x'; REQUEST + 1];
-        for bytes in [&frame(0x81, &long)[..14], &[frame(0x01, &long[1..]), frame(0x80, b"x")].concat()] {
+        let cases: [(&[u8], u16); 4] = [
+            (&frame(0x81, &long)[..14], 1009),
+            (&[frame(0x01, &long[1..]), frame(0x80, b"x")].concat(), 1009),
+            (&frame(0x81, b"\xff"), 1007),
+            (&frame(0x80, b"x"), 1002),
+        ];
+        for (bytes, code) in cases {
             let (mut browser, mut socket) = connect();
             now(browser.write_all(bytes));
             assert_eq!(socket.receive().now_or_never(), Some(None));
+            now(browser.shutdown());
+            now(socket.close(None));
+            let mut sent = Vec::new();
+            now(browser.read_to_end(&mut sent));
+            assert_eq!(sent, [[0x88, 2], code.to_be_bytes()].concat());
         }
     }
 
@@ -269,6 +339,8 @@ mod tests {
                     received.push(message);
                 }
             }
+            // tungstenite leaves it to its user to name a fault.
+            socket.fault = None;
             now(socket.close(None));
             drop(socket);
             now(browser.read_to_end(&mut sent));

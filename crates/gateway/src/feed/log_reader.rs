@@ -4,6 +4,8 @@
 //! ([`Position`]), and a backlog of any length is read only as fast as the client takes it. A session of the account passes on
 //! signals, and says when there is something to read.
 
+mod bots;
+
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,12 +14,14 @@ use papo_client::query::{Lookup, PAGE_ITEMS, QueryReply, Unread};
 use papo_client::{
     Answer, Ask, ConversationName, Event, Failure, Reason, Record, RequestId, RequestOutcome, Saved, Signal,
 };
+use papo_core::chat::{InteractionState, TOKEN_PREFIX};
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
 use papo_wire::reply::{Reply, SyncPage};
 use papo_wire::request::{Body, Request};
 use tokio::time::{Instant, sleep_until};
 
+pub(crate) use self::bots::BotItem;
 use super::changes::Read;
 use super::people::Person;
 use super::position::{Position, digest};
@@ -34,11 +38,23 @@ const AGAIN: Duration = Duration::from_secs(1);
 /// The most records of one read with whole messages. Each may bring two of them, so the queue of a slow client holds fewer.
 const WHOLE_ITEMS: usize = Lookup::MAX_TARGETS / 2;
 
+/// What a reader brings. A bot gets its commands and presses in each form.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Form {
+    /// Records and signals.
+    Records,
+    /// The same, with the messages that each record has changed.
+    WholeMessages,
+    /// Only the core's events for bots.
+    BotEvents,
+}
+
 /// What an account receives.
 pub(crate) enum Item {
     /// With its changes, if the reader wants whole messages.
     Record(Box<Record>, Option<Changes>),
     Signal(Signal),
+    Bot(Box<BotItem>),
     /// The chat was restored, and has nothing of what came after the item's position.
     Restored,
     /// The bearer is no longer valid. Nothing follows.
@@ -50,7 +66,11 @@ pub(crate) struct LogReader {
     feed: Arc<Feed>,
     bearer: String,
     user: String,
-    has_whole_messages: bool,
+    form: Form,
+    /// Whether the account is known to be no bot.
+    is_person: bool,
+    /// Whether `listen` was sent.
+    has_introduced_bot: bool,
     person: Person,
     position: Position,
     /// The highest index that the next read must reflect.
@@ -83,24 +103,26 @@ async fn log_in(person: &mut Person, bearer: &str) -> Result<(String, u32, Index
 }
 
 impl LogReader {
-    /// Logs in, and continues after `last` if that is of this chat. Otherwise it begins at the index and time of the reply `now`.
+    /// Logs in, and continues after `last` if that is of this chat. Otherwise it begins at the index and time of `start`.
     pub(crate) async fn open(
         feed: &Arc<Feed>,
         bearer: &str,
         lease: Lease,
         last: Option<Position>,
-        now: &Reply,
-        has_whole_messages: bool,
+        start: (Index, WallTime),
+        form: Form,
     ) -> Result<Self, Failure> {
         let mut person = feed.people.join_within(lease, false);
         let (user, cluster, logged_in) = log_in(&mut person, bearer).await?;
         let own = last.filter(|last| last.cluster == cluster);
-        let position = own.unwrap_or(Position { index: now.index, at: now.time, cluster });
+        let position = own.unwrap_or(Position { index: start.0, at: start.1, cluster });
         Ok(Self {
             feed: Arc::clone(feed),
             bearer: bearer.to_owned(),
             user,
-            has_whole_messages,
+            form,
+            is_person: !bearer.starts_with(TOKEN_PREFIX),
+            has_introduced_bot: false,
             person,
             position,
             seen: logged_in.max(position.index),
@@ -145,6 +167,16 @@ impl LogReader {
         Some(std::mem::take(&mut self.items))
     }
 
+    /// Reads nothing, but keeps the session's queue empty. Returns when the reader has ended. Cancelling it loses nothing.
+    pub(crate) async fn idle(&mut self) {
+        while !self.has_ended {
+            match self.person.next().await {
+                Some(event) => self.notice(event),
+                None => self.has_ended = true,
+            }
+        }
+    }
+
     async fn advance(&mut self) {
         let event = tokio::select! {
             biased;
@@ -163,6 +195,13 @@ impl LogReader {
         match event {
             Event::Message(shown) if shown.record.index <= self.position.index => return,
             Event::Message(shown) => self.noticed = self.noticed.max(shown.record.index),
+            Event::Signal(Signal::Interaction { interaction, state: InteractionState::Waiting, .. }) => {
+                self.noticed = self.noticed.max(interaction);
+            }
+            Event::Signal(Signal::MemberJoined { at, .. }) if self.form == Form::BotEvents => {
+                self.noticed = self.noticed.max(at);
+            }
+            Event::Signal(_) if self.form == Form::BotEvents => return,
             Event::Signal(signal) => {
                 let is_of_person = matches!(signal, Signal::Person { .. });
                 self.push(Item::Signal(signal));
@@ -179,26 +218,40 @@ impl LogReader {
 
     /// Reads the next page, and decides when to read again.
     async fn read(&mut self) {
-        // Rounded up, because replies carry the time less precisely than the log.
-        let at = self.position.at.plus(Duration::from_millis(1));
-        let limit = if self.has_whole_messages { WHOLE_ITEMS } else { PAGE_ITEMS };
-        let reply = self.call(Body::sync(self.position.index, Some(at), limit)).await;
-        let pause = match reply.answer {
-            // The cluster's id may have changed too. The client's next request finds out.
-            Ok(Answer::Sync(page)) if page.restored.is_some() && self.read.is_some() => {
-                self.has_ended = true;
-                return;
-            }
-            Ok(Answer::Sync(page)) => self.take(page, reply.time).await,
+        let read = match self.form {
+            Form::Records => self.read_records(PAGE_ITEMS).await,
+            Form::WholeMessages => self.read_records(WHOLE_ITEMS).await,
+            Form::BotEvents => self.read_bot_events().await,
+        };
+        let pause = match read {
+            Ok(pause) => pause,
             Err(failure) if failure.reason == Reason::Ahead => {
                 (self.seen, self.noticed) = (0, 0);
                 None
             }
             Err(failure) if !failure.reason.is_worth_a_retry() => return self.close(),
-            _ => None,
+            Err(_) => None,
         };
         self.read = pause.map(|_| Instant::now()).or(self.read);
         self.due = Instant::now() + pause.unwrap_or(AGAIN);
+    }
+
+    /// The time of the position. It is rounded up, because replies carry the time less precisely than the log.
+    fn known_until(&self) -> WallTime {
+        self.position.at.plus(Duration::from_millis(1))
+    }
+
+    async fn read_records(&mut self, limit: usize) -> Result<Option<Duration>, Failure> {
+        let reply = self.call(Body::sync(self.position.index, Some(self.known_until()), limit)).await;
+        Ok(match reply.answer? {
+            // The cluster's id may have changed too. The client's next request finds out.
+            Answer::Sync(page) if page.restored.is_some() && self.read.is_some() => {
+                self.has_ended = true;
+                None
+            }
+            Answer::Sync(page) => self.take(page, reply.time).await,
+            _ => None,
+        })
     }
 
     /// Queues the records of a page. Returns the time until the next read, or `None` if this one must be repeated.
@@ -209,8 +262,11 @@ impl LogReader {
             self.learn_joins(&page).await?;
         }
         let targets: BTreeSet<_> = records().flat_map(Record::changed_messages).collect();
-        let needs_lookup = self.has_whole_messages && !targets.is_empty();
+        let has_whole_messages = self.form == Form::WholeMessages;
+        let needs_lookup = has_whole_messages && !targets.is_empty();
         let read = if needs_lookup { Some(self.look_up(targets, page.upto).await?) } else { None };
+        let since = page.restored.unwrap_or(self.position.index);
+        let (mut items, upto) = self.read_interactions(since, page.upto).await?;
         self.position.at = at;
         if let Some(index) = page.restored {
             (self.position.index, self.seen) = (index, 0);
@@ -218,20 +274,29 @@ impl LogReader {
         }
         let is_empty = page.messages.is_empty();
         for record in page.messages.into_iter().map(|message| message.record) {
-            self.position.index = record.index;
             if self.joined_at(&record).is_none_or(|joined| joined <= record.index) {
-                let changes = self.has_whole_messages.then(|| Changes::of(&record, |_| read.as_ref()));
-                self.push(Item::Record(Box::new(record), changes));
+                let changes = has_whole_messages.then(|| Changes::of(&record, |_| read.as_ref()));
+                items.push((record.index, Item::Record(Box::new(record), changes)));
             }
         }
-        self.position.index = self.position.index.max(page.upto);
-        Some(if page.more || page.upto < self.noticed {
+        items.sort_by_key(|(index, _)| *index);
+        for (index, item) in items.into_iter().filter(|(index, _)| *index <= upto) {
+            self.position.index = index;
+            self.push(item);
+        }
+        self.position.index = self.position.index.max(upto);
+        Some(self.pause_after(upto, page.more || upto < page.upto, is_empty))
+    }
+
+    /// The time from a page that ends at `upto` until the next read.
+    fn pause_after(&mut self, upto: Index, more: bool, is_empty: bool) -> Duration {
+        if more || upto < self.noticed {
             if is_empty { BUSY } else { Duration::ZERO }
         } else if std::mem::take(&mut self.is_suspect) {
             AGAIN
         } else {
             QUIET
-        })
+        }
     }
 
     /// The index from which on the account receives the record's conversation, if that is known.
@@ -267,9 +332,12 @@ impl LogReader {
 
     async fn call(&self, body: Body) -> Reply {
         let _turn = self.feed.reading.take(1).await;
+        self.feed.people.call(self.request(body)).await
+    }
+
+    fn request(&self, body: Body) -> Request {
         let seen = self.seen.max(self.noticed);
-        let request = Request { session: Some(self.bearer.clone()), seen, ..Request::new(body) };
-        self.feed.people.call(request).await
+        Request { session: Some(self.bearer.clone()), seen, ..Request::new(body) }
     }
 
     fn push(&mut self, item: Item) {

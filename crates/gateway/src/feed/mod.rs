@@ -3,12 +3,14 @@
 //! Each connection has a session ([`people`]), whose events wait in its `backlog`. A route reads them in one of two ways:
 //!
 //! * A [`Lookahead`] passes on the session's events as they come, and a new message costs no read. Pages use it.
-//! * A [`LogReader`] brings records in the order of the log, from one [`position`]. Event streams use it.
+//! * A [`LogReader`] brings records in the order of the log, from one [`position`]. Event streams use it, and so does Socket
+//!   Mode, whose position a [`Bookmark`] keeps.
 //!
 //! Both fetch the messages that a record has changed through `lookups`, and [`Changes`] decides which of them the receiver may see.
 
 mod arrivals;
 mod backlog;
+mod bookmark;
 mod changes;
 mod distribution;
 mod handover;
@@ -20,8 +22,9 @@ pub(crate) mod position;
 
 use self::arrivals::Arrivals;
 pub(crate) use self::arrivals::Turn;
+pub(crate) use self::bookmark::{Bookmark, Shift};
 pub(crate) use self::changes::Changes;
-pub(crate) use self::log_reader::{Item, LogReader};
+pub(crate) use self::log_reader::{BotItem, Form, Item, LogReader};
 pub(crate) use self::lookahead::{Lookahead, Upcoming};
 pub(crate) use self::lookups::Found;
 use self::lookups::Lookups;

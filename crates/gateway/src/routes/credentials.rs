@@ -15,13 +15,23 @@ use crate::feed::people::People;
 
 /// Returns the token or session in `Authorization`.
 pub(super) fn bearer(headers: &HeaderMap) -> Result<&str, Refused> {
+    as_bearer(bearer_as_sent(headers))
+}
+
+/// The same, unchecked and with any prefix.
+pub(super) fn bearer_as_sent(headers: &HeaderMap) -> Option<&str> {
     let parts = headers.get(AUTHORIZATION).and_then(|header| header.to_str().ok()?.split_once(' '));
-    as_bearer(parts.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")).map(|(_, token)| token))
+    parts.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")).map(|(_, token)| token)
+}
+
+/// Returns the token after one of the prefixes that Slack's programs expect, if it has one.
+pub(super) fn after_slack_prefix(token: &str) -> Option<&str> {
+    ["xoxb-", "xapp-"].iter().find_map(|prefix| token.trim().strip_prefix(prefix))
 }
 
 /// Checks the form of a token or session, wherever it was sent.
 pub(super) fn as_bearer(token: Option<&str>) -> Result<&str, Refused> {
-    match token.map(str::trim) {
+    match token.map(|token| after_slack_prefix(token).unwrap_or(token).trim()) {
         None | Some("") => Err(Refused::new(
             Reason::InvalidSession,
             "This needs a token or a session, in the header `Authorization: Bearer TOKEN`.",

@@ -1,7 +1,7 @@
 //! The schemas of what a stream of events carries.
 
 use papo_client::Signal;
-use papo_client::query::PresentMessage;
+use papo_client::query::{BotEvent, PresentMessage};
 use papo_core::chat::FileInfo;
 use papo_wire::schema;
 use serde_json::{Map, Value, json};
@@ -28,6 +28,9 @@ pub(super) fn all() -> Map<String, Value> {
     for signal in schema::of::<Signal>()["oneOf"].as_array().into_iter().flatten() {
         let service = signal["properties"]["service"]["const"].as_str().expect("signals are tagged");
         add(service, "Signal", signal.clone());
+    }
+    for service in ["run_command", "press"] {
+        add(service, "Event", interaction());
     }
     for (service, description, keys) in of_the_stream() {
         let own = keys.as_object().into_iter().flat_map(Map::keys).map(String::as_str);
@@ -60,6 +63,20 @@ fn with_changes(mut record: Value) -> Value {
     }
     record["properties"]["changed"]["items"] = reference("schemas", "PresentMessage");
     record
+}
+
+/// A command or a press for a bot.
+fn interaction() -> Value {
+    let text = |what| json!({ "type": "string", "description": what });
+    let mut event = schema::of::<BotEvent>();
+    let keys = &mut event["properties"];
+    keys["about"] = reference("schemas", "PresentMessage");
+    keys["response_url"] = text("Takes answers in Slack's form for half an hour, without a token.");
+    keys["target"] =
+        json!({ "type": "integer", "minimum": 0, "description": "The message whose control was pressed." });
+    keys["action_id"] = text("The `action_id` of that control.");
+    keys["value"] = text("The value of the button, or of the chosen option.");
+    event
 }
 
 /// The events that concern the stream itself.

@@ -21,11 +21,12 @@ use super::sending::add_url;
 use crate::admission::problems::Problem;
 use crate::admission::visit::{Visit, Visitor};
 use crate::feed::position::{Position, wall_time};
-use crate::feed::{Item, LogReader};
+use crate::feed::{BotItem, Form, Item, LogReader};
 use crate::memory::{Admitted, Permit};
 use crate::routes::credentials::{bearer, prove};
 use crate::routes::language::Language;
 use crate::routes::refused::Refused;
+use crate::routes::slack::ResponseTicket;
 use crate::routes::{Web, status};
 
 const LAST_EVENT_ID: &str = "last-event-id";
@@ -37,6 +38,8 @@ const AGAIN: Duration = Duration::from_secs(1);
 
 /// One stream.
 struct Stream {
+    web: Web,
+    bearer: String,
     reader: LogReader,
     language: Language,
     /// The address of the page.
@@ -44,7 +47,8 @@ struct Stream {
     stopping: watch::Receiver<bool>,
     _place: Permit,
     _admitted: Admitted,
-    unsent: VecDeque<sse::Event>,
+    /// Each with the deadline of a command or a press.
+    unsent: VecDeque<(sse::Event, Option<Instant>)>,
 }
 
 pub(super) async fn open(web: &Web, visitor: Visitor, head: &Parts) -> Result<Response, Refused> {
@@ -81,7 +85,9 @@ async fn begin(web: &Web, visitor: Visitor, head: &Parts) -> Result<Response, Re
     if let Some(connection) = head.extensions.get::<ConnectionShutdown>() {
         lease.close_when_revoked(connection.clone());
     }
-    let mut reader = match LogReader::open(&web.feed, bearer, lease, last, &now, has_whole_messages).await {
+    let form = if has_whole_messages { Form::WholeMessages } else { Form::Records };
+    let mut reader = match LogReader::open(&web.feed, bearer, lease, last, (now.index, now.time), form).await
+    {
         Err(failure) if failure.reason == Reason::InvalidSession => return Err(Refused::invalid_bearer()),
         reader => reader?,
     };
@@ -92,16 +98,18 @@ async fn begin(web: &Web, visitor: Visitor, head: &Parts) -> Result<Response, Re
     let position = reader.position();
     let ready = json!({ "service": "ready", "user": reader.user() });
     let mut stream = Stream {
+        web: web.clone(),
+        bearer: bearer.to_owned(),
         reader,
         language: Language::of(headers),
         root: Visit::new(web.exposure, headers, &head.uri).root(),
         stopping: web.stopping.clone(),
         _place: place,
         _admitted: admitted,
-        unsent: [event(position, "ready", &ready).retry(AGAIN)].into(),
+        unsent: [(event(position, "ready", &ready).retry(AGAIN), None)].into(),
     };
     if last.is_some_and(|last| !last.is_waiting() && last.cluster != position.cluster) {
-        stream.unsent.push_back(stream.encode(position, Item::Restored));
+        stream.unsent.push_back((stream.encode(position, Item::Restored), None));
     }
     let events = futures::stream::unfold(stream, async |mut stream| {
         Some((Ok::<_, Infallible>(stream.next().await?), stream))
@@ -150,17 +158,41 @@ async fn chat_time(web: &Web, bearer: &str, time: WallTime) -> Result<WallTime, 
 impl Stream {
     /// Waits for the next event. Returns `None` when the stream ends.
     async fn next(&mut self) -> Option<sse::Event> {
-        if self.unsent.is_empty() {
+        loop {
+            while let Some((event, deadline)) = self.unsent.pop_front() {
+                if deadline.is_none_or(|deadline| Instant::now() < deadline) {
+                    return Some(event);
+                }
+            }
             let items = tokio::select! {
                 biased;
                 () = async { drop(self.stopping.wait_for(|stopping| *stopping).await) } => return None,
                 items = self.reader.next() => items?,
             };
             for (position, item) in items {
-                self.unsent.push_back(self.encode(position, item));
+                let deadline = if let Item::Bot(item) = &item { item.deadline } else { None };
+                self.unsent.push_back((self.encode(position, item), deadline));
             }
         }
-        self.unsent.pop_front()
+    }
+
+    /// A command or a press, with the keys of its request.
+    fn interaction(&self, item: &BotItem) -> Value {
+        let mut data = json!(item.event);
+        data["response_url"] =
+            ResponseTicket::new(&self.bearer, false, item).address(&self.web, &self.root).into();
+        if let Some(message) = &item.event.about {
+            data["target"] = message.index.into();
+        }
+        if let Some(control) = &item.event.control {
+            data["action_id"] = control.action_id.as_str().into();
+            if let Some(value) =
+                control.options.first().map(|option| &option.value).or(control.value.as_ref())
+            {
+                data["value"] = value.as_str().into();
+            }
+        }
+        data
     }
 
     fn encode(&self, position: Position, item: Item) -> sse::Event {
@@ -175,6 +207,10 @@ impl Stream {
                 event(position, name, &data)
             }
             Item::Signal(signal) => event(position, json::signal_name(&signal), &json!(signal)),
+            Item::Bot(item) => {
+                let data = self.interaction(&item);
+                event(position, data["service"].as_str().unwrap_or_default(), &data)
+            }
             Item::Restored => {
                 event(position, "restored", &json!({ "service": "restored", "upto": position.index }))
             }

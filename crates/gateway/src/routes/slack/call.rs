@@ -1,91 +1,56 @@
 //! One request: its token and arguments, and the way to the chat in its sender's name.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
+use std::ops::Deref;
 
 use axum::body::Bytes;
+use axum::http::HeaderMap;
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE};
 use axum::http::request::Parts;
-use papo_core::chat::{FileId, MAX_FILES};
-use papo_slack::{Message, PayloadError};
+use papo_client::query::{FoundIds, PAGE_ITEMS};
+use papo_client::{Failure, Reason};
 use papo_wire::limits::REQUEST_BYTES;
 use percent_encoding::percent_decode;
+use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
+use super::arguments::{Arguments, FORM, scalar};
 use super::error::Error;
-use super::ids;
+use super::names::{Names, Place, split_id};
 use crate::admission::body;
 use crate::admission::visit::{Visit, Visitor};
 use crate::routes::Web;
 use crate::routes::api::{calls, files};
-use crate::routes::credentials::{as_bearer, bearer, prove};
+use crate::routes::credentials::{after_slack_prefix, as_bearer, bearer, bearer_as_sent, prove};
 use crate::routes::refused::Refused;
 
-const FORM: &str = "application/x-www-form-urlencoded";
+/// The sender of a request, or the bot of a socket.
+#[derive(Clone)]
+pub(super) struct Caller {
+    pub(super) web: Web,
+    pub(super) token: String,
+    /// Whether the token came with a prefix.
+    pub(super) has_slack_ids: bool,
+    /// The address of the page, with its last slash.
+    pub(super) root: String,
+}
 
 pub(super) struct Call<'a> {
-    pub(super) web: &'a Web,
-    head: &'a Parts,
-    pub(super) token: String,
+    pub(super) caller: Caller,
+    headers: &'a HeaderMap,
     pub(super) arguments: Arguments,
 }
 
-/// What the methods need of the arguments. The parsed JSON is not kept, because it may be far larger than the body.
-pub(super) struct Arguments {
-    scalars: HashMap<String, String>,
-    /// The text, blocks and attachments, or the comment of an upload.
-    pub(super) message: Option<Message>,
-    pub(super) has_attachments: bool,
-    /// The ids in `files`.
-    pub(super) files: Vec<String>,
-    /// The files that the message names by their addresses or ids.
-    pub(super) linked: Vec<FileId>,
-}
+impl Deref for Call<'_> {
+    type Target = Caller;
 
-impl Arguments {
-    fn parse(query: &str, body: &[u8], media_type: &str) -> Result<Self, PayloadError> {
-        let mut all = papo_slack::arguments(query.as_bytes(), FORM)?;
-        all.extend(papo_slack::arguments(body, media_type)?);
-        // As in Slack, the comment of an upload replaces its blocks.
-        if let Some(comment) = all.remove("initial_comment").filter(|it| it != "" && !it.is_null()) {
-            all.remove("blocks");
-            all.entry("text").or_insert(comment);
-        }
-        let message = match Message::from_arguments(&all) {
-            Err(PayloadError::NoText) => None,
-            message => Some(message?),
-        };
-        let has_attachments = all.get("attachments").is_some_and(|it| !it.is_null());
-        let content = ["text", "markdown_text", "blocks", "attachments"].map(|key| all.remove(key));
-        let linked = ids::linked_files(content.iter().flatten());
-        // One more than fits, so that the chat refuses them.
-        let files = all.get("files").and_then(Value::as_array).into_iter().flatten().take(MAX_FILES + 1);
-        let files = files.map(|file| file["id"].as_str().unwrap_or_default().to_owned()).collect();
-        let scalars = all.into_iter().filter_map(|(key, value)| Some((key, scalar(value)?))).collect();
-        Ok(Self { scalars, message, has_attachments, files, linked })
-    }
-
-    /// Go's clients send an empty text for what is absent.
-    pub(super) fn get(&self, key: &str) -> Option<&str> {
-        self.scalars.get(key).map(|it| it.trim()).filter(|it| !it.is_empty())
-    }
-
-    pub(super) fn require(&self, key: &str) -> Result<&str, Error> {
-        self.get(key).ok_or_else(|| Error::bad_argument(key))
-    }
-
-    pub(super) fn is_set(&self, key: &str) -> bool {
-        self.get(key).is_some_and(|it| it == "1" || it.eq_ignore_ascii_case("true"))
+    fn deref(&self) -> &Caller {
+        &self.caller
     }
 }
 
-/// Returns a value as a form has it.
-fn scalar(value: Value) -> Option<String> {
-    match value {
-        Value::String(text) => Some(text),
-        Value::Number(_) | Value::Bool(_) => Some(value.to_string()),
-        Value::Array(items) => Some(items.into_iter().filter_map(scalar).collect::<Vec<_>>().join(",")),
-        Value::Null | Value::Object(_) => None,
-    }
+pub(super) fn media_type(headers: &HeaderMap) -> &str {
+    headers.get(CONTENT_TYPE).and_then(|it| it.to_str().ok()).unwrap_or(FORM)
 }
 
 /// Returns the argument `token` of a body. The query is no place for one, because proxies log addresses.
@@ -102,38 +67,85 @@ async fn token_in(web: &Web, body: Bytes, media_type: String) -> Result<Option<S
 
 impl<'a> Call<'a> {
     pub(super) async fn read(
-        web: &'a Web,
+        web: &Web,
         visitor: Visitor,
         head: &'a Parts,
         body: Bytes,
     ) -> Result<Self, Error> {
-        let media_type = head.headers.get(CONTENT_TYPE).and_then(|it| it.to_str().ok()).unwrap_or(FORM);
-        let token = match bearer(&head.headers) {
-            Ok(token) => token.to_owned(),
+        let media_type = media_type(&head.headers);
+        let sent = match bearer(&head.headers) {
+            Ok(_) => bearer_as_sent(&head.headers).unwrap_or_default().to_owned(),
             Err(refused) => match token_in(web, body.clone(), media_type.to_owned()).await? {
-                Some(token) => as_bearer(Some(&token))?.to_owned(),
+                Some(token) => token,
                 None if head.headers.contains_key(AUTHORIZATION) => return Err(refused.into()),
                 None => return Err(Error::from(refused).named("not_authed")),
             },
         };
-        web.limits.admit_call(visitor.home, &token)?;
+        let token = as_bearer(Some(&sent))?;
+        web.limits.admit_call(visitor.home, token)?;
         // First, because strangers must not keep the parser from the hooks.
-        prove(&web.people, &token, None).await?;
-        let query = head.uri.query().filter(|it| it.contains('=')).unwrap_or_default().to_owned();
-        let media_type = media_type.to_owned();
-        let arguments =
-            body::parse_in_turn(&web.memory, move || Arguments::parse(&query, &body, &media_type)).await??;
-        Ok(Self { web, head, token, arguments })
+        prove(&web.people, token, None).await?;
+        let caller = Caller::new(web, head, token.to_owned(), after_slack_prefix(&sent).is_some());
+        let query = head.uri.query().filter(|it| it.contains('=')).unwrap_or_default();
+        Self::parse(caller, &head.headers, query, body, media_type).await
     }
 
-    /// The address of the page, with its last slash.
-    pub(super) fn root(&self) -> String {
-        Visit::new(self.web.exposure, &self.head.headers, &self.head.uri).root()
+    /// A message with ids is parsed a second time, because its JSON must not wait in memory for their names.
+    pub(super) async fn parse(
+        caller: Caller,
+        headers: &'a HeaderMap,
+        query: &str,
+        body: Bytes,
+        media_type: &str,
+    ) -> Result<Self, Error> {
+        let parse = |names: HashMap<String, String>| {
+            let (query, body, media_type) = (query.to_owned(), body.clone(), media_type.to_owned());
+            body::parse_in_turn(&caller.web.memory, move || {
+                Arguments::parse(&query, &body, &media_type, &names)
+            })
+        };
+        let mut arguments = parse(HashMap::new()).await??;
+        let names = caller.names_of(&arguments.mentioned).await?;
+        if !names.is_empty() {
+            arguments = parse(names).await??;
+        }
+        Ok(Self { caller, headers, arguments })
+    }
+
+    /// The conversation in the argument `channel`.
+    pub(super) async fn place(&self) -> Result<Place, Error> {
+        Place::find(self, self.arguments.require("channel")?).await
+    }
+
+    /// Like [`Caller::ask`], under the sender's `Idempotency-Key`. Each `variant` of a refused request needs an id of its own.
+    pub(super) async fn write(
+        &self,
+        service: &str,
+        mut data: Value,
+        variant: usize,
+    ) -> Result<Value, Refused> {
+        let id = |key| blake3::hash(format!("{service} {variant} {key}").as_bytes()).to_string();
+        // A file is sent only once, so its id is as good as a key.
+        let key = calls::idempotency_key(self.headers)?.or_else(|| self.arguments.files.first().cloned());
+        data["request_id"] = key.map(id).into();
+        self.ask(service, data).await
+    }
+}
+
+impl Caller {
+    pub(super) fn new(web: &Web, head: &Parts, token: String, has_slack_ids: bool) -> Self {
+        let root = Visit::new(web.exposure, &head.headers, &head.uri).root();
+        Self { web: web.clone(), token, has_slack_ids, root }
+    }
+
+    /// Returns a translator that knows no ids yet.
+    pub(super) fn names(&self) -> Names {
+        Names { has_slack_ids: self.has_slack_ids, ..Names::default() }
     }
 
     /// The address of a path of this gateway.
     pub(super) fn address(&self, path: &str) -> String {
-        format!("{}{}", self.root(), path.trim_start_matches('/'))
+        format!("{}{}", self.root, path.trim_start_matches('/'))
     }
 
     /// Makes a request of Papo's API, without the keys that are null.
@@ -143,23 +155,35 @@ impl<'a> Call<'a> {
         data.retain(|_, value| !value.is_null());
         match calls::call(&self.web.people, calls::request(service, data, &self.token)?, &self.token).await {
             Ok(reply) => Ok(papo_wire::json::reply(&reply)),
-            Err(refused) => Err(files::name_limit(self.web, &self.token, refused).await),
+            Err(refused) => Err(files::name_limit(&self.web, &self.token, refused).await),
         }
     }
 
-    /// Like [`Call::ask`], under the sender's `Idempotency-Key`. Each `variant` of a refused request needs an id of its own.
-    pub(super) async fn write(
+    /// Like [`Caller::ask`], for a reply of a known type.
+    pub(super) async fn ask_for<T: DeserializeOwned>(
         &self,
         service: &str,
-        mut data: Value,
-        variant: usize,
-    ) -> Result<Value, Refused> {
-        let id = |key| blake3::hash(format!("{service} {variant} {key}").as_bytes()).to_string();
-        // A file is sent only once, so its id is as good as a key.
-        let key =
-            calls::idempotency_key(&self.head.headers)?.or_else(|| self.arguments.files.first().cloned());
-        data["request_id"] = key.map(id).into();
-        self.ask(service, data).await
+        data: Value,
+    ) -> Result<T, Refused> {
+        serde_json::from_value(self.ask(service, data).await?)
+            .map_err(|_| Failure::new(None, Reason::Internal).into())
+    }
+
+    pub(super) async fn find_ids(&self, keys: Value) -> Result<FoundIds, Refused> {
+        self.ask_for("ids", keys).await
+    }
+
+    /// Returns the name for each id that means an account or a channel.
+    async fn names_of(&self, ids: &BTreeSet<String>) -> Result<HashMap<String, String>, Refused> {
+        let ids: Vec<_> = ids.iter().filter_map(|id| Some(split_id(id)?.1)).take(PAGE_ITEMS).collect();
+        if !self.has_slack_ids || ids.is_empty() {
+            return Ok(HashMap::new());
+        }
+        let found = self.find_ids(json!({ "ids": ids })).await?.ids;
+        let users = found.users.into_iter().map(|user| (format!("U{}", user.id), user.user));
+        // Slack hides the name of a private channel from the readers who are not in it, and a text here is the same for all.
+        let public = found.channels.into_iter().filter(|channel| !channel.private);
+        Ok(users.chain(public.map(|channel| (format!("C{}", channel.id), channel.title))).collect())
     }
 
     /// Asks who the token belongs to. The coordinator answers that, so later reads see all that was confirmed at other gateways.

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use axum::Json;
+use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use papo_client::{Failure, Reason, Refusal};
 use papo_slack::PayloadError;
@@ -16,6 +17,8 @@ use crate::routes::status;
 pub(super) struct Error {
     code: &'static str,
     refused: Box<Refused>,
+    /// The status, unless the failure may pass.
+    status: StatusCode,
 }
 
 impl Error {
@@ -29,6 +32,23 @@ impl Error {
 
     pub(super) fn named(self, code: &'static str) -> Self {
         Self { code, ..self }
+    }
+
+    /// For the paths that are no methods, whose clients look only at the status.
+    pub(super) fn with_status(self, status: StatusCode) -> Self {
+        Self { status, ..self }
+    }
+
+    pub(super) const fn code(&self) -> &'static str {
+        self.code
+    }
+
+    pub(super) fn may_pass(&self) -> bool {
+        status::is_passing(self.refused.status)
+    }
+
+    pub(super) fn bad_cursor() -> Self {
+        Self::bad_argument("cursor").named("invalid_cursor")
     }
 
     /// Gives a method's own word to one reason.
@@ -61,14 +81,14 @@ impl Error {
 
     /// Slack's clients repeat a request after any status but 200, so only a failure that may pass keeps its status.
     pub(super) fn respond(self, language: Language) -> Response {
-        let Self { code, refused } = self;
+        let Self { code, refused, status } = self;
         let sentence = format!("[ERROR] {}", language.explain(&refused.failure));
         let body =
             Json(json!({ "ok": false, "error": code, "response_metadata": { "messages": [sentence] } }));
         if status::is_passing(refused.status) {
             (refused.status, refused.header(), body).into_response()
         } else {
-            body.into_response()
+            (status, body).into_response()
         }
     }
 }
@@ -101,7 +121,7 @@ impl From<Refused> for Error {
             },
             other => other.as_str(),
         };
-        Self { code, refused: Box::new(refused) }
+        Self { code, refused: Box::new(refused), status: StatusCode::OK }
     }
 }
 

@@ -2,9 +2,12 @@
 
 use std::fmt;
 
+use papo_client::query::BotEvent;
 use papo_core::chat::{FileId, MAX_FILES};
+use papo_core::clock::{WallTime, timestamp};
 use serde_json::Value;
 
+use crate::feed::position::wall_time;
 use crate::routes::api::files;
 
 const MICROS: u64 = 1_000_000;
@@ -17,6 +20,10 @@ pub(super) enum Conversation<'a> {
 }
 
 impl<'a> Conversation<'a> {
+    pub(super) fn of(event: &'a BotEvent) -> Option<Self> {
+        event.channel.as_deref().map(Self::Channel).or_else(|| event.with.as_deref().map(Self::Person))
+    }
+
     pub(super) fn parse(id: &'a str) -> Self {
         id.strip_prefix('@').map_or_else(|| Self::Channel(id.strip_prefix('#').unwrap_or(id)), Self::Person)
     }
@@ -33,10 +40,48 @@ impl fmt::Display for Conversation<'_> {
 }
 
 /// The time of a message in microseconds, which is its id in Slack. Unlike its index, that outlives a restore.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Timestamp(u64);
 
 impl Timestamp {
+    pub(super) const MIN: Self = Self(0);
+    pub(super) const MAX: Self = Self(u64::MAX);
+
+    pub(super) const fn from_micros(micros: u64) -> Self {
+        Self(micros)
+    }
+
+    pub(super) fn now() -> Self {
+        Self(wall_time().as_micros())
+    }
+
+    pub(super) const fn micros(self) -> u64 {
+        self.0
+    }
+
+    pub(super) const fn seconds(self) -> u64 {
+        self.0 / MICROS
+    }
+
+    pub(super) const fn shifted(self, micros: i64) -> Self {
+        Self(self.0.saturating_add_signed(micros))
+    }
+
+    /// Reads a time that the chat has written.
+    pub(super) fn of_time(time: &str) -> Self {
+        Self(timestamp::parse(time).map_or(0, WallTime::as_micros))
+    }
+
+    /// The time as the chat takes it; `None` beyond the chat's range.
+    pub(super) fn time(self) -> Option<String> {
+        Some(timestamp::format(WallTime::from_nanos(i64::try_from(self.0).ok()?.checked_mul(1000)?)))
+    }
+
+    /// Reads the bound of a period, which programs take from clocks with more digits.
+    pub(super) fn parse_rounded(ts: &str) -> Option<Self> {
+        Self::parse(ts.find('.').and_then(|point| ts.get(..point + 7)).unwrap_or(ts))
+    }
+
     /// Also reads one that has lost its last zeros, as a number in JSON or YAML.
     pub(super) fn parse(ts: &str) -> Option<Self> {
         let (seconds, fraction) = ts.split_once('.').unwrap_or((ts, ""));
@@ -45,7 +90,16 @@ impl Timestamp {
 
     /// The time in the `link` of a message or of an answer.
     pub(super) fn of(message: &Value) -> Option<Self> {
-        u64::from_str_radix(message["link"].as_str()?.split_once('-')?.1, 16).ok().map(Self)
+        Self::of_link(message["link"].as_str()?)
+    }
+
+    pub(super) fn of_link(link: &str) -> Option<Self> {
+        u64::from_str_radix(link.split_once('-')?.1, 16).ok().map(Self)
+    }
+
+    /// The `ts` of the message with this link; empty if that is none.
+    pub(super) fn text_of_link(link: &str) -> String {
+        Self::of_link(link).map(|ts| ts.to_string()).unwrap_or_default()
     }
 
     /// What `lookup` finds it by.
@@ -107,6 +161,7 @@ mod tests {
             let id = Conversation::parse(&text).to_string();
             prop_assert_eq!(Conversation::parse(&id), Conversation::parse(&text));
             let ts = Timestamp::parse(&text);
+            prop_assert!(ts.is_none() || Timestamp::parse_rounded(&text) == ts);
             prop_assert_eq!(ts.and_then(|ts| Timestamp::parse(&ts.to_string())), ts);
             for file in linked_files([&json!({ "text": [text] })].into_iter()) {
                 let path = format!("/api/v1/files/{file}");

@@ -1,4 +1,4 @@
-//! `chat.postMessage`, `chat.update`, `chat.delete` and `reactions.add`.
+//! `chat.postMessage`, `chat.update`, `chat.delete`, `chat.getPermalink`, `reactions.add` and `reactions.remove`.
 
 use papo_client::{Failure, Reason, Refusal};
 use papo_markup::OMISSION;
@@ -9,23 +9,21 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::error::Error;
 use super::ids::{Conversation, Timestamp};
-use super::uploads;
+use super::names::Place;
+use super::{shapes, uploads};
 use crate::routes::refused::Refused;
 
 pub(super) async fn post(call: &Call<'_>) -> Result<Value, Error> {
-    let conversation = Conversation::parse(call.arguments.require("channel")?);
+    let place = call.place().await?;
     call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
-    send(call, conversation, &[]).await
+    send(call, &place, &[]).await
 }
 
 /// Sends the call's message with these files, or else with those that it links. A message is worth more than its place in a thread
 /// or a linked file, so it goes without what the chat refuses, and the answer warns of that.
-pub(super) async fn send(
-    call: &Call<'_>,
-    conversation: Conversation<'_>,
-    files: &[String],
-) -> Result<Value, Error> {
+pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Result<Value, Error> {
     let (arguments, mut warnings) = (&call.arguments, Vec::new());
+    let conversation = place.conversation();
     let (service, mut data) = match conversation {
         Conversation::Channel(name) => ("publish", json!({ "channel": name })),
         Conversation::Person(name) => ("message", json!({ "dst": name })),
@@ -57,49 +55,105 @@ pub(super) async fn send(
         }
         warnings.push(warning);
     };
-    let mut answer = describe(conversation, &sent, data["message"].as_str().unwrap_or_default());
+    warnings.extend(add_controls(call, &sent["index"], &sent["index"]).await?);
+    let mut answer = describe(place, &sent, data["message"].as_str().unwrap_or_default());
     if !data["reply_to"].is_null() {
         answer["message"]["thread_ts"] = arguments.get("thread_ts").into();
     }
+    Ok(with_warnings(answer, &warnings))
+}
+
+fn with_warnings(mut answer: Value, warnings: &[&str]) -> Value {
     if !warnings.is_empty() {
-        (answer["warning"], answer["response_metadata"]) =
-            (warnings.join(",").into(), json!({ "warnings": warnings }));
+        answer["warning"] = warnings.join(",").into();
+        answer["response_metadata"] = json!({ "warnings": warnings });
     }
-    Ok(answer)
+    answer
+}
+
+/// Gives a message the call's buttons and menus, and returns any warning. `revision` is the entry with its text.
+///
+/// That text names the controls, which is all that earlier releases made of them. So a plain token hears of no refusal.
+async fn add_controls(
+    call: &Call<'_>,
+    target: &Value,
+    revision: &Value,
+) -> Result<Option<&'static str>, Refused> {
+    let Some(interactive) = &call.arguments.interactive else { return Ok(None) };
+    let keys = json!({
+        "target": target,
+        "revision": revision,
+        "controls": json!(interactive.controls).to_string(),
+        "caption": interactive.caption,
+        "blocks": call.arguments.blocks,
+    });
+    let is_whole = match call.write("controls", keys, 0).await {
+        // The message is stored, whatever has become of its controls.
+        Err(refused) if refused.failure.reason.is_worth_a_retry() => {
+            return Err(Failure::new(None, Reason::Unknown).into());
+        }
+        result => result.is_ok() && !interactive.is_cut,
+    };
+    Ok((call.has_slack_ids && !is_whole).then_some("controls_left_out"))
 }
 
 pub(super) async fn update(call: &Call<'_>) -> Result<Value, Error> {
+    call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    update_at(call, &call.place().await?, call.arguments.require("ts")?).await
+}
+
+pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
     let message = call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
-    let (conversation, target) = target(call, "ts").await?;
+    let target = target(call, place, ts).await?;
     // An empty colour removes the bar, and none keeps it.
     let color = message.color.as_deref().or_else(|| call.arguments.has_attachments.then_some(""));
     // Attachments with nothing but a colour leave the text as it is.
     let text = target["message"].as_str().filter(|_| message.text == OMISSION).unwrap_or(&message.text);
     let edit = json!({ "target": target["index"], "message": text, "color": color });
-    call.write("edit", edit, 0).await.map_err(Error::naming(Refusal::Denied, "cant_update_message"))?;
-    let mut answer = describe(conversation, &target, text);
+    let edited =
+        call.write("edit", edit, 0).await.map_err(Error::naming(Refusal::Denied, "cant_update_message"))?;
+    let warning = add_controls(call, &target["index"], &edited["index"]).await?;
+    let mut answer = describe(place, &target, text);
     answer["text"] = text.into();
-    Ok(answer)
+    Ok(with_warnings(answer, warning.as_slice()))
 }
 
 pub(super) async fn delete(call: &Call<'_>) -> Result<Value, Error> {
-    let (conversation, target) = target(call, "ts").await?;
-    let delete = json!({ "target": target["index"] });
-    call.write("delete", delete, 0).await.map_err(Error::naming(Refusal::Denied, "cant_delete_message"))?;
-    Ok(json!({ "channel": conversation.to_string(), "ts": ts_of(&target) }))
+    delete_at(call, &call.place().await?, call.arguments.require("ts")?).await
 }
 
-pub(super) async fn react(call: &Call<'_>) -> Result<Value, Error> {
+pub(super) async fn delete_at(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
+    let target = target(call, place, ts).await?;
+    let delete = json!({ "target": target["index"] });
+    call.write("delete", delete, 0).await.map_err(Error::naming(Refusal::Denied, "cant_delete_message"))?;
+    Ok(json!({ "channel": place.id(), "ts": ts_of(&target) }))
+}
+
+pub(super) async fn react(call: &Call<'_>, remove: bool) -> Result<Value, Error> {
     let emoji = format!(":{}:", call.arguments.require("name")?.trim_matches(':'));
-    let (_, target) = target(call, "timestamp").await?;
-    let react = json!({ "target": target["index"], "emoji": emoji });
-    call.write("react", react, 0).await.map_err(Error::naming(Reason::BadRequest, "invalid_name"))?;
+    let target = target(call, &call.place().await?, call.arguments.require("timestamp")?).await?;
+    let react = json!({ "target": target["index"], "emoji": emoji, "remove": remove });
+    call.write("react", react, usize::from(remove))
+        .await
+        .map_err(Error::naming(Reason::BadRequest, "invalid_name"))?;
     Ok(json!({}))
 }
 
-fn describe(conversation: Conversation<'_>, message: &Value, text: &str) -> Value {
+pub(super) async fn permalink(call: &Call<'_>) -> Result<Value, Error> {
+    let place = call.place().await?;
+    let target = target(call, &place, call.arguments.require("message_ts")?).await?;
+    let link = target["link"].as_str().unwrap_or_default();
+    Ok(json!({ "channel": place.id(), "permalink": call.address(&format!("#/m/{link}")) }))
+}
+
+fn describe(place: &Place, message: &Value, text: &str) -> Value {
     let ts = ts_of(message);
-    json!({ "channel": conversation.to_string(), "ts": ts, "message": { "type": "message", "ts": ts, "text": text } })
+    let mut answer =
+        json!({ "channel": place.id(), "ts": ts, "message": { "type": "message", "ts": ts, "text": text } });
+    if place.names.has_slack_ids {
+        shapes::add_author(&mut answer["message"], place.names.own(), true, &place.names);
+    }
+    answer
 }
 
 /// It is empty if the chat has confirmed a message, but could not tell its link. Tools then post again instead of replying or updating.
@@ -107,14 +161,16 @@ fn ts_of(message: &Value) -> String {
     Timestamp::of(message).map(|ts| ts.to_string()).unwrap_or_default()
 }
 
-/// Returns the message that `channel` and the argument `key` name.
-async fn target<'a>(call: &'a Call<'_>, key: &str) -> Result<(Conversation<'a>, Value), Error> {
-    let conversation = Conversation::parse(call.arguments.require("channel")?);
-    let found = find(call, conversation, call.arguments.require(key)?).await?;
-    Ok((conversation, found.ok_or_else(|| Failure::new(None, Refusal::NoSuchMessage.into()))?))
+async fn target(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
+    let found = find(call, place.conversation(), ts).await?;
+    Ok(found.ok_or_else(|| Failure::new(None, Refusal::NoSuchMessage.into()))?)
 }
 
-async fn find(call: &Call<'_>, conversation: Conversation<'_>, ts: &str) -> Result<Option<Value>, Refused> {
+pub(super) async fn find(
+    call: &Call<'_>,
+    conversation: Conversation<'_>,
+    ts: &str,
+) -> Result<Option<Value>, Refused> {
     let Some(ts) = Timestamp::parse(ts) else { return Ok(None) };
     if let Some(found) = look_up(call, conversation, ts).await? {
         return Ok(Some(found));

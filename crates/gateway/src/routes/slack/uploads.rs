@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::error::Error;
-use super::ids::Conversation;
-use super::messages;
-use crate::routes::api::files::{PATH, TICKETS, Ticket};
+use super::names::Place;
+use super::{messages, shapes};
+use crate::routes::api::files::{TICKETS, Ticket};
 use crate::routes::refused::Refused;
 
 pub(super) async fn start(call: &Call<'_>) -> Result<Value, Error> {
@@ -44,7 +44,7 @@ pub(super) async fn complete(call: &Call<'_>) -> Result<Value, Error> {
         );
     }
     let mut answer = match ["channel_id", "channels", "channel"].iter().find_map(|key| arguments.get(key)) {
-        Some(channel) => messages::send(call, Conversation::parse(channel), &arguments.files).await?,
+        Some(channel) => messages::send(call, &Place::find(call, channel).await?, &arguments.files).await?,
         None => json!({}),
     };
     answer["files"] = files.into();
@@ -69,17 +69,6 @@ async fn describe(call: &Call<'_>, id: FileId) -> Result<Value, Refused> {
     if file["complete"] != true {
         return Err(Failure::new(None, Refusal::IncompleteFile.into()).into());
     }
-    // A tool may reach the gateway under a name that browsers do not know, so the servidores' `--page-url` comes first.
-    let public = file["url"].as_str().filter(|url| url.starts_with("http"));
-    let url = public.map_or_else(|| call.address(&format!("{PATH}/{id}")), str::to_owned);
-    Ok(json!({
-        "id": id,
-        "name": file["name"],
-        "title": file["name"],
-        "size": file["size"],
-        "mimetype": file["type"].as_str().unwrap_or("application/octet-stream"),
-        "permalink": url,
-        "url_private": url,
-        "url_private_download": url,
-    }))
+    let file = serde_json::from_value(file).map_err(|_| Failure::new(None, Reason::Internal))?;
+    Ok(shapes::file(&file, &call.root))
 }

@@ -1,6 +1,7 @@
 //! The right to send the bytes of one upload, as part of an address. Slack's SDK for Python sends them without a bearer.
 //!
-//! A gateway stores nothing, so the ticket carries the bearer. It is encrypted, because proxies and SDKs log addresses.
+//! A gateway stores nothing, so the ticket carries the bearer. It is encrypted, because proxies and SDKs log addresses. The addresses of
+//! Socket Mode are sealed with the same key, each for its own purpose.
 
 use std::time::{Duration, SystemTime};
 
@@ -10,11 +11,14 @@ use papo_client::Refusal;
 use papo_core::chat::FileId;
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::rand::{SecureRandom, SystemRandom};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::routes::refused::Refused;
 
 const LIFETIME: Duration = Duration::from_hours(1);
+/// The purpose of a [`Ticket`]. Gateways of earlier releases name none.
+const UPLOAD: &str = "";
 
 #[derive(Serialize, Deserialize)]
 pub(in crate::routes) struct Ticket {
@@ -33,16 +37,25 @@ impl TicketKey {
     }
 
     pub(in crate::routes) fn seal(&self, ticket: &Ticket, now: SystemTime) -> String {
-        let mut bytes = serde_json::to_vec(&(ticket, now + LIFETIME)).expect("the clock is past 1970");
+        self.seal_for(UPLOAD, ticket, now + LIFETIME)
+    }
+
+    pub(in crate::routes) fn seal_for(
+        &self,
+        purpose: &str,
+        ticket: &impl Serialize,
+        end: SystemTime,
+    ) -> String {
+        let mut bytes = serde_json::to_vec(&(ticket, end)).expect("the clock is past 1970");
         let nonce = random();
         self.0
-            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut bytes)
+            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::from(purpose), &mut bytes)
             .expect("it is short");
         BASE64_URL_SAFE_NO_PAD.encode([&nonce[..], &bytes].concat())
     }
 
     pub(super) fn open(&self, sealed: &str, now: SystemTime) -> Result<Ticket, Refused> {
-        self.decrypt(sealed).filter(|(_, end)| now < *end).map(|(ticket, _)| ticket).ok_or_else(|| {
+        self.open_for(UPLOAD, sealed, now).ok_or_else(|| {
             Refused::new(
                 Refusal::NoSuchFile.into(),
                 "This address for an upload is wrong, or older than an hour. Ask for a new one.",
@@ -51,11 +64,18 @@ impl TicketKey {
         })
     }
 
-    fn decrypt(&self, sealed: &str) -> Option<(Ticket, SystemTime)> {
+    pub(in crate::routes) fn open_for<T: DeserializeOwned>(
+        &self,
+        purpose: &str,
+        sealed: &str,
+        now: SystemTime,
+    ) -> Option<T> {
         let mut bytes = BASE64_URL_SAFE_NO_PAD.decode(sealed).ok()?;
         let (nonce, rest) = bytes.split_first_chunk_mut::<NONCE_LEN>()?;
-        let json = self.0.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), rest).ok()?;
-        serde_json::from_slice(json).ok()
+        let json =
+            self.0.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::from(purpose), rest).ok()?;
+        let (ticket, end): (T, SystemTime) = serde_json::from_slice(json).ok()?;
+        (now < end).then_some(ticket)
     }
 }
 
@@ -75,6 +95,7 @@ mod tests {
         let sealed = key.seal(&Ticket { bearer: "papo_1".to_owned(), file: FileId(7) }, now);
         let opened = TicketKey::new(Some("shared")).open(&sealed, now).unwrap();
         assert_eq!((opened.bearer.as_str(), opened.file), ("papo_1", FileId(7)));
+        assert!(key.open_for::<Ticket>("another purpose", &sealed, now).is_none());
         assert!(key.open(&sealed, now + LIFETIME).is_err());
         assert!([Some("other"), None].iter().all(|it| TicketKey::new(*it).open(&sealed, now).is_err()));
         for at in 0..sealed.len() {

@@ -1,0 +1,172 @@
+//! The ids by which a program knows people and conversations: Slack's shapes if its token has a prefix, and otherwise names.
+
+use papo_client::query::{ChannelId, FoundIds, LastingIds, PAGE_ITEMS, Person};
+use papo_client::{Failure, Refusal};
+use papo_wire::names;
+use serde_json::{Value, json};
+
+use super::call::Caller;
+use super::error::Error;
+use super::ids::Conversation;
+use crate::routes::refused::Refused;
+
+/// Stands for the id of a deleted account, which is as erased as its name.
+pub(super) const NOBODY: &str = "00000000000";
+
+/// Returns the letter and the lasting id, if a text has the shape of the ids that Papo gives.
+pub(super) fn split_id(id: &str) -> Option<(char, &str)> {
+    let rest = id.strip_prefix(['U', 'B', 'C', 'D'])?;
+    let has_shape = rest.len() == NOBODY.len()
+        && rest.starts_with(|first: char| first.is_ascii_digit())
+        && rest.bytes().all(|byte| byte.is_ascii_digit() || byte.is_ascii_uppercase());
+    id.chars().next().filter(|_| has_shape).map(|letter| (letter, rest))
+}
+
+/// Turns names into the ids of one program.
+#[derive(Clone, Default)]
+pub(super) struct Names {
+    pub(super) has_slack_ids: bool,
+    pub(super) known: LastingIds,
+}
+
+impl Names {
+    /// Asks for more ids, if the program needs them. `key` is `users` or `channels`.
+    pub(super) async fn add(
+        &mut self,
+        caller: &Caller,
+        key: &str,
+        mut wanted: Vec<String>,
+    ) -> Result<(), Refused> {
+        wanted.retain(|name| self.has_slack_ids && names::refer(name).is_ok());
+        wanted.sort_unstable();
+        wanted.dedup();
+        // Half of what a request may name, because names can be long.
+        for some in wanted.chunks(PAGE_ITEMS / 2) {
+            let found = caller.find_ids(json!({ key: some })).await?.ids;
+            self.known.team = found.team;
+            self.known.users.extend(found.users);
+            self.known.channels.extend(found.channels);
+        }
+        Ok(())
+    }
+
+    fn of_account(&self, letter: char, name: &str) -> String {
+        if !self.has_slack_ids {
+            return name.to_owned();
+        }
+        let known = self.known.users.iter().find(|known| known.user == name);
+        format!("{letter}{}", known.map_or(NOBODY, |known| &known.id))
+    }
+
+    pub(super) fn user(&self, name: &str) -> String {
+        self.of_account('U', name)
+    }
+
+    pub(super) fn bot(&self, name: &str) -> String {
+        self.of_account('B', name)
+    }
+
+    pub(super) fn app(&self, name: &str) -> String {
+        self.of_account('A', name)
+    }
+
+    pub(super) fn team(&self) -> String {
+        format!("T{}", self.known.team)
+    }
+
+    /// The name of the program's own account.
+    pub(super) fn own(&self) -> &str {
+        self.known.users.first().map_or("", |own| &own.user)
+    }
+
+    /// Finds a channel by its first or its present name.
+    pub(super) fn channel(&self, name: &str) -> Option<&ChannelId> {
+        let channels = || self.known.channels.iter();
+        channels().find(|known| known.channel == name).or_else(|| {
+            let key = names::key(name);
+            channels().find(|known| names::key(&known.title) == key || names::key(&known.channel) == key)
+        })
+    }
+
+    pub(super) fn conversation(&self, conversation: Conversation<'_>) -> String {
+        match conversation {
+            _ if !self.has_slack_ids => conversation.to_string(),
+            Conversation::Channel(name) => {
+                format!("C{}", self.channel(name).map_or(NOBODY, |known| &known.id))
+            }
+            Conversation::Person(name) => self.of_account('D', name),
+        }
+    }
+}
+
+/// A conversation that a program has named.
+pub(super) struct Place {
+    /// As a plain token names it.
+    plain: String,
+    pub(super) names: Names,
+}
+
+impl Place {
+    /// An id wins over a channel that is named like it.
+    pub(super) async fn find(caller: &Caller, given: &str) -> Result<Self, Error> {
+        if !caller.has_slack_ids {
+            return Ok(Self { plain: given.to_owned(), names: Names::default() });
+        }
+        let (is_channel, keys) = match (split_id(given), Conversation::parse(given)) {
+            (Some((letter, id)), _) => (letter == 'C', json!({ "ids": [id] })),
+            (None, Conversation::Channel(name)) => (true, json!({ "channels": [name] })),
+            (None, Conversation::Person(name)) => (false, json!({ "users": [name] })),
+        };
+        let known = caller.find_ids(keys).await?.ids;
+        let conversation = if is_channel {
+            known.channels.first().map(|found| Conversation::Channel(&found.channel))
+        } else {
+            account_in(&known, given, true).map(Conversation::Person)
+        };
+        let plain =
+            conversation.ok_or_else(|| Failure::new(None, Refusal::NoSuchChannel.into()))?.to_string();
+        Ok(Self { plain, names: Names { has_slack_ids: true, known } })
+    }
+
+    pub(super) fn conversation(&self) -> Conversation<'_> {
+        Conversation::parse(&self.plain)
+    }
+
+    pub(super) fn id(&self) -> String {
+        self.names.conversation(self.conversation())
+    }
+
+    /// The key by which reads name it.
+    pub(super) fn keys(&self) -> Value {
+        match self.conversation() {
+            Conversation::Channel(name) => json!({ "channel": name }),
+            Conversation::Person(name) => json!({ "with": name }),
+        }
+    }
+}
+
+fn account_in<'a>(known: &'a LastingIds, given: &str, has_slack_ids: bool) -> Option<&'a str> {
+    let found = match split_id(given).filter(|_| has_slack_ids) {
+        Some((_, id)) => known.users.iter().find(|user| user.id == id),
+        None => known.users.iter().find(|user| names::key(&user.user) == names::key(without_at(given))),
+    };
+    found.map(|found| found.user.as_str())
+}
+
+fn without_at(name: &str) -> &str {
+    name.strip_prefix('@').unwrap_or(name)
+}
+
+/// Returns the account that a program has named, by its id or its name.
+pub(super) async fn find_person(caller: &Caller, given: &str) -> Result<(Person, Names), Error> {
+    let has_slack_ids = caller.has_slack_ids;
+    let keys = match split_id(given).filter(|_| has_slack_ids) {
+        Some((_, id)) => json!({ "ids": [id] }),
+        None => json!({ "users": [without_at(given)] }),
+    };
+    let FoundIds { ids: known, people, .. } = caller.find_ids(keys).await?;
+    let name = account_in(&known, given, has_slack_ids);
+    let person = people.into_iter().find(|person| name == Some(&person.user));
+    let missing = || Error::from(Failure::new(None, Refusal::NoSuchUser.into())).named("user_not_found");
+    Ok((person.ok_or_else(missing)?, Names { has_slack_ids, known }))
+}

@@ -1,0 +1,264 @@
+//! The WebSocket of one bot: envelopes and pings go out, and acknowledgements and pongs come in.
+
+use std::collections::BTreeMap;
+use std::convert::Infallible;
+use std::pin::pin;
+use std::time::Duration;
+
+use axum::body::Bytes;
+use futures::{StreamExt, stream};
+use hyper::upgrade::Upgraded;
+use hyper_util::rt::TokioIo;
+use papo_client::RequestId;
+use serde::Deserialize;
+use serde_json::json;
+use serde_json::value::RawValue;
+use tokio::sync::watch;
+use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
+use tungstenite::Message;
+use tungstenite::protocol::CloseFrame;
+use tungstenite::protocol::frame::coding::CloseCode;
+
+use super::envelopes::{self, Translation};
+use super::in_flight::InFlight;
+use super::pages::{self, Page};
+use crate::admission::websocket::WebSocket;
+use crate::feed::Shift;
+use crate::memory::{Held, Lease};
+use crate::routes::slack::ResponseTicket;
+use crate::routes::slack::call::Caller;
+
+/// How often the need for a ping is checked.
+const TICK: Duration = Duration::from_millis(500);
+/// The longest time between two pings. slack-go reconnects after 30 s without one.
+const PING: Duration = Duration::from_secs(10);
+/// A bot that is silent for so long gives way to its next connection.
+const SILENCE: Duration = Duration::from_secs(30);
+/// How long a bot may take to answer a Close.
+const CLOSING: Duration = Duration::from_secs(1);
+/// The most commands and presses whose acknowledgement is awaited. The oldest can still be answered at their `response_url`.
+const MAX_AWAITED: usize = 200;
+
+/// Why a connection ends.
+enum End {
+    /// The bot has closed it, or does not react.
+    Gone,
+    /// The bot should connect anew, and then learns of any reason why it cannot.
+    Refresh,
+}
+
+#[derive(Deserialize)]
+struct Acknowledgement<'a> {
+    envelope_id: &'a str,
+    #[serde(borrow)]
+    payload: Option<&'a RawValue>,
+}
+
+/// A command or a press that was sent.
+struct Awaited {
+    ticket: ResponseTicket,
+    is_command: bool,
+}
+
+/// A page with a command or a press. In the buffers of a frozen bot that would outlast its deadline, so it waits for a fresh pong.
+struct HeldPage {
+    page: Page,
+    since: Duration,
+    _held: Held,
+}
+
+/// Times count from `began`, and each ping carries its own.
+pub(super) struct Connection {
+    socket: WebSocket<TokioIo<Upgraded>>,
+    caller: Caller,
+    lease: Lease,
+    /// The beginning of each envelope's id.
+    prefix: String,
+    began: Instant,
+    last_ping: Duration,
+    last_heard: Duration,
+    in_flight: InFlight,
+    awaited: BTreeMap<u64, Awaited>,
+    held_page: Option<HeldPage>,
+}
+
+impl Connection {
+    pub(super) fn new(socket: WebSocket<TokioIo<Upgraded>>, caller: Caller, lease: Lease) -> Self {
+        Self {
+            socket,
+            caller,
+            lease,
+            prefix: format!("{}-", RequestId::random()),
+            began: Instant::now(),
+            last_ping: Duration::ZERO,
+            last_heard: Duration::ZERO,
+            in_flight: InFlight::default(),
+            awaited: BTreeMap::new(),
+            held_page: None,
+        }
+    }
+
+    pub(super) async fn serve(mut self, mut shifts: watch::Receiver<Option<Shift>>, app_id: String) {
+        let mut shift = None;
+        let Err(end) = self.converse(&mut shifts, &mut shift, &app_id).await;
+        let reason = match end {
+            End::Gone => None,
+            End::Refresh => {
+                let _gone = timeout(CLOSING, self.take_leave()).await;
+                shift.iter().for_each(|shift| shift.advance(self.in_flight.heard()));
+                Some(CloseFrame { code: CloseCode::Away, reason: "come back".into() })
+            }
+        };
+        drop(shifts);
+        let _gone = timeout(CLOSING, self.socket.close(reason)).await;
+    }
+
+    async fn converse(
+        &mut self,
+        shifts: &mut watch::Receiver<Option<Shift>>,
+        shift: &mut Option<Shift>,
+        app_id: &str,
+    ) -> Result<Infallible, End> {
+        let hello = json!({ "type": "hello", "num_connections": 1, "connection_info": { "app_id": app_id }, "debug_info": {} });
+        self.send(&[hello.to_string()]).await?;
+        let mut stopping = self.caller.web.stopping.clone();
+        let mut stopping = pin!(async move { drop(stopping.wait_for(|stopping| *stopping).await) });
+        let mut ticks = interval(TICK);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let room = watch::Sender::new(true);
+        let mut pages = stream::pending().boxed();
+        loop {
+            tokio::select! {
+                message = self.socket.receive_with_pongs() => self.hear(message.ok_or(End::Gone)?).await?,
+                page = pages.next() => self.take(page.ok_or(End::Refresh)?).await?,
+                changed = shifts.changed() => {
+                    changed.map_err(|_| End::Refresh)?;
+                    shift.clone_from(&shifts.borrow_and_update());
+                    self.in_flight.clear();
+                    self.held_page = None;
+                    pages = match shift {
+                        Some(shift) => pages::read(self.caller.clone(), self.lease.clone(), shift, room.subscribe()),
+                        None => stream::pending().boxed(),
+                    };
+                }
+                _ = ticks.tick() => self.tick().await?,
+                () = &mut stopping => return Err(End::Refresh),
+            }
+            shift.iter().for_each(|shift| shift.advance(self.in_flight.heard()));
+            let has_room = self.held_page.is_none() && self.in_flight.has_room();
+            room.send_if_modified(|known| std::mem::replace(known, has_room) != has_room);
+        }
+    }
+
+    /// Without `disconnect`, Bolt for Python takes up to a minute to return. Each last acknowledgement spares a second delivery.
+    async fn take_leave(&mut self) -> Result<(), End> {
+        self.held_page = None;
+        self.send(&[
+            json!({ "type": "disconnect", "reason": "refresh_requested", "debug_info": {} }).to_string()
+        ])
+        .await?;
+        while self.in_flight.ping_due().is_some() {
+            let message = self.socket.receive().await.ok_or(End::Gone)?;
+            self.hear(message).await?;
+        }
+        Ok(())
+    }
+
+    async fn tick(&mut self) -> Result<(), End> {
+        let now = self.began.elapsed();
+        if self.last_heard + SILENCE < now {
+            return Err(End::Gone);
+        }
+        let is_due = self.in_flight.ping_due().is_some_and(|due| self.last_ping < due && due <= now);
+        if is_due || self.last_ping + PING <= now { self.ping().await } else { Ok(()) }
+    }
+
+    async fn ping(&mut self) -> Result<(), End> {
+        self.last_ping = self.began.elapsed();
+        let payload = self.last_ping.as_nanos().to_string();
+        timeout(SILENCE, self.socket.ping(&payload)).await.ok().and_then(Result::ok).ok_or(End::Gone)
+    }
+
+    async fn hear(&mut self, message: Message) -> Result<(), End> {
+        self.last_heard = self.began.elapsed();
+        let Message::Pong(payload) = message else {
+            self.acknowledge(&message.into_data());
+            return Ok(());
+        };
+        let ping =
+            str::from_utf8(&payload).ok().and_then(|nanos| nanos.parse().ok()).map(Duration::from_nanos);
+        let Some(ping) = ping.filter(|ping| *ping <= self.last_ping) else { return Ok(()) };
+        self.in_flight.pong(ping);
+        match self.held_page.take_if(|held| held.since <= ping) {
+            // What has waited for long may be erased by now, and is read again.
+            Some(held) if held.since + PING < self.last_heard => Err(End::Refresh),
+            Some(held) => self.deliver(&held.page).await,
+            None => Ok(()),
+        }
+    }
+
+    /// Ignores whatever is not the acknowledgement of an envelope, as Slack does.
+    fn acknowledge(&mut self, text: &[u8]) {
+        let Ok(Acknowledgement { envelope_id, payload }) = serde_json::from_slice(text) else { return };
+        let Some(number) = envelope_id.strip_prefix(&self.prefix).and_then(|it| it.parse().ok()) else {
+            return;
+        };
+        self.in_flight.acknowledge(number);
+        let Some(Awaited { ticket, is_command }) = self.awaited.remove(&number) else { return };
+        let answer = payload.filter(|_| is_command).map(|payload| match payload.get() {
+            text if text.starts_with('"') => Bytes::from(format!(r#"{{"text":{text}}}"#)),
+            message => Bytes::from(message.to_owned()),
+        });
+        let kept = (self.lease.hold(text.len()), self.caller.web.limits.delay_exit());
+        let answering = ticket.acknowledged(self.caller.clone(), answer);
+        tokio::spawn(async move {
+            answering.await;
+            drop(kept);
+        });
+    }
+
+    async fn take(&mut self, page: Page) -> Result<(), End> {
+        if page.items.iter().all(|item| item.deadline.is_none()) {
+            return self.deliver(&page).await;
+        }
+        let bytes = page.items.iter().map(|item| json!(item.event).to_string().len()).sum();
+        self.held_page = Some(HeldPage { page, since: self.began.elapsed(), _held: self.lease.hold(bytes) });
+        self.ping().await
+    }
+
+    async fn deliver(&mut self, page: &Page) -> Result<(), End> {
+        let Caller { web, token, has_slack_ids, root } = &self.caller;
+        let mut texts = Vec::new();
+        for item in page.items.iter().filter(|item| !item.is_late()) {
+            let translation = Translation { event: &item.event, names: &page.names, root };
+            for (kind, mut payload) in translation.envelopes() {
+                let number = self.in_flight.add(item.event.index, self.began.elapsed());
+                let is_command = kind == envelopes::COMMAND;
+                if kind != envelopes::EVENT {
+                    let ticket = ResponseTicket::new(token, *has_slack_ids, item);
+                    payload["response_url"] = ticket.address(web, root).into();
+                    self.awaited.insert(number, Awaited { ticket, is_command });
+                }
+                // Some programs discard retries, so a backlog must not look like one.
+                let mut envelope = json!({
+                    "envelope_id": format!("{}{number}", self.prefix),
+                    "type": kind,
+                    "accepts_response_payload": is_command,
+                    "retry_attempt": 0,
+                    "retry_reason": "",
+                });
+                envelope["payload"] = payload;
+                texts.push(envelope.to_string());
+            }
+        }
+        while self.awaited.len() > MAX_AWAITED {
+            self.awaited.pop_first();
+        }
+        self.send(&texts).await
+    }
+
+    async fn send(&mut self, texts: &[String]) -> Result<(), End> {
+        let _held = self.lease.hold(texts.iter().map(String::len).sum());
+        timeout(SILENCE, self.socket.send_all(texts)).await.ok().and_then(Result::ok).ok_or(End::Gone)
+    }
+}
