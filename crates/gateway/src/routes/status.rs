@@ -13,7 +13,8 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::BadEndpoint
             | Refusal::NotAPicture
             | Refusal::BadEmojiPicture
-            | Refusal::WeakPassword,
+            | Refusal::WeakPassword
+            | Refusal::AmbiguousControl,
         ) => StatusCode::BAD_REQUEST,
         Reason::InvalidSession
         | Reason::WrongPassword
@@ -31,7 +32,9 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::PasswordsOff
             | Refusal::ConnectFirst
             | Refusal::AddressUnverified
-            | Refusal::AskAdministrator,
+            | Refusal::AskAdministrator
+            | Refusal::ReadOnlyToken
+            | Refusal::NotABot,
         ) => StatusCode::FORBIDDEN,
         Reason::UnknownService => StatusCode::NOT_FOUND,
         Reason::Refused(refusal) if refusal.as_str().starts_with("no_such_") => StatusCode::NOT_FOUND,
@@ -41,6 +44,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
         }
         Reason::RateLimited | Reason::Refused(Refusal::TooManyCodes) => StatusCode::TOO_MANY_REQUESTS,
         Reason::Refused(Refusal::BucketFailed) => StatusCode::SERVICE_UNAVAILABLE,
+        // `BotLoop` and `TooManyInteractions` get no 429: a retry would keep the loop alive, or run a command late.
         // `Other` is a refusal of a later release.
         Reason::Refused(_) | Reason::Ahead | Reason::Behind | Reason::Other => StatusCode::CONFLICT,
         Reason::IdReused => StatusCode::UNPROCESSABLE_ENTITY,

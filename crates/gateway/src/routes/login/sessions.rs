@@ -334,6 +334,7 @@ impl IntoResponse for Refused {
                 StatusCode::UNAUTHORIZED
             }
             Reason::RateLimited | Reason::Refused(Refusal::TooManyCodes) => StatusCode::TOO_MANY_REQUESTS,
+            Reason::Refused(Refusal::ReadOnlyToken) => StatusCode::FORBIDDEN,
             reason if reason.is_worth_a_retry() => StatusCode::SERVICE_UNAVAILABLE,
             _ => StatusCode::BAD_REQUEST,
         };
