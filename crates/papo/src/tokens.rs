@@ -7,9 +7,11 @@ use std::ffi::OsString;
 use std::io::{Write, stderr, stdout};
 use std::process::ExitCode;
 
-use papo_core::chat::operation::{CreateBot, CreateHook, CreateToken, OperationReply, RevokeToken};
-use papo_core::chat::query::{QueryReply, TokenInfo, TokenList, Tokens};
-use papo_core::chat::{HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest};
+use papo_core::chat::operation::{
+    CreateBot, CreateHook, CreateReadToken, CreateToken, OperationReply, RevokeToken,
+};
+use papo_core::chat::query::{QueryReply, ReadTokens, TokenInfo, TokenList, Tokens};
+use papo_core::chat::{HOOK_PREFIX, Refusal, TOKEN_PREFIX, TokenDigest};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use papo_wire::reply::Answer;
 use papo_wire::request::Body;
@@ -42,6 +44,9 @@ pub(crate) struct NewToken {
     bot: String,
     /// What the token is for, as `papo tokens` shows it [default: the bot's name]
     label: Option<String>,
+    /// Make a token that can search and read but changes nothing, such as for an assistant
+    #[arg(long)]
+    read_only: bool,
     #[command(flatten)]
     servidores: Servidores,
 }
@@ -92,7 +97,7 @@ pub(crate) fn bot(arguments: Vec<OsString>) -> ExitCode {
         let NewBot { name, label, servidores } = boot.settings;
         let bot = checked(CreateBot { name: name.as_str().into() })?;
         // Checked first, so that a wrong label leaves no bot without a token.
-        let token = token_for(&name, label.as_deref())?;
+        let token = checked(token_for(&name, label.as_deref()))?;
         let mut operator = Operator::new(&boot.context, servidores)?;
         operator.write(bot, |refusal| {
             (refusal == Refusal::UserExists).then(|| {
@@ -112,8 +117,9 @@ pub(crate) fn bot(arguments: Vec<OsString>) -> ExitCode {
 
 pub(crate) fn token(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<NewToken>| -> Result<(), Failure> {
-        let NewToken { bot, label, servidores } = boot.settings;
-        let token = token_for(&bot, label.as_deref())?;
+        let NewToken { bot, label, read_only, servidores } = boot.settings;
+        let token = token_for(&bot, label.as_deref());
+        let token = if read_only { checked(CreateReadToken::from(token)) } else { checked(token) }?;
         let done = Operator::new(&boot.context, servidores)?.write(token, |refusal| match refusal {
             Refusal::NoSuchUser => Some(format!("there is no bot {bot}; `papo bot` creates one")),
             Refusal::Denied => Some(format!(
@@ -147,8 +153,11 @@ pub(crate) fn hook(arguments: Vec<OsString>) -> ExitCode {
 
 pub(crate) fn list(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<List>| -> Result<(), Failure> {
-        match Operator::new(&boot.context, boot.settings.servidores)?.send(Body::read(Tokens::default()))? {
-            Ok(Answer::Read(QueryReply::Tokens(list))) => print!("{}", table(&list)),
+        let mut operator = Operator::new(&boot.context, boot.settings.servidores)?;
+        match operator.send(Body::read(Tokens::default()))? {
+            Ok(Answer::Read(QueryReply::Tokens(list))) => {
+                print!("{}", table(&list, &read_tokens(&mut operator)?));
+            }
             Ok(_) => return Err(unexpected()),
             Err(refusal) => return Err(Failure::failed(refusal.english())),
         }
@@ -173,8 +182,17 @@ pub(crate) fn revoke(arguments: Vec<OsString>) -> ExitCode {
     })
 }
 
-fn token_for(bot: &str, label: Option<&str>) -> Result<Operation, Failure> {
-    checked(CreateToken::new(label.unwrap_or(bot).into(), Some(bot.into())))
+/// Returns the ids of the tokens that only read. A chat has none until its upgrade is finished.
+fn read_tokens(operator: &mut Operator) -> Result<Vec<u64>, Failure> {
+    if !operator.offers("read_tokens")? {
+        return Ok(Vec::new());
+    }
+    let QueryReply::ReadTokens(list) = operator.get(ReadTokens::default())? else { return Err(unexpected()) };
+    Ok(list.ids)
+}
+
+fn token_for(bot: &str, label: Option<&str>) -> CreateToken {
+    CreateToken::new(label.unwrap_or(bot).into(), Some(bot.into()))
 }
 
 fn print_secret(done: OperationReply) -> Result<(), Failure> {
@@ -185,7 +203,7 @@ fn print_secret(done: OperationReply) -> Result<(), Failure> {
 }
 
 /// One row for each token, and one for each bot that has none.
-fn table(TokenList { tokens, bots, .. }: &TokenList) -> String {
+fn table(TokenList { tokens, bots, .. }: &TokenList, read_only: &[u64]) -> String {
     let row = |TokenInfo { id, name, user, channel, created, bot, by }: &TokenInfo| {
         let (kind, purpose) = match channel {
             Some(channel) => ("hook", format!("#{channel}")),
@@ -195,7 +213,7 @@ fn table(TokenList { tokens, bots, .. }: &TokenList) -> String {
             id.to_string(),
             kind.to_owned(),
             user.clone(),
-            purpose,
+            if read_only.contains(id) { format!("{purpose} (read-only)") } else { purpose },
             created.clone(),
             by.as_deref().unwrap_or("-").to_owned(),
         ]
