@@ -28,6 +28,9 @@ pub(crate) fn start(levels: Targets, format: LogFormat) {
     };
     // A closed standard error must not end the process, so failures to write are not reported on it.
     let layer = fmt::layer().with_writer(stderr).with_ansi(stderr().is_terminal()).log_internal_errors(false);
+    // `rmcp` logs several lines for each request, with texts of its client. It is silent unless the operator names it.
+    let names_rmcp = levels.iter().any(|(target, _)| target == "rmcp");
+    let levels = if names_rmcp { levels } else { levels.with_target("rmcp", None::<tracing::Level>) };
     let registry = tracing_subscriber::registry().with(levels);
     let outcome = if json {
         registry.with(layer.json().flatten_event(true).with_current_span(false)).try_init()

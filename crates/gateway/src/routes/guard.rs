@@ -17,7 +17,7 @@ use super::language::Language;
 use super::login::SESSION;
 use super::page::CHAT;
 use super::refused::Refused;
-use super::{Web, api, scim, slack};
+use super::{Web, api, mcp, scim, slack};
 use crate::admission::forwarded::Forwarded;
 use crate::admission::problems::{Problem, RETRY_SECONDS};
 use crate::admission::visit::{Visit, Visitor};
@@ -48,7 +48,7 @@ const HSTS: HeaderValue = HeaderValue::from_static("max-age=15552000");
 /// The longest time for a request, including its body. The chat answers logins within 15 s, or not at all.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// The sender of a request to the API, to a hook or to SCIM.
+/// The sender of a request to the API, to a hook, to SCIM or to MCP.
 #[derive(Clone, Copy)]
 struct Program {
     language: Language,
@@ -63,6 +63,7 @@ impl Program {
             // Hooks answer in plain text, as Slack does.
             path if path.starts_with("/hooks/") => Refused::respond_in_text,
             path if path.starts_with(scim::PATH) => scim::refuse,
+            path if mcp::PATHS.contains(&path) => mcp::refuse,
             _ => return None,
         };
         Some(Self { language: Language::of(request.headers()), form })

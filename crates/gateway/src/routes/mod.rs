@@ -8,6 +8,7 @@
 //! | `slack` | `/api/chat.postMessage` and the like | programs that were written for Slack |
 //! | `hooks` | `/hooks/` | senders of alerts |
 //! | `scim` | `/scim/` | identity providers |
+//! | `mcp` | `/mcp` | assistants |
 //!
 //! Every request passes `guard` first. The other files hold what several routes share. All these modules are private, so that no lower
 //! layer can import from a route.
@@ -18,6 +19,7 @@ mod guard;
 mod hooks;
 mod language;
 mod login;
+mod mcp;
 mod naming;
 mod page;
 mod refused;
@@ -98,6 +100,7 @@ pub(crate) fn router(
         .route("/api/{*rest}", any(serve_api))
         .route(scim::ROUTE, any(scim::serve))
         .merge(hooks::routes())
+        .merge(mcp::routes())
         .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check));
     Ok(router.with_state(web))
 }

@@ -15,6 +15,7 @@ use papo_wire::request::{Body, Registration, Request};
 use papo_wire::{json, text};
 use serde_json::{Map, Value};
 
+pub(in crate::routes) use super::sending::add_url;
 use super::sending::{self, Attempt};
 use super::{files, warnings};
 use crate::admission::visit::{Visit, Visitor};
@@ -104,7 +105,7 @@ pub(super) async fn answer(
         Ok((request, reply)) => {
             let mut answer = json::reply(&reply);
             let root = Visit::new(web.exposure, headers, &head.uri).root();
-            sending::add_url(&mut answer, &root);
+            add_url(&mut answer, &root);
             second_factor::add_host(&mut answer, &root);
             // Parsed again, because the keys may be far larger than the body, and a request can wait for seconds.
             warnings::add(&mut answer, head, &keys(body)?, Some(&request));
@@ -123,6 +124,20 @@ pub(super) async fn answer(
     }
 }
 
+/// Returns the API's answer to a read, for a route that has admitted the request itself.
+pub(in crate::routes) async fn read(
+    people: &People,
+    service: Service,
+    head: &Parts,
+    keys: &Map<String, Value>,
+) -> Result<Value, Refused> {
+    let bearer = bearer(&head.headers)?;
+    let request = request(service, keys.clone(), bearer)?;
+    let mut answer = json::reply(&call(people, request.clone(), bearer).await?);
+    warnings::add(&mut answer, head, keys, Some(&request));
+    Ok(answer)
+}
+
 /// Returns the keys of a request, with its id, and without any session.
 pub(in crate::routes) fn data(headers: &HeaderMap, body: &[u8]) -> Result<Map<String, Value>, Refused> {
     let mut data = keys(body)?;
@@ -134,7 +149,7 @@ pub(in crate::routes) fn data(headers: &HeaderMap, body: &[u8]) -> Result<Map<St
 }
 
 /// Returns the keys of a body as they were given.
-pub(super) fn keys(body: &[u8]) -> Result<Map<String, Value>, Refused> {
+pub(in crate::routes) fn keys(body: &[u8]) -> Result<Map<String, Value>, Refused> {
     // Windows' editors and PowerShell begin files with a byte order mark.
     Ok(match body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii_end() {
         [] => Map::new(),

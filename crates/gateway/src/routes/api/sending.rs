@@ -123,7 +123,7 @@ fn proven(body: Body, bearer: &str) -> Request {
 }
 
 /// Gives an answer or a record that has a `link` the address of that message. `root` is the address of the page.
-pub(super) fn add_url(data: &mut Value, root: &str) {
+pub(in crate::routes) fn add_url(data: &mut Value, root: &str) {
     if let Some(link) = data["link"].as_str() {
         data["url"] = format!("{root}#/m/{link}").into();
     }
