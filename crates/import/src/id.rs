@@ -65,7 +65,7 @@ impl Id {
 
     /// Parses the request id of an import. Returns `None` for any other.
     pub(crate) fn read(id: &str) -> Option<Self> {
-        u128::from_str_radix(id.strip_prefix(PREFIX)?.split('-').next()?, 16).ok().map(Self)
+        Record::import_id(id).map(Self)
     }
 
     /// The id of the record that was written in the chat itself at this time. No two have the time and the clock in common.

@@ -63,6 +63,11 @@ impl Record {
         self.request_id.as_ref().is_some_and(|id| id.starts_with("import-"))
     }
 
+    /// The number in the request id of an import; `None` for any other request id.
+    pub fn import_id(request_id: &str) -> Option<u128> {
+        u128::from_str_radix(request_id.strip_prefix("import-")?.split('-').next()?, 16).ok()
+    }
+
     /// Names a message for ever: a restore changes its index, but not its time and clock.
     pub fn link(&self) -> String {
         Self::link_at(self.time, self.clock)

@@ -1,7 +1,7 @@
 use papo_replica::log::Control;
 use serde::{Deserialize, Serialize};
 
-use super::{Bootstrap, Index, SaltedPlaintext, Text};
+use super::{Bootstrap, Index, SaltedPlaintext};
 use crate::chat::{Expiry, FileUpkeep, ForkStep, Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 use crate::voters::{DiskId, ServerId, ServerName, Voter};
@@ -154,9 +154,8 @@ impl Payload {
             return 256 + 32 * expiry.entries().count();
         }
         256 + match self.operation() {
-            Some(Operation::EditMessage(edit)) => edit.message.len(),
             Some(Operation::UploadChunk(chunk)) => chunk.digest().map_or(0, |_| chunk.len as usize),
-            operation => operation.and_then(Operation::text).map_or(0, Text::len),
+            operation => operation.map_or(0, Operation::text_bytes),
         }
     }
 }

@@ -438,11 +438,18 @@ fn awaits_deletion(party: &Party) -> bool {
         && party.name.display != Name::DELETED_USER
 }
 
-/// Whether the chat and the backup together exceed a limit. Repeating the import would not help, and no access depends on it.
+/// Whether the chat and the backup together exceed a limit, such as one bot for each command. Repeating the import would not
+/// help, and no access depends on it.
 const fn is_limit(reason: Reason) -> bool {
     matches!(
         reason,
-        Reason::Refused(Refusal::TooManyNames | Refusal::TooManySections | Refusal::TooManyArranged)
+        Reason::Refused(
+            Refusal::TooManyNames
+                | Refusal::TooManySections
+                | Refusal::TooManyArranged
+                | Refusal::TooManyCommands
+                | Refusal::CommandTaken
+        )
     )
 }
 

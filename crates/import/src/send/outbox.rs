@@ -61,7 +61,7 @@ impl<T> Outbox<T> {
     }
 
     pub(crate) fn push(&mut self, waiting: Waiting, order: Order, note: T) {
-        let bytes = OVERHEAD + waiting.import.operation.text().and_then(|it| it.as_str()).map_or(0, str::len);
+        let bytes = OVERHEAD + waiting.import.operation.text_bytes();
         self.bytes += bytes;
         self.unsent.insert(order.number);
         self.queue.push_back(Box::new(Queued { waiting, note, order, bytes }));

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::chat::{ChatState, Operation};
-use crate::log::{Entry, Index, NameKind};
+use crate::chat::consequences::Origin;
+use crate::chat::{ChatState, Operation, Record};
+use crate::log::{Entry, Index, NameKind, RequestId};
 
 /// An id is a digit and ten digits or capitals, which the strictest of Slack's programs accept after their letter.
 const LENGTH: u32 = 11;
@@ -25,33 +26,55 @@ pub(super) struct Ids {
 struct Table {
     by_index: BTreeMap<Index, u64>,
     by_id: BTreeMap<u64, Index>,
-    /// What the last id was derived from. Thousands of imported entries may share one time and clock.
-    last: [u64; 3],
+    /// The last seed and its number. Thousands of entries that another program has imported may share one seed.
+    last: (Seed, u64),
 }
 
 impl Table {
-    fn add(&mut self, index: Index, entry: &Entry) -> u64 {
-        if let Some(id) = self.by_index.get(&index) {
-            return *id;
+    /// Takes the next free id of the seed. A second id of the same account or channel only leads to it, and is never shown.
+    fn add(&mut self, index: Index, seed: Seed) -> u64 {
+        let mut number = if self.last.0 == seed { self.last.1 } else { 0 };
+        while self.by_id.contains_key(&seed.id(number)) {
+            number += 1;
         }
-        let (time, clock) = entry.first_written();
-        if self.last[..2] != [time.as_micros(), clock.get()] {
-            self.last = [time.as_micros(), clock.get(), 0];
-        }
-        while self.by_id.contains_key(&derive(self.last)) {
-            self.last[2] += 1;
-        }
-        let id = derive(self.last);
-        self.by_index.insert(index, id);
+        self.last = (seed, number);
+        self.assign(index, seed.id(number))
+    }
+
+    fn assign(&mut self, index: Index, id: u64) -> u64 {
         self.by_id.insert(id, index);
-        id
+        *self.by_index.entry(index).or_insert(id)
     }
 }
 
-fn derive(numbers: [u64; 3]) -> u64 {
-    let hash = blake3::derive_key("papo lasting id", numbers.map(u64::to_le_bytes).as_flattened());
-    let [a, b, c, d, e, f, g, h, ..] = hash;
-    u64::from_le_bytes([a, b, c, d, e, f, g, h]) % COUNT
+/// What tells an entry from all others, and is the same after a restore.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Seed {
+    micros: u64,
+    clock: u64,
+    /// The importer's id of a record without a clock, since many of those share one time. Backups keep that id.
+    import: u128,
+}
+
+impl Seed {
+    fn of(entry: &Entry) -> Self {
+        let (time, clock) = entry.first_written();
+        let import = match &entry.request_id {
+            Some(RequestId::Client(id)) if clock.get() == 0 => Record::import_id(id),
+            _ => None,
+        };
+        Self { micros: time.as_micros(), clock: clock.get(), import: import.unwrap_or(0) }
+    }
+
+    const fn is_unique(self) -> bool {
+        self.clock != 0 || self.import != 0
+    }
+
+    fn id(self, number: u64) -> u64 {
+        let parts = [self.micros.into(), self.clock.into(), self.import, number.into()];
+        let hash = blake3::derive_key("papo lasting id", parts.map(u128::to_le_bytes).as_flattened());
+        u64::from_le_bytes(std::array::from_fn(|at| hash[at])) % COUNT
+    }
 }
 
 fn write(id: u64) -> String {
@@ -67,21 +90,45 @@ impl ChatState {
         if author != 0 {
             self.give_user_id(author, entry);
         }
-        if operation.handler().conversation().is_some() {
+        // Most entries are messages, which introduce nothing.
+        if operation.text().is_some() {
             return;
         }
-        if self.channel_names().is_listed(entry.index) {
-            self.apps.ids.channels.add(entry.index, entry);
-        } else if let Some((origin, user)) = operation.consequences().effects(&entry.author).introduced
-            && origin.kind() == NameKind::User
-        {
-            self.give_user_id(if user == 0 { entry.index } else { user }, entry);
+        let Some((origin, named)) = operation.consequences().effects(&entry.author).introduced else {
+            return;
+        };
+        let named = if named == 0 { entry.index } else { named };
+        match origin.kind() {
+            NameKind::User => self.give_user_id(named, entry),
+            NameKind::Channel if origin != Origin::Alias => self.give_channel_id(named, entry),
+            NameKind::Channel => {}
         }
     }
 
     fn give_user_id(&mut self, user: Index, entry: &Entry) {
-        let id = self.apps.ids.users.add(user, entry);
-        self.apps.ids.team.get_or_insert(id);
+        let ids = &mut self.apps.ids;
+        if !ids.users.by_index.contains_key(&user) {
+            let seed = Seed::of(entry);
+            let id = ids.users.add(user, seed);
+            // A restore may begin with accounts that it has made up, and those have no time.
+            ids.team = ids.team.or((seed.micros != 0).then_some(id));
+        }
+    }
+
+    fn give_channel_id(&mut self, channel: Index, entry: &Entry) {
+        let seed = Seed::of(entry);
+        let holder = self.apps.ids.channels.by_id.get(&seed.id(0));
+        let has_come_back =
+            seed.is_unique() && holder.is_some_and(|holder| self.channel_names().is_deleted(*holder));
+        // An import merges a public channel with its namesake here. Bots still know it by the id that it had.
+        let is_merged = entry.payload.is_imported()
+            && matches!(entry.payload.operation(), Some(Operation::CreateChannel(_)));
+        let channels = &mut self.apps.ids.channels;
+        if has_come_back {
+            channels.assign(channel, seed.id(0));
+        } else if !channels.by_index.contains_key(&channel) || is_merged {
+            channels.add(channel, seed);
+        }
     }
 
     const fn id_table(&self, kind: NameKind) -> &Table {

@@ -5,6 +5,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::InvalidKey;
 
+/// The most bytes by which a control grows when its missing keys are written out.
+const DEFAULTS_BYTES: usize = 64;
+
 /// A button, or a menu if it has options.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
@@ -77,7 +80,10 @@ impl Control {
                 && !control.label.is_empty()
                 && control.options.len() <= Self::MAX_COUNT
         };
-        if (1..=Self::MAX_COUNT).contains(&controls.len()) && controls.iter().all(is_valid) {
+        // Serde also reads a struct from an array. With their keys, such controls could outgrow a publication.
+        let room = Self::MAX_BYTES + controls.len() * DEFAULTS_BYTES;
+        let fits = serde_json::to_vec(&controls).is_ok_and(|written| written.len() <= room);
+        if fits && (1..=Self::MAX_COUNT).contains(&controls.len()) && controls.iter().all(is_valid) {
             return Ok(());
         }
         Err(InvalidKey {

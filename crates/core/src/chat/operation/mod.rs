@@ -140,12 +140,14 @@ operations! {
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
 pub use super::accounts::listings::DirectoryStatus;
+pub use super::apps::operations::press::PressFields;
 pub use super::attention::operations::markers::Marker;
 pub use super::attention::operations::notify::LevelChoice;
 pub use super::attention::operations::subscribe::SubscribeFields;
 pub use super::logins::operations::login_refused::RefuseLoginFields;
 pub use super::logins::operations::sso_claims::SsoClaimsFields;
 pub use super::messages::operations::color::{Color, ColorChange};
+pub use super::messages::operations::controls::SetControlsFields;
 pub use super::messages::operations::extensions::{Extensions, Mentions, MentionsAll};
 
 /// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
@@ -473,6 +475,20 @@ impl Operation {
     /// The text of the message, if this is one.
     pub fn text(&self) -> Option<&Text> {
         self.handler().text()
+    }
+
+    /// The bytes of those of its texts that can be long. Batches are sized by this.
+    pub fn text_bytes(&self) -> usize {
+        let sum = |texts: &[&Option<Text>]| -> usize { texts.iter().copied().flatten().map(Text::len).sum() };
+        match self {
+            Self::EditMessage(edit) => edit.message.len(),
+            Self::SetControls(set) => sum(&[&set.controls, &set.caption, &set.blocks]),
+            Self::RunCommand(command) => sum(&[&command.text]),
+            Self::Press(press) => {
+                press.action_id.len() + sum(&[&press.block_id, &press.option, &press.control])
+            }
+            other => other.text().map_or(0, Text::len),
+        }
     }
 
     /// Whether it starts, continues or cancels an upload, or gives one to an earlier message.

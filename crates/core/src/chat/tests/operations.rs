@@ -24,8 +24,12 @@ fn samples() -> impl Iterator<Item = Operation> {
     });
     // The macro takes only so many keys.
     let more = json!({"state": "deleted", "other": TEXTS[2], "same": true, "key": TEXTS[3], "traces": TEXTS[3], "place": "/a", "off": true});
+    let of_apps = json!({
+        "controls": TEXTS[3], "caption": TEXTS[3], "blocks": TEXTS[3], "description": TEXTS[3], "action_id": TEXTS[3],
+        "block_id": TEXTS[3], "option": TEXTS[3], "control": TEXTS[3], "interaction": 1, "upto": 1,
+    });
     let fields: Value =
-        [fields, more].iter().filter_map(|it| it.as_object()).flat_map(Clone::clone).collect();
+        [fields, more, of_apps].iter().filter_map(|it| it.as_object()).flat_map(Clone::clone).collect();
     Operation::WIRE_NAMES.iter().map(move |wire_name| {
         let mut fields = fields.clone();
         if *wire_name == "upload" {
@@ -33,6 +37,11 @@ fn samples() -> impl Iterator<Item = Operation> {
         }
         if *wire_name == "working_hours" {
             fields["days"] = json!([1]);
+        }
+        if ["command", "run_command", "skip_backlog", "press"].contains(wire_name) {
+            // The name of a command is no user's text.
+            fields["name"] = json!("deploy");
+            fields["bot"] = json!(TEXTS[2]);
         }
         let sample = Operation::read(wire_name, &fields);
         let sample =
@@ -114,6 +123,15 @@ fn plaintexts_of_another_entry_are_not_restored() {
 fn this_build_supports_the_version_of_each_of_its_operations() {
     for operation in samples() {
         assert!((1..=CLUSTER_VERSION).contains(&operation.handler().since_version()), "{operation:?}");
+    }
+}
+
+#[test]
+fn the_texts_of_controls_commands_and_presses_count_towards_the_size_of_a_batch() {
+    for mut operation in samples().filter(|it| ["controls", "run_command", "press"].contains(&it.wire_name()))
+    {
+        let bytes: usize = operation.texts().into_iter().map(|text| text.len()).sum();
+        assert_eq!(operation.text_bytes(), bytes, "{operation:?}");
     }
 }
 

@@ -118,6 +118,12 @@ impl Comeback {
         if let Some(extensions) = operation.extensions_mut() {
             extensions.files.retain(|file| !self.sequel.detached.contains(&Matter::File.of_key(&file.id)));
         }
+        // The controls of a message repeat its text.
+        if let Some(message) = meaning.decision(Matter::Controls).and_then(|it| it.thing.entry)
+            && self.sequel.withdrawn(message)?.is_some()
+        {
+            replace_texts(operation, &Text::Erased([0; 16]));
+        }
         let edited = meaning.decision(Matter::Text).and_then(|it| it.thing.entry);
         match self.sequel.withdrawn(edited.unwrap_or(saved.index))? {
             Some(Withdrawn::Caption) => replace_texts(operation, &"".into()),

@@ -105,8 +105,9 @@ impl Consequences for SetCommand {
         Effects::new().switches(command, !self.remove)
     }
 
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        scene.chat.apps.commands.get(&self.name)?;
+        Some(format!("the command /{} was {}", self.name, if self.remove { "removed" } else { "changed" }))
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {

@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::listeners::Listener;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -45,8 +45,8 @@ impl OperationHandler for Listen {
 }
 
 impl Consequences for Listen {
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().requires(Matter::Activation.of_user(author))
     }
 
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {

@@ -1,3 +1,6 @@
+use std::hash::{Hash, Hasher};
+use std::ops::{Deref, DerefMut};
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -11,8 +14,13 @@ use crate::log::{Index, Name, NameKind, NameRef, Text};
 
 /// Presses a button of a bot's message, or chooses in its menu. Only that bot learns of it, and only within two minutes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(transparent)]
+pub struct Press(Box<PressFields>);
+
+/// The fields of [`Press`]. They are boxed, because every entry in memory is as large as the largest operation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
-pub struct Press {
+pub struct PressFields {
     /// The index of the message, unless that is ephemeral.
     pub target: Option<Index>,
     /// The `action_id` of the control.
@@ -43,10 +51,31 @@ pub struct Press {
     pub ephemeral: Option<u64>,
 }
 
+/// Leaves out what the servidor copies from the message. The bot may change that between a press and its retry.
+impl Hash for PressFields {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.target, self.ephemeral, &self.action_id, &self.block_id, &self.option).hash(state);
+    }
+}
+
+impl Deref for Press {
+    type Target = PressFields;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+impl DerefMut for Press {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.0
+    }
+}
+
 impl Press {
     /// The request for a button of a stored message.
-    pub const fn new(target: Index, action_id: Text) -> Self {
-        Self {
+    pub fn new(target: Index, action_id: Text) -> Self {
+        Self(Box::new(PressFields {
             target: Some(target),
             action_id,
             block_id: None,
@@ -58,7 +87,7 @@ impl Press {
             dst: None,
             thread: None,
             ephemeral: None,
-        }
+        }))
     }
 
     /// Returns the one control that the request names.
@@ -90,24 +119,28 @@ impl OperationHandler for Press {
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let mut fields = target::fields(&mut self.channel, &mut self.dst);
-        fields.extend(self.bot.as_mut().map(|bot| Field::ExistingName(NameKind::User, "bot", bot)));
-        fields.push(Field::Text("action_id", &mut self.action_id));
+        let keys = &mut *self.0;
+        let mut fields = target::fields(&mut keys.channel, &mut keys.dst);
+        fields.extend(keys.bot.as_mut().map(|bot| Field::ExistingName(NameKind::User, "bot", bot)));
+        fields.push(Field::Text("action_id", &mut keys.action_id));
         for (key, text) in
-            [("block_id", &mut self.block_id), ("option", &mut self.option), ("control", &mut self.control)]
+            [("block_id", &mut keys.block_id), ("option", &mut keys.option), ("control", &mut keys.control)]
         {
             fields.extend(text.as_mut().map(|text| Field::Text(key, text)));
         }
         fields
     }
 
-    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
-        *self = Self {
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        if is_restored {
+            return Ok(());
+        }
+        *self.0 = PressFields {
             target: self.target,
             block_id: self.block_id.take().filter(|text| !text.is_empty()),
             option: self.option.take().filter(|text| !text.is_empty()),
             proof: self.proof.take(),
-            ..Self::new(0, self.action_id.clone())
+            ..*Self::new(0, self.action_id.clone()).0
         };
         require(!self.action_id.is_empty(), "action_id", "informado", "given")?;
         require(
@@ -132,7 +165,7 @@ impl OperationHandler for Press {
         let Some(offer) = offer else { return };
         match offer.conversation {
             ConversationId::Channel(channel) => {
-                self.channel = Some(chat.channel_names().name(channel).into())
+                self.channel = Some(chat.channel_names().name(channel).into());
             }
             ConversationId::User(other) => self.dst = Some(chat.partner_ref(other)),
         }
@@ -151,7 +184,8 @@ impl OperationHandler for Press {
     }
 
     fn references_mut(&mut self) -> Vec<&mut Index> {
-        self.target.iter_mut().chain(&mut self.thread).collect()
+        let keys = &mut *self.0;
+        keys.target.iter_mut().chain(&mut keys.thread).collect()
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {

@@ -60,6 +60,17 @@ impl OperationHandler for RunCommand {
         )
     }
 
+    /// The log cannot erase a name, and an unknown one may be anything that somebody has typed after a slash.
+    fn check_texts(&self, chat: &ChatState, _: Index) -> Result<(), Refusal> {
+        // An unfinished upgrade has a refusal of its own.
+        let is_offered = chat.cluster_version() >= self.since_version();
+        if is_offered && !chat.apps.commands.contains_key(&self.name) {
+            Err(Refusal::NoSuchCommand)
+        } else {
+            Ok(())
+        }
+    }
+
     fn is_erased_if_refused(&self) -> bool {
         true
     }

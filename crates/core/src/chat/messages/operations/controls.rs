@@ -1,3 +1,5 @@
+use std::ops::{Deref, DerefMut};
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -11,8 +13,13 @@ use crate::log::{Index, Name, NameRef, Text};
 
 /// Gives buttons and menus to a message of the author, a bot. They replace earlier ones, and an edit of the message removes them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(transparent)]
+pub struct SetControls(Box<SetControlsFields>);
+
+/// The fields of [`SetControls`]. They are boxed, because every entry in memory is as large as the largest operation.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
-pub struct SetControls {
+pub struct SetControlsFields {
     /// The index of the message.
     pub target: Index,
     /// The list of controls, as a JSON text. Without it, the message loses its controls.
@@ -34,6 +41,20 @@ pub struct SetControls {
     pub thread: Option<Index>,
 }
 
+impl Deref for SetControls {
+    type Target = SetControlsFields;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+impl DerefMut for SetControls {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.0
+    }
+}
+
 impl SetControls {
     /// The keys whose texts are JSON, and have a limit of their own.
     pub const JSON_KEYS: [&str; 2] = ["controls", "blocks"];
@@ -41,7 +62,7 @@ impl SetControls {
     /// The request, without what the servidor sets.
     pub fn new(target: Index, controls: &[Control]) -> Self {
         let controls = serde_json::to_string(controls).ok().filter(|_| !controls.is_empty()).map(Text::from);
-        Self {
+        Self(Box::new(SetControlsFields {
             target,
             controls,
             caption: None,
@@ -50,7 +71,7 @@ impl SetControls {
             channel: None,
             dst: None,
             thread: None,
-        }
+        }))
     }
 
     /// The controls; none if they are erased.
@@ -69,9 +90,10 @@ impl OperationHandler for SetControls {
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        let mut fields = target::fields(&mut self.channel, &mut self.dst);
+        let keys = &mut *self.0;
+        let mut fields = target::fields(&mut keys.channel, &mut keys.dst);
         for (key, text) in
-            [("controls", &mut self.controls), ("caption", &mut self.caption), ("blocks", &mut self.blocks)]
+            [("controls", &mut keys.controls), ("caption", &mut keys.caption), ("blocks", &mut keys.blocks)]
         {
             fields.extend(text.as_mut().map(|text| Field::Text(key, text)));
         }
@@ -99,7 +121,8 @@ impl OperationHandler for SetControls {
     }
 
     fn references_mut(&mut self) -> Vec<&mut Index> {
-        [&mut self.target].into_iter().chain(&mut self.thread).collect()
+        let keys = &mut *self.0;
+        [&mut keys.target].into_iter().chain(&mut keys.thread).collect()
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -143,8 +166,9 @@ impl Consequences for SetControls {
             .yields_to(Matter::Text.of_entry(self.target))
     }
 
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        scene.chat.controls_of(self.target)?;
+        Some(format!("the buttons of {} were replaced", scene.message(self.target, self.channel.as_ref())))
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
