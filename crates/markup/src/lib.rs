@@ -38,6 +38,13 @@ pub fn parse(text: &str, find: impl Fn(&str) -> Option<String>) -> Vec<Node> {
     tree::build(text, &mut |name| find(name)).0
 }
 
+/// Parses a message for a program, which expects `:name:` as it was typed. Only the labels of links get emoji.
+pub fn parse_keeping_shortcodes(text: &str, mut find: impl FnMut(&str) -> Option<String>) -> Vec<Node> {
+    let mut names = mention::Names::new(&mut find);
+    names.keeps_shortcodes = true;
+    tree::build_with(text, names).0
+}
+
 /// Replaces the shortcodes in a text that has no Markdown.
 pub fn with_emoji(text: &str) -> String {
     let mut nodes = Vec::new();

@@ -50,13 +50,15 @@ pub(crate) struct Names<'a> {
     bytes: usize,
     /// Whether the text is inside a quote.
     pub(crate) is_quoted: bool,
+    /// Whether `:name:` stays as it was typed.
+    pub(crate) keeps_shortcodes: bool,
     /// The word after each `@` that named nobody.
     pub(crate) unknown: Vec<String>,
 }
 
 impl<'a> Names<'a> {
     pub(crate) fn new(find: Find<'a>) -> Self {
-        Self { find, lookups: 0, bytes: 0, is_quoted: false, unknown: Vec::new() }
+        Self { find, lookups: 0, bytes: 0, is_quoted: false, keeps_shortcodes: false, unknown: Vec::new() }
     }
 
     /// Returns the user that the at sign at `sign` mentions, and where the name ends. The mention before it ended at `previous`.

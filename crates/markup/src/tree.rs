@@ -23,7 +23,11 @@ type Events<'a> = Vec<(Event<'a>, Range<usize>)>;
 
 /// Returns the nodes, and the word after each `@` that named nobody.
 pub(crate) fn build(source: &str, find: Find<'_>) -> (Vec<Node>, Vec<String>) {
-    let (masked, mut names) = (mask(source), Names::new(find));
+    build_with(source, Names::new(find))
+}
+
+pub(crate) fn build_with(source: &str, mut names: Names<'_>) -> (Vec<Node>, Vec<String>) {
+    let masked = mask(source);
     let events = parse_parts(&masked.text);
     let fenced = events.iter().filter(|(event, range)| {
         matches!(event, Event::Start(Tag::CodeBlock(_)) | Event::Code(_))

@@ -84,3 +84,8 @@ pub(crate) fn link(label: &str, address: &str) -> String {
 pub(crate) fn decode(text: &str) -> String {
     text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
 }
+
+/// The reverse of [`decode`].
+pub(crate) fn encode(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+}

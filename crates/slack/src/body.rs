@@ -37,6 +37,38 @@ const OF_WEB_API: &[&str] = &[
     "files",
     "initial_comment",
 ];
+const OF_BOTS: &[&str] = &[
+    "response_type",
+    "replace_original",
+    "delete_original",
+    "user",
+    "users",
+    "bot",
+    "team",
+    "message_ts",
+    "cursor",
+    "limit",
+    "types",
+    "oldest",
+    "latest",
+    "inclusive",
+    "exclude_archived",
+    "include_num_members",
+    "return_im",
+];
+/// The keys of an attachment, which Slack's older hooks also take at the top of a body.
+const OF_ATTACHMENT: &[&str] = &[
+    "color",
+    "pretext",
+    "author_name",
+    "author_link",
+    "title",
+    "title_link",
+    "fields",
+    "image_url",
+    "thumb_url",
+    "footer",
+];
 
 /// Reads JSON, a urlencoded form or a multipart form. It keeps the keys of messages and of Slack's Web API, in lower case.
 ///
@@ -53,7 +85,7 @@ pub fn arguments(body: &[u8], content_type: &str) -> Result<Map<String, Value>, 
         }
         _ => from_json(&decode(&body, content_type))?,
     };
-    for key in ["files", "blocks", "attachments", "props", "priority"] {
+    for key in ["files", "blocks", "attachments", "props", "priority", "fields"] {
         if let Some(value) = arguments.get(key).and_then(|it| embedded(it.as_str()?, &arguments)) {
             arguments.insert(key.to_owned(), value);
         }
@@ -64,7 +96,8 @@ pub fn arguments(body: &[u8], content_type: &str) -> Result<Map<String, Value>, 
 /// Whether some of a payload's content was not read.
 pub(crate) fn is_cut(arguments: &Arguments) -> bool {
     let of_props = arguments.get("props").map(|props| &props["attachments"]);
-    let content = || CONTENT.iter().filter_map(|key| arguments.get(*key)).chain(of_props);
+    let content =
+        || CONTENT.iter().chain(OF_ATTACHMENT).filter_map(|key| arguments.get(*key)).chain(of_props);
     arguments.contains_key(CUT)
         || 1 + content().map(count).sum::<usize>() >= SHORTEN_AFTER
         || content().any(has_long_list)
@@ -77,7 +110,8 @@ fn from_form(body: &[u8], content_type: &str) -> Result<Arguments, PayloadError>
         let is_content = name == "payload" || CONTENT.contains(&&*name) || OF_MATTERMOST.contains(&&*name);
         if is_file && !is_content {
             fields.insert(CUT.to_owned(), true.into());
-        } else if is_content || OF_WEB_API.contains(&&*name) {
+        } else if is_content || [OF_WEB_API, OF_ATTACHMENT, OF_BOTS].iter().any(|keys| keys.contains(&&*name))
+        {
             fields.entry(name).or_insert_with(|| value.into());
         }
     };
@@ -109,7 +143,7 @@ fn from_json(text: &str) -> Result<Arguments, PayloadError> {
         Err(error) => return Err(error.into()),
     };
     // Senders also keep data of their own under these names. It must neither crowd out the content nor get it refused.
-    for keys in [OF_WEB_API, OF_MATTERMOST] {
+    for keys in [OF_WEB_API, OF_MATTERMOST, OF_ATTACHMENT, OF_BOTS] {
         if let Ok(Value::Object(more)) = parse(&json, Some(keys), &arguments) {
             arguments.extend(more);
         }

@@ -42,6 +42,10 @@ pub(crate) fn allow(markdown: &str) -> String {
     if markdown.is_empty() { String::new() } else { format!("{OPEN}{markdown}{OPEN}") }
 }
 
+pub(crate) fn without_tags(part: &str) -> String {
+    part.replace(TAGS, "")
+}
+
 /// The bytes of a part without its tags.
 pub(crate) fn length(part: &str) -> usize {
     part.split(TAGS).map(str::len).sum()
@@ -148,7 +152,9 @@ fn untagged(markdown: &str) -> String {
                     let is_first = markdown[..at].trim_end_matches('`').ends_with(CALL);
                     // A bracket that is still there was escaped by the sender.
                     let is_plain = is_open && !is_bracketed && !text.ends_with('<');
-                    calls.extend((is_first || is_plain).then_some(text.len()));
+                    // A name may be an e-mail address.
+                    let is_in_name = is_call && text.ends_with(is_word);
+                    calls.extend((is_first || is_plain || is_in_name).then_some(text.len()));
                 }
                 text.push(c);
             }

@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::fields::Origin::Hook;
 
 /// Returns the first of the most alarming colours. A message has one bar, and a failure must not stand beside a green one.
-pub(crate) fn worst(attachments: &Value, blocks: &Value) -> Option<String> {
+pub(crate) fn worst(own: &Value, attachments: &Value, blocks: &Value) -> Option<String> {
     let all = attachments.as_array().map_or(std::slice::from_ref(attachments), Vec::as_slice);
     let levels = Hook.items(blocks).filter(|it| it["type"] == "alert").filter_map(|it| {
         match it["level"].as_str()? {
@@ -18,7 +18,9 @@ pub(crate) fn worst(attachments: &Value, blocks: &Value) -> Option<String> {
         }
     });
     all.iter()
-        .filter_map(|it| parse(&Hook.text(&it["color"])))
+        .map(|it| &it["color"])
+        .chain([own])
+        .filter_map(|it| parse(&Hook.text(it)))
         .chain(levels)
         .min_by_key(|it| Reverse(alarm(it)))
 }

@@ -123,3 +123,9 @@ pub(crate) fn printable(text: &str, most: usize) -> String {
     }
     printable
 }
+
+/// Returns a text as one printable line of at most so many characters.
+pub(crate) fn one_line(text: &str, most: usize) -> String {
+    let line = printable(text, usize::MAX).split_whitespace().collect::<Vec<_>>().join(" ");
+    if line.chars().count() <= most { line } else { line.chars().take(most - 1).chain(['…']).collect() }
+}

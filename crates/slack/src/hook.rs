@@ -8,6 +8,14 @@ use crate::fields::Origin::Hook;
 use crate::mrkdwn::{Dialect, convert};
 use crate::{Message, attachment, blocks, body, calls, color, elements};
 
+/// The parts of an attachment that may stand at the top of a body. Two come before the text, and two after it.
+const AROUND_TEXT: [&[&str]; 4] = [
+    &["pretext"],
+    &["author_name", "author_link", "title", "title_link"],
+    &["fields"],
+    &["image_url", "thumb_url", "footer"],
+];
+
 /// Returns `None` if the payload has no content.
 pub(crate) fn message(arguments: &Map<String, Value>) -> Option<Message> {
     let get = |key: &str| arguments.get(key).unwrap_or(&Value::Null);
@@ -33,7 +41,20 @@ pub(crate) fn message(arguments: &Map<String, Value>) -> Option<Message> {
     } else {
         attachment::under(Hook, &blocks, &blocks, &below)
     };
-    let main = if main.is_empty() { convert(&Hook.text(get("fallback")), dialect) } else { main };
+    let [pretext, heading, fields, footer] = AROUND_TEXT.map(|keys| {
+        let part = keys.iter().filter_map(|key| Some((*key, arguments.get(*key)?.clone()))).collect();
+        // Senders that serve several chats repeat these parts in an attachment.
+        let is_new = |part: &String| !format!("\n{main}\n").contains(&format!("\n{part}\n"));
+        Some(attachment::render_all(Hook, &part)).filter(is_new).unwrap_or_default()
+    });
+    let is_blank = main.is_empty() && pretext.is_empty() && fields.is_empty();
+    let main = if is_blank { convert(&Hook.text(get("fallback")), dialect) } else { main };
+    // A title alone shows a payload of another format, whose sender must learn that its text is not read.
+    let main = if is_blank && main.is_empty() {
+        main
+    } else {
+        Hook.paragraphs([pretext, heading, main, fields, footer])
+    };
     let main = Hook.paragraphs([main, convert(&Hook.text(&get("props")["card"]), Dialect::Markdown)]);
     if main.is_empty() && !has_items(attachments) && !has_items(get("blocks")) {
         return None;
@@ -46,10 +67,14 @@ pub(crate) fn message(arguments: &Map<String, Value>) -> Option<Message> {
     let markdown = Hook.paragraphs(parts.into_iter().flatten());
     let mut unseen = text;
     if calls::length(&markdown) > MESSAGE_BYTES {
-        let formatted = [get("markdown_text"), get("blocks"), attachments]
-            .into_iter()
-            .chain((!is_off("mrkdwn")).then(|| get("text")));
+        let formatted =
+            [get("markdown_text"), get("blocks"), attachments, get("pretext"), get("fields"), get("footer")]
+                .into_iter()
+                .chain((!is_off("mrkdwn")).then(|| get("text")));
         formatted.for_each(|part| calls::collect(part, &mut unseen));
     }
-    Some(Message { text: calls::finish(&markdown, &unseen), color: color::worst(attachments, get("blocks")) })
+    Some(Message {
+        text: calls::finish(&markdown, &unseen),
+        color: color::worst(get("color"), attachments, get("blocks")),
+    })
 }

@@ -3,7 +3,8 @@
 //! An alert that arrives incomplete is better than one that is refused. So faulty JSON is repaired, control characters are dropped,
 //! and what is cut or cannot be shown leaves a mark. `channel`, `username` and icons are ignored: the hook decides those.
 //!
-//! The messages in an export have the same layout, and are read by [`history`].
+//! The messages in an export have the same layout, and are read by [`history`]. Bots also need [`to_mrkdwn`], [`replace_ids`]
+//! and [`Interactive`].
 
 mod angle;
 mod attachment;
@@ -18,8 +19,12 @@ mod fields;
 mod form;
 pub mod history;
 mod hook;
+mod ids;
 mod inline;
+mod interactive;
+pub mod manifest;
 mod mrkdwn;
+mod outgoing;
 mod quick;
 mod repair;
 mod rich_text;
@@ -30,6 +35,9 @@ use thiserror::Error;
 use crate::body::VALUES;
 pub use crate::body::arguments;
 pub use crate::encoding::decompress;
+pub use crate::ids::{mentioned_ids, replace_ids};
+pub use crate::interactive::{Interactive, stored_blocks};
+pub use crate::outgoing::{channel_names, to_mrkdwn};
 
 /// What a hook publishes.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use crate::{links, read, shown};
 
 /// What may be in a line of literal text.
-const MARKS: &str = "*¦**¦_¦~¦~~¦`¦```¦[¦]¦(¦)¦](¦\"¦.¦/¦\\¦#¦!¦ ¦ ¦ ¦q¦q¦é¦田";
-const SYNTAX: &str = "<¦>¦|¦&amp;¦&lt;¦&gt;¦\n¦\n¦\r¦\t¦    ¦- ¦^¦@¦\0¦\u{1b}¦\u{1b}[¦\u{1b}]¦\u{2028}¦\u{a0}¦\
+pub(crate) const MARKS: &str = "*¦**¦_¦~¦~~¦`¦```¦[¦]¦(¦)¦](¦\"¦.¦/¦\\¦#¦!¦ ¦ ¦ ¦q¦q¦é¦田";
+pub(crate) const SYNTAX: &str = "<¦>¦|¦&amp;¦&lt;¦&gt;¦\n¦\n¦\r¦\t¦    ¦- ¦^¦@¦\0¦\u{1b}¦\u{1b}[¦\u{1b}]¦\u{2028}¦\u{a0}¦\
                       https://q.org¦<https://q.org|¦<!date^¦<!here>¦<@¦9¦good";
 const NAMES: &str = "@all¦ @ana ¦＠all¦@¦\n¦\n¦\t¦    ¦|¦\n|-|-|\n¦;\n¦ {\n¦&lt;¦>¦q@q.org¦https://q.org/¦<https://q.org|¦\0¦\u{2060}¦\u{fdd0}¦\u{fdd3}";
 const KEYS: &str = "text type attachments blocks elements fields title title_link value url color style bold \
@@ -19,13 +19,13 @@ const KEYS: &str = "text type attachments blocks elements fields title title_lin
 const TYPES: &str = "header section context actions image divider markdown plain_text rich_text rich_text_list \
                      rich_text_quote rich_text_preformatted link date emoji table card button raw_text broadcast later";
 
-fn config(cases: u32) -> ProptestConfig {
+pub(crate) fn config(cases: u32) -> ProptestConfig {
     let config = papo_fuzz::cases(cases);
     let rng_seed = if config.rng_seed == RngSeed::Random { RngSeed::Fixed(1) } else { config.rng_seed };
     ProptestConfig { rng_seed, ..config }
 }
 
-fn text(pieces: &[&'static str]) -> impl Strategy<Value = String> + use<> {
+pub(crate) fn text(pieces: &[&'static str]) -> impl Strategy<Value = String> + use<> {
     let pieces: Vec<_> = pieces.iter().flat_map(|list| list.split('¦')).collect();
     prop::collection::vec(select(pieces), 0..24).prop_map(|pieces| pieces.concat())
 }
@@ -34,7 +34,7 @@ fn word(words: &'static str) -> impl Strategy<Value = String> {
     select(words.split_whitespace().collect::<Vec<_>>()).prop_map(str::to_owned)
 }
 
-fn value() -> impl Strategy<Value = Value> {
+pub(crate) fn value() -> impl Strategy<Value = Value> {
     let leaf = prop_oneof![
         4 => text(&[MARKS, SYNTAX]).prop_map(Value::from),
         1 => any::<i64>().prop_map(Value::from),
@@ -65,6 +65,7 @@ proptest! {
     fn any_payload_gives_a_valid_message_or_an_error(text in text(&[MARKS, SYNTAX]), parts in value()) {
         check(json!({ "text": text }).to_string().as_bytes());
         check(json!({ "blocks": parts, "attachments": parts }).to_string().as_bytes());
+        check(json!({ "fields": parts, "color": parts, "title": text }).to_string().as_bytes());
     }
 
     #[test]

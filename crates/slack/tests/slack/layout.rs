@@ -173,3 +173,24 @@ fn tables_arrive_as_tables() {
         assert_eq!(shown(&text), "a|bc|d|e");
     }
 }
+
+#[test]
+fn the_parts_of_an_attachment_count_at_the_top_of_a_body() {
+    let parts = json!({
+        "color": "danger", "pretext": "Alert", "author_name": "cron", "title": "Disk", "title_link": "https://a.org", "text": "Full",
+        "fields": [{ "title": "Owner", "value": "<@ana>, not @all" }], "footer": "db1", "fallback": "unseen",
+    });
+    let expected = read(&json!({ "attachments": [parts] }));
+    assert_eq!(read(&parts), expected);
+    let mut form = form_urlencoded::Serializer::new(String::new());
+    for (key, value) in parts.as_object().unwrap() {
+        form.append_pair(key, &value.as_str().map_or_else(|| value.to_string(), str::to_owned));
+    }
+    assert_eq!(papo_slack::Message::read(form.finish().as_bytes()).unwrap(), expected);
+    assert_eq!(
+        read(&json!({ "color": "good", "fields": parts["fields"], "attachments": [parts] })),
+        expected
+    );
+    assert_eq!(read(&json!({ "fields": [{ "title": "a", "value": 1 }], "fallback": "b" })).text, "**a:** 1");
+    assert!(papo_slack::Message::read(br#"{"title": "Disk", "message": "Full"}"#).is_err());
+}

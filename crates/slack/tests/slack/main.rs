@@ -1,10 +1,13 @@
 //! Tests of the payloads of webhooks.
 
 mod bodies;
+mod bots;
 mod calls;
 mod fuzz;
 mod layout;
+mod manifests;
 mod memory;
+mod outgoing;
 mod senders;
 mod texts;
 

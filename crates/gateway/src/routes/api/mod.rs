@@ -7,6 +7,7 @@ mod event_schemas;
 mod event_source;
 mod events;
 pub(super) mod files;
+pub(super) mod manifest;
 mod openapi;
 mod sending;
 mod warnings;
@@ -60,7 +61,10 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
         call_room::NAME if head.method == Method::POST => {
             Box::pin(call_room::answer(web, visitor, head, body)).await
         }
-        call_room::NAME => Err(Refused::method("POST")),
+        manifest::NAME if head.method == Method::POST => {
+            Box::pin(manifest::answer(web, visitor, head, body)).await
+        }
+        call_room::NAME | manifest::NAME => Err(Refused::method("POST")),
         name => match calls::offered(name) {
             Some(service) if head.method == Method::POST => {
                 calls::answer(web, visitor, service, head, body).await

@@ -12,7 +12,7 @@ use serde_json::{Map, Value, json};
 
 use super::calls::{LOGIN, OFFERED, successor, takes_present_password};
 use super::files::{self, PART_BYTES};
-use super::{PREFIX, call_room, event_schemas};
+use super::{PREFIX, call_room, event_schemas, manifest};
 
 /// The statuses of failures, each with the name and the description of its response.
 const FAILURES: [(&str, &str, &str); 11] = [
@@ -80,6 +80,7 @@ fn document() -> Value {
         .collect();
     paths.insert(format!("{PREFIX}events"), json!({ "get": events() }));
     paths.insert(format!("{PREFIX}{}", call_room::NAME), json!({ "post": room() }));
+    paths.insert(format!("{PREFIX}{}", manifest::NAME), json!({ "post": slack_manifest() }));
     paths.insert(files::PATH.to_owned(), json!({ "post": whole_file() }));
     paths.insert(format!("{}/{{id}}", files::PATH), file());
     paths.insert(files::OWN_DATA.to_owned(), json!({ "get": own_data() }));
@@ -249,6 +250,35 @@ fn room() -> Value {
         "tags": ["calls"],
         "requestBody": { "required": false, "content": content(json!({ "type": "object" })) },
         "responses": responses,
+    })
+}
+
+fn slack_manifest() -> Value {
+    let content = |schema| json!({ "application/json": { "schema": schema } });
+    let text = |description| json!({ "type": "string", "description": description });
+    let object =
+        |keys, required: &[&str]| json!({ "type": "object", "properties": keys, "required": required });
+    let kinds = "`http_delivery`, `event`, `shortcut`, `app_home`, `assistant`, `unfurl`, `workflow`, `external_menu`, \
+                 `user_token`, `oauth`, `scope` or `other`.";
+    let command = json!({ "name": text("Without the slash."), "description": text("With the usage hint.") });
+    let lack = json!({ "kind": text(kinds), "name": text("Its name or its key in the manifest.") });
+    let keys = json!({
+        "status": { "type": "string", "const": "OK" },
+        "index": { "type": "integer" },
+        "name": text("The name of the app's bot, or else of the app."),
+        "commands": { "type": "array", "items": object(command, &["name", "description"]) },
+        "lacks": { "type": "array", "items": object(lack, &["kind", "name"]) },
+    });
+    let reply = with_warnings(object(keys, &["status", "index", "commands", "lacks"]));
+    let mut request = object(json!({ "manifest": text("JSON or YAML, of up to 32 KiB.") }), &["manifest"]);
+    request["examples"] = json!([{ "manifest": "features: {slash_commands: [{command: /deploy}]}" }]);
+    json!({
+        "operationId": manifest::NAME,
+        "summary": "Reads the manifest of a Slack app",
+        "description": "Returns its commands, and what Papo lacks of it. Nothing is stored: `command` gives a bot a command.",
+        "tags": ["reads"],
+        "requestBody": { "required": true, "content": content(request) },
+        "responses": responses(json!({ "description": "What the manifest says.", "content": content(reply) })),
     })
 }
 

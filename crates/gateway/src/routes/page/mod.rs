@@ -13,6 +13,7 @@ mod fan_out;
 pub(super) mod files;
 mod highlight;
 mod links;
+mod manifest;
 #[cfg(test)]
 #[path = "../../../build/minify.rs"]
 mod minify;

@@ -35,7 +35,7 @@ use papo_service::Bucket;
 use papo_wire::json::Bounds;
 use papo_wire::names;
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 use tokio::time::{Instant, sleep_until, timeout};
 use tungstenite::handshake::server::create_response_with_body;
 use tungstenite::protocol::CloseFrame;
@@ -44,7 +44,7 @@ use tungstenite::{Message, Utf8Bytes};
 use super::compatibility::{Filtered, Understands};
 use super::counts::Due;
 use super::relay::Relay;
-use super::{fan_out, tree};
+use super::{fan_out, manifest, tree};
 use crate::admission::limits::Place;
 use crate::admission::meter::Meter;
 use crate::admission::problems::Problem;
@@ -317,7 +317,15 @@ impl Page {
                 () = &mut stopping => return Err(Some((code::GOING_AWAY, "come back"))),
             };
             web.limits.admit_request(&mut requests).await;
-            self.unsent.extend(take(&self.person, &mut self.relay, &request).map(Utf8Bytes::from));
+            let answer = match take(&self.person, &mut self.relay, &request) {
+                Taken::Forwarded => continue,
+                Taken::Answered(event) => event,
+                Taken::Manifest(keys) => {
+                    let _held = self.person.backlog.hold(request.len() * COPIES);
+                    Box::pin(manifest::answer(&web.memory, keys)).await
+                }
+            };
+            self.unsent.push(answer.into());
         }
     }
 
@@ -407,8 +415,17 @@ async fn send_parts(socket: &mut Socket, event: Utf8Bytes) -> io::Result<()> {
     Ok(())
 }
 
-/// Sends a page's request to the chat. Returns the gateway's own answer to `preview`, or an error event.
-fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<String> {
+/// What has become of a page's request.
+enum Taken {
+    Forwarded,
+    /// The gateway's own answer to `preview`, or an error event.
+    Answered(String),
+    /// The keys of `slack_manifest`, whose parsing must wait for its turn.
+    Manifest(Value),
+}
+
+/// Sends a page's request to the chat, unless the gateway answers it.
+fn take(person: &Person, relay: &mut Relay, text: &str) -> Taken {
     match json::ask(text) {
         Ok((id, ask)) => {
             if relay.asked(&id, &ask) {
@@ -417,15 +434,20 @@ fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<String> {
                 person.backlog.await_answer(id.clone(), bytes, None);
                 person.ask(id, ask);
             }
-            None
+            Taken::Forwarded
         }
         Err(mistake) => {
-            let keys =
-                Bounds { keys: Some(&["request_id", "service", "text", "mentions"]), ..Bounds::REQUEST };
+            let keys = Bounds {
+                keys: Some(&["request_id", "service", "text", "mentions", "manifest"]),
+                ..Bounds::REQUEST
+            };
             // A request that exceeds the bounds still has an id.
             let id = Bounds { keys: Some(&["request_id"]), ..Bounds::REQUEST };
             let request =
                 keys.parse(text.as_bytes()).or_else(|_| id.parse(text.as_bytes())).unwrap_or_default();
+            if request["service"] == manifest::NAME {
+                return Taken::Manifest(request);
+            }
             let answer = if request["service"] == "preview" {
                 tree::preview(&request)
             } else {
@@ -434,7 +456,7 @@ fn take(person: &Person, relay: &mut Relay, text: &str) -> Option<String> {
             let error = |text| {
                 json!({ "event": "error", "request_id": request["request_id"], "text": text }).to_string()
             };
-            Some(answer.unwrap_or_else(error))
+            Taken::Answered(answer.unwrap_or_else(error))
         }
     }
 }

@@ -1,0 +1,74 @@
+//! The ids by which a bot's message mentions people and channels.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Map, Value};
+
+use crate::angle::{encode, replace_angles};
+
+/// The arguments that are shown.
+const SHOWN: [&str; 6] = ["text", "markdown_text", "blocks", "attachments", "fallback", "initial_comment"];
+/// The keys of rich text that hold a bare id.
+const ID_KEYS: [&str; 2] = ["user_id", "channel_id"];
+
+/// Returns the ids that [`replace_ids`] looks up.
+pub fn mentioned_ids(arguments: &Map<String, Value>) -> BTreeSet<String> {
+    let mut ids = BTreeSet::new();
+    for key in SHOWN {
+        replace(key, &mut arguments.get(key).cloned().unwrap_or_default(), &mut |id| {
+            ids.insert(id.to_owned());
+            None
+        });
+    }
+    ids
+}
+
+/// Puts names in the place of the ids that `name_of` knows, whatever their labels say. What controls send back to the bot stays.
+pub fn replace_ids(arguments: &mut Map<String, Value>, name_of: &dyn Fn(&str) -> Option<String>) {
+    for key in SHOWN {
+        if let Some(value) = arguments.get_mut(key) {
+            replace(key, value, &mut |id| name_of(id));
+        }
+    }
+}
+
+fn replace(key: &str, value: &mut Value, name_of: &mut dyn FnMut(&str) -> Option<String>) {
+    match value {
+        Value::String(id) if ID_KEYS.contains(&key) && is_id(id) => {
+            if let Some(name) = name_of(id) {
+                *id = name;
+            }
+        }
+        Value::String(text) if text.contains('<') => {
+            *text = replace_angles(text, |_, inner| {
+                let target = inner.split('|').next()?;
+                let name = encode(&name_of(target.strip_prefix(['@', '#']).filter(|id| is_id(id))?)?);
+                // Code and plain text show the brackets, and read better without the id.
+                let needs_id = !name.starts_with(char::is_alphanumeric) || name.contains('|');
+                Some(if needs_id {
+                    format!("<{target}|{name}>")
+                } else {
+                    format!("<{}{name}>", &target[..1])
+                })
+            });
+        }
+        Value::Array(items) => items.iter_mut().for_each(|item| replace(key, item, name_of)),
+        Value::Object(fields) => {
+            for (inner, field) in fields {
+                // Only the `value` of an attachment's field is shown.
+                let is_data =
+                    inner == "action_id" || inner == "block_id" || inner == "value" && key != "fields";
+                if !is_data {
+                    replace(inner, field, name_of);
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+fn is_id(text: &str) -> bool {
+    (2..=32).contains(&text.len())
+        && text.starts_with(['U', 'W', 'B', 'C', 'D', 'G'])
+        && text.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
+}
