@@ -329,7 +329,7 @@ impl MemoryChat {
         if service == "team_name" {
             keys.insert("name".to_owned(), json!(text));
         }
-        if service == "token" && random.bool() {
+        if matches!(service, "token" | "read_token") && random.bool() {
             keys.insert("bot".to_owned(), json!(random.choice(BOTS)));
         }
         if service == "publish" && !keys.contains_key("reply_to") && random.u8(..5) == 0 {
@@ -378,6 +378,9 @@ impl MemoryChat {
         }
         if crate::identities::SERVICES.contains(&service) {
             return crate::identities::act(self, service, [author, user, other], random);
+        }
+        if crate::apps::SERVICES.contains(&service) {
+            return crate::apps::act(self, service, author, &channel, random);
         }
         if service == "time_zone" {
             let zone = random.choice([Some("Asia/Tokyo"), Some("UTC"), None]);

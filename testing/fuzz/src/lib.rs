@@ -12,6 +12,7 @@
 //! with the release's compiler, for every change.
 
 mod allocation;
+mod apps;
 mod bomb;
 pub mod chat;
 mod corruption;

@@ -20,6 +20,9 @@ pub const TIME: WallTime = WallTime::from_nanos(1_762_204_447_123_456_789);
 /// The file of all samples.
 const FILE: FileId = FileId(0xf11e);
 
+/// The lasting id of all samples.
+const ID: &str = "7A1B2C3D4E5";
+
 /// Returns the identity of a servidor with this disk.
 pub fn id(name: &str, disk: u64) -> ServerId {
     ServerId { name: name.to_owned(), disk: DiskId(disk) }
@@ -36,6 +39,27 @@ pub fn name(display: &str) -> Name {
 /// If there is no such operation, or one of its fields is missing in this file. Add it then.
 pub fn operation(service: &str, channel: &str, user: &str, text: &str) -> Operation {
     operation_at(Operation::introduced_in(service), service, channel, user, text)
+}
+
+/// Returns the keys of an operation for bots. Several of them mean something else in other operations.
+fn keys_of_app(service: &str, bot: &str, text: &str) -> Value {
+    match service {
+        "read_token" => json!({"bot": bot, "digest": "09".repeat(32)}),
+        "controls" => {
+            json!({"controls": json!([control()]).to_string(), "caption": text, "blocks": "[]", "revision": 2})
+        }
+        "command" | "skip_backlog" => {
+            json!({"bot": bot, "name": "deploy", "description": "Publica uma versão"})
+        }
+        "run_command" => json!({"name": "deploy", "text": text, "dst": null}),
+        "press" => json!({
+            "action_id": "ok", "block_id": "b1", "option": "sim", "control": control().to_string(), "bot": bot, "ephemeral": 7,
+        }),
+        "acknowledge" => json!({"interaction": 2}),
+        "expire_interactions" | "heard" => json!({"upto": 2}),
+        "listen" => json!({"keep_position": true}),
+        _ => json!({}),
+    }
 }
 
 /// Returns the operations that a cluster version introduced or gave new fields.
@@ -79,8 +103,13 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "guarded": true, "off": false, "key": service, "replaces": 2, "place": "/mnt/papo",
         }),
     ];
-    let fields: Value =
-        added[..version as usize].iter().filter_map(Value::as_object).flat_map(Clone::clone).collect();
+    let own = keys_of_app(service, user, text);
+    let fields: Value = added[..version as usize]
+        .iter()
+        .chain([&own])
+        .filter_map(Value::as_object)
+        .flat_map(Clone::clone)
+        .collect();
     let read = Operation::read(service, fields).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut operation = read.unwrap_or_else(|| panic!("there is no operation {service}"));
     for part in operation.fields_mut() {
@@ -104,6 +133,8 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
         "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
         "at": (service == "message_at").then_some("2025-11-03T21:14:07.123456Z"), "of": "pedido-1",
+        "bot": user, "interaction": index, "socket": index, "release": true, "interactions_only": true, "channels": ["geral"], "ids": [ID],
+        "to": user, "id": (service == "show_ephemeral").then_some(7), "message": "Só para você", "controls": json!([control()]).to_string(),
     });
     let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
     let mut query = read.unwrap_or_else(|| panic!("there is no query {service}"));
@@ -139,6 +170,10 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         let threads = json!([{"thread": 2, "unread": 3, "mentions": 1}]);
         json!({key: name, "title": "Sala", "unread": 5, "mentions": 2, "upto": 4, "last": index, "threads": threads})
     };
+    let ids = json!({
+        "team": ID, "users": [{"id": ID, "user": user}],
+        "channels": [{"id": ID, "channel": channel, "title": "Sala", "private": true, "group": true}],
+    });
     let keys = match service {
         "about" => entry,
         "file" => file,
@@ -231,6 +266,26 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         }
         "repliers" => json!({"threads": [{"index": index, "users": [user]}]}),
         "receipt" => json!({"found": index, "spent": true, "next": index}),
+        "read_tokens" => json!({"ids": [7]}),
+        "message_controls" => {
+            json!({"messages": [{"index": index, "message": text, "mentions": [user], "controls": [control()]}], "rest": [3]})
+        }
+        "commands" => {
+            json!({"commands": [{"name": "deploy", "description": text, "bot": user}], "built_in": ["msg"]})
+        }
+        "interaction_state" => json!({"state": "answered", "bot": user}),
+        "ids" => json!({"ids": ids, "people": [{"user": user}]}),
+        "bot_events" => {
+            json!({"upto": index, "more": true, "restored": true, "listens": true, "ids": ids, "events": [{
+                "service": "press", "index": index, "timestamp": time, "user": user, "channel": channel, "with": user, "about": message,
+                "thread": {"index": 2, "link": "2-1", "user": user}, "emoji": "👍", "by": user, "name": "deploy", "text": text,
+                "control": control(), "blocks": "[]", "ephemeral": 7, "expires": time,
+            }]})
+        }
+        "bot_socket" => json!({"granted": true, "position": index}),
+        "bot_status" => {
+            json!({"socket_mode": true, "connected": true, "behind": 3, "more": true, "behind_since": time})
+        }
         "local_time" => json!({"time_zone": "America/Sao_Paulo"}),
         "message_at" => json!({"found": index, "link": "29-642b73c0a8a00", "timestamp": time}),
         "doubles" => {
@@ -266,6 +321,9 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
 }
 
 /// Returns each kind of signal, in a channel or, if `channel` is `None`, with `user`.
+///
+/// # Panics
+/// If a key of a signal is missing in this file. Add it then.
 pub fn signals(
     channel: Option<&str>,
     user: &str,
@@ -275,6 +333,13 @@ pub fn signals(
     let with = channel.is_none().then(|| user.clone());
     let before = "2025-11-03T21:14:07.123456Z".to_owned();
     let expired = Signal::Expired { channel: channel.clone(), with: with.clone(), before };
+    let [interaction, ephemeral] = ["interaction", "ephemeral"].map(|service| {
+        let keys = json!({
+            "service": service, "channel": channel, "with": with, "thread": thread, "interaction": 70_000, "state": "expired",
+            "bot": user, "command": "deploy", "id": 7, "user": user, "message": "Só para você", "controls": [control()], "proof": "07.{}",
+        });
+        serde_json::from_value(keys).expect("its keys are among these")
+    });
     [
         Signal::Read { channel: channel.clone(), with, thread, upto: 70_000 },
         Signal::Typing { user: user.clone(), channel: channel.clone(), thread },
@@ -290,7 +355,18 @@ pub fn signals(
         Signal::MarksChanged,
         Signal::EmojiChanged { removed: Some(FILE.to_string()) },
         Signal::TeamChanged,
+        interaction,
+        ephemeral,
     ]
+}
+
+/// Returns a menu with all keys that a control can have.
+pub fn control() -> Value {
+    json!({
+        "action_id": "ok", "block_id": "b1", "label": "Aprovar", "value": "sim", "style": "primary", "context": "Pedido 7",
+        "confirm": {"title": "Aprovar?", "text": "Não há volta.", "confirm": "Sim", "deny": "Não"},
+        "options": [{"label": "Sim", "value": "sim"}],
+    })
 }
 
 /// Returns the payloads that only the system itself writes.
@@ -369,6 +445,31 @@ fn uploads(version: u32) -> Vec<Operation> {
         operation("avatar", "", "", ""),
     ];
     of_version_3.chain(of_version_2).collect()
+}
+
+/// Returns what the bot of the samples does with Dora and an operator. The first of these requests becomes the entry `first`.
+fn with_bot(first: Index) -> impl Iterator<Item = (Option<Name>, RequestId, Payload)> {
+    let steps = [
+        (None, "command"),
+        (Some("dora"), "run_command"),
+        (Some("bot"), "acknowledge"),
+        (Some("bot"), "listen"),
+        (Some("bot"), "heard"),
+        (Some("bot"), "controls"),
+        (Some("dora"), "press"),
+        (None, "skip_backlog"),
+        (None, "read_token"),
+    ];
+    steps.into_iter().map(move |(author, service)| {
+        let mut operation = operation(service, "Geral", "bot", "agora");
+        match &mut operation {
+            Operation::Acknowledge(it) => it.interaction = first + 1,
+            Operation::SetControls(it) => it.revision = None,
+            _ => {}
+        }
+        let id = if author.is_some() { RequestId::Client } else { RequestId::Operator };
+        (author.map(name), id(service.to_owned()), operation.into())
+    })
 }
 
 /// Returns every possible request: from operators, from users, and for users imported from another system.
@@ -487,7 +588,10 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let is_last = |(_, _, payload): &(_, _, Payload)| {
         matches!(payload, Payload::Chat(Operation::DeleteAccount(_) | Operation::DeleteChannel(_)))
     };
-    let (mut last, all): (Vec<_>, Vec<_>) = all.chain(restored).chain(upkeep).partition(is_last);
+    let (mut last, mut all): (Vec<_>, Vec<_>) = all.chain(restored).chain(upkeep).partition(is_last);
+    if version >= 4 {
+        all.extend(with_bot((system(version).len() + all.len() + 1) as Index));
+    }
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {
         authenticated_user: author.is_some().then_some(7),

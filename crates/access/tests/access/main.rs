@@ -6,6 +6,7 @@ mod media;
 mod mentions;
 mod permissions;
 mod places;
+mod read_tokens;
 mod second_factor;
 mod servidor;
 mod setup;

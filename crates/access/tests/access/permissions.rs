@@ -54,7 +54,16 @@ pub(crate) fn team() -> (MemoryChat, Value) {
     let [emoji, picture, guests_picture] =
         ["mara", "mara", "gil"].map(|user| chat.upload(user, "c.gif", b"GIF", true).unwrap());
     chat.must("mara", "add_emoji", json!({"name": "papagaio", "file": emoji}));
+    chat.must("ana", "command", json!({"bot": "robo", "name": "deploy"}));
+    let interaction = chat.must("mara", "run_command", json!({"channel": "geral", "name": "deploy"}));
+    let offer = chat.must("robo", "publish", json!({"channel": "geral", "message": "Aprova?"}));
+    chat.must(
+        "robo",
+        "controls",
+        json!({"target": offer, "controls": r#"[{"action_id": "ok", "label": "Sim"}]"#}),
+    );
     let values = json!({
+        "interaction": interaction, "offer": offer,
         "emoji": emoji, "picture": picture, "guests_picture": guests_picture,
         "channel": "geral", "user": "eva", "bot": "robo", "new": "nova", "text": "oi", "query": "oi", "target": target, "file": file,
         "link": chat.record(target).unwrap().link(), "hook": hook["id"], "token_of_hook": hook["token"],

@@ -126,6 +126,7 @@ fn a_token_gives_no_access_that_outlasts_it() {
     let (token, _) = chat.token("ana", "token", json!({"name": "laptop"}));
     for (service, keys) in [
         ("token", json!({"name": "x"})),
+        ("read_token", json!({"name": "x"})),
         ("password", json!({"new": "x"})),
         ("invitation", json!({"for": "ana"})),
     ] {
@@ -133,6 +134,19 @@ fn a_token_gives_no_access_that_outlasts_it() {
     }
     chat.ask(&token, "logout", json!({})).expect("it ends itself");
     assert_eq!(chat.say(&token), INVALID);
+}
+
+#[test]
+fn a_bot_learns_that_its_index_is_from_before_a_restore() {
+    let mut chat = Chat::new();
+    let known = chat.0.must("ana", "bot", json!({"name": "robo"}));
+    let at = papo_wire::timestamp::format(TIME.plus(Duration::from_secs(1)));
+    chat.0.time = TIME.plus(Duration::from_secs(2));
+    let (token, _) = chat.token("ana", "token", json!({"name": "x", "bot": "robo"}));
+    for since in [0, known, known + 1, u64::MAX] {
+        let page = chat.ask(&token, "bot_events", json!({"since": since, "at": at})).expect("it is a bot");
+        assert_eq!(page["restored"] == true, since > known, "{since}");
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod activity;
 mod administration;
+mod apps;
 mod channels;
 mod colors;
 mod consequences;

@@ -73,7 +73,7 @@ fn texts(chat: &MemoryChat, state: &ChatState) -> Vec<String> {
             format!("{:?}", (it.endpoint, it.p256dh, it.auth, it.language, it.page, it.signing_key))
         }));
         seen.push(format!("{:?}", state.also_known_as(&name("ana lima")).collect::<Vec<_>>()));
-        for service in ["directory", "people", "invitations", "tokens"] {
+        for service in ["directory", "people", "invitations", "tokens", "commands"] {
             seen.push(format!("{:?}", reader.ask(user, service, json!({}))));
         }
         seen.extend(
@@ -109,6 +109,39 @@ proptest! {
         let state = corrupted(&whole.state, &other.state, &corruptions);
         let is_whole = state == whole.state || state == other.state;
         prop_assert_eq!(start(&Snapshot { state, ..whole }, &log).is_ok(), is_whole);
+    }
+}
+
+#[test]
+fn a_snapshot_keeps_what_waits_for_a_bot_and_holds_none_of_its_texts() {
+    let mut chat = MemoryChat::new(TIME);
+    chat.invite("ana", true);
+    chat.must("ana", "bot", json!({"name": "robo"}));
+    chat.must("robo", "listen", json!({"keep_position": true}));
+    let target = chat.must("robo", "message", json!({"dst": "ana", "message": "Aprovar?"}));
+    chat.must(
+        "robo",
+        "controls",
+        json!({"target": target, "controls": json!([samples::control()]).to_string()}),
+    );
+    chat.must("ana", "press", json!({"target": target, "action_id": "ok", "option": "sim"}));
+    chat.must(
+        "ana",
+        "command",
+        json!({"bot": "robo", "name": "deploy", "description": "Aprovar uma versão"}),
+    );
+    chat.must("ana", "run_command", json!({"dst": "robo", "name": "deploy", "text": "Aprovar a 7"}));
+    chat.must("ana", "read_token", json!({"name": "Aprovar"}));
+    let snapshot = snapshot_of(&chat.tables.log);
+    assert!(!String::from_utf8_lossy(&snapshot.state).contains("Aprovar"));
+    let mut started =
+        MemoryChat { state: start(&snapshot, &chat.tables.log).unwrap().chat().clone(), ..chat.clone() };
+    assert!(started.state == chat.state);
+    for (user, service) in
+        [("robo", "bot_events"), ("ana", "commands"), ("ana", "message_controls"), ("ana", "tokens")]
+    {
+        let keys = json!({"since": 0, "targets": [target]});
+        assert_eq!(started.ask(user, service, keys.clone()).unwrap(), chat.ask(user, service, keys).unwrap());
     }
 }
 

@@ -239,12 +239,41 @@ fn every_operation_of_the_openapi_document_succeeds() {
     ] {
         api.call(&ana, service, &json!({}));
     }
+    use_a_bot(&mut api, &ana);
     decide_about_people(&mut api, &cluster, &ana);
     api.call(&bia, "delete_channel", &json!({ "channel": "sala" }));
     api.call(&bia, "password", &json!({ "new": "outro segredo" }));
     api.call(&caio, "forget", &json!({}));
     api.call(&ana, "logout", &json!({}));
     assert_eq!(api.missing(), [""; 0], "each operation of the document needs a request here");
+}
+
+fn use_a_bot(api: &mut Coverage<'_>, owner: &str) {
+    let bot = &*text(&api.call(owner, "token", &json!({ "bot": "pong", "name": "eventos" }))["token"]);
+    api.call(bot, "listen", &json!({ "keep_position": true }));
+    api.call(owner, "command", &json!({ "bot": "pong", "name": "deploy" }));
+    let command = api.call(owner, "run_command", &json!({ "dst": "pong", "name": "deploy" }))["index"].take();
+    assert_eq!(api.call(bot, "bot_events", &json!({ "since": 0 }))["events"][0]["index"], command);
+    let target = api.call(bot, "message", &json!({ "dst": "ana", "message": "Agora?" }))["index"].take();
+    let controls = json!([{ "action_id": "ok", "label": "Sim" }]).to_string();
+    for (bearer, service, data) in [
+        (bot, "bot_socket", json!({ "socket": 7 })),
+        (bot, "acknowledge", json!({ "interaction": command })),
+        (bot, "show_ephemeral", json!({ "interaction": command, "message": "Um momento." })),
+        (bot, "heard", json!({ "upto": command })),
+        (bot, "controls", json!({ "target": target, "controls": controls })),
+        (bot, "ids", json!({ "users": ["ana"] })),
+        (owner, "commands", json!({})),
+        (owner, "interaction_state", json!({ "interaction": command })),
+        (owner, "message_controls", json!({ "targets": [target] })),
+        (owner, "press", json!({ "target": target, "action_id": "ok" })),
+        (owner, "bot_status", json!({ "bot": "pong" })),
+        (owner, "skip_backlog", json!({ "bot": "pong" })),
+        (owner, "read_token", json!({ "name": "assistente" })),
+        (owner, "read_tokens", json!({})),
+    ] {
+        api.call(bearer, service, &data);
+    }
 }
 
 fn decide_about_people(api: &mut Coverage<'_>, cluster: &Cluster, administrator: &str) {

@@ -63,6 +63,14 @@ impl<'a> Author<'a> {
         if service == "device_copies" {
             keys["off"] = keys["earlier"].clone();
         }
+        if matches!(service, "command" | "run_command" | "skip_backlog") {
+            // The operation `bot` draws its name in the same way.
+            keys["bot"] = title.into();
+            keys["name"] = "deploy".into();
+        }
+        keys["action_id"] = "ok".into();
+        keys["interaction"] = keys["target"].clone();
+        keys["upto"] = keys["target"].clone();
         keys["place"] = "/mnt/papo".into();
         keys["secret"] = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".into();
         keys["remind_at"] = timestamp::format(log.chat.time()).into();

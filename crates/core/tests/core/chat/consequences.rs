@@ -32,6 +32,10 @@ fn every_operation_that_erases_something_says_so() {
     let harmless = ["cancel_upload", "subscribe"];
     // These replace hashes and refused logins, which nobody has asked to erase, and the next login replaces them again.
     let upkeep = ["keep_traces", "login_refused", "sso_claims", "sso_login"];
+    // These end commands and presses, and a restore ends all of those itself.
+    for service in ["acknowledge", "expire_interactions", "skip_backlog"] {
+        silent.remove(service);
+    }
     assert_eq!(silent, harmless.into_iter().chain(upkeep).collect());
     assert!(named.len() >= 15, "{named:?}");
 }

@@ -166,6 +166,10 @@ impl MemoryChat {
             Value::Object(keys) => {
                 // A marker moves back to a message, which the counts do not notice.
                 keys.retain(|key, _| key != "request_id" && key != "upto");
+                // A name that was used before its first login may have its id from a record of a deleted channel.
+                if keys.contains_key("team") {
+                    keys.remove("users");
+                }
                 // These depend on when it is asked.
                 keys.retain(|key, _| key != "off_hours" && key != "hours_change_at");
                 if let Some(with) =
@@ -175,7 +179,7 @@ impl MemoryChat {
                 }
                 let is_section = keys.keys().eq(["id", "name"]);
                 for (key, value) in keys {
-                    let indices = "index joined reply_to thread last found at first marked section closed all reminders chosen_threads";
+                    let indices = "index joined reply_to thread last found at first marked section closed all reminders chosen_threads targets";
                     if !(indices.split(' ').any(|it| it == key) || is_section) {
                         self.portable(value);
                         continue;
@@ -221,9 +225,13 @@ impl MemoryChat {
             "accounts",
             "second_factor",
             "custom_emoji",
+            "commands",
+            "read_tokens",
         ] {
             ask(service, json!({}));
         }
+        ask("message_controls", json!({"targets": self.messages()}));
+        ask("ids", json!({"channels": CHANNELS}));
         let channels = self.state.channels().chain(CHANNELS).map(|channel| ("channel", channel));
         for (key, place) in channels.chain(USERS.map(|other| ("with", other))) {
             ask("tokens", json!({key: place}));

@@ -69,6 +69,13 @@ impl Facts {
         for token in list(chat, "", "tokens", "tokens") {
             self.set("credentials", &format!("token {}", token["id"]), json!(true));
         }
+        for id in list(chat, "", "read_tokens", "ids") {
+            self.set("credentials", &format!("only_reads {id}"), json!(true));
+        }
+        for command in list(chat, "", "commands", "commands") {
+            let bot = format!("@{}", command["bot"].as_str().expect("a name"));
+            self.set(&bot, &format!("command {}", command["name"]), command["description"].clone());
+        }
         for record in chat.records() {
             if let Some(link) = chat.state.invitation_link_at(record.index) {
                 self.set("credentials", &link, json!(true));
@@ -141,6 +148,9 @@ impl Facts {
             "orphaned",
             json!(people[1].is_string() && people.contains(&json!(Name::DELETED_USER))),
         );
+        let controls =
+            chat.ask(&record.from, "message_controls", json!({"targets": [index]})).unwrap_or_default();
+        self.set(subject, "controls", controls["messages"][0]["message"].clone());
         for file in record.files() {
             self.set(subject, &format!("file {}", file.id), json!(true));
         }

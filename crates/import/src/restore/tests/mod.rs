@@ -1,3 +1,4 @@
+mod apps;
 mod chat;
 mod comeback;
 mod departures;

@@ -27,7 +27,7 @@ fn tokens(chat: &mut MemoryChat) -> Value {
 }
 
 /// Sends a step as the import of another chat's export does.
-fn move_in(chat: &mut MemoryChat, author: Option<&str>, operation: impl Into<Operation>) {
+pub(super) fn move_in(chat: &mut MemoryChat, author: Option<&str>, operation: impl Into<Operation>) {
     let (author, operation) = (author.map(samples::name), operation.into());
     let import = Import { author, operation, time: chat.time, clock: Lamport::default() };
     let reply = chat.reply(request(&import, Id::random(), &Original::authenticated()));
@@ -44,6 +44,9 @@ fn operated_team() -> MemoryChat {
     let made = tokens(&mut chat);
     for first in [&made[0], &made[1]] {
         operate(&mut chat, "revoke_token", json!({"id": first["id"]}));
+    }
+    for service in ["read_token", "command", "skip_backlog"] {
+        operate(&mut chat, service, json!({"name": "deploy", "bot": "robo"}));
     }
     operate(&mut chat, "retention", json!({"days": 90, "whole_chat": true}));
     operate(&mut chat, "retention", json!({"days": 30, "channel": "cofre"}));

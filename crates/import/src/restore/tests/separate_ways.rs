@@ -227,11 +227,11 @@ fn follows_another_thing(subject: &str, property: &str, before: &Facts, after: &
             is_ended || before.differences(after).iter().any(|(_, it)| it == "channel")
         }
         "enabled" => is_ended,
-        // A deactivated person shows no status.
-        "status" => has_changed(subject, "removed"),
+        // A deactivated person shows no status and no time zone.
+        "status" | "time_zone" => has_changed(subject, "removed"),
         // Deleted channels come back, and nobody can describe an empty private one.
         _ if subject.starts_with('#') && appears_or_goes(subject) => true,
-        "pinned" | "reaction" | "file" => appears_or_goes(subject),
+        "pinned" | "reaction" | "file" | "controls" | "command" => appears_or_goes(subject),
         // These are shown only while their conversation is.
         "level" | "favourite" | "sorted" => {
             appears_or_goes(rest)
@@ -259,6 +259,7 @@ fn decided_by(record: &Record, before: &Facts, after: &Facts) -> BTreeSet<(Strin
         "favourite" | "sorted" => service == "arrange",
         "saved" => service == "save",
         "status" => service == "set_status",
+        "time_zone" => service == "time_zone",
         "member" => true,
         "orphaned" => false,
         _ => before.get(subject, "channel") == after.get(subject, "channel"),
@@ -324,8 +325,8 @@ fn part_and_merge(seed: u64) -> BTreeSet<&'static str> {
     for (subject, property) in facts.differences(&merged).intersection(&newest) {
         let exists =
             |facts: &Facts| ["user", "channel", "text"].iter().any(|key| !facts.get(subject, key).is_null());
-        let is_hidden =
-            property == "status" && [&facts, &merged].iter().any(|it| it.get(subject, "removed") == true);
+        let is_hidden = matches!(property.as_str(), "status" | "time_zone")
+            && [&facts, &merged].iter().any(|it| it.get(subject, "removed") == true);
         let is_orphaned = property == "pinned" && before.get(subject, "orphaned") == true;
         let is_plain = !is_hidden && !is_orphaned && PLAIN_PROPERTIES.split(' ').any(|it| it == property);
         assert!(
