@@ -6,6 +6,7 @@
 import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
+import { inviteAdmin } from './chat.mjs';
 import { Account } from './live/account.mjs';
 import { compare } from './live/compare.mjs';
 import { Tab } from './live/tab.mjs';
@@ -288,6 +289,40 @@ test('messages with large trees come in short lists, and none is missing', async
     assert.deepEqual({ [service]: listed.sort((a, b) => a - b) }, { [service]: all });
   }
   assert.deepEqual(tab.heard.filter((event) => JSON.stringify(event).length > 600_000).map(({ event }) => event), []);
+});
+
+test('a bot’s controls follow its updates, and a command on a lost connection is settled truthfully', async (context) => {
+  const [hugo, iris] = await Promise.all([Account.registerWith({ user: 'hugo', invitation: inviteAdmin() }), Account.register('iris')]);
+  const channel = 'esteira';
+  await hugo.ask('bot', { name: 'ci' });
+  await hugo.ask('command', { bot: 'ci', name: 'deploy' });
+  await hugo.ask('channel', { channel });
+  const bot = Account.ofToken((await hugo.ask('token', { name: 'test', bot: 'ci' })).token);
+  const { index: target } = await bot.ask('publish', { channel, message: '0' });
+  const tab = new Tab(iris);
+  const { client } = tab;
+  context.after(() => client.end());
+  const conversation = client.store.get(`#${channel}`);
+  tab.show(conversation.id);
+  const shownLabel = () => client.controls.of(conversation.feed.entries.find(({ index }) => index === target))?.controls[0].label;
+  for (const [label, how] of [['1', 'outside'], ['2', 'outside'], ['3', 'join'], ['4'], [], ['5', 'cut'], [undefined, 'cut']]) {
+    if (how === 'join') await iris.ask('join', { channel });
+    if (how === 'cut') tab.cut();
+    await bot.ask('edit', { target, message: label ?? 'done' });
+    if (label) await bot.ask('controls', { target, controls: JSON.stringify([{ action_id: 'a', label }]) });
+    tab.mend();
+    await eventually(() => assert.equal(shownLabel(), label));
+  }
+
+  await eventually(() => assert.ok(client.connection.takesWrites));
+  let isStored;
+  client.interactions.run({ conversation }, { name: 'deploy', bot: 'ci' }, '').then((result) => (isStored = result), () => (isStored = false));
+  tab.cut();
+  tab.mend();
+  await eventually(() => assert.notEqual(isStored, undefined));
+  // After a write, no read is older than the command.
+  await bot.ask('publish', { channel, message: '.' });
+  assert.equal((await bot.ask('bot_events', { since: 0, interactions_only: true })).events.length, Number(isStored));
 });
 
 test('after random operations and lost connections, the page equals a fresh fetch', { concurrency: true }, async (context) => {

@@ -5,18 +5,21 @@ import { isSecret } from '../../crates/gateway/page/logic/commands.js';
 import { People } from '../../crates/gateway/page/logic/people.js';
 import { awaitedIn } from '../../crates/gateway/page/logic/pending.js';
 import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
-import { addressOfHook, curlForToken } from '../../crates/gateway/page/logic/tokens.js';
+import { addressOfHook, addressOfMcp, curlForToken, slackVariables } from '../../crates/gateway/page/logic/tokens.js';
 
 const DIGITS = '0123456789'.repeat(3) + 'abcdef0123';
 
 test('a text with a token or a hook’s address is a secret', () => {
   for (const text of [`papo_${DIGITS}`, `see https://a.example/hooks/hook_${DIGITS}.`, `\`papo_${DIGITS}\``, '/password x']) assert.ok(isSecret(text), text);
+  for (const text of [`SLACK_BOT_TOKEN=xoxb-papo_${DIGITS}`, `xapp-papo_${DIGITS}`]) assert.ok(isSecret(text), text);
   for (const text of ['papo_core', `hook_${DIGITS.slice(1)}`, `commit ${DIGITS}`]) assert.ok(!isSecret(text), text);
 });
 
 test('addresses and commands keep the page’s path', () => {
   for (const page of ['https://a.example/chat/', 'https://a.example/chat/index.html']) {
     assert.equal(addressOfHook(page, 'hook_1'), 'https://a.example/chat/hooks/hook_1');
+    assert.equal(addressOfMcp(page), 'https://a.example/chat/mcp');
+    assert.equal(slackVariables(page, 'papo_1')[2], 'SLACK_API_URL=https://a.example/chat/api/');
     assert.match(curlForToken(page, 'papo_1', { dst: 'ana', message: '.' }), /^curl 'https:\/\/a.example\/chat\/api\/v1\/message' /);
   }
 });

@@ -24,8 +24,18 @@ async function post(path, body, headers) {
 
 export class Account {
   /** Registers as a browser does, and logs in again as a second device. @param {string} user */
-  static async register(user) {
-    const response = await post('session', JSON.stringify({ user, password, register: true, request_id: randomUUID() }), { 'content-type': 'application/json' });
+  static register(user) {
+    return Account.registerWith({ user });
+  }
+
+  /** @param {string} token @returns {Account} */
+  static ofToken(token) {
+    return Object.assign(new Account(), { headers: { authorization: `Bearer ${token}` } });
+  }
+
+  /** @param {{user: string, invitation?: string}} keys @returns {Promise<Account>} */
+  static async registerWith({ user, invitation }) {
+    const response = await post('session', JSON.stringify({ user, password, invitation, register: true, request_id: randomUUID() }), { 'content-type': 'application/json' });
     assert.ok(response.ok, await response.text());
     const [cookie] = response.headers.get('set-cookie').split(';');
     const { session } = await (await post('api/v1/login', JSON.stringify({ user, password }))).json();

@@ -1,10 +1,10 @@
-/** Lists and creates bots. A bot's sheet has its tokens. */
+/** Lists and creates bots. Each has a screen of its own. */
 import { button, h, icon, keep } from '../dom.js';
 import { personIn } from '../logic/names.js';
-import { confirm, openDialog } from '../parts/dialog.js';
 import { section } from '../parts/forms.js';
 import { row } from '../parts/row.js';
 import { t } from '../settings.js';
+import { BotScreen } from './bot/screen.js';
 import { nameForm, SecretsView } from './secrets.js';
 import { drawSymbol } from './symbol.js';
 
@@ -13,29 +13,6 @@ import { drawSymbol } from './symbol.js';
 /** An import brings dozens of bots, which would push what follows out of sight. This many are shown at first. */
 const FEW = 5;
 const texts = t.tokens.bot;
-
-class BotTokens extends SecretsView {
-  bot = '';
-  /** Is called when the bot is gone. */
-  deleted = () => {};
-
-  render() {
-    const { client, bot } = this;
-    const remove = button([icon('trash'), texts.delete], () => client.attempt(this.#delete()), 'danger quiet', { name: 'delete' });
-    return [...this.drawTokens(bot), h('div', { class: 'buttons' }, remove)];
-  }
-
-  /** @returns {Promise<void>} */
-  async #delete() {
-    const { people } = this.client;
-    if (!(await confirm({ title: texts.deleteTitle(people.inFull(this.bot)), text: texts.deleteText, action: texts.delete }))) return;
-    await this.change('forget', { user: this.bot });
-    people.refresh();
-    this.deleted();
-  }
-}
-
-customElements.define('papo-bot-tokens', BotTokens);
 
 class Bots extends SecretsView {
   /** Administrators manage all bots, but their personal screen has only their own. */
@@ -53,6 +30,8 @@ class Bots extends SecretsView {
     return [section({ title: texts.title, hint: texts.hint },
       this.drawNote(),
       may_create_bot && keep('create', creation),
+      may_create_bot && this.client.features.offers('command')
+        && button([icon('plus'), t.bots.setUp], () => this.#open(''), '', { name: 'set-up-bot', 'aria-haspopup': 'dialog' }),
       this.answer && !may_create_bot && h('p', null, texts.onlyAdmins),
       may_create_bot && !rows.length && h('p', { class: 'hint' }, texts.none),
       rows.length > 0 && h('ul', { class: 'row-list ruled bots' }, rows),
@@ -75,12 +54,9 @@ class Bots extends SecretsView {
     return row({ ...look, press: () => this.#open(bot) }, { class: removed && 'is-past', 'aria-haspopup': 'dialog' });
   }
 
-  /** @param {string} bot */
+  /** @param {string} bot is empty for a new one */
   #open(bot) {
-    const { client } = this;
-    const tokens = Object.assign(new BotTokens(), { client, bot, answer: this.answer, deleted: () => dialog.close() });
-    const dialog = openDialog({ title: client.people.label(bot) }, tokens);
-    dialog.addEventListener('close', () => this.fetch());
+    new BotScreen(this.client, bot).dialog.addEventListener('close', () => this.fetch());
   }
 
   /** @param {string} name @returns {Promise<void>} */

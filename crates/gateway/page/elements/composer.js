@@ -8,6 +8,7 @@ import { isolate } from '../logic/names.js';
 import { isRoom, labelOf, takesPart } from '../logic/store.js';
 import { t } from '../settings.js';
 import { awayNote } from './away-note.js';
+import { InteractionNotes } from './bot/interaction-notes.js';
 import { whyClosed } from './closed.js';
 import { EarlyEdit } from './early-edit.js';
 import { keptText } from './kept.js';
@@ -52,6 +53,7 @@ export class Composer extends View {
   #alsoText = h('span', { class: 'name' });
   #also = h('label', { class: 'also-send' }, this.#alsoBox, this.#alsoText);
   #uncalled = new UncalledNote();
+  #interactions = new InteractionNotes();
   #edits = h('div');
   #listening = new AbortController();
 
@@ -134,6 +136,7 @@ export class Composer extends View {
     if (this.#also.hidden) this.#alsoBox.checked = false;
     redraw(this.#alsoText, isRoom(conversation) ? t.activity.threads.alsoTo(labelOf(conversation)) : t.activity.threads.alsoToConversation);
     this.#uncalled.update(client, conversation, !!this.timeline && thread === client.store.panel?.thread, () => isTouch() || textarea.focus());
+    this.#interactions.update(this.destination, () => isTouch() || textarea.focus());
     this.#early?.update();
     this.#showEdits();
     this.#enableSending();
@@ -142,7 +145,7 @@ export class Composer extends View {
     const kind = why ? 'ended' : this.#choose();
     if (kind === this.#kind && why === this.#why) return;
     [this.#kind, this.#why] = [kind, why];
-    this.replaceChildren(this.#edits, this.#uploads ?? '', ...this.#draw(kind));
+    this.replaceChildren(this.#edits, this.#interactions.element, this.#uploads ?? '', ...this.#draw(kind));
     if (kind !== 'field') return this.#showDraft();
     this.#field.fit();
     // On a phone, the keyboard would cover the messages.

@@ -12,6 +12,8 @@ import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { drawAttachments } from './attachments.js';
+import { drawControls } from './bot/controls.js';
+import { drawEphemeral } from './bot/ephemeral.js';
 import { drawLinked } from './formatted.js';
 import { drawLinkedMessage } from './linked-message.js';
 import { describeMessage } from './message-label.js';
@@ -51,6 +53,8 @@ export function drawRow(row, client) {
       return h('div', { class: 'event' }, row.entry.subject ? drawLinked(sentence(row.entry, client)) : sentence(row.entry, client));
     case 'joins':
       return h('div', { class: 'event' }, t.team.joined(row.users.map((user) => client.people.inSentence(user))));
+    case 'ephemeral':
+      return drawEphemeral(row, client);
     case 'message':
       return drawMessage(row, client);
   }
@@ -90,9 +94,9 @@ function drawThreadSummary({ entry: { last_reply: last }, replies, unread, hasDr
     hasDraft && button([icon('pencil'), t.composer.draft], null, 'quiet draft', opens));
 }
 
-/** @param {MessageRow} row @param {Client} client */
+/** @param {MessageRow & import('./bot/controls.js').ControlDetails} row @param {Client} client */
 function drawMessage(row, client) {
-  const { key, entry, first, isFound, replies, reacts, isInThread, hasDraft } = row;
+  const { key, entry, first, isFound, replies, reacts, isInThread, hasDraft, set, thread } = row;
   const { from, text, timestamp, edited, pinned, write, bot, color } = entry;
   const [author, own] = [client.people.author(entry), client.isAuthor(entry)];
   // A guest cannot see an author who has left their channels.
@@ -120,7 +124,8 @@ function drawMessage(row, client) {
   const canRemove = client.features.hasActivity && client.may(client.store.get(entry.id), 'delete', entry);
   // The line of the waiting action says the same.
   const isSaving = !row.remindAt && waitingOn(entry, client).some(({ request }) => request.service === 'save');
-  const { words, forwarded, linked } = referencesOf(entry);
+  // The message's own text names its controls, for clients that do not draw them.
+  const { words, forwarded, linked } = referencesOf(set?.message === undefined ? entry : { text: set.message, tree: set.tree });
   const face = first && (bot ? drawSymbol('bot', author, picture) : avatar(author, picture));
   if (face && hasCard) for (const [attribute, value] of Object.entries(opensCard)) face.setAttribute(attribute, value);
   const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, ...spoken },
@@ -139,6 +144,7 @@ function drawMessage(row, client) {
         drawLinkedMessage(client, forwarded, true)],
       write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files, { canRemove }),
       own && !text && hasContent(entry) && !failure && !isWaiting && mark,
+      set && drawControls(client, { key, bot: from, conversation: client.store.get(entry.id), thread, target: entry.index }, set.controls),
       linked.map((link) => drawLinkedMessage(client, link)),
       pinned && drawPin(entry, client),
       !isSaving && drawSavedMark(row),

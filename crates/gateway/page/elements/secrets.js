@@ -8,13 +8,14 @@ import { row } from '../parts/row.js';
 import { addressOfPage } from '../route.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
+import { drawVariables } from './bot/variables.js';
 import { withCode } from './code.js';
 import { complaint, explain } from './complaint.js';
 import { copyField } from './copy.js';
 import { momentText } from './page.js';
 import { View } from './view.js';
 
-/** @typedef {import('../logic/tokens.js').Token & {by?: string}} Token */
+/** @typedef {import('../logic/tokens.js').Token & {by?: string, onlyReads?: boolean}} Token */
 
 let forms = 0;
 
@@ -47,6 +48,7 @@ export class SecretsView extends View {
     const number = ++this.#fetches;
     try {
       const { tokens = [], bots, may_create_bot } = await this.client.connection.ask('tokens', this.keys);
+      await this.#markReadTokens(tokens);
       if (number === this.#fetches) this.answer = { tokens, bots, may_create_bot };
       redraw(this.note);
     } catch (/** @type {any} */ failure) {
@@ -55,13 +57,21 @@ export class SecretsView extends View {
     this.update();
   }
 
+  /** @param {Token[]} tokens @returns {Promise<void>} */
+  async #markReadTokens(tokens) {
+    const { connection, features } = this.client;
+    if (!tokens.length || 'channel' in this.keys || (features.hasAnswer && !features.offers('read_tokens'))) return;
+    const answer = await connection.ask('read_tokens').catch((failure) => (features.offers('read_tokens') ? Promise.reject(failure) : undefined));
+    for (const token of tokens) token.onlyReads = answer?.ids.includes(token.id);
+  }
+
   /** Sends a write, and fetches the list after it. @param {string} service @param {object} keys @returns {Promise<Record<string, any>>} */
   async change(service, keys) {
     this.client.requireConnection();
     return this.client.connection.ask(service, keys).finally(() => this.fetch());
   }
 
-  /** @param {'token' | 'hook'} service @param {object} keys @returns {Promise<string>} the secret */
+  /** @param {'token' | 'read_token' | 'hook'} service @param {object} keys @returns {Promise<string>} the secret */
   async create(service, keys) {
     const { token } = await withCode((code) => (code ? askSession(service, { ...keys, code }).finally(() => this.fetch()) : this.change(service, keys)));
     if (!token) throw complaint(t.tokens.lost);
@@ -74,7 +84,8 @@ export class SecretsView extends View {
     const texts = t.tokens.token;
     const secret = await this.create('token', { name, bot });
     const command = curlForToken(addressOfPage(), secret, { dst: user, message: t.tokens.hello });
-    showSecret({ title: texts.shownTitle(people.inFull(bot ?? user)), warning: texts.once, label: texts.label, secret, command, usage: texts.terminal });
+    const extra = !!bot && this.client.features.offers('command') && drawVariables(secret);
+    showSecret({ title: texts.shownTitle(people.inFull(bot ?? user)), warning: texts.once, label: texts.label, secret, command, usage: texts.terminal, extra });
   }
 
   /** @param {string} account @returns {Token[]} */
@@ -107,13 +118,13 @@ export class SecretsView extends View {
   }
 
   /** @param {Token} token @returns {HTMLElement} */
-  #draw({ id, name, created, by }) {
+  #draw({ id, name, created, by, onlyReads }) {
     const texts = t.tokens;
     const origin = texts.created(momentText(created), by && this.client.people.inSentence(by));
     const revoke = async () => {
       if (await confirm({ title: texts.revokeTitle(isolate(name)), text: texts.revokeText, action: texts.revoke })) await this.change('revoke_token', { id });
     };
-    return h('li', null, row({ symbol: 'key', title: name, detail: origin }),
+    return h('li', null, row({ symbol: 'key', title: name, tags: onlyReads && h('span', { class: 'guest-tag' }, t.bots.assistants.mark), detail: origin }),
       button(texts.revoke, () => this.client.attempt(revoke()), 'danger quiet', { name: 'revoke', 'aria-label': texts.revokeNamed(isolate(name)) }));
   }
 }
@@ -134,15 +145,19 @@ export function nameForm({ kind, label, action, example, hint, refusals }, creat
   return element;
 }
 
+/** @param {string} text @returns {HTMLElement} */
+export const drawSecretWarning = (text) => h('p', { class: 'warning' }, icon('lock'), h('span', null, text));
+
 /**
  * Shows a secret, which leaves the page with the dialog.
- * @param {{title: string, warning: string, label: string, secret: string, command: string, usage: string}} content
+ * @param {{title: string, warning: string, label: string, secret: string, command: string, commandLabel?: string, usage: string,
+ *   extra?: import('../dom.js').Child}} content
  */
-export function showSecret({ title, warning, label, secret, command, usage }) {
-  const fields = [copyField('secret', label, secret), copyField('command', t.tokens.command, command)];
+export function showSecret({ title, warning, label, secret, command, commandLabel = t.tokens.command, usage, extra }) {
+  const fields = [copyField('secret', label, secret), copyField('command', commandLabel, command)];
   // Browsers save what fields hold, to restore a closed tab.
   for (const input of fields.flatMap((one) => [...one.querySelectorAll('input')])) input.autocomplete = 'off';
-  const dialog = openDialog({ title }, h('p', { class: 'warning' }, icon('lock'), h('span', null, warning)), ...fields,
-    h('p', { class: 'hint' }, usage), h('div', { class: 'buttons' }, button(t.tokens.done, () => dialog.close(), 'primary', { name: 'done' })));
+  const dialog = openDialog({ title }, drawSecretWarning(warning), ...fields,
+    h('p', { class: 'hint' }, usage), extra, h('div', { class: 'buttons' }, button(t.tokens.done, () => dialog.close(), 'primary', { name: 'done' })));
   fields[0].querySelector('button')?.focus();
 }

@@ -1,7 +1,7 @@
 /** What happens to a text when the user sends it. Nothing that looks like a command is published without a question. */
 import { h } from '../dom.js';
 import { meetingService, newRoom } from '../logic/call-room.js';
-import { addressees, commandIn, correct, emote } from '../logic/commands.js';
+import { addressees, botCommandIn, commandIn, correct, emote } from '../logic/commands.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
 import { draftOf } from '../logic/files/held.js';
@@ -35,7 +35,7 @@ import { openShortcuts } from './shortcuts.js';
 
 /** In a channel with more members than this, the user confirms a call to all of them. */
 const LARGE = 10;
-/** How long a command waits for the list of people, in milliseconds. The connection may be dead without a sign. */
+/** How long a command waits for the list of people or of commands, in milliseconds. The connection may be dead without a sign. */
 const PATIENCE = 5000;
 const SHRUG = '¯\\_(ツ)_/¯';
 
@@ -45,8 +45,28 @@ const SHRUG = '¯\\_(ツ)_/¯';
  */
 export async function send(destination, text) {
   if (holdsToken(text) && !(await confirmToken())) return false;
+  const typed = botCommandIn(text);
+  if (typed) return sendToBot(destination, typed, text);
   const command = commandIn(text);
   return command ? ACTIONS[command.kind](destination, command, text) : say(destination, text);
+}
+
+/**
+ * Runs a bot's command, if there is one of that name.
+ * @param {Destination} destination @param {{word: string, name: string, rest: string}} typed @param {string} text @returns {Promise<boolean>}
+ */
+async function sendToBot(destination, { word, name, rest }, text) {
+  const { commands, interactions, connection } = destination.client;
+  connection.check();
+  // The answer also shows that the connection is alive, so the command does not get stuck in it.
+  const all = await within(commands.fetch().catch(() => undefined), PATIENCE);
+  if (!all) throw complaint(t.bots.unreachable(word));
+  const command = all.find((one) => one.name === name);
+  // `/24` is the size of a network.
+  if (!command) return /\p{L}/u.test(name) ? asText(destination, { kind: 'unknown', word, rest }, text) : say(destination, text);
+  const isStored = await interactions.run(destination, command, rest);
+  if (isStored) destination.sent(text);
+  return isStored;
 }
 
 /** Asks before a text gives a token away. @returns {Promise<boolean>} */

@@ -17,6 +17,8 @@ import { drawSymbol } from './symbol.js';
 /** @typedef {{client: import('../logic/client.js').Client, conversation: import('../logic/store.js').Conversation, thread?: number, hasCommands?: boolean}} Place */
 
 const SUGGESTED = 6;
+/** A chat can have a thousand commands. */
+const MOST_COMMANDS = 50;
 
 /** @param {Place} place @param {string} sign @param {string} begun @returns {Suggestion[]} */
 export function suggestionsFor(place, sign, begun) {
@@ -30,7 +32,8 @@ export function suggestionsFor(place, sign, begun) {
  * Fetches what can follow a sign. Somebody may have joined, or created a channel, without this page hearing of it.
  * @param {Place} place @param {string} sign
  */
-export function refreshSuggestions({ client, conversation }, sign) {
+export function refreshSuggestions({ client, conversation, hasCommands }, sign) {
+  if (sign === '/' && hasCommands) client.commands.refresh();
   if (sign === '#') client.directory.refresh();
   if (sign === ':') client.emoji.refresh();
   if (sign === ':') loadEmoji().then(() => client.changed());
@@ -92,5 +95,7 @@ function commands({ client, conversation }, begun) {
     const word = usual.startsWith(begun, 1) ? usual.slice(1) : begun.length > 1 && wordFor(kind, begun);
     return word && works[kind] !== false ? { text: `/${word} `, label: `/${word}`, image: '', hint } : [];
   });
-  return complete(offered, `/${begun}`, ({ label }) => [label]);
+  const ofBots = client.commands.all.filter(({ name, bot }) => name.startsWith(begun) && !client.people.get(bot)?.removed).map(({ name, description, bot }) =>
+    ({ text: `/${name} `, label: `/${name}`, image: '', kind: 'bot', hint: [client.people.inSentence(bot), description].filter(Boolean).join(' · ') }));
+  return complete([...offered, ...ofBots], `/${begun}`, ({ label }) => [label]).slice(0, MOST_COMMANDS);
 }

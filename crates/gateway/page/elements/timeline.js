@@ -8,6 +8,7 @@ import { withThreadDetails } from '../logic/thread-details.js';
 import { listOfAddress } from '../route.js';
 import { t } from '../settings.js';
 import { clockVersion } from '../time.js';
+import { keepControlFocus, withControls } from './bot/controls.js';
 import { createEditor } from './editor.js';
 import { MessageActions } from './message-actions.js';
 import { drawRow } from './message.js';
@@ -286,7 +287,10 @@ export class Timeline extends View {
     // The line is left out while the place where it belongs is not drawn.
     const line = (isOldest && !feed.older) || drawn[0]?.index <= (after ?? 0) + 1 ? after : null;
     const layout = { line, thread, isApart, hasDates: this.#hasDates, hasEnd, found, editing: this.#editor?.index, list: this.list, conversationOf };
-    const rows = withThreadDetails(rowsOf(this.#drawn, layout), client, feed)
+    const place = conversation && !isApart && feed.loaded === 'yes' ? { conversation, thread } : undefined;
+    const ephemerals = place && client.ephemerals.in(place.conversation, thread).filter((one) => (isOldest && !feed.older) || one.after >= drawn[0]?.index);
+    const rows = withThreadDetails(rowsOf(this.#drawn, { ...layout, ephemerals }), client, feed)
+      .map((row) => (place ? withControls(row, client, place) : row))
       .map((row) => (row.type === 'message' && !row.entry.deleted ? { ...row, ...savedStateOf(client, row.entry.index) } : row));
     const create = (/** @type {Row} */ row) => {
       if (row.type === 'heading') return feed.drawHeading?.(row.item) ?? h('div');
@@ -297,7 +301,8 @@ export class Timeline extends View {
     const names = `${client.people.version} ${client.directory.version} ${client.emoji.version} ${clockVersion()}`;
     const isRenamed = names !== this.#names;
     this.#names = names;
-    reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame: isRenamed ? ({ type }) => type === 'editor' : isSame });
+    keepControlFocus(this.#log,
+      () => reconcile(this.#rows, rows, { key: (row) => row.key, create, isSame: isRenamed ? ({ type }) => type === 'editor' : isSame }));
     this.#actions.refresh();
     drawIntro(this.#intro, this, isOldest);
   }

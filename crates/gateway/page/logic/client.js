@@ -1,5 +1,9 @@
 import { AccountNews } from './account-news.js';
 import { Actions } from './actions.js';
+import { BotCommands } from './bots/commands.js';
+import { MessageControls } from './bots/controls.js';
+import { Ephemerals } from './bots/ephemerals.js';
+import { Interactions } from './bots/interactions.js';
 import { Connection } from './connection.js';
 import { CustomEmoji } from './custom-emoji.js';
 import { Directory } from './directory.js';
@@ -139,6 +143,14 @@ export class Client extends EventTarget {
     this.team = new Team(this);
     /** @type {Health} */
     this.health = new Health(this);
+    /** @type {BotCommands} */
+    this.commands = new BotCommands(this);
+    /** @type {MessageControls} */
+    this.controls = new MessageControls(this);
+    /** @type {Interactions} */
+    this.interactions = new Interactions(this);
+    /** @type {Ephemerals} */
+    this.ephemerals = new Ephemerals(this);
     /** @type {DeviceCopy} */
     this.copy = new DeviceCopy(this, device);
   }
@@ -191,6 +203,9 @@ export class Client extends EventTarget {
     this.accountNews.hear(event);
     this.team.hear(event);
     this.health.hear(event);
+    this.controls.hear(event);
+    this.interactions.hear(event);
+    this.ephemerals.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));

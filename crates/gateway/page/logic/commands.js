@@ -9,7 +9,7 @@ import { holdsToken } from './tokens.js';
  */
 /** `word` is as it was typed. @typedef {{kind: Kind, word: string, rest: string}} Command */
 
-const WORDS = {
+export const WORDS = {
   message: 'msg m dm pm w whisper tell query privmsg message',
   call: 'call chamada',
   me: 'me eu',
@@ -27,6 +27,8 @@ const KINDS = new Map(Object.entries(WORDS).flatMap(([kind, words]) => words.spl
 
 /** A slash and a word, after blanks and invisible marks. Input methods have a wide slash. */
 const SLASHED = /^[\s\p{Cf}]*([/／]\p{Cf}*([\p{L}?]\S*))\s*([^]*)$/u;
+/** The same with a name that a bot's command can have. */
+const FOR_BOT = /^[\s\p{Cf}]*([/／]\p{Cf}*([\p{L}\p{N}][\p{L}\p{M}\p{N}_-]*))(?:\s+([^]*))?$/u;
 /** A slip of the fingers before a command: another slash, a space, or the quotes of a copied example. */
 const MISTYPED = /^[\s\p{Cf}"'“.]*((?:[/／]{1,2} ?|\\)(\p{L}+))(?:\s+([^]*))?$/u;
 /** Paths and file names. */
@@ -55,6 +57,15 @@ export function commandIn(text) {
     if (rest && isPrivate(kindOf(name))) return { kind: first?.kind === 'message' ? 'stacked' : 'buried', word, rest: '' };
   }
   return first;
+}
+
+/** The name under which the chat lists a command. @param {string} typed @returns {string} */
+export const commandName = (typed) => typed.trim().normalize('NFKC').toLowerCase().replace(/^\//, '');
+
+/** Returns the parts of a text that could be a bot's command. @param {string} text @returns {{word: string, name: string, rest: string} | undefined} */
+export function botCommandIn(text) {
+  const [, word, name, rest = ''] = FOR_BOT.exec(text) ?? [];
+  return word && (commandIn(text)?.kind ?? 'unknown') === 'unknown' ? { word, name: commandName(name), rest } : undefined;
 }
 
 /** @param {string} text @returns {Command | undefined} */

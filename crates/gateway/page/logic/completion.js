@@ -18,7 +18,7 @@ const ADDRESS = /(?:https?:\/\/|www\.)[!-~]*$/i;
 
 /** The sign and the word that end a text, if they can be completed. A wide sign is returned as the usual one. @param {string} text @returns {string[]} */
 export function begunIn(text) {
-  if (/^\/[\p{L}-]{0,20}$/u.test(text)) return ['/', text.slice(1)];
+  if (/^\/[\p{L}\p{M}\p{N}_-]{0,32}$/u.test(text)) return ['/', text.slice(1)];
   const end = text.slice(-200);
   for (const [sign, pattern] of Object.entries(BEGUN)) {
     const found = pattern.exec(end);

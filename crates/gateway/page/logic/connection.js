@@ -22,9 +22,9 @@ export const UNDECIDED = new Set([...PASSING, 'invalid_session', 'second_factor_
 
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
-  operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', ...HAPPENINGS],
+  operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', 'controls', ...HAPPENINGS],
   events: ['restored', 'tree', 'read', 'typing', 'presence', 'member_joined', 'member_left', 'person', 'preferences_changed', 'expired', 'changed',
-    'marks_changed', 'emoji_changed', 'team_changed'],
+    'marks_changed', 'emoji_changed', 'team_changed', 'interaction', 'ephemeral'],
 };
 
 /** A request failed, for the reason given by the gateway. */
@@ -90,6 +90,16 @@ export class Connection {
   /** @returns {import('./link.js').State} */
   get state() {
     return this.#link.state;
+  }
+
+  /** The latest index that the page has heard of. @returns {number} */
+  get index() {
+    return this.#index;
+  }
+
+  /** Whether a write would leave at once. @returns {boolean} */
+  get takesWrites() {
+    return this.#isReady;
   }
 
   /** Connects, unless there is a working connection. Also ends the pause between two attempts. */

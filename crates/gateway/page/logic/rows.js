@@ -1,11 +1,12 @@
 import { hasContent } from './entry.js';
 
 /** @typedef {import('./entry.js').Entry} Entry */
+/** @typedef {import('./bots/ephemerals.js').Ephemeral} Ephemeral */
 /**
  * A row of the timeline. Rows with the same key share an element, even if their content has changed.
  * @typedef {{key: string, type: 'day', date: Date, hasMenu?: boolean} | {key: string, type: 'line'} | {key: string, type: 'replies', count: number}
  *   | {key: string, type: 'event', entry: Entry} | {key: string, type: 'joins', users: string[]} | {key: string, type: 'editor'}
- *   | {key: string, type: 'heading', item: string}
+ *   | {key: string, type: 'heading', item: string} | {key: string, type: 'ephemeral', message: Ephemeral}
  *   | {key: string, type: 'message', entry: Entry, first: boolean, isFound: boolean, replies: number, unread: number,
  *      reacts: boolean, isLatestOwn?: boolean, list?: string}} Row
  */
@@ -19,6 +20,7 @@ import { hasContent } from './entry.js';
  * @property {number} [found]  The message that a link has led to.
  * @property {number} [editing]  The message that the user is editing.
  * @property {string} [list]  The address of the list beside which links open.
+ * @property {Ephemeral[]} [ephemerals]  The messages for this user alone that belong among the entries, in order.
  * @property {(entry: Entry) => import('./store.js').Conversation} conversationOf
  */
 
@@ -47,7 +49,7 @@ export const rowStarts = (entries) => entries.filter(({ service }, n) => service
  * Turns entries into rows: groups messages by author and joins that follow each other, and adds a line between days and one before the new messages.
  * @param {Entry[]} entries @param {Layout} layout @returns {Row[]}
  */
-export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd, found, editing, list, conversationOf }) {
+export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd, found, editing, list, ephemerals = [], conversationOf }) {
   /** @type {Row[]} */
   const rows = [];
   let day = '';
@@ -64,11 +66,18 @@ export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd
     group = undefined;
   };
 
+  let placed = 0;
+  /** @param {number} index */
+  const addEphemeralsBefore = (index) => {
+    for (; ephemerals[placed]?.after < index; placed++) separate({ key: ephemerals[placed].key, type: 'ephemeral', message: ephemerals[placed] });
+  };
+
   for (const entry of entries) {
     const { index, service, from, replies = 0 } = entry;
     const date = new Date(entry.timestamp);
     const { threads, may } = conversationOf(entry);
     const unread = threads.get(index)?.unread ?? 0;
+    addEphemeralsBefore(index);
     if (entry.listing?.item) {
       if (item !== entry.listing.item) separate({ key: `heading ${entry.listing.item}`, type: 'heading', item: entry.listing.item });
       item = entry.listing.item;
@@ -95,6 +104,7 @@ export function rowsOf(entries, { line = null, thread, isApart, hasDates, hasEnd
     }
     if (index === thread) separate({ key: 'replies', type: 'replies', count: replies });
   }
+  if (hasEnd) addEphemeralsBefore(Infinity);
   for (const row of rows) if (row.type === 'joins') row.users = [...new Set(row.users)];
   return rows;
 }

@@ -9,6 +9,12 @@ export const holdsToken = (text) => /(papo|hook)\\?_[\da-f]{40}/i.test(text);
 /** @param {string} page the page's address, which may have a path @param {string} token @returns {string} */
 export const addressOfHook = (page, token) => new URL(`hooks/${token}`, page).href;
 
+/** @param {string} page @returns {string} */
+export const addressOfMcp = (page) => new URL('mcp', page).href;
+
+/** The variables that point a Slack program at this chat. @param {string} page @param {string} token @returns {string[]} */
+export const slackVariables = (page, token) => [`SLACK_BOT_TOKEN=xoxb-${token}`, `SLACK_APP_TOKEN=xapp-${token}`, `SLACK_API_URL=${new URL('api/', page).href}`];
+
 /** A command that posts to a hook. @param {string} address @param {string} text @returns {string} */
 export const curlForHook = (address, text) => `curl -d ${shellWord(JSON.stringify({ text }))} ${shellWord(address)}`;
 

@@ -32,17 +32,17 @@ export function openDialog({ title, kind }, ...content) {
 
 /**
  * Asks the user to choose an action, each of which is a label and a class. Cancel has the focus, so that a stray Enter does nothing.
- * @param {{title: string, text?: string, actions: [string, string][]}} question @param {HTMLElement} [subject] what it is about
+ * @param {{title: string, text?: string, cancel?: string, actions: [string, string][]}} question @param {HTMLElement} [subject] what it is about
  * @returns {Promise<number | undefined>} the position of the chosen action
  */
-export function choose({ title, text, actions }, subject) {
+export function choose({ title, text, cancel = t.cancel, actions }, subject) {
   return new Promise((resolve) => {
     const answer = (/** @type {number | undefined} */ choice) => () => {
       resolve(choice);
       dialog.close();
     };
     const dialog = openDialog({ title, kind: 'small' }, subject, text && h('p', null, text), h('div', { class: 'buttons' },
-      button(t.cancel, answer(undefined), '', { autofocus: true }),
+      button(cancel, answer(undefined), '', { autofocus: true }),
       actions.map(([label, className], choice) => button(label, answer(choice), className)),
     ));
     dialog.addEventListener('close', () => resolve(undefined));

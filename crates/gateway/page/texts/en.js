@@ -2,6 +2,7 @@ import accounts from './accounts/en.js';
 import activity from './activity/en.js';
 import arranging from './arranging/en.js';
 import audit from './audit/en.js';
+import bots from './bots/en.js';
 import customEmoji from './emoji/en.js';
 import files from './files/en.js';
 import logins from './logins/en.js';
@@ -34,6 +35,7 @@ const keepsTrying = 'I keep trying; what you write will be sent afterwards.';
 /** What went wrong, and what to do. The keys are the `reason`s of the gateway. @type {Record<string, string>} */
 const errors = {
   ...tokens.factor.refusals,
+  ...bots.refusals,
   ...logins.refusals,
   ...setup.refusals,
   ...waiting.refusals,
@@ -97,6 +99,7 @@ export default {
   locale: 'en',
   team,
   tokens,
+  bots,
   files,
   notifications,
   sso,

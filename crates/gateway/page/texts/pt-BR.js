@@ -2,6 +2,7 @@ import accounts from './accounts/pt-BR.js';
 import activity from './activity/pt-BR.js';
 import arranging from './arranging/pt-BR.js';
 import audit from './audit/pt-BR.js';
+import bots from './bots/pt-BR.js';
 import customEmoji from './emoji/pt-BR.js';
 import files from './files/pt-BR.js';
 import logins from './logins/pt-BR.js';
@@ -34,6 +35,7 @@ const keepsTrying = 'Continuo tentando; o que você escrever é enviado depois.'
 /** What went wrong, and what to do. The keys are the `reason`s of the gateway. @type {Record<string, string>} */
 const errors = {
   ...tokens.factor.refusals,
+  ...bots.refusals,
   ...logins.refusals,
   ...setup.refusals,
   ...waiting.refusals,
@@ -95,6 +97,7 @@ export default {
   locale: 'pt-BR',
   team,
   tokens,
+  bots,
   files,
   notifications,
   sso,

@@ -1,0 +1,27 @@
+import { h, icon, iconButton, redraw } from '../../dom.js';
+import { describeInteraction, isOpen } from '../../logic/bots/interactions.js';
+import { t } from '../../settings.js';
+
+/** The most sentences at a time. */
+const SHOWN = 3;
+
+/** Says above a text field what has become of the user's commands and presses. */
+export class InteractionNotes {
+  element = h('div', { class: 'interactions', role: 'status' });
+
+  /** @param {import('../sending.js').Destination} destination @param {() => void} done returns the focus */
+  update({ client: { interactions, store, people }, conversation, thread }, done) {
+    // The conversation has the notes of the threads that are not open.
+    const here = interactions.all.filter((one) => one.conversation === conversation
+      && (one.thread === thread || (!thread && one.thread !== store.panel?.thread)));
+    const failed = here.filter((one) => !isOpen(one)).slice(-SHOWN);
+    const shown = [...here.filter((one) => isOpen(one) && !one.isFresh), ...failed].slice(-SHOWN);
+    const dismiss = () => {
+      interactions.dismiss(failed);
+      done();
+    };
+    const lines = shown.map((one) => h('p', { class: isOpen(one) ? '' : 'failure', 'data-state': one.state }, describeInteraction(t, people, one)));
+    redraw(this.element, lines.length > 0
+      && h('div', { class: 'uncalled' }, icon(failed.length ? 'alert' : 'clock'), h('div', null, lines), failed.length > 0 && iconButton('close', t.close, dismiss)));
+  }
+}

@@ -1,0 +1,212 @@
+import { RequestError, UNDECIDED } from '../connection.js';
+import { isolate } from '../names.js';
+import { newId } from '../outbox.js';
+import { pause } from '../waits.js';
+
+/** @typedef {import('./controls.js').Control} Control */
+/** @typedef {{conversation: import('../store.js').Conversation, thread?: number}} Place */
+/** A message with controls, where it is shown. It has a `proof` if it is ephemeral. @typedef {Place & {key: string, bot: string, target?: number, proof?: string}} Source */
+/**
+ * `unsure`: the request has no answer, and is being withdrawn. `unsent`: that has worked. `unknown`: the chat cannot say what became of it.
+ * @typedef {'sending' | 'unsure' | 'waiting' | 'slow' | 'answered' | 'expired' | 'unsent' | 'refused' | 'unknown'} State
+ */
+/**
+ * @typedef {object} Progress
+ * @property {string} bot
+ * @property {string} label  The command with its slash, or what was pressed. Empty for a press that this page has not made.
+ * @property {State} state
+ * @property {boolean} [isFresh]  Whether it is too new for a note, which a quick bot would only make flash.
+ * @property {number} [index]
+ * @property {string} [control]  Identifies what was pressed.
+ * @property {string} [option]
+ * @property {import('../outbox.js').Failure} [failure]
+ */
+/** A command or a press. @typedef {Place & Progress} Interaction */
+
+/** The times until an interaction gets a note, and between two questions about it. All are in milliseconds. */
+const FRESH = 400;
+const POLL = 4000;
+const RETRY = 1500;
+/** For this long, an ephemeral message counts as the answer to a press. */
+const RECENT = 30_000;
+/** The most ended interactions that are remembered. */
+const MOST_ENDED = 50;
+/** The failures after which a write may still have been stored. */
+const DOUBTFUL = ['offline', 'unknown', 'internal'];
+
+/** @param {Interaction} interaction @returns {boolean} */
+export const isOpen = ({ state }) => ['sending', 'unsure', 'waiting', 'slow'].includes(state);
+
+/** @param {Source} source @param {Control} control @returns {string} */
+const keyOf = ({ key }, { block_id, action_id }) => JSON.stringify([key, block_id, action_id]);
+
+/** @param {typeof import('../../texts/pt-BR.js').default} t @param {import('../people.js').People} people @param {Interaction} interaction @returns {string} */
+export function describeInteraction(t, people, { state, bot, label, failure }) {
+  if (state === 'answered') return '';
+  const sentence = t.bots.states[state](label ? `“${isolate(label)}”` : t.bots.press, people.inSentence(bot));
+  return failure ? `${sentence} ${t.errorText(failure)}` : sentence;
+}
+
+/** The user's commands and presses. A late one is dangerous, so each is sent once, at once, and never through the outbox. */
+export class Interactions {
+  /** Those that are open or have failed, the oldest first. @type {Interaction[]} */
+  all = [];
+  /** Counts the changes of their states. */
+  version = 0;
+
+  /** What signals have said, by index. A signal may overtake the answer that names the index. @type {Map<number, State>} */
+  #ended = new Map();
+  /** The latest press of each control. A bot's update brings new controls. @type {WeakMap<Control, Interaction>} */
+  #presses = new WeakMap();
+  /** @type {Source & {time: number} | undefined} */
+  #lastPress;
+  #client;
+
+  /** @param {import('../client.js').Client} client */
+  constructor(client) {
+    this.#client = client;
+  }
+
+  /**
+   * Runs a command. Throws if it is refused, or there is no connection.
+   * @param {Place} place @param {import('./commands.js').BotCommand} command @param {string} text @returns {Promise<boolean>} whether it was stored
+   */
+  async run({ conversation, thread }, { name, bot }, text) {
+    const interaction = this.#add({ conversation, thread, bot, label: `/${name}` });
+    const keys = { [conversation.isChannel ? 'channel' : 'dst']: conversation.name, name, text: text || undefined, thread };
+    await this.#send(interaction, 'run_command', keys).catch((failure) => {
+      this.dismiss([interaction]);
+      throw failure;
+    });
+    return !!interaction.index;
+  }
+
+  /** @param {Source} source @param {Control} control @param {{label: string, value: string}} [option] @returns {Promise<void>} */
+  async press(source, control, option) {
+    if (this.isPending(source, control)) return;
+    const { conversation, thread, bot, target, proof } = source;
+    const interaction = this.#add({ conversation, thread, bot, label: (option ?? control).label, control: keyOf(source, control), option: option?.value });
+    this.#presses.set(control, interaction);
+    this.#lastPress = { ...source, time: Date.now() };
+    const keys = { target, proof, action_id: control.action_id, block_id: control.block_id || undefined, option: option?.value || undefined };
+    await this.#send(interaction, 'press', keys).catch((failure) => this.#set(Object.assign(interaction, { failure }), 'refused'));
+  }
+
+  /** @param {Source} source @param {Control} control @returns {boolean} */
+  isPending(source, control) {
+    return this.all.some((one) => isOpen(one) && one.control === keyOf(source, control));
+  }
+
+  /** The value that a menu shows: the user's choice, unless that has failed. @param {Control} control @returns {string | undefined} */
+  choiceIn(control) {
+    const press = this.#presses.get(control);
+    return press && (isOpen(press) || press.state === 'answered') ? press.option : control.value;
+  }
+
+  /** Where the user has just pressed a control of a bot. @param {Place['conversation']} conversation @param {string} bot @returns {Place | undefined} */
+  recentPress(conversation, bot) {
+    const press = this.#lastPress;
+    return press?.conversation === conversation && press.bot === bot && Date.now() - press.time < RECENT ? press : undefined;
+  }
+
+  /** @param {Interaction[]} interactions */
+  dismiss(interactions) {
+    this.all = this.all.filter((one) => !interactions.includes(one));
+    this.#client.changed();
+  }
+
+  /** @param {import('../connection.js').ChatEvent} event */
+  hear(event) {
+    if (event.event === 'restored') {
+      this.#ended.clear();
+      for (const one of this.all) this.#set(Object.assign(one, { index: undefined, thread: undefined }), 'unknown');
+    }
+    const { interaction: index, state, bot, command, thread } = event;
+    if (event.event !== 'interaction' || (state !== 'answered' && state !== 'expired') || this.#ended.has(index)) return;
+    this.#ended = new Map([...this.#ended].slice(1 - MOST_ENDED)).set(index, state);
+    const { store } = this.#client;
+    const own = this.all.find((one) => one.index === index);
+    if (own) this.#set(own, state);
+    else if (state === 'expired') {
+      // The user has made it before a reload, or on another device.
+      const conversation = store.get(store.idOf(event) ?? `@${bot}`);
+      this.#set(this.#add({ conversation, thread, bot, index, label: command ? `/${command}` : '' }), state);
+    }
+  }
+
+  /** A new attempt replaces the note about a failed one. @param {Omit<Interaction, 'state'>} keys @returns {Interaction} */
+  #add(keys) {
+    /** @type {Interaction} */
+    const interaction = { ...keys, state: 'sending', isFresh: true };
+    const isRepeated = (/** @type {Interaction} */ one) => one.conversation === keys.conversation && one.label === keys.label && one.control === keys.control;
+    this.all.push(interaction);
+    this.version += 1;
+    this.dismiss(this.all.filter((one) => !isOpen(one)).filter((one, n, { length }) => isRepeated(one) || n < length - MOST_ENDED));
+    setTimeout(() => {
+      interaction.isFresh = false;
+      this.#client.changed();
+    }, FRESH);
+    return interaction;
+  }
+
+  /** Changes the state, unless the interaction has ended. @param {Interaction} interaction @param {State} state */
+  #set(interaction, state) {
+    if (!isOpen(interaction) || interaction.state === state) return;
+    const client = this.#client;
+    const { shown, panel } = client.store;
+    interaction.state = state;
+    this.version += 1;
+    const isInSight = interaction.conversation.id === shown && (!panel || (!!panel.thread && panel.thread === interaction.thread));
+    if (state === 'answered') this.dismiss([interaction]);
+    else if (!isOpen(interaction) && !isInSight) client.notice((t) => describeInteraction(t, client.people, interaction));
+    client.changed();
+  }
+
+  /** @param {Interaction} interaction @param {string} service @param {object} keys @returns {Promise<void>} */
+  async #send(interaction, service, keys) {
+    const { connection } = this.#client;
+    connection.check();
+    if (!connection.takesWrites) throw new RequestError({ reason: 'offline' });
+    const [request_id, after] = [newId(), connection.index];
+    try {
+      this.#follow(interaction, (await connection.askOnce(service, { ...keys, request_id })).index, POLL);
+    } catch (/** @type {any} */ failure) {
+      if (!DOUBTFUL.includes(failure.reason)) throw failure;
+      this.#set(interaction, 'unsure');
+      await this.#withdraw(interaction, request_id, after);
+    }
+  }
+
+  /**
+   * Uses up the id of a request that may still be on its way, and asks which of the two came first.
+   * @param {Interaction} interaction @param {string} request_id @param {number} after @returns {Promise<void>}
+   */
+  async #withdraw(interaction, request_id, after) {
+    const { connection } = this.#client;
+    while (isOpen(interaction)) {
+      const refusal = await connection.ask('withdraw', { request_id }).then(() => undefined, (failure) => failure);
+      const { found, spent, next, reason } = await connection.ask('receipt', { of: request_id, after }).catch((failure) => failure);
+      if (found) return void this.#follow(interaction, found, 0);
+      if (spent) this.#set(interaction, 'unsent');
+      else if (next) after = next;
+      else if (UNDECIDED.has(reason ?? refusal?.reason)) await pause(RETRY);
+      else this.#set(interaction, 'unknown');
+    }
+  }
+
+  /**
+   * Asks about a stored interaction until it has ended, because the signal may be lost.
+   * @param {Interaction} interaction @param {number} index @param {number} delay before the first question @returns {Promise<void>}
+   */
+  async #follow(interaction, index, delay) {
+    if (!isOpen(interaction)) return;
+    this.dismiss(this.all.filter((one) => one.index === index));
+    interaction.index = index;
+    this.#set(interaction, this.#ended.get(index) ?? 'waiting');
+    for (await pause(delay); isOpen(interaction); await pause(POLL)) {
+      const { state, reason } = await this.#client.connection.ask('interaction_state', { interaction: index }).catch((failure) => failure);
+      if (state === 'answered' || state === 'expired') this.#set(interaction, state);
+      else if (!UNDECIDED.has(reason)) this.#set(interaction, state === 'waiting' ? 'slow' : 'unknown');
+    }
+  }
+}

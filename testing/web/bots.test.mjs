@@ -1,0 +1,138 @@
+/** Commands, buttons and ephemeral messages of bots. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { botCommandIn, WORDS } from '../../crates/gateway/page/logic/commands.js';
+import { begunIn } from '../../crates/gateway/page/logic/completion.js';
+import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
+import { Session } from './session.mjs';
+import { Shelf } from './stand-ins.mjs';
+
+const APPROVE = { action_id: 'yes', block_id: 'b', label: 'Approve' };
+const stored = (index) => ({ event: 'answer', outcome: 'stored', index });
+const signal = (interaction, state) => ({ event: 'interaction', interaction, state, bot: 'ci', command: 'deploy', channel: 'geral' });
+const record = (service, index, target) => ({ event: 'happened', service, index, target, channel: 'geral', from: 'ci', changed: [{ index: target }] });
+
+async function open(shelf) {
+  const session = await Session.open(shelf);
+  const { client, gateway } = session;
+  await session.answer('features', { cluster_version: 4, services: ['commands', 'message_controls'] });
+  const conversation = client.store.get('#geral');
+  const run = () => client.interactions.run({ conversation }, { name: 'deploy', bot: 'ci' }, 'now');
+  return { session, client, gateway, conversation, run, states: () => client.interactions.all.map(({ state }) => state) };
+}
+
+test('no bot can take a word of the page’s own commands', () => {
+  const source = readFileSync(new URL('../../crates/core/src/chat/apps/commands.rs', import.meta.url), 'utf8');
+  const builtIn = /const BUILT_IN: &str =\s*"([^"]+)"/.exec(source)[1].split(/[\s\\]+/);
+  // A question mark is no name.
+  assert.deepEqual(Object.values(WORDS).join(' ').split(' ').filter((word) => !builtIn.includes(word)), ['?']);
+});
+
+test('a bot’s command may begin with a digit, and is neither built in nor a path', () => {
+  assert.deepEqual(botCommandIn('／2FA_x 12\n34'), { word: '／2FA_x', name: '2fa_x', rest: '12\n34' });
+  assert.deepEqual(begunIn('/2fa_'), ['/', '2fa_']);
+  for (const text of ['/msg ana', '/SENHA x', '/usr/bin', '/a.txt', 'a /deploy', '/deploy\n/msg ana oi']) assert.equal(botCommandIn(text), undefined, text);
+});
+
+test('a command is followed until it ends, whether its signal comes early, late or never', async () => {
+  const { session, gateway, run, states } = await open();
+  run();
+  gateway.tell(signal(101, 'answered'));
+  await session.answer('run_command', stored(101));
+  assert.deepEqual(states(), []);
+
+  run();
+  await session.answer('run_command', stored(102));
+  assert.deepEqual(states(), ['waiting']);
+  for (const [state, shown] of [['waiting', 'slow'], ['expired', 'expired']]) {
+    await session.wait(4000);
+    await session.answer('interaction_state', { state });
+    assert.deepEqual(states(), [shown]);
+  }
+  gateway.tell(signal(102, 'expired'));
+  assert.deepEqual(states(), ['expired']);
+});
+
+for (const [receipt, state] of [[{ spent: true }, 'unsent'], [{ found: 101 }, 'waiting'], [{ event: 'error' }, 'unknown']]) {
+  test(`a command without an answer is withdrawn and never repeated: ${state}`, async () => {
+    const { session, client, gateway, run, states } = await open();
+    const running = run();
+    const [{ request_id }] = session.open('run_command');
+    gateway.break();
+    await assert.rejects(run(), { reason: 'offline' });
+    await session.wait(1000);
+    assert.deepEqual([states(), client.connection.outbox.writes], [['unsure'], []]);
+    gateway.accept();
+    assert.equal((await session.answer('withdraw', stored(101))).request_id, request_id);
+    assert.equal((await session.answer('receipt', receipt)).of, request_id);
+    assert.deepEqual([await running, states(), session.open('run_command')], [state === 'waiting', [state], []]);
+  });
+}
+
+test('a pending control takes no second press, and a refused choice is taken back', async () => {
+  const { session, client: { interactions }, conversation, states } = await open();
+  const menu = { ...APPROVE, value: 'a', options: [{ label: 'A', value: 'a' }, { label: 'B', value: 'b' }] };
+  for (let n = 0; n < 2; n++) interactions.press({ conversation, key: '7', bot: 'ci', target: 7 }, menu, menu.options[1]);
+  assert.deepEqual([session.open('press').length, interactions.choiceIn(menu)], [1, 'b']);
+  await session.answer('press', { event: 'answer', outcome: 'refused', reason: 'bot_gone' });
+  assert.deepEqual([states(), interactions.choiceIn(menu)], [['refused'], 'a']);
+});
+
+test('controls are read in batches, and the rest of a full reply again', async () => {
+  const { session, client } = await open();
+  const draw = async () => {
+    for (let index = 1; index <= 70; index++) client.controls.of({ index, asOf: 100, bot: index <= 60 });
+    await session.wait(0);
+    return session.open('message_controls').map(({ targets }) => targets.length);
+  };
+  assert.deepEqual(await draw(), [50, 10]);
+  await session.answer('message_controls', { index: 100, messages: [], rest: [49, 50] });
+  assert.deepEqual(await draw(), [10, 2]);
+});
+
+test('controls stay during an update, go after a lone edit, and cost no read after a reaction', async () => {
+  const { session, client, gateway } = await open();
+  const draw = async (asOf) => {
+    const set = client.controls.of({ index: 7, asOf, bot: true });
+    await session.wait(0);
+    return [set?.message, session.open('message_controls').length];
+  };
+  const answer = (index, message) => session.answer('message_controls', { index, messages: [{ index: 7, message, controls: [APPROVE] }] });
+  await draw(100);
+  await answer(100, 'one');
+  gateway.tell(record('react', 101, 7));
+  assert.deepEqual(await draw(101), ['one', 0]);
+  gateway.tell(record('edit', 102, 7));
+  assert.deepEqual(await draw(102), ['one', 0]);
+  gateway.tell(record('controls', 103, 7));
+  await session.wait(1000);
+  assert.deepEqual(await draw(103), ['one', 1]);
+  await answer(103, 'two');
+  assert.deepEqual(await draw(103), ['two', 0]);
+  gateway.tell(record('edit', 104, 7));
+  await session.wait(1000);
+  assert.equal((await draw(104))[0], undefined);
+});
+
+test('ephemeral messages keep their place, are bounded, and are not stored', async () => {
+  const shelf = new Shelf();
+  const { client, gateway, conversation } = await open(shelf);
+  const show = (user, id, message, thread) => gateway.tell({ event: 'ephemeral', channel: 'geral', user, id, message, tree: [message], thread });
+  const entries = [100, 101].map((index) => ({ index, from: 'bia', text: '.', timestamp: '2026-01-01T12:00:00Z' }));
+  const rows = () => rowsOf(entries, { hasEnd: true, ephemerals: client.ephemerals.in(conversation), conversationOf: () => conversation })
+    .slice(1).map(({ entry, message }) => entry?.index ?? message.tree[0]);
+  show('ci', 1, 'first');
+  gateway.tell(record('react', 102, 7));
+  show('cd', 1, 'hush');
+  show('ci', 1, 'second');
+  show('ci', 2, 'in a thread', 100);
+  assert.deepEqual(rows(), [100, 'second', 101, 'hush']);
+  show('ci', 1);
+  for (let id = 3; id < 500; id++) show('ci', id, 'flood');
+  assert.deepEqual(rows(), [100, 101, 'hush', ...Array(20).fill('flood')]);
+  client.save();
+  for (let n = 0; n < shelf.length; n++) assert.doesNotMatch(shelf.getItem(shelf.key(n)), /hush/);
+  gateway.tell({ event: 'left', channel: 'geral' });
+  assert.deepEqual(rows(), [100, 101]);
+});
