@@ -100,7 +100,16 @@ mod tests {
 
     #[test]
     fn a_token_is_found_in_whatever_was_copied_with_it() {
-        for form in ["X", " X\r\n", "\u{feff}\"X\"", "Authorization: Bearer X", "PAPO_TOKEN=X", "loginX."] {
+        for form in [
+            "X",
+            " X\r\n",
+            "\u{feff}\"X\"",
+            "Authorization: Bearer X",
+            "PAPO_TOKEN=X",
+            "loginX.",
+            "xoxb-X",
+            "xapp-X",
+        ] {
             assert_eq!(find(&form.replace('X', TOKEN)), Some(Ok(TOKEN.to_owned().into())), "{form}");
         }
     }

@@ -76,6 +76,13 @@ impl<C: Chat> Controller<C> {
                 self.change_password(present, new);
                 return None;
             }
+            Pending::Enter { channel, .. } if reason == Some(Refusal::ReadOnlyToken.into()) => {
+                self.only_read();
+                Pending::Visit(channel)
+            }
+            Pending::Visit(channel) if absent && new_channel(&channel) != channel => {
+                Pending::Visit(new_channel(&channel).to_owned())
+            }
             // A channel whose name really begins with `#` was tried first.
             Pending::Enter { channel, create: true, created }
                 if absent && new_channel(&channel) != channel =>
@@ -311,6 +318,11 @@ impl<C: Chat> Controller<C> {
                 self.ask_for_preferences();
                 self.ask_for_titles();
             }
+            (Pending::Marker(..) | Pending::Background(_), RequestOutcome::Refused(failure))
+                if failure.reason == Refusal::ReadOnlyToken.into() =>
+            {
+                self.only_read();
+            }
             (Pending::Marker(place, upto), RequestOutcome::Unknown(_) | RequestOutcome::Failed(_)) => {
                 if let Some(me) = &mut self.me {
                     me.markers.retry(place, upto);
@@ -379,6 +391,14 @@ impl<C: Chat> Controller<C> {
             (Pending::Marks, Answer::Read(QueryReply::Unread(counts))) => return self.learn_marks(counts),
             (Pending::Calls(reading), Answer::Read(QueryReply::Activity(page))) => {
                 return self.learn_calls(reading, page);
+            }
+            (Pending::Visit(typed), Answer::Read(QueryReply::Messages(page))) => {
+                let channel = page.channel.clone().unwrap_or(typed);
+                self.learn_title(&channel, page.title.as_deref());
+                return self.entered(channel, false);
+            }
+            (Pending::Controls { later, .. }, Answer::Read(QueryReply::MessageControls(list))) => {
+                return self.show_controls(list, &later);
             }
             (Pending::Bell(reply), Answer::Read(QueryReply::Activity(page))) => {
                 return self.ring_if_listed(reply, page);

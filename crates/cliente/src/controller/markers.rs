@@ -10,7 +10,7 @@ use papo_wire::topic::key_of;
 use super::holds::Holds;
 use super::messages::{conversation, keys};
 use super::pending::Pending;
-use super::{Chat, Controller};
+use super::{Chat, Controller, Notice};
 use crate::language::say;
 
 /// The shortest time between two sendings of markers.
@@ -26,6 +26,8 @@ pub(super) struct Markers {
     unsent: BTreeSet<Place>,
     sent_at: Option<Instant>,
     pub(super) holds: Holds,
+    /// Whether the login has a token that only reads.
+    are_refused: bool,
 }
 
 pub(super) fn marker((of, thread): &Place, upto: u64) -> MarkRead {
@@ -37,7 +39,7 @@ impl<C: Chat> Controller<C> {
     /// Notes that a message was shown. Only a person reads: a script marks nothing by itself.
     pub(super) fn mark(&mut self, of: &ConversationName, thread: Option<u64>, index: u64) {
         let is_attended = self.is_attended();
-        let Some(me) = self.me.as_mut().filter(|_| is_attended) else { return };
+        let Some(me) = self.me.as_mut().filter(|me| is_attended && !me.markers.are_refused) else { return };
         let place = (of.clone(), thread);
         let upto = me.markers.upto.entry(place.clone()).or_default();
         if *upto < index {
@@ -81,6 +83,20 @@ impl<C: Chat> Controller<C> {
         } else if me.markers.sent_at.is_none_or(|sent| self.now >= sent + PAUSE) {
             self.send_markers();
         }
+    }
+
+    /// Called when a refusal shows that the token only reads. The markers so far must not lower the unread counts.
+    pub(super) fn only_read(&mut self) {
+        let Some(me) = self.me.as_mut().filter(|me| !me.markers.are_refused) else { return };
+        me.markers = Markers { are_refused: true, ..Markers::default() };
+        self.notices.push(Notice::Remark(say!(
+            "este token só serve para ler: nada é enviado nem marcado como lido, e só chegam mensagens dos canais que você já segue",
+            "this token only reads: nothing is sent or marked as read, and messages arrive only from channels that you already follow"
+        )));
+    }
+
+    pub(super) fn only_reads(&self) -> bool {
+        self.me.as_ref().is_some_and(|me| me.markers.are_refused)
     }
 
     /// Whether a marker is unanswered.

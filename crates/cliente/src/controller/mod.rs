@@ -7,6 +7,7 @@
 mod activity;
 mod answers;
 mod bell;
+mod controls;
 mod holds;
 mod logged;
 mod logins;
@@ -273,7 +274,7 @@ impl<C: Chat> Controller<C> {
     /// Whether a request of the user is unanswered, or missed messages are still being fetched.
     pub(crate) fn is_waiting(&self) -> bool {
         self.me.as_ref().is_some_and(|me| me.catching_up && self.post.is_none())
-            || !self.pending.values().all(Pending::is_quiet)
+            || self.pending.values().any(|it| !it.is_quiet() || matches!(it, Pending::Controls { .. }))
             || self.is_learning()
             || (self.is_marking() || self.transfers.holds_script()) && !self.interactive
     }

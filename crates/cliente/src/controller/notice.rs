@@ -3,7 +3,7 @@ use std::sync::Arc;
 
 use papo_client::query::{MessagePage, Person, SearchPage, TokenList, UnreadCounts};
 use papo_client::{Answered, ConversationName, Failure, Record, RequestId, Shown, Signal};
-use papo_core::chat::FileInfo;
+use papo_core::chat::{Control, FileInfo};
 use papo_markup::Emoji;
 use papo_wire::Secret;
 
@@ -90,6 +90,8 @@ pub(crate) enum Notice {
         page: Box<MessagePage>,
         kind: PageKind,
     },
+    /// The buttons and menus of the message with this index, which a page has shown.
+    Controls(u64, Vec<Control>),
     /// What a search has found.
     Hits {
         page: Box<SearchPage>,

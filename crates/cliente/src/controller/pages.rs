@@ -166,6 +166,8 @@ impl<C: Chat> Controller<C> {
             }
             self.read_last = Some(of.clone());
         }
+        let of_bots = page.root.iter().chain(&page.messages).filter(|message| message.bot);
+        self.ask_for_controls(of_bots.map(|message| message.index).collect());
         self.notices.push(Notice::Page { of, page: Box::new(page), kind });
     }
 }

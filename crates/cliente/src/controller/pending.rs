@@ -2,7 +2,8 @@ use std::sync::Arc;
 
 use papo_client::operation::{CancelUpload, CreateChannel, Join, MarkAsRead};
 use papo_client::query::{
-    Activity, Directory, Limit, MarkRead, PAGE_ITEMS, People, Preferences, Query, Unread,
+    Activity, Directory, Limit, MarkRead, MessageControls, Messages, PAGE_ITEMS, People, Preferences, Query,
+    Unread,
 };
 use papo_client::{self as client, Ask, ConversationName, HistoryPage, Operation, Record, Saved};
 use papo_core::chat::FileId;
@@ -37,6 +38,8 @@ pub(super) enum Pending {
         create: bool,
         created: bool,
     },
+    /// Make a channel the current one without joining it, which a token that only reads cannot do.
+    Visit(String),
     /// A query whose reply the user is shown.
     Query(Query),
     /// A query that the user did not ask for, and is told nothing of.
@@ -66,6 +69,11 @@ pub(super) enum Pending {
         or_user: bool,
     },
     Page(Box<PageQuery>),
+    Controls {
+        query: MessageControls,
+        /// The messages for the next requests.
+        later: Vec<u64>,
+    },
     Search(SearchQuery),
     History(HistoryQuery),
     SetPassword(Secret),
@@ -125,8 +133,14 @@ impl Pending {
             }
             Self::Invite(user) => Ask::Invitation { user: user.clone() },
             Self::Enter { channel, .. } => Join { channel: channel.as_str().into() }.into(),
+            Self::Visit(channel) => Ask::read(Messages {
+                channel: Some(channel.as_str().into()),
+                limit: Limit::new(1),
+                ..Messages::default()
+            }),
             Self::Query(query) | Self::Background(query) => Ask::Read(query.clone()),
             Self::Features { .. } => Ask::Features,
+            Self::Controls { query, .. } => Ask::Read(query.clone().into()),
             Self::Titles => Ask::Read(Directory {}.into()),
             Self::Bell(reply) => {
                 Ask::read(Activity { before: Some(reply + 1), limit: Limit::new(1), unread: false })
@@ -153,7 +167,9 @@ impl Pending {
             Self::Login(_) | Self::Identify(_) => Both("não deu para entrar", "you could not log in"),
             Self::Do(_, failed) => *failed,
             Self::Create { .. } => Both("o canal não foi criado", "the channel was not created"),
-            Self::Enter { .. } => Both("não deu para entrar no canal", "you could not join the channel"),
+            Self::Enter { .. } | Self::Visit(_) => {
+                Both("não deu para entrar no canal", "you could not join the channel")
+            }
             Self::SetPassword(_) => Both("a senha não mudou", "the password did not change"),
             Self::Search(_) => Both("não deu para buscar", "the search failed"),
             Self::Invite(_) => Both("não há convite", "there is no invitation"),
@@ -166,6 +182,7 @@ impl Pending {
         matches!(
             self,
             Self::Background(_)
+                | Self::Controls { .. }
                 | Self::Features { .. }
                 | Self::Titles
                 | Self::People(PeopleQuery { is_shown: false, .. })

@@ -132,6 +132,6 @@ impl<C: Chat> Controller<C> {
     }
 
     fn can_announce(&self, service: &str) -> bool {
-        self.is_attended() && self.known.features.offers(service) && !self.is_lost()
+        self.is_attended() && self.known.features.offers(service) && !self.is_lost() && !self.only_reads()
     }
 }

@@ -1,4 +1,5 @@
 mod activity;
+mod bots;
 mod conversations;
 mod files;
 mod habits;

@@ -34,6 +34,7 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         | Notice::Remark(_)
         | Notice::Channels { .. }
         | Notice::Page { .. }
+        | Notice::Controls(..)
         | Notice::Followed(_)
         | Notice::Hits { .. }
         | Notice::People(_)

@@ -1,6 +1,7 @@
 //! Formats notices: as sentences for people, or as JSON for programs.
 
 mod activity;
+mod bots;
 pub(crate) mod clean;
 mod files;
 mod json;

@@ -98,6 +98,8 @@ impl Writer<'_> {
                 let message = self.quote(mention.target);
                 did(&say!("chamou {user} para {message}", "called {user} to {message}"))
             }
+            // A message with a caption names its controls in its own text.
+            Operation::SetControls(set) if set.caption.is_none() => self.controls(set.target, &set.parsed()),
             Operation::DetachFile(detach) => {
                 let message = self.quote(detach.target);
                 did(&say!("removeu um arquivo de {message}", "removed a file from {message}"))
@@ -168,7 +170,7 @@ impl Writer<'_> {
     }
 
     /// The text of a message, with a bar before each line. Without styles, the marks of Markdown say more than their absence.
-    fn body(&self, text: &str, mentions: &Mentioned<'_>, bar: &str) -> String {
+    pub(super) fn body(&self, text: &str, mentions: &Mentioned<'_>, bar: &str) -> String {
         if !self.text.paint.is_on() {
             return clean::lines(&self.bracketed(text), INDENT);
         }

@@ -51,7 +51,9 @@ impl Text {
 impl Writer<'_> {
     fn notice(&self, notice: &Notice) -> Option<String> {
         Some(match notice {
-            Notice::Connected { again: false } | Notice::Following(_) | Notice::Signal(_) => return None,
+            Notice::Connected { again: false } | Notice::Following(_) => return None,
+            Notice::Signal(signal) => self.signal(signal)?,
+            Notice::Controls(message, controls) => self.controls(*message, controls)?,
             Notice::Connected { again: true } => self.remark(&say!("de volta ao chat", "connected again")),
             Notice::Lost { never_at: None } => {
                 self.text.paint.bad(&say!(

@@ -3,8 +3,8 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
-use papo_kit::Terminal;
 use papo_kit::cluster::{Cluster, PATIENCE};
+use papo_kit::{PlainClient, Terminal};
 use serde_json::{Value, json};
 
 use crate::cluster::{ask, bare_command, cluster, script, store};
@@ -148,4 +148,38 @@ fn a_webhook_is_shown_once_and_its_messages_are_marked() {
     let id = row.split_whitespace().next().expect("its number");
     ana.write(&format!("/revoke-hook {id}\n/hooks\n"));
     ana.line_with("#geral has no webhooks");
+}
+
+#[test]
+fn a_token_that_only_reads_shows_the_labels_of_controls_once_and_writes_nothing() {
+    let cluster = cluster();
+    let mut ana = script(&cluster, "ana", "ana");
+    store(&mut ana, "/bot ci");
+    let bot = secret(&ana.event("answer"));
+    let mut program = PlainClient::new(cluster.port("broker-1"));
+    let login = program.settle("login", &json!({ "user": "ana", "password": "a good password" })).data;
+    let token =
+        secret(&program.settle("read_token", &json!({ "session": login["session"], "name": "r" })).data);
+    let (printed, succeeded) = run(&cluster, &token, &["--channel", "#geral"], "/messages\n");
+    assert!(succeeded && printed.contains("this token only reads"), "{printed}");
+    for (text, label, caption) in [("Ship?", "Approve", None), ("[button: Undo]", "Undo", Some(""))] {
+        let message = json!({ "session": bot, "user": "ci", "channel": "geral", "message": text });
+        let target = program.settle("publish", &message).index();
+        let controls = json!([{ "action_id": "a", "label": label }]).to_string();
+        let reply = program.settle(
+            "controls",
+            &json!({ "session": bot, "target": target, "controls": controls, "caption": caption }),
+        );
+        assert!(reply.is_ok(), "{}", reply.description());
+    }
+    // The first run shows what was missed.
+    for input in ["", "/messages\n"] {
+        let (printed, succeeded) = run(&cluster, &format!("xoxb-{token}"), &["--channel", "geral"], input);
+        assert!(
+            succeeded && printed.contains("“Ship?”: [Approve]") && printed.matches("Undo").count() == 1,
+            "{printed}"
+        );
+    }
+    let (printed, succeeded) = run(&cluster, &token, &["--channel", "geral"], "hello\n");
+    assert!(!succeeded && printed.contains("This token only reads"), "{printed}");
 }
