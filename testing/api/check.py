@@ -24,6 +24,10 @@ URL = f"http://{HOST}:{int(BROKER_PORT) + 2}"
 MANUAL = Path(__file__).parents[2] / "docs/api.md"
 PATIENCE = 60
 PICTURE = b"GIF89a\x01\x00\x01\x00\x00\x00\x00,\x00\x00\x00\x00\x01\x00\x01\x00\x00\x02\x02D\x01\x00;"
+# These events are no records, and a person never gets them.
+FOR_BOTS = "run_command", "press"
+MANIFEST = "features: {bot_user: {display_name: deploys}, slash_commands: [{command: /deploy}], shortcuts: [{name: Undo}]}"
+CONTROLS = json.dumps([{"action_id": "onde", "label": "Onde", "confirm": {"text": "Mesmo?"}, "options": [{"label": "Aqui", "value": "1"}]}])
 os.environ["no_proxy"] = HOST
 
 # Some requests name what exists, so that they reach more than the refusals.
@@ -205,6 +209,38 @@ def check_files(session):
     return file
 
 
+def check_apps(session: str) -> str:
+    """Fills the replies about commands and controls, and returns the token of their bot."""
+    manifest = call("slack_manifest", session, manifest=MANIFEST)
+    assert manifest["lacks"] == [{"kind": "shortcut", "name": "Undo"}]
+    bot = manifest["name"]
+    call("bot", session, name=bot)
+    call("command", session, bot=bot, **manifest["commands"][0])
+    token = call("token", session, bot=bot, name="teste")["token"]
+    call("join", token, channel="geral")
+    stream = events(token)
+    next(stream)
+    since = call("listen", token, keep_position=True)["index"]
+    target = call("publish", token, channel="geral", message="Publicar?")["index"]
+    call("controls", token, target=target, controls=CONTROLS, caption="Onde?", blocks="{}")
+    assert call("message_controls", session, targets=[target])["messages"]
+    call("publish", session, channel="geral", message=f"@{bot}", reply_to=target)
+    call("react", session, target=target, emoji="👍")
+    call("press", session, target=target, action_id="onde", option="1")
+    interaction = call("run_command", session, channel="geral", name="deploy", text="api")["index"]
+    assert call("bot_events", token, since=since)["events"]
+    call("bot_status", session, bot=bot)
+    call("interaction_state", session, interaction=interaction)
+    call("ids", token, users=["ana"], channels=["geral"])
+    missing = set(FOR_BOTS)
+    while missing:
+        missing.discard(next(stream)[1]["service"])
+    call("commands", call("read_token", session, name="leitura")["token"])
+    call("read_tokens", session)
+    call("history", session, channel="geral")
+    return token
+
+
 def events(bearer, last_id=""):
     """Yields the id and the data of each event, once that is checked against its schemas."""
     headers = {"Authorization": f"Bearer {bearer}", "Last-Event-ID": last_id}
@@ -219,18 +255,18 @@ def events(bearer, last_id=""):
             elif field == "data":
                 event = json.loads(value)
                 validate(event, {"$ref": components()["schemas"]["Event"]["discriminator"]["mapping"][event["service"]]})
-                if "index" in event:
+                if "index" in event and event["service"] not in FOR_BOTS:
                     validate(event, {"$ref": "#/components/schemas/Record"})
                 yield last_id, event
 
 
-def check_events(session, other, first_id):
+def check_events(session, other, bot, first_id):
     """Reads the records of the earlier checks, and causes all other kinds of events."""
     token = call("token", session, name="eventos")
     stream = (event for _, event in events(token["token"], first_id))
     # These need a restore, an outage, an operator, an administrator, or a message of yesterday.
     missing = set(components()["schemas"]["Event"]["discriminator"]["mapping"]) - {"restored", "waiting", "make_public", "expired"}
-    missing.remove("team_changed")
+    missing -= {"team_changed", *FOR_BOTS}
     missing.remove(next(stream)["service"])
     file = transfer("post", "/api/v1/files?name=a.txt", session, b"a")["file"]
     target = call("publish", session, channel="sigilo", message="@all", files=[file], color="good")["index"]
@@ -254,6 +290,9 @@ def check_events(session, other, first_id):
         emoji = transfer("post", "/api/v1/files?name=c.gif", session, PICTURE)["file"]
         call("add_emoji", session, name="cao", file=emoji)
         call("remove_emoji", session, file=emoji)
+        interaction = call("run_command", session, channel="geral", name="deploy")["index"]
+        call("show_ephemeral", bot, interaction=interaction, message="Onde?", controls=CONTROLS)
+        call("acknowledge", bot, interaction=interaction)
         last = call("publish", other, channel="geral", message="fim")["index"]
         call("read", session, channel="geral", upto=last)
         call("save", session, target=last)
@@ -290,7 +329,7 @@ def main():
     check_bot(session)
     check_conversations(session, other)
     file = check_files(session)
-    check_events(session, other, first_id)
+    check_events(session, other, check_apps(session), first_id)
     check_schema(session, file)
 
 
