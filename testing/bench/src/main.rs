@@ -16,6 +16,7 @@
 //! | `slack_export`, `moving_in` | an export of Slack, and how fast it is imported |
 //! | `tool`, `archiver` | commands of `papo`, with their time and memory |
 //! | `files` | uploads, compared with the disk; messages and memory meanwhile |
+//! | `bots` | what bots in Socket Mode cost writers |
 //! | `company` | the busiest minutes of 10,000 people, and the loss of a gateway |
 //! | `outage` | what clients notice when a process is killed |
 //! | `report` | the table and the JSON |
@@ -26,6 +27,7 @@ mod activity;
 mod api;
 mod archive;
 mod archiver;
+mod bots;
 mod clients;
 mod company;
 mod connection;
@@ -143,6 +145,9 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     }
     if only.only_pages && settings.pages > 0 {
         report.pages = Some(pages::measure(&system::start(bench)?, bench)?);
+    }
+    if all || only.only_bots {
+        report.bots = Some(bots::measure(&system::start(bench)?, bench)?);
     }
     if all || only.only_files {
         report.files = Some(files::measure(bench)?);

@@ -82,7 +82,8 @@ fn move_in(bench: &Bench, zip: &Path, counts: &Counts) -> Result<Move, Failure> 
     Ok(Move { messages: counts["messages"], records, import, again, servidor_peak })
 }
 
-fn entries(system: &Cluster, bench: &Bench) -> Result<u64, Failure> {
+/// Returns the length of the log.
+pub(crate) fn entries(system: &Cluster, bench: &Bench) -> Result<u64, Failure> {
     let mut applied: Option<Vec<u64>> = None;
     bench.until("all servidores answer", PATIENCE, || {
         applied = system.servidores().iter().map(|name| Some(system.status(name)?.applied)).collect();

@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::activity::Activity;
 use crate::api::Api;
 use crate::archive::Archive;
+use crate::bots::Bots;
 use crate::company::Companies;
 use crate::delivery::Delivery;
 use crate::disk::Disk;
@@ -43,6 +44,7 @@ pub(crate) struct Report {
     /// The share of a core that each service uses without any requests, in per cent.
     pub(crate) idle: Option<BTreeMap<String, f64>>,
     pub(crate) pages: Option<OpenPages>,
+    pub(crate) bots: Option<Bots>,
     pub(crate) company: Option<Companies>,
     pub(crate) history: Option<Reads>,
     pub(crate) messages: Option<Reads>,
@@ -155,6 +157,9 @@ impl fmt::Display for Report {
                 Some(ms) => writeln!(f, ", new coordinator after {ms:.0} ms")?,
                 None => writeln!(f)?,
             }
+        }
+        if let Some(bots) = &self.bots {
+            write!(f, "{bots}")?;
         }
         if let Some(files) = &self.files {
             write!(f, "{files}")?;

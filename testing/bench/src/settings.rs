@@ -41,6 +41,9 @@ pub(crate) struct BenchSettings {
     /// Open pages at one gateway; 0 skips this measurement
     #[arg(long, value_name = "N", default_value_t = 5_000)]
     pub(crate) pages: usize,
+    /// Bots that are connected in Socket Mode, each in a channel of its own
+    #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u16).range(1..=1000))]
+    pub(crate) bots: u16,
     /// Accounts of the company. It has a fifth as many channels, and three in ten people have a page open
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(100..=100_000))]
     pub(crate) accounts: u32,
@@ -72,6 +75,9 @@ pub(crate) struct Parts {
     /// Measure only the open pages
     #[arg(long)]
     pub(crate) only_pages: bool,
+    /// Measure only what connected bots cost writers, and what idle ones write to the log
+    #[arg(long)]
+    pub(crate) only_bots: bool,
     /// Measure only uploads: their rate, their effect on messages, and the memory that they take
     #[arg(long)]
     pub(crate) only_files: bool,

@@ -16,7 +16,7 @@ fn bench(dir: &Path, more: &[&str]) -> Command {
     command.arg(format!("--dir={}", dir.display()));
     command
         .args(["--clients=1", "--duration=1s", "--messages=1000", "--pages=5", "--file-size=2"])
-        .args(["--accounts=100", "--play=1s"])
+        .args(["--accounts=100", "--play=1s", "--bots=3"])
         .args(more);
     command
 }
@@ -67,6 +67,7 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/delivery/rate",
         "/pages/memory",
         "/pages/p99_ms",
+        "/bots/ratio",
         "/company/tenth/back_s",
         "/company/whole/to_everybody/p99_ms",
         "/company/whole/memory/gateway-2",
@@ -116,6 +117,7 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         positive(pointer);
     }
     assert!(report["idle"]["broker-1"].is_number(), "{report:#}");
+    assert_eq!(report["bots"]["missed"], 0, "{report:#}");
     let killed: Vec<&str> = report["outages"]
         .as_array()
         .expect("a list")
