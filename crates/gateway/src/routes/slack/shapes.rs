@@ -45,13 +45,16 @@ pub(super) fn message(message: &PresentMessage, thread: Option<&str>, names: &Na
     } else if message.replies > 0 {
         shown["thread_ts"] = ts.into();
         shown["reply_count"] = message.replies.into();
+        if let Some(last) = &message.last_reply {
+            shown["latest_reply"] = Timestamp::of_time(&last.timestamp).to_string().into();
+        }
     }
     if let Some(edited) = &message.edited {
         shown["edited"] = json!({ "user": shown["user"], "ts": Timestamp::of_time(edited).to_string() });
     }
     if !message.files.is_empty() {
         shown["subtype"] = "file_share".into();
-        shown["files"] = message.files.iter().map(|info| file(info, root)).collect();
+        shown["files"] = message.files.iter().map(|info| shared_file(info, root)).collect();
     }
     if message.also_to_channel {
         shown["subtype"] = "thread_broadcast".into();
@@ -109,6 +112,21 @@ pub(super) fn file(file: &FileInfo, root: &str) -> Value {
         "url_private": url,
         "url_private_download": url,
     })
+}
+
+/// Bots choose files by `filetype`, and only pictures, sounds and videos have a telling `mimetype` here.
+fn shared_file(info: &FileInfo, root: &str) -> Value {
+    let extension = info.name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase()).unwrap_or_default();
+    let mut shown = file(info, root);
+    shown["filetype"] = match extension.as_str() {
+        "" => "binary",
+        "txt" | "log" => "text",
+        "md" => "markdown",
+        "jpeg" => "jpg",
+        other => other,
+    }
+    .into();
+    shown
 }
 
 pub(super) fn emoji_name(emoji: &str) -> String {
