@@ -70,9 +70,13 @@ fn requests_may_fail_before_or_after_they_take_effect() {
         story(&mut world, seed, |world| assert!(world.turn().err().is_none_or(|error| error.is_passing())));
         world.place.lock().faults = None;
         assert_recovers(&mut world);
-        for entry in
-            world.restore(Plan::default()).unwrap().1.drain(..world.chat.state.last_applied() as usize)
-        {
+        let mut entries = world.restore(Plan::default()).unwrap().1;
+        // The restore's own entries erase the commands that were waiting for bots.
+        for own in entries.split_off(world.chat.state.last_applied() as usize) {
+            let result = world.chat.state.apply(&own);
+            world.chat.tables.push(own, &result);
+        }
+        for entry in entries {
             assert_eq!(world.chat.tables.entry(entry.index), Some(entry), "seed {seed}");
         }
     }

@@ -10,7 +10,7 @@ const OF_MESSAGES: &str = "caption files reply_to mentions mentions_all color bo
 
 /// The operations that conversations show. Each has the keys that are never absent, and those that it may have. Both
 /// lists take their schemas from [`shared_keys`], and leave out what the request describes well.
-const RECORDS: [(&str, &str, &str); 18] = [
+const RECORDS: [(&str, &str, &str); 19] = [
     ("publish", "user message", OF_MESSAGES),
     ("message", "src message", OF_MESSAGES),
     ("edit", "user message mentions", "channel dst thread mentions_all color"),
@@ -18,6 +18,7 @@ const RECORDS: [(&str, &str, &str); 18] = [
     ("detach", "", "user channel dst thread"),
     ("react", "user emoji", "channel dst"),
     ("pin", "", "user channel dst"),
+    ("controls", "user", "channel dst thread"),
     ("mention", "", "by channel thread"),
     ("subject", "", "user"),
     ("rename", "title", "user name"),
@@ -60,6 +61,9 @@ pub fn record() -> Value {
     for (_, mut record) in records() {
         add(&mut schema, record["properties"].take(), &[]);
     }
+    // Two kinds of records have this key.
+    schema["properties"]["caption"] =
+        text_or_null("In a message with files: the text alone. In `controls`: the text to show above them.");
     schema
 }
 

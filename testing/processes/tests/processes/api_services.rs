@@ -271,6 +271,7 @@ fn use_a_bot(api: &mut Coverage<'_>, owner: &str) {
         (owner, "skip_backlog", json!({ "bot": "pong" })),
         (owner, "read_token", json!({ "name": "assistente" })),
         (owner, "read_tokens", json!({})),
+        (owner, "slack_manifest", json!({ "manifest": "features: {slash_commands: [{command: /deploy}]}" })),
     ] {
         api.call(bearer, service, &data);
     }
