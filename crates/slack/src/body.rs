@@ -55,6 +55,7 @@ const OF_BOTS: &[&str] = &[
     "exclude_archived",
     "include_num_members",
     "return_im",
+    "trigger_id",
 ];
 /// The keys of an attachment, which Slack's older hooks also take at the top of a body.
 const OF_ATTACHMENT: &[&str] = &[

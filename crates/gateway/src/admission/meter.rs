@@ -20,12 +20,19 @@ use crate::memory::figures::{HTTP_UNSENT, READ, UNSENT};
 #[derive(Debug, Default)]
 pub(crate) struct Meter {
     is_page: AtomicBool,
+    is_bot: AtomicBool,
 }
 
 impl Meter {
     /// Begins to count, when the connection has become a WebSocket.
     pub(crate) fn start(&self) {
         self.is_page.store(true, Ordering::Relaxed);
+    }
+
+    /// The same, and the kernel resets the connection if the gateway dies. Bolt for Python overlooks an orderly end for a minute.
+    pub(crate) fn start_for_bot(&self) {
+        self.is_bot.store(true, Ordering::Relaxed);
+        self.start();
     }
 }
 
@@ -47,10 +54,15 @@ impl Metered {
         if self.meter.is_page.load(Ordering::Relaxed) {
             if self.unchecked.is_none() {
                 limit_unsent(&self.stream, UNSENT);
+                self.reset_on_close(self.meter.is_bot.load(Ordering::Relaxed));
             }
             *self.unchecked.get_or_insert(0) += written;
         }
         written
+    }
+
+    fn reset_on_close(&self, resets: bool) {
+        let _gone = socket2::SockRef::from(&self.stream).set_linger(resets.then_some(Duration::ZERO));
     }
 
     /// Asks the kernel, because tokio takes a socket for writable until a write fails.
@@ -66,8 +78,8 @@ impl Metered {
 impl Drop for Metered {
     fn drop(&mut self) {
         // Otherwise the kernel would keep the bytes of a stalled page for minutes.
-        if self.unchecked.is_some() && self.check_writable().is_err() {
-            let _gone = socket2::SockRef::from(&self.stream).set_linger(Some(Duration::ZERO));
+        if self.unchecked.is_some() {
+            self.reset_on_close(self.check_writable().is_err());
         }
     }
 }

@@ -8,7 +8,7 @@ use std::io::{self, Write};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Instant;
 
-use papo_client::{Answer, Event, Record, RequestOutcome, SessionId};
+use papo_client::{Answer, Event, Record, RequestOutcome, SessionId, Signal};
 use papo_wire::reply::size_bound;
 use prometheus_client::metrics::counter::Counter;
 use serde::Serialize;
@@ -79,6 +79,7 @@ impl Distribution {
             }
             Event::Answered(answered) => size_of_answer(&answered.outcome),
             Event::Progress(saved) => (saved.channels.len() + saved.delivered.len()) * POSITION,
+            Event::Signal(signal @ Signal::Ephemeral { .. }) => size_as_json(signal),
             _ => 0,
         };
         size_of::<Event>() + content

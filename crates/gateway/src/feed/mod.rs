@@ -17,6 +17,7 @@ mod handover;
 mod log_reader;
 mod lookahead;
 mod lookups;
+mod pace;
 pub mod people;
 pub(crate) mod position;
 
@@ -28,6 +29,7 @@ pub(crate) use self::log_reader::{BotItem, Form, Item, LogReader};
 pub(crate) use self::lookahead::{Lookahead, Upcoming};
 pub(crate) use self::lookups::Found;
 use self::lookups::Lookups;
+use self::pace::Pace;
 use self::people::People;
 use crate::memory::{Memory, Pool};
 
@@ -36,6 +38,7 @@ pub(crate) struct Feed {
     people: People,
     lookups: Lookups,
     reading: Pool,
+    pace: Pace,
     pub(crate) arrivals: Arrivals,
 }
 
@@ -45,6 +48,7 @@ impl Feed {
             lookups: Lookups::new(people.clone()),
             people,
             reading: memory.reading.clone(),
+            pace: Pace::new(),
             arrivals: Arrivals::new(),
         }
     }

@@ -137,7 +137,7 @@ fn rights_and_limits_are_papos_and_errors_are_slacks() {
         chat.slack(&chat.ana, "chat.postMessage", &json!({ "channel": channel, "text": "mine" }))["ts"].take()
     });
     for (method, arguments, error) in [
-        ("conversations.list", json!({}), "unknown_method"),
+        ("rtm.connect", json!({}), "unknown_method"),
         ("chat.postMessage", json!({ "text": "x" }), "invalid_arguments"),
         ("chat.postMessage", json!({ "channel": "ops" }), "no_text"),
         ("chat.postMessage", json!({ "channel": "secret", "text": "x" }), "channel_not_found"),

@@ -9,7 +9,7 @@ use papo_client::{Answer, Failure, Reason, Refusal};
 use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::Index;
 use papo_wire::request::Body;
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout_at};
 
 use super::{Form, Item, LogReader};
 
@@ -53,6 +53,7 @@ impl Page {
 impl LogReader {
     /// Queues a page of [`Form::BotEvents`]. Returns the time until the next read.
     pub(super) async fn read_bot_events(&mut self) -> Result<Option<Duration>, Failure> {
+        let _passed = timeout_at(self.feed.pace.reserve(Instant::now()), self.idle()).await;
         let page = self.ask_for_bot(self.position.index).await?;
         let BotEventPage { upto, more, restored, .. } = page.reply;
         if restored {

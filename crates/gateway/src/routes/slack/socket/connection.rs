@@ -23,10 +23,11 @@ use super::envelopes::{self, Translation};
 use super::in_flight::InFlight;
 use super::pages::{self, Page};
 use crate::admission::websocket::WebSocket;
-use crate::feed::Shift;
+use crate::feed::{BotItem, Shift};
 use crate::memory::{Held, Lease};
 use crate::routes::slack::ResponseTicket;
 use crate::routes::slack::call::Caller;
+use crate::routes::slack::names::Names;
 
 /// How often the need for a ping is checked.
 const TICK: Duration = Duration::from_millis(500);
@@ -36,12 +37,14 @@ const PING: Duration = Duration::from_secs(10);
 const SILENCE: Duration = Duration::from_secs(30);
 /// How long a bot may take to answer a Close.
 const CLOSING: Duration = Duration::from_secs(1);
+/// The bytes after which the bot must show that it has read them. Slack's client for Python loses a burst of about 900 KB.
+const BURST: usize = 256 * 1024;
 /// The most commands and presses whose acknowledgement is awaited. The oldest can still be answered at their `response_url`.
 const MAX_AWAITED: usize = 200;
 
 /// Why a connection ends.
 enum End {
-    /// The bot has closed it, or does not react.
+    /// The bot has closed it, or reads nothing.
     Gone,
     /// The bot should connect anew, and then learns of any reason why it cannot.
     Refresh,
@@ -60,7 +63,7 @@ struct Awaited {
     is_command: bool,
 }
 
-/// A page with a command or a press. In the buffers of a frozen bot that would outlast its deadline, so it waits for a fresh pong.
+/// Events that wait for a fresh pong, which proves that the bot is awake and has read everything.
 struct HeldPage {
     page: Page,
     since: Duration,
@@ -78,6 +81,8 @@ pub(super) struct Connection {
     last_ping: Duration,
     last_heard: Duration,
     in_flight: InFlight,
+    /// The bytes that were sent since a held page last got its pong.
+    burst: usize,
     awaited: BTreeMap<u64, Awaited>,
     held_page: Option<HeldPage>,
 }
@@ -93,6 +98,7 @@ impl Connection {
             last_ping: Duration::ZERO,
             last_heard: Duration::ZERO,
             in_flight: InFlight::default(),
+            burst: 0,
             awaited: BTreeMap::new(),
             held_page: None,
         }
@@ -167,7 +173,7 @@ impl Connection {
     async fn tick(&mut self) -> Result<(), End> {
         let now = self.began.elapsed();
         if self.last_heard + SILENCE < now {
-            return Err(End::Gone);
+            return Err(End::Refresh);
         }
         let is_due = self.in_flight.ping_due().is_some_and(|due| self.last_ping < due && due <= now);
         if is_due || self.last_ping + PING <= now { self.ping().await } else { Ok(()) }
@@ -192,7 +198,10 @@ impl Connection {
         match self.held_page.take_if(|held| held.since <= ping) {
             // What has waited for long may be erased by now, and is read again.
             Some(held) if held.since + PING < self.last_heard => Err(End::Refresh),
-            Some(held) => self.deliver(&held.page).await,
+            Some(held) => {
+                self.burst = 0;
+                self.deliver(held.page).await
+            }
             None => Ok(()),
         }
     }
@@ -218,43 +227,65 @@ impl Connection {
     }
 
     async fn take(&mut self, page: Page) -> Result<(), End> {
-        if page.items.iter().all(|item| item.deadline.is_none()) {
-            return self.deliver(&page).await;
+        // In the buffers of a frozen bot, a command would outlast its deadline.
+        if page.items.iter().any(|item| item.deadline.is_some()) {
+            self.hold(page).await
+        } else {
+            self.deliver(page).await
         }
+    }
+
+    async fn hold(&mut self, page: Page) -> Result<(), End> {
         let bytes = page.items.iter().map(|item| json!(item.event).to_string().len()).sum();
         self.held_page = Some(HeldPage { page, since: self.began.elapsed(), _held: self.lease.hold(bytes) });
         self.ping().await
     }
 
-    async fn deliver(&mut self, page: &Page) -> Result<(), End> {
+    /// The envelopes of one index stay together, because the position passes it with the last of them.
+    async fn deliver(&mut self, mut page: Page) -> Result<(), End> {
+        let mut texts = Vec::new();
+        let mut last = 0;
+        while let Some(item) = page.items.pop_front_if(|item| self.burst < BURST || item.event.index == last)
+        {
+            last = item.event.index;
+            if !item.is_late() {
+                let envelopes = self.envelopes(&item, &page.names);
+                self.burst += envelopes.iter().map(String::len).sum::<usize>();
+                texts.extend(envelopes);
+            }
+        }
+        self.send(&texts).await?;
+        if page.items.is_empty() { Ok(()) } else { self.hold(page).await }
+    }
+
+    /// Returns the envelopes of an event, which are in flight from now on.
+    fn envelopes(&mut self, item: &BotItem, names: &Names) -> Vec<String> {
         let Caller { web, token, has_slack_ids, root } = &self.caller;
         let mut texts = Vec::new();
-        for item in page.items.iter().filter(|item| !item.is_late()) {
-            let translation = Translation { event: &item.event, names: &page.names, root };
-            for (kind, mut payload) in translation.envelopes() {
-                let number = self.in_flight.add(item.event.index, self.began.elapsed());
-                let is_command = kind == envelopes::COMMAND;
-                if kind != envelopes::EVENT {
-                    let ticket = ResponseTicket::new(token, *has_slack_ids, item);
-                    payload["response_url"] = ticket.address(web, root).into();
-                    self.awaited.insert(number, Awaited { ticket, is_command });
-                }
-                // Some programs discard retries, so a backlog must not look like one.
-                let mut envelope = json!({
-                    "envelope_id": format!("{}{number}", self.prefix),
-                    "type": kind,
-                    "accepts_response_payload": is_command,
-                    "retry_attempt": 0,
-                    "retry_reason": "",
-                });
-                envelope["payload"] = payload;
-                texts.push(envelope.to_string());
+        let translation = Translation { event: &item.event, names, root };
+        for (kind, mut payload) in translation.envelopes() {
+            let number = self.in_flight.add(item.event.index, self.began.elapsed());
+            let is_command = kind == envelopes::COMMAND;
+            if kind != envelopes::EVENT {
+                let ticket = ResponseTicket::new(token, *has_slack_ids, item);
+                payload["response_url"] = ticket.address(web, root).into();
+                self.awaited.insert(number, Awaited { ticket, is_command });
             }
+            // Some programs discard retries, so a backlog must not look like one.
+            let mut envelope = json!({
+                "envelope_id": format!("{}{number}", self.prefix),
+                "type": kind,
+                "accepts_response_payload": is_command,
+                "retry_attempt": 0,
+                "retry_reason": "",
+            });
+            envelope["payload"] = payload;
+            texts.push(envelope.to_string());
         }
         while self.awaited.len() > MAX_AWAITED {
             self.awaited.pop_first();
         }
-        self.send(&texts).await
+        texts
     }
 
     async fn send(&mut self, texts: &[String]) -> Result<(), End> {

@@ -91,7 +91,7 @@ pub(super) async fn connect(web: &Web, visitor: Visitor, head: &Parts) -> Result
     let exit = web.limits.delay_exit();
     tokio::spawn(async move {
         let Ok(stream) = upgrade.await else { return };
-        meter.iter().for_each(|meter| meter.start());
+        meter.iter().for_each(|meter| meter.start_for_bot());
         let socket = WebSocket::new(TokioIo::new(stream), &lease);
         let (bookmark, shifts) = Bookmark::new(caller.web.people.clone(), caller.token.clone());
         let connection = Connection::new(socket, caller, lease.clone());

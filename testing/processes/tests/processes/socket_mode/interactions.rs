@@ -1,0 +1,145 @@
+//! Commands, presses and their answers.
+
+use papo_kit::cluster::{EventStream, PATIENCE};
+use papo_kit::until;
+use serde_json::{Value, json};
+
+use super::{Chat, call};
+use crate::conversations::wait_until_erased;
+
+fn question(value: &str) -> Value {
+    let button = json!({ "type": "button", "action_id": "go", "value": value, "text": { "type": "plain_text", "text": "Go" } });
+    json!([{ "type": "section", "text": { "type": "mrkdwn", "text": "Deploy?" } }, { "type": "actions", "elements": [button] }])
+}
+
+impl Chat {
+    /// Returns the status.
+    fn respond(&self, interaction: &Value, answer: &Value) -> u16 {
+        let (_, path) = interaction["response_url"].as_str().unwrap().split_once("/api/").unwrap();
+        let headers = ["content-type: application/json"];
+        self.gateway.send(&format!("POST /api/{path}"), &headers, answer.to_string().as_bytes()).status
+    }
+
+    /// Signals are not repeated, so this waits until they arrive.
+    fn watch(&self) -> EventStream {
+        let mut stream = self.gateway.events(&self.ana, None).unwrap();
+        std::thread::scope(|scope| {
+            let reader = scope.spawn(|| stream.event("preferences_changed"));
+            until("a signal arrives", PATIENCE, || {
+                self.ask("pause", &json!({ "seconds": 60 }));
+                reader.is_finished().then_some(())
+            });
+        });
+        stream
+    }
+
+    fn texts(&self, channel: &str) -> Vec<Value> {
+        let page = self.ask("messages", &json!({ "channel": channel }));
+        page["messages"].as_array().unwrap().iter().map(|message| message["message"].clone()).collect()
+    }
+}
+
+#[test]
+fn a_command_is_answered_in_private_unless_the_bot_may_and_wants_to_post() {
+    let chat = Chat::start();
+    let mut socket = chat.connect();
+    let mut ana = chat.watch();
+    chat.ask("run_command", &json!({ "channel": "ops", "name": "deploy", "text": "inconfundivel" }));
+    let command = socket.read();
+    assert_eq!([&command["payload"]["command"], &command["payload"]["text"]], ["/deploy", "inconfundivel"]);
+    socket.acknowledge(&command, &json!({ "blocks": question("v7") }));
+    let asked = ana.event("ephemeral");
+    assert_eq!(
+        [&asked["message"], &asked["channel"], &asked["controls"][0]["label"]],
+        ["Deploy?", "ops", "Go"]
+    );
+
+    chat.ask("press", &json!({ "proof": asked["proof"], "action_id": "go" }));
+    let press = socket.payload();
+    assert_eq!(press["actions"][0]["value"], "v7");
+    let done = json!({ "delete_original": true, "response_type": "in_channel", "text": "Deployed" });
+    assert_eq!(chat.respond(&press, &done), 200);
+    let removal = ana.event("ephemeral");
+    assert_eq!([&removal["id"], &removal["message"]], [&asked["id"], &Value::Null]);
+    assert_eq!(socket.event()["text"], "Deployed");
+    assert_eq!(chat.texts("ops"), ["Deployed"]);
+
+    let modal = call(&chat.gateway, &chat.bot, "views.open", &json!({ "trigger_id": press["trigger_id"] }));
+    assert_eq!(modal["error"], "modals_not_supported");
+    assert!(ana.event("ephemeral")["message"].as_str().unwrap().contains("no forms"));
+    chat.slack(
+        "chat.postEphemeral",
+        &json!({ "channel": press["channel"]["id"], "user": press["user"]["id"], "text": "psst" }),
+    );
+    assert_eq!(ana.event("ephemeral")["message"], "psst");
+
+    chat.ask("channel", &json!({ "channel": "cofre fechado", "private": true }));
+    chat.ask("run_command", &json!({ "channel": "cofre fechado", "name": "deploy" }));
+    let hidden = socket.payload();
+    assert!(!hidden.to_string().contains("cofre fechado"), "{hidden}");
+    assert_eq!(chat.respond(&hidden, &json!({ "response_type": "in_channel", "text": "Done" })), 200);
+    assert_eq!(ana.event("ephemeral")["channel"], "cofre fechado");
+    assert!(chat.texts("cofre fechado").is_empty());
+
+    assert_eq!(chat.respond(&hidden, &json!({})), 400);
+    assert_eq!(chat.respond(&json!({ "response_url": "/api/interactions.respond?ticket=AAAA" }), &done), 404);
+    wait_until_erased(&chat.cluster, &["inconfundivel"]);
+}
+
+#[test]
+fn a_press_brings_the_stored_value_and_can_replace_its_message() {
+    let chat = Chat::start();
+    let ts = chat
+        .slack("chat.postMessage", &json!({ "channel": "ops", "blocks": question("inconfundivel") }))["ts"]
+        .take();
+    let mut socket = chat.connect();
+    let target = chat.ask("messages", &json!({ "channel": "ops" }))["messages"][0]["index"].take();
+    let request = json!({ "target": target, "action_id": "go", "value": "forged" });
+    chat.ask("press", &request);
+    let press = socket.payload();
+    assert_eq!(press["actions"][0]["value"], "inconfundivel");
+    assert_eq!(
+        [&press["message"]["ts"], &press["message"]["blocks"][1]["block_id"]],
+        [&ts, &press["actions"][0]["block_id"]]
+    );
+
+    assert_eq!(chat.respond(&press, &json!({ "replace_original": true, "blocks": question("second") })), 200);
+    assert_eq!(socket.event()["subtype"], "message_changed");
+    chat.ask("press", &request);
+    assert_eq!(socket.payload()["actions"][0]["value"], "second");
+    assert_eq!(chat.respond(&press, &json!({ "replace_original": "true", "text": "Deployed" })), 200);
+    assert_eq!(chat.texts("ops"), ["Deployed"]);
+    assert_eq!(chat.gateway.call(&chat.ana, "press", &request).refusal().1, "no_such_control");
+    assert_eq!(chat.respond(&press, &json!({ "delete_original": true })), 200);
+    assert!(chat.texts("ops").is_empty());
+    wait_until_erased(&chat.cluster, &["inconfundivel"]);
+}
+
+#[test]
+fn an_event_stream_brings_commands_and_presses_among_its_records() {
+    let chat = Chat::start();
+    let plain = chat.bot.strip_prefix("xoxb-").unwrap();
+    let mut stream = chat.gateway.events(plain, None).unwrap();
+    call(&chat.gateway, plain, "chat.postMessage", &json!({ "channel": "ops", "blocks": question("v7") }));
+    let target = stream.event("controls")["target"].take();
+    chat.ask("press", &json!({ "target": target, "action_id": "go" }));
+    let press = stream.event("press");
+    assert_eq!([&press["user"], &press["action_id"], &press["value"]], ["ana", "go", "v7"]);
+    let last_id = stream.last_id.clone();
+    drop(stream);
+
+    chat.say("before");
+    chat.ask("run_command", &json!({ "dst": "robo", "name": "deploy", "text": "now" }));
+    chat.say("after");
+    let mut stream = chat.gateway.events(plain, Some(&last_id)).unwrap();
+    assert_eq!(stream.texts(1), ["before"]);
+    let command = stream.event("run_command");
+    assert_eq!([&command["name"], &command["text"], &command["with"]], ["deploy", "now", "ana"]);
+    assert_eq!(stream.texts(1), ["after"]);
+    assert_eq!(chat.respond(&command, &json!({ "response_type": "in_channel", "text": "Deployed" })), 200);
+    assert_eq!(stream.event("message")["dst"], "ana");
+    assert_eq!(
+        chat.ask("interaction_state", &json!({ "interaction": command["index"] }))["state"],
+        "answered"
+    );
+}
